@@ -44,7 +44,7 @@ export function refused(dataDir: string | undefined, cause: unknown): DataDirect
   const hint =
     cause instanceof StoreFullError
       ? "free some disk space and start again"
-      : "move the directory away and start again: the server then joins without data and copies everything from its peers";
+      : "once vc status shows that the other servers are up and in sync, move the directory away and start again: the server then copies everything from them";
   return new DataDirectoryError(`${dataDir ?? "the store in memory"}: ${messageOf(cause)}`, {
     cause,
     hint,

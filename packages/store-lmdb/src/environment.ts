@@ -9,6 +9,8 @@
  */
 import { openAsClass, type RootDatabaseOptionsWithPath } from "lmdb";
 
+import { copied } from "./copied.js";
+
 /** What this package uses of lmdb's `Database`. Some of it is missing from lmdb's own types. */
 export interface Database {
   readonly env: { info(): { readonly numReaders: number; readonly lastPageNumber: number } };
@@ -60,9 +62,14 @@ const keyEncoder = {
     target.set(key, start + 1);
     return start + 1 + key.length;
   },
-  readKey(source: Uint8Array, start: number, end: number): Uint8Array {
-    return new Uint8Array(source.subarray(start + 1, end));
-  },
+  readKey: (source: Uint8Array, start: number, end: number): Uint8Array =>
+    copied(source, start + 1, end),
+};
+
+/** lmdb's own way to copy a value takes several times as long. */
+const encoder = {
+  encode: (value: Uint8Array): Uint8Array => value,
+  decode: (source: Uint8Array): Uint8Array => copied(source, 0, source.length),
 };
 
 /** An open environment. Its database is opened apart: that waits for a commit under way in another process. */
@@ -80,6 +87,7 @@ export class Environment {
       path: directory,
       noSubdir: false,
       encoding: "binary",
+      encoder,
       keyEncoder,
       maxDbs: 1,
       mapSize: mapBytes,

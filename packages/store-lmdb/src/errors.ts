@@ -31,7 +31,7 @@ export class DirectoryDamagedError extends StoreDirectoryError {
     super(
       directory,
       `the store is damaged: ${problem}`,
-      "move the directory away and start again: the server then joins without data and copies everything from its peers",
+      "once vc status shows that the other servers are up and in sync, move the directory away and start again: the server then copies everything from them",
       options,
     );
   }

@@ -31,6 +31,7 @@ import { openLmdbStore } from "./open.js";
 import { batchOf, lastWhole } from "../test/support/batches.js";
 import { lastKeyOfFirstPage, usedBytes } from "../test/support/data-file.js";
 import { freshDirectory, freshDirectoryInMemory } from "../test/support/directory.js";
+import { generator, randomSeed } from "../test/support/random.js";
 import { pairsIn } from "../test/support/twin.js";
 
 /**
@@ -39,6 +40,7 @@ import { pairsIn } from "../test/support/twin.js";
  */
 const LAST_BATCH = 79;
 const ROUNDS = process.env["LONG"] === undefined ? 32 : 200;
+const SEED = Number(process.env["VC_BITS_SEED"] ?? randomSeed());
 
 let made: string;
 let madeToo: string;
@@ -233,6 +235,14 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
         ),
       /out of order/,
     ],
+    [
+      "a value whose length was changed",
+      (dir) => {
+        const path = join(dir, "data.mdb");
+        patch(path, lastKeyOfFirstPage(path) - 8, Buffer.from([0]));
+      },
+      /wrong size/,
+    ],
     ["its marker garbled", (dir) => writeFileSync(join(dir, "vclock-store.json"), "{"), /JSON/],
     [
       "its marker changed",
@@ -250,7 +260,8 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
     expect(contentsOf(directory)).toEqual(before);
   });
 
-  it("finds a bit changed anywhere and loses at most one key by it, or it made no difference", async () => {
+  it(`finds a bit changed anywhere and loses at most one key by it, or it made no difference (seed ${SEED})`, async () => {
+    const random = generator(SEED);
     const directory = madeStore(freshDirectoryInMemory());
     const path = join(directory, "data.mdb");
     const whole = readFileSync(path);
@@ -258,7 +269,7 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
     let found = 0;
     for (let round = 0; round < ROUNDS; round++) {
       // Half of them in the headers.
-      const at = Math.floor(Math.random() * (round % 2 === 0 ? 200 : inUse));
+      const at = Math.floor(random() * (round % 2 === 0 ? 200 : inUse));
       const bytes = Buffer.from(whole);
       bytes[at + (round % 4 === 0 ? 4096 : 0)]! ^= 1 << (round % 8);
       writeFileSync(path, bytes);

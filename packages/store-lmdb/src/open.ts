@@ -27,7 +27,7 @@ import {
 } from "./marker.js";
 import { canMap } from "./native.js";
 import { Room, isFull } from "./room.js";
-import { sealAll, unseal } from "./seal.js";
+import { Sealer, unseal } from "./seal.js";
 import { DATA_FILE, LOCK_FILE, damagedData, survey, type Survey } from "./survey.js";
 import { Tree } from "./tree.js";
 
@@ -224,9 +224,10 @@ function claimStore(
     database.useReadTransaction().done();
     const record = database.get(MARKER_KEY);
     if (record !== undefined || fresh === undefined) return { isOurs: true, record };
-    const [sealed] = sealAll([[MARKER_KEY, formatMarker(fresh)]]);
-    if (sealed !== undefined) database.put(...sealed);
-    return { isOurs: true, record: sealed?.[1] };
+    const pair = [MARKER_KEY, formatMarker(fresh)] as const;
+    const sealed = new Sealer([pair]).seal(...pair);
+    database.put(MARKER_KEY, sealed);
+    return { isOurs: true, record: sealed };
   });
 }
 

@@ -15,6 +15,7 @@ export const PageFlag = { branch: 1, leaf: 2, overflow: 4, meta: 8 } as const;
 /** A node whose value lies on pages of its own. */
 const NODE_BIG = 1;
 const NODE_HEADER_BYTES = 8;
+const BIG_POINTER_BYTES = 24;
 const MAGIC = 0xbeefc0de;
 const DATA_VERSION = 2;
 const META_BYTES = PAGE_HEADER_BYTES + 144;
@@ -149,8 +150,14 @@ export function readPage(file: number, meta: Meta, number: number, count: number
   return page;
 }
 
-/** Where the nodes of a branch or leaf page begin, in the order of their keys. */
-function nodesOf({ bytes, number }: Page): readonly number[] {
+/**
+ * Where the nodes of a branch or leaf page begin, in the order of their keys.
+ *
+ * They fill the end of the page without gaps. LMDB moves them by the sizes that they name, so one wrong size would cost others
+ * on the page, too.
+ */
+function nodesOf(page: Page): readonly number[] {
+  const { bytes, number } = page;
   const room = bytes.length - PAGE_HEADER_BYTES;
   const lower = bytes.readUInt16LE(20);
   const upper = bytes.readUInt16LE(22);
@@ -158,11 +165,25 @@ function nodesOf({ bytes, number }: Page): readonly number[] {
     lower > 0 && lower % 2 === 0 && lower <= upper && upper <= room,
     `page ${number} is broken`,
   );
-  return Array.from({ length: lower / 2 }, (_, i) => {
+  let taken = 0;
+  const nodes = Array.from({ length: lower / 2 }, (_, i) => {
     const offset = bytes.readUInt16LE(PAGE_HEADER_BYTES + 2 * i);
     check(offset >= upper && offset + NODE_HEADER_BYTES <= room, `page ${number} is broken`);
-    return offset + PAGE_HEADER_BYTES;
+    const at = offset + PAGE_HEADER_BYTES;
+    taken += nodeBytes(page, at);
+    return at;
   });
+  check(taken === room - upper, `page ${number} has a node of a wrong size`);
+  return nodes;
+}
+
+function nodeBytes({ bytes, flags }: Page, at: number): number {
+  let total = NODE_HEADER_BYTES + bytes.readUInt16LE(at + 6);
+  if (flags === PageFlag.leaf) {
+    const isBig = (bytes.readUInt16LE(at + 4) & NODE_BIG) !== 0;
+    total += isBig ? BIG_POINTER_BYTES : bytes.readUInt32LE(at);
+  }
+  return total + (total % 2);
 }
 
 /** The children of a branch page and the lowest key of each; the first one's key says nothing. */
@@ -182,7 +203,7 @@ export function leavesOf(page: Page): readonly Leaf[] {
     const valueAt = at + NODE_HEADER_BYTES + key.length;
     check((flags & ~NODE_BIG) === 0, `page ${page.number} has a node of a kind that is not used`);
     if (flags === 0) return { key, value: slice(page, valueAt, valueBytes), big: undefined };
-    const pointer = slice(page, valueAt, 24);
+    const pointer = slice(page, valueAt, BIG_POINTER_BYTES);
     const big = { page: number64(pointer, 0), pages: number64(pointer, 16), bytes: valueBytes };
     return { key, value: undefined, big };
   });

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { Environment } from "./environment.js";
 import { DATA_FILE } from "./survey.js";
 import { pagesNeeded, Room, type Claim } from "./room.js";
-import { sealAll } from "./seal.js";
+import { Sealer } from "./seal.js";
 import { freshDirectoryInMemory } from "../test/support/directory.js";
 import { generator } from "../test/support/random.js";
 
@@ -38,10 +38,10 @@ it.each(Array.from({ length: process.env["LONG"] === undefined ? 3 : 30 }, (_, s
       database.resetReadTxn();
       const before = database.getStats();
       const batch = { puts, deletes };
-      const sealed = sealAll(puts);
+      const sealer = new Sealer(puts);
       await database.batch(() => {
         for (const key of deletes) database.remove(key);
-        for (const [key, value] of sealed) database.put(key, value);
+        for (const [key, value] of puts) database.put(key, sealer.seal(key, value));
       });
       database.resetReadTxn();
       const taken = database.getStats().lastPageNumber - before.lastPageNumber;

@@ -13,7 +13,8 @@ import {
 import { KEY_BYTES_MAX, MARKER_KEY, type Database, type Environment } from "./environment.js";
 import type { Hold } from "./hold.js";
 import { NoRoomError, isFull, type Claim, type Room } from "./room.js";
-import { sealAll, unseal } from "./seal.js";
+import { findRun, type Run } from "./run.js";
+import { Sealer, unseal } from "./seal.js";
 
 export type Pair = readonly [key: Uint8Array, value: Uint8Array];
 
@@ -84,17 +85,28 @@ export class Tree {
    * @throws StoreWriteError when it is not known what was.
    */
   async commit(batch: Batch, claim: Claim = "owed"): Promise<void> {
+    const database = this.#database;
+    const { puts, deletes } = batch;
+    let found: Run;
     try {
-      await this.#room.make(batch, claim, this.#database);
+      found = findRun(database, puts);
+      const { behind } = found;
+      const written = behind.length === 0 ? batch : { puts: [...puts, ...behind], deletes };
+      await this.#room.make(written, claim, database);
     } catch (error) {
       throw this.#withoutRoom(error);
     }
-    const sealed = sealAll(batch.puts);
+    const { run, behind } = found;
+    const sealer = new Sealer(puts);
+    const put = ([key, value]: Pair): void => void database.put(key, sealer.seal(key, value));
     try {
       // Nothing in here may throw: LMDB would write the operations up to that point.
-      await this.#database.batch(() => {
-        for (const key of batch.deletes) this.#database.remove(key);
-        for (const [key, value] of sealed) this.#database.put(key, value);
+      await database.batch(() => {
+        for (const [key] of behind) database.remove(key);
+        for (let at = 0; at < run; at++) put(puts[at] as Pair);
+        for (const [key, sealed] of behind) database.put(key, sealed);
+        for (const key of deletes) database.remove(key);
+        for (let at = run; at < puts.length; at++) put(puts[at] as Pair);
       });
     } catch (error) {
       throw this.#explain(await causeOf(error));

@@ -86,8 +86,9 @@ export class Checkpoint {
     const { overlay } = segment;
     const wanted: number[] = [];
     for (let entry = 0; entry < overlay.size; entry++) {
-      const key = overlay.key(entry);
-      const isWanted = overlay.isDeleted(entry) ? tree.has(key) : !next.replaces(key);
+      const isWanted = overlay.isDeleted(entry)
+        ? tree.has(overlay.key(entry))
+        : !next.replaces(overlay, entry);
       if (isWanted) wanted.push(entry);
       if ((entry + 1) % TURN_KEYS_MAX === 0) await setImmediate();
     }
@@ -105,8 +106,8 @@ export class Checkpoint {
     while (at < entries.length && bytes < COMMIT_BYTES_MAX) {
       if (puts.length + deletes.length >= this.#entriesMax) break;
       const entry = entries[at++] as number;
+      if (next.replaces(overlay, entry)) continue;
       const key = overlay.key(entry);
-      if (next.replaces(key)) continue;
       const value = overlay.value(entry);
       if (value) {
         puts.push([key, value]);

@@ -42,6 +42,12 @@ export class KeyTable {
     return this.#find(key, 0, key.length, hashOf(key, 0, key.length));
   }
 
+  /** The number of another table's key here; -1 if it is not there. */
+  findLike(other: KeyTable, entry: number): number {
+    const hash = other.#field(entry, HASH);
+    return this.#find(other.#image, other.keyAt(entry), other.valueAt(entry), hash);
+  }
+
   /**
    * Puts an entry in place of the key's former one.
    *

@@ -60,10 +60,10 @@ export class Overlay implements EntryVisitor {
     return new Uint8Array(buffer, byteOffset + this.#table.valueAt(entry), bytes);
   }
 
-  /** Where the newest change of a key is in the segment. */
-  placeOf(key: Uint8Array): number | undefined {
-    const entry = this.#table.find(key);
-    return entry < 0 ? undefined : this.#table.keyAt(entry);
+  /** Where the newest change of another segment's key is in this one. */
+  placeOf(other: Overlay, entry: number): number | undefined {
+    const found = this.#table.findLike(other.#table, entry);
+    return found < 0 ? undefined : this.#table.keyAt(found);
   }
 
   /** How many keys it has, those deleted too. They are numbered from 0. */

@@ -143,11 +143,11 @@ export class Segment {
   }
 
   /**
-   * Whether a batch changes the key, other than the last one: that one can be lost to damage without the store being lost, and
-   * the key's former value then counts.
+   * Whether a batch other than the last one changes a key of another segment. The last one can be lost to damage without the
+   * store being lost, and the key's former value then counts.
    */
-  replaces(key: Uint8Array): boolean {
-    const at = this.overlay.placeOf(key);
+  replaces(other: Overlay, entry: number): boolean {
+    const at = this.overlay.placeOf(other, entry);
     return at !== undefined && at < this.#lastAt;
   }
 

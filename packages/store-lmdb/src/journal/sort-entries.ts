@@ -1,7 +1,8 @@
 /**
  * Sorts the entries of a segment by their keys, without making an object for any of them.
  *
- * A radix sort from the first byte on: it looks at each byte of a key a few times at most, whatever keys clients choose.
+ * A radix sort from the first byte on, which skips what all keys of a part begin with. It looks at each byte of a key a few
+ * times at most, whatever keys clients choose.
  */
 import type { KeyTable } from "./key-table.js";
 
@@ -38,12 +39,25 @@ export function sortEntries(entries: Uint32Array, table: KeyTable, image: Uint8A
     }
   };
 
-  /** Sorts a part whose keys have the same first `depth` bytes. */
-  const sort = (from: number, to: number, depth: number): void => {
-    if (to - from <= FEW) return sortFew(from, to, depth);
+  /** How many bytes the keys of a part have in common, of which at least `depth` are known. */
+  const commonBytes = (from: number, to: number, depth: number): number => {
+    const first = entries[from] as number;
+    let common = Number.POSITIVE_INFINITY;
+    for (let i = from + 1; i < to && common > depth; i++) {
+      const entry = entries[i] as number;
+      let at = depth;
+      while (at < common && rank(entry, at) === rank(first, at)) at++;
+      common = at;
+    }
+    return common;
+  };
+
+  /** Sorts a part whose keys have the same first `known` bytes. */
+  const sort = (from: number, to: number, known: number): void => {
+    if (to - from <= FEW) return sortFew(from, to, known);
+    const depth = commonBytes(from, to, known);
     const ends = new Uint32Array(RANKS);
     for (let i = from; i < to; i++) (ends[rank(entries[i] as number, depth)] as number)++;
-    if (ends[rank(entries[from] as number, depth)] === to - from) return sort(from, to, depth + 1);
     for (let each = 0, end = from; each < RANKS; each++)
       end = ends[each] = end + (ends[each] as number);
     spare.set(entries.subarray(from, to), from);
