@@ -3,7 +3,13 @@
  * reads it.
  */
 import { type Dot, formatDot, type NodeId, type VersionVector } from "@vclock/clock";
-import type { EventKind, Operations, PeerMessage, TracedEvent } from "@vclock/protocol";
+import {
+  type EventKind,
+  type Operations,
+  packedContainers,
+  type PeerMessage,
+  type TracedEvent,
+} from "@vclock/protocol";
 import type { Envelope, Note, ReplicaEvent } from "@vclock/replica";
 
 /** Operations of one message: how many, from which dot to which, and the key when it is one. */
@@ -63,8 +69,8 @@ export function sending(
     }
     case "pulled": {
       const [peer = ""] = peersOf(message, envelopes);
-      const { part, containers } = message;
-      return { kind: "pull-answered", peer, part, keys: containers.length };
+      const keys = packedContainers(message)?.count ?? message.containers.length;
+      return { kind: "pull-answered", peer, part: message.part, keys };
     }
     default:
       return undefined;

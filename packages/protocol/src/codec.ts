@@ -32,7 +32,8 @@ import {
 } from "./limits.js";
 import type { MessageSet } from "./message-set.js";
 import { packFrame, unpackScanned } from "./msgpack.js";
-import type { PeerFrame, PeerMessage } from "./peer-messages.js";
+import type { PeerFrame, PeerMessage, Traced } from "./peer-messages.js";
+import { decodePulled, encodeFramed } from "./pulled-frame.js";
 import { readShort, SHORT_BYTES_MAX } from "./read-short.js";
 import { scanMessage } from "./scan.js";
 import { CLIENT_REQUESTS } from "./schema-client.js";
@@ -108,7 +109,7 @@ function denialOf({ id, message, server }: ErrorReply): Denial {
  */
 export function encodePeerMessage(message: PeerMessage, stamp?: VectorClock): Uint8Array {
   const framed = stamp === undefined ? message : ({ type: "traced", stamp, message } as const);
-  return packFrame(PEER_FRAMES.encode(framed), PEER_FRAME_BYTES_MAX);
+  return packFrame(encodeFramed(framed), PEER_FRAME_BYTES_MAX);
 }
 
 /**
@@ -194,7 +195,10 @@ function errorOf({ id, message, server }: Denial): ErrorReply {
  * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but a message between servers.
  */
 export function decodePeerFrame(body: Uint8Array): PeerFrame {
-  const framed = decodeFrom(PEER_FRAMES, body, SERVER_SCAN);
+  const decode = (bytes: Uint8Array): PeerMessage | Traced =>
+    decodeFrom(PEER_FRAMES, bytes, SERVER_SCAN);
+  const framed =
+    (body.length < SHAPED_BYTES_MIN ? undefined : decodePulled(body, decode)) ?? decode(body);
   if (framed.type !== "traced") return { message: framed, stamp: undefined };
   return { message: framed.message, stamp: framed.stamp };
 }

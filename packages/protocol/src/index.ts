@@ -40,6 +40,7 @@ export {
   UnsafeIntegerError,
   UnsupportedVersionError,
 } from "./errors.js";
+export { ContainerWriter } from "./container-writer.js";
 export { FrameDecoder } from "./frame.js";
 export * from "./hello.js";
 export { checkHello, type HelloExpectation } from "./hello-check.js";
@@ -67,9 +68,11 @@ export {
 } from "./limits.js";
 export { decodeLogEntry, encodeLogEntry, type LogChange, type LogEntry } from "./log-entry.js";
 export { pack, unpack, type Plain } from "./msgpack.js";
+export { ContainerReader, packedContainers, type PackedContainers } from "./packed-containers.js";
 export { packValue } from "./pack-value.js";
 export { hashOf, partOf } from "./part-of.js";
 export * from "./peer-messages.js";
+export { packedPulled, unpackContainer } from "./pulled-frame.js";
 export { repeatedField } from "./repeated-field.js";
 export { scanStructure } from "./scan.js";
 export { needsFullRequest } from "./schema-client.js";

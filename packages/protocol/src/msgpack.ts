@@ -43,6 +43,21 @@ interface Packed extends Uint8Array {
 /** Makes room in msgpackr's buffer. */
 type Allocate = (length: number) => { readonly target: Uint8Array; readonly position: number };
 
+/** Data that is msgpack already. */
+export class RawPlain {
+  /** Too long for short messages. */
+  readonly length: number = Infinity;
+
+  constructor(readonly bytes: Uint8Array) {}
+}
+
+function packRaw({ bytes }: RawPlain, allocate: Allocate): void {
+  const { target, position } = allocate(bytes.length);
+  target.set(bytes, position);
+}
+// Before the next one, which is looked up more often: the last one comes first.
+addExtension({ Class: RawPlain, type: 2, pack: packRaw as () => Uint8Array });
+
 /** Writes bytes as msgpackr does, which looks for six other classes first. */
 function packBytes(bytes: Uint8Array, allocate: Allocate): void {
   const { length } = bytes;

@@ -1,5 +1,5 @@
 /** Messages between servers on the wire. The codes, and the order of fields and names, are the wire format: see `MESSAGES.md`. */
-import { boolean, key, list, oneOf, optional, pair, text } from "./kind.js";
+import { boolean, key, list, oneOf, optional, pair, text, type Kind } from "./kind.js";
 import { dot, node, vectorClock, versionVector } from "./kind-causal.js";
 import { RUN_BYTES_MAX, STAMP_ENTRIES_MAX } from "./limits.js";
 import { message, messageSet, type MessageSet } from "./message-set.js";
@@ -79,7 +79,7 @@ const carriedVersion = record<CarriedVersion>(
 );
 const versions = list(carriedVersion);
 
-const container = record<CarriedContainer>(
+export const CONTAINER: Kind<CarriedContainer> = record<CarriedContainer>(
   "container",
   { key, versions },
   {
@@ -87,6 +87,8 @@ const container = record<CarriedContainer>(
     decode: (items) => ({ key: key.decode(items[0]), versions: versions.decode(items[1]) }),
   },
 );
+
+export const CONTAINERS: Kind<readonly CarriedContainer[]> = list(CONTAINER);
 
 const carriedDelete = record<CarriedDelete>("carried delete", { dot, key });
 
@@ -142,7 +144,7 @@ const messages: MessageTable<PeerMessage> = {
       clock: versionVector,
       everyKey: boolean,
       cursor: optional(cursor),
-      containers: list(container),
+      containers: CONTAINERS,
       deletes: list(carriedDelete),
       floor: versionVector,
       runs: list(pair(node, run)),

@@ -51,6 +51,22 @@ describe("a server whose disk is full", () => {
     expect(cluster.update("s1", "other", "v").siblings).toBe(1);
   });
 
+  it("stays full if only probes fit: the store refuses what follows", () => {
+    const cluster = full();
+    const { world } = cluster;
+    world.pass(50);
+    world.commit("s1");
+    expect(cluster.status("s1").storeFull).toBe(false);
+    cluster.askUpdate("s1", "other", "v");
+    world.refuse("s1");
+    world.pass(900);
+    world.settle();
+    expect(cluster.status("s1").storeFull).toBe(true);
+    world.pass(100);
+    world.settle();
+    expect(cluster.status("s1").storeFull).toBe(false);
+  });
+
   it("loses nothing that came while it asked for room in vain", () => {
     const cluster = full();
     const { world } = cluster;

@@ -51,7 +51,8 @@ export class FullDisk {
     this.#retryAtMs = nowMs + RETRY_MS;
     if (this.#isFull) return;
     this.#isFull = true;
-    this.#probeAtMs = this.#retryAtMs;
+    // A probe needs little room. If a batch is refused soon after one passed, the next one waits as long as usual.
+    this.#probeAtMs = Math.max(this.#probeAtMs, this.#retryAtMs);
     outbox.note("warn", "the disk is full: updates fail, reads go on");
   }
 

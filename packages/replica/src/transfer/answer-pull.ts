@@ -7,19 +7,24 @@
  * @see SPEC.md R-3, R-4; Petersen et al. 1997, Flexible Update Propagation for Weakly Consistent Replication
  */
 import type { Dot, VersionVector } from "@vclock/clock";
-import type {
-  CarriedContainer,
-  CarriedDelete,
-  CarriedVersion,
-  Pull,
-  PullCursor,
-  Pulled,
+import {
+  type CarriedContainer,
+  type CarriedDelete,
+  type CarriedVersion,
+  ContainerWriter,
+  packedPulled,
+  type Pull,
+  type PullCursor,
+  type Pulled,
 } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { bytesOfValues, type Container, isWhole } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/index-entries.js";
+import { rangeAfter, Table, textOfKey } from "../state/keyspace.js";
+import { soundRange } from "../state/salvage.js";
 import { NextAnswer } from "./next-answer.js";
+import { addRecord } from "./packed-records.js";
 import { storedContainers } from "./stored-containers.js";
 
 /** The estimated size of a container in a reply without its key and values. */
@@ -92,6 +97,8 @@ class PullReply {
   readonly #core: Core;
   readonly #pull: Pull;
   readonly #containers: CarriedContainer[] = [];
+  /** In place of `#containers` for a server that has nothing: it gets them as they are on disk. */
+  readonly #packed: ContainerWriter | undefined;
   readonly #keys = new Set<string>();
   readonly #deletes: CarriedDelete[] = [];
   #looked = 0;
@@ -101,10 +108,15 @@ class PullReply {
   constructor(core: Core, pull: Pull) {
     this.#core = core;
     this.#pull = pull;
+    if (pull.clock.size === 0) this.#packed = new ContainerWriter();
   }
 
   get since(): VersionVector {
     return this.#pull.since;
+  }
+
+  get isPacked(): boolean {
+    return this.#packed !== undefined;
   }
 
   get isFull(): boolean {
@@ -134,7 +146,20 @@ class PullReply {
           }));
     this.#isWhole &&= isWhole(versions);
     this.#bytes += CONTAINER_OVERHEAD_BYTES + key.length + bytesOfValues(versions);
-    this.#containers.push({ key, versions });
+    if (this.#packed === undefined) this.#containers.push({ key, versions });
+    else this.#packed.add({ key, versions });
+  }
+
+  /** Adds a container as the store has it. @param record `undefined` for a damaged one */
+  addStored(storeKey: Uint8Array, record: Uint8Array | undefined): void {
+    const valueBytes = this.#packed && record && addRecord(this.#packed, storeKey, record);
+    if (valueBytes === undefined) {
+      const key = textOfKey(storeKey);
+      this.add(key, this.#core.state.durableContainer(key));
+      return;
+    }
+    this.#looked++;
+    this.#bytes += CONTAINER_OVERHEAD_BYTES + storeKey.length - 1 + valueBytes;
   }
 
   addDelete(dot: Dot, key: string): void {
@@ -143,15 +168,14 @@ class PullReply {
 
   end(part: Pulled["part"], clock: VersionVector, everyKey = false, cursor?: PullCursor): Pulled {
     const { durable, identity } = this.#core.state;
-    return {
-      type: "pulled",
+    const reply = {
+      type: "pulled" as const,
       request: this.#pull.request,
       // The receiver would take a damaged value for superseded.
       part: this.#isWhole ? part : "refused",
       clock,
       everyKey,
       cursor,
-      containers: this.#containers,
       deletes: this.#deletes,
       // A server that got every key got no deletes: to those that pull from it, all deletes before `clock` are forgotten.
       floor: everyKey ? clock : durable.floor,
@@ -159,16 +183,37 @@ class PullReply {
       retired: [...identity.retired],
       closed: identity.closed,
     };
+    return this.#packed === undefined
+      ? { ...reply, containers: this.#containers }
+      : packedPulled(reply, this.#packed.finish());
   }
 }
 
 /** Every key, in order. */
 function walkKeys(core: Core, reply: PullReply, cursor: PullCursor): Pulled {
+  if (reply.isPacked) return walkRecords(core, reply, cursor);
   let key = cursor.key;
   for (const [next, container] of storedContainers(core.store, cursor.key)) {
     if (reply.isFull) return reply.end("chunk", cursor.until, true, { ...cursor, key });
     key = next;
     reply.add(next, container ?? core.state.durableContainer(next));
+  }
+  return reply.end(cursor.key === undefined ? "whole" : "pass", cursor.until, true);
+}
+
+/** The same for a server that has nothing. */
+function walkRecords(core: Core, reply: PullReply, cursor: PullCursor): Pulled {
+  let last: Uint8Array | undefined;
+  for (const [storeKey, record] of soundRange(
+    core.store,
+    rangeAfter(Table.containers, cursor.key),
+  )) {
+    if (reply.isFull) {
+      const key = last === undefined ? cursor.key : textOfKey(last);
+      return reply.end("chunk", cursor.until, true, { ...cursor, key });
+    }
+    last = storeKey;
+    reply.addStored(storeKey, record);
   }
   return reply.end(cursor.key === undefined ? "whole" : "pass", cursor.until, true);
 }

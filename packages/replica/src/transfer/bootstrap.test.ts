@@ -211,8 +211,8 @@ describe("the index of what a server is filled with (R-4)", () => {
       parts.push(versions.length - indexed);
       indexed = versions.length;
     }
-    expect(Math.max(...parts)).toBe(4);
-    expect(parts.length).toBeGreaterThanOrEqual(25);
+    expect(Math.max(...parts)).toBe(8);
+    expect(parts.length).toBeGreaterThanOrEqual(13);
     expect(indexedEarly > 0).toBe(when !== "after the containers");
     world.heal();
     expectEqual(cluster);

@@ -6,7 +6,16 @@
  *
  * @see SPEC.md R-4
  */
-import type { CarriedContainer, CarriedVersion, Pulled } from "@vclock/protocol";
+import {
+  type CarriedContainer,
+  type CarriedVersion,
+  ContainerReader,
+  ContainerWriter,
+  type PackedContainers,
+  packedContainers,
+  type Pulled,
+  unpackContainer,
+} from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { countConflict, tellConflict } from "../state/conflicts.js";
 import type { Container } from "../state/container.js";
@@ -16,8 +25,9 @@ import { expiryEntries } from "../state/expiry-changes.js";
 import { BOOTSTRAP_MARK, Table, tableRange, textKey } from "../state/keyspace.js";
 import type { StorePut } from "../state/raw-writes.js";
 import { encodeBootstrapMark } from "../state/records.js";
-import { expiryOf } from "../values/stored-value.js";
+import { mayExpire } from "../values/stored-value.js";
 import { GatheredIndex } from "./gathered-index.js";
+import { recordIn } from "./packed-records.js";
 
 /**
  * Keys come in order, and so their dots in any: written at once, each entry of the index would change a page of its own. So entries
@@ -25,7 +35,7 @@ import { GatheredIndex } from "./gathered-index.js";
  */
 const GATHERED_REPLIES = 64;
 /** How many entries of the index a batch has for each key that it may have. */
-const ENTRIES_FOR_KEY = 2;
+const ENTRIES_FOR_KEY = 4;
 
 const MARK_KEY: Uint8Array = textKey(Table.meta, BOOTSTRAP_MARK);
 
@@ -57,19 +67,19 @@ export class Bootstrap {
    *
    * @param isFirstPass no key comes twice in it, and all of it is on disk when the next pass begins
    */
-  put({ containers, deletes }: Pick<Pulled, "containers" | "deletes">, isFirstPass: boolean): void {
+  put(reply: Pulled, isFirstPass: boolean): void {
     const { state } = this.#core;
     if (isFirstPass) {
-      this.#putNew(containers);
+      this.#putNew(reply);
     } else {
-      for (const { key, versions } of containers) {
+      for (const { key, versions } of reply.containers) {
         const before = state.container(key);
         const after = whole(versions);
         state.setContainer(key, before, after);
         tellConflict(this.#core, key, before, after);
       }
     }
-    for (const { dot, key } of deletes) state.rememberDelete(dot, key);
+    for (const { dot, key } of reply.deletes) state.rememberDelete(dot, key);
   }
 
   /** The next pass looks for the containers of the first in the index. */
@@ -94,19 +104,31 @@ export class Bootstrap {
   }
 
   /** The containers are written now, their entries in the index when there are enough of them. */
-  #putNew(containers: readonly CarriedContainer[]): void {
+  #putNew(reply: Pulled): void {
     const { state } = this.#core;
     const counts = { ...state.open };
     const entries: StorePut[] = [];
-    for (const { key, versions } of containers) {
+    const others: CarriedContainer[] = [];
+    const { bytes } = packedContainers(reply) ?? packed(reply.containers);
+    const records = bytes.slice();
+    const reader = new ContainerReader(bytes);
+    for (let start = reader.at; reader.next(); start = reader.at) {
+      const isSingle = reader.versions === 1;
+      while (reader.nextVersion());
+      if (isSingle && reader.valueEnd > reader.valueStart && !mayExpire(reader.tag)) {
+        const entry = recordIn(records, reader);
+        entries.push(entry);
+        this.#index.add(reader, entry[0]);
+        counts.keys++;
+      } else others.push(unpackContainer(bytes.subarray(start, reader.at)));
+    }
+    assert(reader.isWhole, () => "a container was skipped");
+    for (const { key, versions } of others) {
       if (versions.length === 0) continue;
       const container = whole(versions);
       const storeKey = textKey(Table.containers, key);
-      entries.push([storeKey, encodeContainer(container)]);
-      for (const { dot, value } of container) {
-        this.#index.add(dot, storeKey);
-        if (expiryOf(value) !== undefined) entries.push(...expiryEntries(key, [{ dot, value }]));
-      }
+      entries.push([storeKey, encodeContainer(container)], ...expiryEntries(key, container));
+      for (const { dot } of container) this.#index.add(dot, storeKey);
       counts.keys++;
       countConflict(counts, key, [], container);
       tellConflict(this.#core, key, [], container);
@@ -116,6 +138,13 @@ export class Bootstrap {
     const gatheredBytesMax = GATHERED_REPLIES * this.#core.tuning.pullBytesMax;
     if (this.#index.gatheredBytes >= gatheredBytesMax) this.#index.release();
   }
+}
+
+/** The containers of a short reply, or one of a server that packs them otherwise. */
+function packed(containers: readonly CarriedContainer[]): PackedContainers {
+  const writer = new ContainerWriter();
+  for (const container of containers) writer.add(container);
+  return writer.finish();
 }
 
 /** Removes a part of what an abandoned bootstrap transfer left. Called while no batch is out. @returns whether that was all. */

@@ -23,7 +23,7 @@ class Run {
   #keys = new Uint8Array(KEY_BYTES_FIRST);
   readonly #ends: number[] = [];
   /** The places of the entries by their counters, and how many of them were taken. */
-  #order = new Uint32Array(0);
+  #order: Uint32Array = new Uint32Array(0);
   #taken = 0;
 
   constructor(node: NodeId) {
@@ -50,8 +50,7 @@ class Run {
 
   sort(): void {
     const counters = this.#counters;
-    this.#order = Uint32Array.from(counters.keys());
-    this.#order.sort((a, b) => (counters[a] as number) - (counters[b] as number));
+    this.#order = placesInOrder(counters);
     this.next = counters[this.#order[0] as number] as number;
   }
 
@@ -64,6 +63,31 @@ class Run {
     this.next = this.#counters[this.#order[this.#taken] ?? Infinity] ?? Infinity;
     return [dotKey(Table.versions, dot), key];
   }
+}
+
+/** The places of at most {@link RUN_ENTRIES_MAX} counters, in order of these. */
+function placesInOrder(counters: readonly number[]): Uint32Array {
+  let least = Infinity;
+  let greatest = 0;
+  for (const counter of counters) {
+    least = Math.min(least, counter);
+    greatest = Math.max(greatest, counter);
+  }
+  const places = new Uint32Array(counters.length);
+  if ((greatest - least + 1) * RUN_ENTRIES_MAX > Number.MAX_SAFE_INTEGER) {
+    for (let at = 0; at < places.length; at++) places[at] = at;
+    return places.sort((a, b) => (counters[a] as number) - (counters[b] as number));
+  }
+  // Numbers are sorted several times as fast without a function that compares them. So each has counter and place.
+  const numbers = new Float64Array(counters.length);
+  for (let at = 0; at < numbers.length; at++)
+    numbers[at] = ((counters[at] as number) - least) * RUN_ENTRIES_MAX + at;
+  numbers.sort();
+  for (let at = 0; at < places.length; at++) {
+    const number = numbers[at] as number;
+    places[at] = number - Math.floor(number / RUN_ENTRIES_MAX) * RUN_ENTRIES_MAX;
+  }
+  return places;
 }
 
 export class GatheredIndex {

@@ -28,7 +28,7 @@ function source() {
   return { made, state, next };
 }
 
-it("prepares a part once, and sends it under the number of the question (R-4)", () => {
+it("prepares a part once, for the next question (R-4)", () => {
   const { made, next } = source();
   next.answer("s2", question(1, "a"));
   expect(next.isWanted).toBe(true);
@@ -36,7 +36,7 @@ it("prepares a part once, and sends it under the number of the question (R-4)", 
   next.prepare();
   expect(next.isWanted).toBe(false);
   expect(made).toEqual(["b", "c"]);
-  expect(next.answer("s2", question(7, "b"))).toMatchObject({ request: 7, cursor: { key: "c" } });
+  expect(next.answer("s2", question(2, "b"))).toMatchObject({ request: 2, cursor: { key: "c" } });
   expect(made).toEqual(["b", "c"]);
 });
 
@@ -45,6 +45,7 @@ it("answers other questions anew (R-4)", () => {
   for (const [peer, pull] of [
     ["s3", question(2, "b")],
     ["s2", question(2, "x")],
+    ["s2", question(3, "b")],
     ["s2", { ...question(2, "b"), clock: until }],
     ["s2", { ...question(2, "b"), since: until }],
     ["s2", { ...question(2, "b"), cursor: { until: none, key: "b", dot: undefined } }],

@@ -44,9 +44,7 @@ export class NextAnswer {
     const prepared = peer === this.#peer && isSame(pull, this.#pull) ? this.#reply : undefined;
     if (prepared !== undefined && !this.#isCurrent) this.#rest = QUESTIONS_RESTED;
     const reply =
-      prepared !== undefined && this.#isCurrent
-        ? { ...prepared, request: pull.request }
-        : this.#answer(this.#core, pull);
+      prepared !== undefined && this.#isCurrent ? prepared : this.#answer(this.#core, pull);
     this.#expect(peer, pull, reply);
     return reply;
   }
@@ -68,7 +66,8 @@ export class NextAnswer {
     this.#cut = durable;
     this.#identity = identity;
     if (this.#rest > 0) this.#rest--;
-    else if (part === "chunk" && everyKey) this.#pull = { ...pull, cursor };
+    else if (part === "chunk" && everyKey)
+      this.#pull = { ...pull, request: pull.request + 1, cursor };
   }
 
   get #isCurrent(): boolean {
@@ -77,11 +76,12 @@ export class NextAnswer {
   }
 }
 
-/** Whether a question is the expected one, whatever its number. */
-function isSame({ clock, since, cursor }: Pull, expected: Pull | undefined): boolean {
+/** Whether a question is the expected one. */
+function isSame({ request, clock, since, cursor }: Pull, expected: Pull | undefined): boolean {
   return (
     cursor !== undefined &&
     expected?.cursor !== undefined &&
+    request === expected.request &&
     cursor.key === expected.cursor.key &&
     cursor.dot === undefined &&
     cursor.until.equals(expected.cursor.until) &&

@@ -4,7 +4,12 @@
  * @see SPEC.md R-3, R-4
  */
 import type { VersionVector } from "@vclock/clock";
-import type { PullCursor, Pulled, TransferStatus } from "@vclock/protocol";
+import {
+  packedContainers,
+  type PullCursor,
+  type Pulled,
+  type TransferStatus,
+} from "@vclock/protocol";
 import type { Member } from "../members/member.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
@@ -100,8 +105,11 @@ export class Pull {
     this.#patienceMs = this.#bounded(2 * (this.#core.nowMs - askedAtMs));
     this.everyKey ||= reply.everyKey;
     this.floor = this.floor.merge(reply.floor);
-    this.#keysReceived += reply.containers.length;
-    for (const { versions } of reply.containers) this.#bytesReceived += bytesOfValues(versions);
+    const packed = packedContainers(reply);
+    this.#keysReceived += packed?.count ?? reply.containers.length;
+    if (packed !== undefined) this.#bytesReceived += packed.valueBytes;
+    else
+      for (const { versions } of reply.containers) this.#bytesReceived += bytesOfValues(versions);
     return true;
   }
 

@@ -78,9 +78,14 @@ function read(value: Value): Interpreted | undefined {
   return { type: "part", expiry, part: { sum: number, recent } };
 }
 
+/** Whether values with this tag can expire. */
+export function mayExpire(tag: number): boolean {
+  return tag === TAG;
+}
+
 /** Cheap for ordinary values: every change of a key asks. */
 export function expiryOf(value: Value): Expiry | undefined {
-  return value.tag === TAG ? interpret(value)?.expiry : undefined;
+  return mayExpire(value.tag) ? interpret(value)?.expiry : undefined;
 }
 
 /** The content of a msgpack value; `undefined` for any other value, and for bytes that are no msgpack. */

@@ -40,6 +40,8 @@ export const CLIENTS: readonly Canary[] = [
     breaks: "P-5",
     what: "Answers reads at `quorum` and `all` like those at `one`.",
     system: requests.READS_ALONE,
+    simulator: 33,
+    outside: 35,
   },
   {
     name: "quorum reads that do not catch up",

@@ -59,7 +59,7 @@ export const DISKS: readonly Canary[] = [
     breaks: "I-10",
     what: "Writes some clocks without their last entry.",
     system: disks.CLOCK_BACK,
-    outside: 11,
+    outside: 93,
   },
   {
     name: "delete horizon not written",

@@ -10,7 +10,7 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "trap: operations applied as they arrive",
     what: "Applies an operation before those on which it depends.",
     system: operations.OUT_OF_ORDER,
-    outside: 14,
+    outside: 15,
   },
   {
     name: "superseded versions kept",
@@ -93,7 +93,7 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "P-3",
     what: "Gets all keys of the source, and keeps its other keys.",
     system: pulls.NOT_EVERY_KEY,
-    simulator: 31,
+    simulator: 47,
     outside: 47,
   },
   {
