@@ -47,6 +47,12 @@ export interface CallOptions {
   readonly onFailure: (failure: DialFailure, weaker: Protection | undefined) => void;
 }
 
+const NOT_VCLOCK: Refusal = {
+  type: "refusal",
+  code: "unknown-member",
+  message: "This port does not use vclock's protocol. It may be an HTTP port.",
+};
+
 export class Call {
   readonly #options: CallOptions;
   readonly #connection: Connection;
@@ -73,7 +79,8 @@ export class Call {
         if (this.#announcement === undefined) this.#hearHello(body);
         else this.#hearChallenge(body, this.#announcement);
       },
-      onClosed: ({ reason }) => this.#closed(reason),
+      onClosed: ({ reason, fault }) =>
+        fault === "garbage" ? this.#fail(reason, NOT_VCLOCK) : this.#closed(reason),
     });
     const at = formatAddress(member.host, member.port);
     this.#timer = setTimeout(

@@ -26,7 +26,6 @@ describe("judgeCaller", () => {
   it.each<[string, Hello, string]>([
     ["a client", client, "client"],
     ["an earlier member", fromS1, "peer"],
-    ["a later member, whom this one dials", helloOf(selfOf("s3")), "role"],
     ["another version", { ...client, version: 2 }, "version"],
     ["another cluster's client", { ...client, cluster: "d" }, "cluster"],
     ["another cluster's server", { ...fromS1, cluster: "d" }, "cluster"],
@@ -75,4 +74,12 @@ it("advice about missing protection names it", () => {
   ).toContain("To do: give that server a certificate for its name");
   expect(explain(TLS_REQUIRED)).toContain("To do: give both servers certificates");
   expect(told("Expected s3 at this address, but s2 answered.")).toContain("members list");
+});
+
+it("advice about a second server of one name is not that about too many clients", () => {
+  const told = (message: string) => explain({ type: "refusal", code: "busy", message });
+  expect(told("s3 is already running as s3~a at 127.0.0.1:9, and answers s2.")).toContain(
+    "To do: stop one of the two",
+  );
+  expect(told("This server has 9 clients, which is its limit.")).toContain("limits.clientsMax");
 });

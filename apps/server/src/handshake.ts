@@ -46,19 +46,20 @@ const ADVICE: Readonly<Record<Refusal["code"], string>> = {
   stopping: "try again",
 };
 
-/** Missing protection has no code of its own, which servers of the first release would not know. So the sentence tells. */
-const PROTECTION_ADVICE: readonly (readonly [sentence: RegExp, advice: string])[] = [
+/** These have no code of their own, which servers of the first release would not know. So the sentence tells. */
+const SENTENCE_ADVICE: readonly (readonly [sentence: RegExp, advice: string])[] = [
   [/knows the cluster's secret/, "give both servers the same cluster secret"],
   [
     /shown a certificate/,
     "give that server a certificate for its name, signed by the authority in tls.ca, or give all servers a cluster secret",
   ],
   [/(?:does not use|requires) TLS/, "give both servers certificates"],
+  [/is already running as/, "stop one of the two, or give it another name in the members list"],
 ];
 
 /** The message of a refusal, and what to do about it. */
 export function explain({ code, message }: Refusal): string {
-  const [, advice = ADVICE[code]] = PROTECTION_ADVICE.find(([each]) => each.test(message)) ?? [];
+  const [, advice = ADVICE[code]] = SENTENCE_ADVICE.find(([each]) => each.test(message)) ?? [];
   return `${message} To do: ${advice}`;
 }
 
@@ -76,14 +77,7 @@ export function helloOf(self: Self): ServerHello {
 
 /** Judges the first frame of a connection that was accepted. */
 export function judgeCaller(self: Self, hello: Hello): Verdict {
-  const verdict = judge(self, hello, { roles: ["client", "server"] });
-  if (verdict.type === "peer" && dials(self, verdict.peer.name)) {
-    return refuse(
-      "role",
-      `${verdict.peer.name} must not dial ${self.name}: ${self.name} dials ${verdict.peer.name}.`,
-    );
-  }
-  return verdict;
+  return judge(self, hello, { roles: ["client", "server"] });
 }
 
 /** Judges the answer of a server that was dialled as `dialled`. */

@@ -32,8 +32,8 @@ export interface ListenerParts {
   readonly hasRoom: () => boolean;
   readonly onClient: (connection: Connection, guest: Guest) => void;
   readonly onPeer: (connection: Connection, peer: PeerIdentity, trusted: Trusted) => void;
-  /** Returns which other process has the peer's name and still answers. May take as long as a peer may be silent. */
-  readonly holderOf: (peer: PeerIdentity) => Promise<string | undefined>;
+  /** Returns why a peer is rejected, if it is. May take as long as a peer may be silent. */
+  readonly refusalOf: (peer: PeerIdentity) => Promise<Refusal | undefined>;
 }
 
 /** How long sending a refusal may take. */
@@ -161,15 +161,16 @@ export class Listener {
   }
 
   async #admitPeer(connection: Connection, peer: PeerIdentity, trusted: Trusted): Promise<void> {
-    const holder = connection.isClosed ? undefined : await this.#parts.holderOf(peer);
+    const refusal = connection.isClosed ? undefined : await this.#parts.refusalOf(peer);
     if (this.#closing) connection.destroy("this server stops");
     if (connection.isClosed) return;
-    if (holder === undefined) {
+    if (refusal === undefined) {
       connection.send(encodeHello(helloOf(this.#parts.self())));
       this.#parts.onPeer(connection, peer, trusted);
     } else {
-      const message = `${peer.name} is already running as ${holder}, and answers ${this.#parts.self().name}.`;
-      this.#refuse(connection, { type: "refusal", code: "busy", message }, peer.node);
+      // Servers have no limit on peers.
+      const why = refusal.code === "busy" ? "name-taken" : undefined;
+      this.#refuse(connection, refusal, peer.node, why);
     }
   }
 

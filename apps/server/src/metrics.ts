@@ -15,6 +15,7 @@ const COUNTS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000];
 export type RefusalReason =
   | "garbage"
   | "hello-timeout"
+  | "name-taken"
   | "too-many-clients"
   | "too-many-strangers"
   | "slow-reader"

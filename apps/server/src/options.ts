@@ -38,7 +38,10 @@ export interface ServerOptions {
   readonly cluster?: string;
   /** Which of the members this one is. */
   readonly name: string;
-  /** All members, this one included, in the same order at each server: of two members, the earlier dials the later. */
+  /**
+   * All members, this one included, in the same order at each server. Of two members, the earlier dials the later. If it cannot reach it,
+   * the later one dials.
+   */
   readonly members: readonly Member[];
   /** The port for clients and peers: by default 127.0.0.1 and this member's port. */
   readonly listen?: Address;

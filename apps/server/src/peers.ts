@@ -1,9 +1,12 @@
 /** The other servers: one connection to each, reconnected whenever it is lost. */
+import type { NodeId } from "@vclock/clock";
 import {
   PEER_FRAME_BYTES_MAX,
   encodePeerMessage,
   decodePeerFrame,
   type PeerMessage,
+  type Refusal,
+  type ServerStatus,
 } from "@vclock/protocol";
 import type { Envelope, Input } from "@vclock/replica";
 import { Backoff } from "./backoff.js";
@@ -36,6 +39,8 @@ export interface PeersParts {
   readonly log: Log;
   readonly complaints: Complaints;
   readonly put: (input: Input) => void;
+  /** `undefined` before the start. */
+  readonly status: () => ServerStatus | undefined;
   /** Called if another process has this server's name; this one must end. */
   readonly onNameTaken: (error: NameTakenError) => void;
   /** `undefined`: nothing is traced. */
@@ -44,6 +49,8 @@ export interface PeersParts {
 
 /** A peer that has not connected for this long is logged. */
 const OVERDUE_MS = 10_000;
+/** The pause before the next call to a peer that accepts none from this server. */
+const UNWANTED_MS = 10_000;
 /** Messages after which a peer may wait for this server's answer. */
 const QUESTIONS: ReadonlySet<PeerMessage["type"]> = new Set(["operations", "askClock", "forward"]);
 
@@ -53,6 +60,8 @@ export class Peers {
   #sweep: NodeJS.Timeout | undefined;
   #stopped = false;
   readonly #quiet = new Quiet();
+  /** Since when others reject this server because another one has its name. */
+  #takenSinceMs: number | undefined;
 
   constructor(parts: PeersParts) {
     this.#parts = parts;
@@ -66,9 +75,12 @@ export class Peers {
     }
   }
 
-  /** Dials the peers that this server is responsible for, and watches for silence. */
+  /** Dials the later members, and watches for silence. */
   start(): void {
-    for (const link of this.#links.values()) this.#call(link);
+    for (const link of this.#links.values()) {
+      link.downSinceMs = this.#parts.now();
+      if (link.dialsIt) this.#call(link);
+    }
     this.#parts.trust.secrets?.onChange(() => this.#proveAgain());
     this.#sweep = setInterval(
       () => this.#listenForSilence(),
@@ -76,8 +88,21 @@ export class Peers {
     );
   }
 
-  /** Adds a connection after both hellos. It replaces an earlier one to the same peer. */
-  admit(connection: Connection, peer: PeerIdentity, { secrets, lack }: Trusted): void {
+  /** Adds a connection that a peer has made, after both hellos. */
+  accept(connection: Connection, peer: PeerIdentity, trusted: Trusted): void {
+    const link = this.#links.get(peer.name);
+    if (link?.dialsIt === true && link.lastFailure !== undefined) {
+      const at = addressOf(link);
+      this.#parts.log.info(
+        { event: "peer-address", peer: peer.name, at, reason: link.lastFailure },
+        `${peer.name} has connected itself. This server has not reached it at ${at}: if that address is wrong, correct it in the members list`,
+      );
+    }
+    this.#admit(connection, peer, trusted);
+  }
+
+  /** Adds a connection. It replaces an earlier one to the same peer. */
+  #admit(connection: Connection, peer: PeerIdentity, { secrets, lack }: Trusted): void {
     const link = this.#links.get(peer.name);
     if (link === undefined || this.#stopped) {
       connection.destroy("not wanted");
@@ -90,6 +115,7 @@ export class Peers {
     }
     link.giveUp?.();
     link.giveUp = undefined;
+    this.#takenSinceMs = undefined;
     link.connection = connection;
     link.node = peer.node;
     link.secrets = secrets;
@@ -125,16 +151,33 @@ export class Peers {
   }
 
   /**
-   * Returns which other process has the name of a connecting peer, if any. A second server of one name, with its own folder,
-   * must not replace the first.
+   * Returns why a connecting peer is rejected, if it is.
    *
-   * The connected one must answer after this call, because earlier messages may still have been in the socket. If it falls
-   * silent or disconnects, the name is free.
+   * A second server of one name, with its own folder, must not replace the first. The connected one must answer after this call,
+   * because earlier messages may still have been in the socket. If it falls silent or disconnects, the name is free.
+   *
+   * A later member may connect if this server cannot reach it. One with a new id may not: it could be anywhere, and the member
+   * whose place it would take may only be away.
    */
-  async holderOf({ name, node }: PeerIdentity): Promise<string | undefined> {
+  async refusalOf({ name, node }: PeerIdentity): Promise<Refusal | undefined> {
     const link = this.#links.get(name);
-    const holder = link?.connection;
-    if (link === undefined || holder === undefined || link.node === node) return undefined;
+    if (link === undefined) return undefined;
+    const self = this.#parts.name;
+    const holder = await this.#holderOf(link, node);
+    if (holder !== undefined) {
+      const message = `${name} is already running as ${holder}, and answers ${self}.`;
+      return { type: "refusal", code: "busy", message };
+    }
+    if (!link.dialsIt) return undefined;
+    const known = this.#parts.status()?.peers.find((peer) => peer.name === name)?.node ?? node;
+    if (link.connection === undefined && known === node) return undefined;
+    const message = `${name} must not dial ${self}: ${self} dials ${name} at ${addressOf(link)}.`;
+    return { type: "refusal", code: "role", message };
+  }
+
+  async #holderOf(link: Link, node: NodeId): Promise<string | undefined> {
+    const { connection: holder } = link;
+    if (holder === undefined || link.node === node) return undefined;
     const calledAtMs = this.#parts.now();
     while (link.connection === holder) {
       if (link.heardAtMs - calledAtMs > this.#parts.silenceMs / 2) {
@@ -218,7 +261,7 @@ export class Peers {
   }
 
   #call(link: Link): void {
-    if (!link.dialsIt || this.#stopped || link.connection !== undefined) return;
+    if (this.#stopped || link.connection !== undefined) return;
     link.giveUp = dial({
       self: this.#parts.self(),
       member: link.member,
@@ -226,18 +269,25 @@ export class Peers {
       trust: this.#parts.trust,
       onUp: ({ connection, peer, trusted }) => {
         link.giveUp = undefined;
-        this.admit(connection, peer, trusted);
+        this.#admit(connection, peer, trusted);
       },
       onFailure: (failure) => {
         this.#failed(link, failure);
-        this.#callLater(link);
+        // It connects itself, or its list must change first. Its log has each call.
+        this.#callLater(link, failure.refusal?.code === "role" ? UNWANTED_MS : undefined);
       },
     });
   }
 
-  #callLater(link: Link): void {
-    if (!link.dialsIt || this.#stopped) return;
-    const timer = setTimeout(() => this.#call(link), link.backoff.next());
+  /** An earlier member that runs would have called at least twice by then. It may have a wrong address for this server. */
+  #mayCall({ dialsIt, downSinceMs }: Link): boolean {
+    return dialsIt || this.#parts.now() - downSinceMs >= 2 * this.#parts.limits.backoffMaxMs;
+  }
+
+  #callLater(link: Link, pauseMs = link.backoff.next()): void {
+    link.giveUp = undefined;
+    if (!this.#mayCall(link) || this.#stopped) return;
+    const timer = setTimeout(() => this.#call(link), pauseMs);
     link.giveUp = () => clearTimeout(timer);
   }
 
@@ -245,20 +295,36 @@ export class Peers {
   #failed(link: Link, { reason, refusal }: DialFailure): void {
     // Servers have no limit on peers, so `busy` means that the name is taken.
     if (refusal?.code === "busy") {
-      const hint = `give this server another name in the members list, or stop the other server first`;
-      this.#parts.onNameTaken(new NameTakenError(reason, { hint }));
+      this.#nameTaken(reason);
       return;
     }
     if (link.lastFailure === reason) return;
     link.lastFailure = reason;
-    const { name, host, port } = link.member;
-    const at = formatAddress(host, port);
+    const { name } = link.member;
+    const at = addressOf(link);
     const fields = { event: "dial-failed", peer: name, at, reason };
     if (refusal === undefined) {
       this.#parts.log.info(fields, `cannot reach ${name} at ${at}: ${reason}. Retrying`);
     } else {
       const told = explain({ ...refusal, message: reason });
       this.#parts.log.warn({ ...fields, code: refusal.code }, `rejected ${name} at ${at}: ${told}`);
+    }
+  }
+
+  /**
+   * Waits while the other server may be stopping, if this one does not serve clients yet. After some seconds it gives up: the other
+   * one may restart much later, and must find its name free.
+   */
+  #nameTaken(reason: string): void {
+    const { now, limits, status, log, onNameTaken } = this.#parts;
+    const isFirst = this.#takenSinceMs === undefined;
+    this.#takenSinceMs ??= now();
+    const hasTime = now() - this.#takenSinceMs < 2 * limits.stopGraceMs;
+    if (!hasTime || status()?.phase === "serving") {
+      const hint = `give this server another name in the members list, or stop the other server first`;
+      onNameTaken(new NameTakenError(reason, { hint }));
+    } else if (isFirst) {
+      log.warn({ event: "name-taken", reason }, `${reason} Waiting until that server stops`);
     }
   }
 
@@ -292,6 +358,7 @@ export class Peers {
       if (link.connection !== undefined && now - link.heardAtMs > this.#parts.silenceMs) {
         link.connection.destroy(`no message for ${now - link.heardAtMs} ms`);
       } else if (link.connection === undefined) {
+        if (link.giveUp === undefined && this.#mayCall(link)) this.#call(link);
         this.#overdue(link, now);
       }
     }
@@ -306,4 +373,8 @@ export class Peers {
       `no connection from ${name} for ${Math.round((now - link.downSinceMs) / 1_000)} s. Check that it is running, and that its members list is the same`,
     );
   }
+}
+
+function addressOf({ member: { host, port } }: Link): string {
+  return formatAddress(host, port);
 }

@@ -32,6 +32,8 @@ import { Trust } from "./trust/trust.js";
 const PEERS_MS = 500;
 /** How long sending the last messages may take. */
 const GOODBYE_MS = 500;
+/** Closing the store takes longer only after many updates. */
+const CLOSE_MS = 1_000;
 /** A batch that takes longer than this makes the server unhealthy. A slow disk may need a while for a large one. */
 const WRITE_ILL_MS = 60_000;
 
@@ -108,6 +110,7 @@ export class Server {
       members,
       trust,
       silenceMs: tuning.silenceMs,
+      status: () => this.#currentStatus(),
       onNameTaken: (error) => this.#fail(error),
       tracer: this.#tracer,
     });
@@ -118,8 +121,8 @@ export class Server {
       access,
       hasRoom: () => !this.#clients.isFull,
       onClient: (connection, guest) => this.#clients.admit(connection, guest),
-      onPeer: (...peer) => this.#peers.admit(...peer),
-      holderOf: (peer) => this.#peers.holderOf(peer),
+      onPeer: (...peer) => this.#peers.accept(...peer),
+      refusalOf: (peer) => this.#peers.refusalOf(peer),
     });
     this.#admin =
       settings.admin &&
@@ -220,11 +223,16 @@ export class Server {
     this.#listener.close();
     this.#clients.failWaiting("this server stops");
     this.#page.client.failAll("this server stops");
+    const slow = setTimeout(() => {
+      const what = "still writing the latest updates from the journal to the data file";
+      this.#log.info({ event: "closing-store" }, what);
+    }, CLOSE_MS);
     await Promise.all([
       this.#clients.dismiss("this server stops", GOODBYE_MS),
       this.#peers.stop(GOODBYE_MS),
       this.#life?.close(),
     ]);
+    clearTimeout(slow);
     this.#log.info({ event: "stopped" }, "stopped");
     this.#finish(reason);
   }

@@ -3,12 +3,14 @@ import { nodeId } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { NameTakenError } from "../src/errors.js";
 import { startServer } from "../src/start-server.js";
-import { TestCluster } from "./support/cluster.js";
+import { startMember, TestCluster } from "./support/cluster.js";
 import { dialAs, serverHello } from "./support/fake-peer.js";
+import { collectLog } from "./support/log-lines.js";
+import { waitFor } from "./support/wait-for.js";
 
 describe("a second server of one name, with an empty folder", () => {
   it("ends with an error that names the first, which stays", async () => {
-    const cluster = await TestCluster.start(3, { onDisk: true });
+    const cluster = await TestCluster.start(3, { onDisk: true, limits: { stopGraceMs: 500 } });
     const first = cluster.server("s2");
     const { node } = first;
     await (await cluster.client("s2")).update("k", "v");
@@ -28,6 +30,20 @@ describe("a second server of one name, with an empty folder", () => {
       up: true,
     });
     expect(await (await cluster.client("s2")).texts("k")).toEqual(["v"]);
+  });
+
+  it("serves no clients while the first runs, and takes its place as soon as that stops", async () => {
+    const cluster = await TestCluster.start(3, { onDisk: true });
+    await (await cluster.client("s2")).update("k", "v");
+    const { log, lines } = collectLog("s2");
+    const options = { ...cluster.optionsOf("s2"), dataDir: null, listen: { port: 0 }, log };
+    const second = await startMember("s2", options);
+    const line = await waitFor("the log", () => lines.find(({ event }) => event === "name-taken"));
+    expect(line["msg"]).toContain(cluster.server("s2").node);
+    expect(second.status().phase).toBe("catching-up");
+    await cluster.stopOne("s2");
+    await second.untilServing();
+    await waitFor("its connections", () => second.status().peers.every(({ up }) => up));
   });
 
   it("takes the place of the first when that has gone", async () => {

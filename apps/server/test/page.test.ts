@@ -75,7 +75,12 @@ describe("reading and writing", () => {
       members: [
         { name: "s1", isSelf: true, status: { node: s1.node } },
         { name: "s2", isSelf: false, page: `http://127.0.0.1:${s2.adminPort}/`, status: {} },
-        { name: "s3", isSelf: false, why: "s3 is not running", isConnected: false },
+        {
+          name: "s3",
+          isSelf: false,
+          why: expect.stringMatching(/^s3 does not answer at \S+:\d+$/),
+          isConnected: false,
+        },
       ],
     });
   });

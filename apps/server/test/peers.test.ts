@@ -30,7 +30,6 @@ describe("a server that is called by a peer", () => {
     ["another version", serverHello("s1", { version: 7 }), "version"],
     ["a stranger", serverHello("s9"), "unknown-member"],
     ["one of its own name", serverHello("s2"), "self"],
-    ["one that it dials itself", serverHello("s3"), "role"],
   ])("refuses %s, and logs what to do", async (_who, hello, code) => {
     const { server, lines } = await single("s2");
     const { raw, answer } = await dialAs(server.port, hello);
@@ -139,18 +138,19 @@ describe("a server that dials a peer", () => {
     await mute.call(2);
   });
 
-  it.each<[string, Refusal | ReturnType<typeof serverHello>]>([
+  it.each<[string, Refusal | ReturnType<typeof serverHello> | Buffer]>([
     ["another member answers", serverHello("s3")],
     ["another cluster answers", serverHello("s2", { cluster: "other" })],
     ["another version answers", serverHello("s2", { version: 7 })],
     ["it is refused", { type: "refusal", code: "cluster", message: "Not here." }],
+    ["an HTTP server answers", Buffer.from("HTTP/1.1 400 Bad Request\r\n\r\n")],
   ])("logs what to do when %s", async (_what, answer) => {
     const { members, lines, server } = await single("s1");
     const peer = new FakeListener();
     await peer.listen(members[1]?.port ?? 0);
     const call = await peer.call(1);
     await call.next("its hello");
-    call.send(encodeHello(answer));
+    call.send("type" in answer ? encodeHello(answer) : answer);
     await call.untilClosed();
     await waitFor("the line", () =>
       lines.some(

@@ -1,9 +1,11 @@
 import { freePorts } from "@vclock/toolkit/ports";
-import { describe, expect, it } from "vitest";
+import { MemoryStore } from "@vclock/replica";
+import { describe, expect, it, vi } from "vitest";
 import { ListenError } from "../src/errors.js";
-import { startServer } from "../src/start-server.js";
+import { startServer, startTestServer } from "../src/start-server.js";
 import { defaults } from "./support/client.js";
 import { localMembers, TestCluster } from "./support/cluster.js";
+import { collectLog } from "./support/log-lines.js";
 import { RawConnection } from "./support/raw-connection.js";
 import { waitFor } from "./support/wait-for.js";
 
@@ -123,6 +125,15 @@ describe("stop", () => {
     const cluster = await TestCluster.start(1);
     const server = cluster.server("s1");
     await Promise.all([server.stop(), server.stop()]);
+    await server.stop();
+  });
+
+  it("says why it takes long", async () => {
+    const { log, lines } = collectLog("s1");
+    const server = await startTestServer({ log });
+    vi.spyOn(MemoryStore.prototype, "close").mockImplementationOnce(async () => {
+      await waitFor("the line", () => lines.some(({ event }) => event === "closing-store"));
+    });
     await server.stop();
   });
 

@@ -60,7 +60,9 @@ export class Neighbours {
     const { status, document } = await this.#request(neighbour, path, options).catch(
       (error: unknown) => {
         const isRefused = codeOf(error) === "ECONNREFUSED";
-        throw new PageError(504, "unreachable", `${name} ${whyNot(error)}`, { isRefused });
+        throw new PageError(504, "unreachable", `${name} ${whyNot(error, neighbour.address)}`, {
+          isRefused,
+        });
       },
     );
     if (status === 200) return document;
@@ -138,9 +140,9 @@ export interface AskOptions {
   readonly signal?: AbortSignal;
 }
 
-function whyNot(error: unknown): string {
+function whyNot(error: unknown, address: string): string {
   if (error instanceof Error && error.name === "TimeoutError") return "does not answer";
-  if (codeOf(error) === "ECONNREFUSED") return "is not running";
+  if (codeOf(error) === "ECONNREFUSED") return `does not answer at ${address}`;
   return `cannot be asked: ${messageOf(causeOf(error))}`;
 }
 
