@@ -36,6 +36,8 @@ import { OneServer, type Route } from "./route.js";
 import { SessionState } from "./session-state.js";
 import { checkCount, type Settings } from "./settings.js";
 import type { Turns } from "./turns.js";
+import { checkNoValue } from "./no-value.js";
+import { checkRequestOptions } from "./unknown-options.js";
 import { resolverOf, undecodable, valueOf } from "./value-of.js";
 import type { ServerEvent, TraceOptions } from "./server-info.js";
 import { traceServer } from "./trace.js";
@@ -110,16 +112,19 @@ export class RoutedAccess implements Access {
     return changeMany<T>(this, updates, options) as Promise<readonly Written<T>[]>;
   }
 
-  counter(key: string): Counter {
+  counter(key: string, ...more: unknown[]): Counter {
+    checkNoValue("counter", key, more);
     this.#counters ??= { additions: new Additions(), waiting: new Map() };
     return new KeyCounter(this, key, this.#counters);
   }
 
-  set(name: string): StoredSet {
+  set(name: string, ...more: unknown[]): StoredSet {
+    checkNoValue("set", name, more);
     return new KeySet(this, name);
   }
 
-  map<T>(name: string): StoredMap<T> {
+  map<T>(name: string, ...more: unknown[]): StoredMap<T> {
+    checkNoValue("map", name, more);
     return new KeyMap<T>(this, name);
   }
 
@@ -195,6 +200,7 @@ export class RoutedAccess implements Access {
   }
 
   changes<T>(prefix = "", options: ChangesOptions = {}): Changes<T> {
+    checkRequestOptions(options);
     const { route, state } = this;
     const { timeoutMs, codec } = this.shared.settings;
     return new ChangeStream<T>({ route, state, timeoutMs, codec }, prefix, options);
@@ -223,8 +229,9 @@ export class RoutedAccess implements Access {
     return new RoutedAccess(this.shared, route, this.state);
   }
 
-  protected budget({ timeoutMs, signal }: RequestOptions): Budget {
-    return new Budget(timeoutMs ?? this.shared.settings.timeoutMs, signal);
+  protected budget(options: RequestOptions): Budget {
+    checkRequestOptions(options);
+    return new Budget(options.timeoutMs ?? this.shared.settings.timeoutMs, options.signal);
   }
 }
 

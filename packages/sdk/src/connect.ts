@@ -14,6 +14,7 @@ import type { ServerInfo, TraceAllOptions, TraceItem } from "./server-info.js";
 import { deadlineIn, steadyNow } from "./steady-time.js";
 import { traceAll } from "./trace.js";
 import { Turns } from "./turns.js";
+import { checkConnectOptions } from "./unknown-options.js";
 
 const PAUSE_MS = 50;
 const PAUSE_MS_MAX = 1000;
@@ -29,9 +30,15 @@ const PAUSE_MS_MAX = 1000;
  * const client = await connect({ servers: ["localhost:9990", "localhost:9980", "localhost:9999"] });
  */
 export function connect<T = Data>(options?: ClientOptions<T>): Promise<Client>;
-/** The same. It comes last because `Parameters<typeof connect>` is that of the last signature. */
+/** Connects to these servers: `connect("localhost:9990")` is the same as `connect({ servers: "localhost:9990" })`. */
+export function connect(servers: string | readonly string[]): Promise<Client>;
+/** The first form again. It comes last because `Parameters<typeof connect>` is that of the last signature. */
 export function connect<T = Data>(options: ConnectOptions<T>): Promise<Client>;
-export async function connect<T = Data>(options: ClientOptions<T> = {}): Promise<Client> {
+export async function connect<T = Data>(
+  given: ClientOptions<T> | string | readonly string[] = {},
+): Promise<Client> {
+  const options = isOptions(given) ? given : { servers: given };
+  checkConnectOptions(options);
   const settings = settingsOf(await completed(options));
   const pool = new Pool(settings);
   try {
@@ -41,6 +48,13 @@ export async function connect<T = Data>(options: ClientOptions<T> = {}): Promise
     throw error;
   }
   return new PooledClient({ settings, pool, turns: new Turns() }, new AnyServer(pool), undefined);
+}
+
+/** Anything else stands for the servers. Ignored, it would lead to the servers of the environment. */
+function isOptions<T>(
+  given: ClientOptions<T> | string | readonly string[],
+): given is ClientOptions<T> {
+  return typeof given === "object" && given !== null && !Array.isArray(given);
 }
 
 /** Without `servers`, takes what is missing from the environment. */

@@ -195,7 +195,7 @@ export class RefusedError extends VclockError {
 
 // Mistakes of the caller; nothing was sent.
 
-/** The value is not plain data, or is nested too deeply. `path` names the part. */
+/** The value is not plain data, or is nested too deeply; `path` names the part. Or a resolver returned something else than a value. */
 export class InvalidValueError extends VclockError {
   readonly code = "VC_INVALID_VALUE";
   constructor(

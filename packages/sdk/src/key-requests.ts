@@ -11,6 +11,7 @@ import { deleteResult, readResult, written } from "./results.js";
 import type { Route } from "./route.js";
 import type { SessionState } from "./session-state.js";
 import { checkConsistency, type Settings } from "./settings.js";
+import { checkRequestOptions } from "./unknown-options.js";
 import type { DeleteResult, Written } from "./write-result.js";
 
 export type KeyOptions = RequestOptions &
@@ -36,6 +37,7 @@ export class KeyRequests<T> implements KeyAccess<T> {
 
   /** @throws {InvalidKeyError | InvalidOptionError} */
   constructor(requester: Requester, key: string, options: KeyOptions) {
+    checkRequestOptions(options);
     const { settings } = requester.shared;
     this.key = keyOf(key);
     this.budget = new Budget(options.timeoutMs ?? settings.timeoutMs, options.signal);

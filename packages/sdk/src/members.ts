@@ -3,6 +3,7 @@
  */
 import type { Access } from "./client.js";
 import type { MemberOptions, MembersOptions, StoredMap, StoredSet } from "./collections.js";
+import { InvalidKeyError, InvalidOptionError } from "./errors.js";
 import type { Requester } from "./key-requests.js";
 import type { GetOptions, Storable } from "./options.js";
 import { keyOf } from "./plans.js";
@@ -21,11 +22,11 @@ class Members {
   }
 
   async delete(member: string, options?: MemberOptions): Promise<boolean> {
-    return (await this.access.delete(this.prefix + member, options)).deleted;
+    return (await this.access.delete(this.keyOf(member), options)).deleted;
   }
 
   async has(member: string, options?: MembersOptions): Promise<boolean> {
-    return (await this.access.read(this.prefix + member, options)).type !== "absent";
+    return (await this.access.read(this.keyOf(member), options)).type !== "absent";
   }
 
   protected async *list<T>(options: MembersOptions): AsyncGenerator<Entry<T>, void, undefined> {
@@ -35,6 +36,15 @@ class Members {
     }
   }
 
+  /** What is no text becomes one, such as a number. All plain objects would become the same. */
+  protected keyOf(member: string): string {
+    const key = this.prefix + member;
+    if (typeof member === "string" || !key.endsWith("/[object Object]")) return key;
+    throw new InvalidKeyError("A member of a set, and a name in a map, must be a text", {
+      hint: 'Store the object as a value: map(name).set("its id", object).',
+    });
+  }
+
   protected nameOf({ key }: Entry<unknown>): string {
     return key.slice(this.prefix.length);
   }
@@ -42,8 +52,11 @@ class Members {
 
 export class KeySet extends Members implements StoredSet {
   async add(member: string, options?: MemberOptions): Promise<void> {
+    if (typeof options === "string") {
+      throw new InvalidOptionError("add takes one member", { hint: "Call it for each member." });
+    }
     // Written again if it is there: a delete at the same time elsewhere must not remove it.
-    await this.access.update(this.prefix + member, true, options);
+    await this.access.update(this.keyOf(member), true, options);
   }
 
   async *values(options: MembersOptions = {}): AsyncGenerator<string, void, undefined> {
@@ -56,12 +69,12 @@ export class KeySet extends Members implements StoredSet {
 }
 
 export class KeyMap<T> extends Members implements StoredMap<T> {
-  get(name: string, options?: GetOptions<T>): Promise<T | undefined> {
-    return this.access.get<T>(this.prefix + name, options);
+  async get(name: string, options?: GetOptions<T>): Promise<T | undefined> {
+    return this.access.get<T>(this.keyOf(name), options);
   }
 
   async set(name: string, value: T & Storable, options?: MemberOptions): Promise<void> {
-    await this.access.update(this.prefix + name, value, options);
+    await this.access.update(this.keyOf(name), value, options);
   }
 
   async *entries(

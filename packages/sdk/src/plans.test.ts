@@ -12,3 +12,10 @@ it("takes a context of another copy of @vclock/clock", () => {
 it.each([null, 1, {}, { toToken: 1 }])("rejects %o", (option) => {
   expect(() => contextOf(option as never)).toThrow(InvalidContextError);
 });
+
+it("says what to pass instead of a whole result", () => {
+  const read = { type: "absent", context: CausalContext.empty };
+  expect(() => contextOf(read as never)).toThrow(
+    expect.objectContaining({ hint: expect.stringContaining("pass result.context") }),
+  );
+});

@@ -18,6 +18,7 @@ import type { ContextOption } from "./options.js";
 import { InvalidContextError, InvalidKeyError, InvalidOptionError } from "./errors.js";
 import type { Plan } from "./pending.js";
 import { checkCount } from "./settings.js";
+import { checkRequestOptions } from "./unknown-options.js";
 
 export function readPlan(
   key: string,
@@ -184,7 +185,10 @@ export function prefixOf(prefix: string): string {
  */
 export function checkOptions<T extends object>(options: T): T {
   const isObject = typeof options === "object" && options !== null;
-  if (isObject && !(options instanceof CausalContext)) return options;
+  if (isObject && !(options instanceof CausalContext)) {
+    checkRequestOptions(options);
+    return options;
+  }
   throw new InvalidOptionError("The options must be an object, such as { context }");
 }
 
@@ -217,6 +221,8 @@ function tokenOf(option: string): string {
   return typeof toToken === "function" ? (toToken.call(option) as string) : option;
 }
 
+const CONTEXT_HINT = "Every result has a context: pass result.context, not the result itself.";
+
 /** @throws {InvalidContextError} */
 export function contextOfToken(token: string): CausalContext {
   try {
@@ -224,6 +230,7 @@ export function contextOfToken(token: string): CausalContext {
   } catch (cause) {
     const { message } = cause as Error;
     const why = message.replace(/^Invalid context token: /, "");
-    throw new InvalidContextError(`Invalid context token: ${why}`, { cause });
+    const hint = typeof token === "string" ? undefined : CONTEXT_HINT;
+    throw new InvalidContextError(`Invalid context token: ${why}`, { cause, hint });
   }
 }

@@ -7,6 +7,7 @@
  */
 import type { CausalContext } from "@vclock/clock";
 import type { Budget } from "./budget.js";
+import { mergeSiblings } from "./merge-siblings.js";
 import { remove, unchanged, type Resolver, type Storable, type UpdateFunction } from "./options.js";
 import type { ConflictRead, ReadResult, Sibling, ValueRead } from "./read-result.js";
 import { maySucceedElsewhere } from "./server-error.js";
@@ -50,7 +51,7 @@ export async function readResolved<T>(
     const read = await access.read();
     if (read.type !== "conflict" || attempts === attemptsMax) return read;
     attempts += 1;
-    const value = await resolver(read.siblings, access.key);
+    const value = await mergeSiblings(resolver, read.siblings, access.key);
     const ttlMs = longest(read.siblings);
     const write = await access.update(value as Storable, read.context, ttlMs);
     rivals = write.siblings;
@@ -88,7 +89,7 @@ async function current<T>(
   return {
     ...rest,
     type: "value",
-    value: await resolver(siblings, access.key),
+    value: await mergeSiblings(resolver, siblings, access.key),
     resolvedFrom: siblings,
   };
 }

@@ -17,10 +17,35 @@ describe("union", () => {
       union(siblings<(string | number | null)[]>(["a", 1], [1, "b", null], ["a"]), "k"),
     ).toEqual(["a", 1, "b", null]);
   });
+  it("has objects and other data with equal contents once", () => {
+    const milk = { text: "milk", done: false };
+    const date = new Date(5);
+    const bytes = new Uint8Array([1]);
+    const first = [milk, [1, 2], date, { a: { b: 1n, c: date } }, bytes, "x"];
+    const other = [
+      { done: false, text: "milk" },
+      { text: "milk", done: true },
+      [2, 1],
+      new Date(5),
+      { a: { c: new Date(5), b: 1n } },
+      new Uint8Array([1]),
+      null,
+      "x",
+    ];
+    expect(union(siblings<any>(first, other), "k")).toEqual([
+      ...first,
+      { text: "milk", done: true },
+      [2, 1],
+      null,
+    ]);
+  });
+  it("does not take a text for the object whose bytes it looks like", () => {
+    expect(union(siblings<any>([{}], ["\x80"]), "k")).toEqual([{}, "\x80"]);
+  });
   it("refuses what is no set", () => {
     expect(() => union(siblings<any>(["a"], "b"), "k")).toThrow(UnresolvableError);
-    expect(() => union(siblings<any>(["a"], [{}]), "k")).toThrow(
-      /"k" is not an array of plain elements/,
+    expect(() => union(siblings<any>(["a"], [new Map()]), "k")).toThrow(
+      /"k" is not an array of plain data/,
     );
   });
 });

@@ -3,6 +3,9 @@
  * loses an update.
  */
 import { isDeepStrictEqual } from "node:util";
+import { packValue } from "@vclock/protocol";
+import { mergeSiblings } from "./merge-siblings.js";
+import { checkValue } from "./check-value.js";
 import type { Resolver } from "./options.js";
 import { UnresolvableError } from "./errors.js";
 import type { Data, Sibling } from "./read-result.js";
@@ -11,26 +14,47 @@ import type { Data, Sibling } from "./read-result.js";
  * Merges arrays that represent sets: every element of any sibling, once, in order of first appearance.
  *
  * An element that one side removed and the other kept comes back, because the two cases look the same. All clients that
- * resolve the same conflict get the same array, since siblings come in order of their dots. Elements must be strings,
- * numbers, bigints, booleans or null.
+ * resolve the same conflict get the same array, since siblings come in order of their dots.
+ *
+ * Objects with equal properties are one element. If one side changed an object and the other did not, the array has both: to merge such
+ * objects, give each a key of its own (`client.map`).
  *
  * @typeParam T the type of the elements; not checked
- * @throws {UnresolvableError} if a sibling is anything else
+ * @throws {UnresolvableError} if a sibling is not an array of plain data
  * @example
  * union([{ type: "value", value: ["a", "b"], dot }, { type: "value", value: ["b", "c"], dot }], key) //=> ["a", "b", "c"]
  */
 export function union<T = Data>(siblings: readonly Sibling<unknown>[], key: string): T[] {
-  const elements = new Set<unknown>();
-  for (const { value } of siblings) {
+  const plain = new Set<unknown>();
+  const contents = new Set<string>();
+  const elements = siblings.flatMap(({ value }) => {
     if (!Array.isArray(value)) throw misfit(key, "an array");
-    for (const element of value as readonly unknown[]) {
-      if (typeof element === "object" && element !== null) {
-        throw misfit(key, "an array of plain elements");
-      }
-      elements.add(element);
-    }
+    return value as T[];
+  });
+  return elements.filter((element) =>
+    typeof element === "object" && element !== null
+      ? contents.size < contents.add(contentOf(element, key)).size
+      : plain.size < plain.add(element).size,
+  );
+}
+
+/** The same text for equal contents. */
+function contentOf(element: object, key: string): string {
+  try {
+    checkValue(element, Infinity);
+  } catch (cause) {
+    throw misfit(key, "an array of plain data", cause);
   }
-  return [...elements] as T[];
+  return Buffer.from(packValue(sorted(element))).toString("latin1");
+}
+
+/** Copies plain data, with the properties of all objects in one order. */
+function sorted(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sorted);
+  if (typeof value !== "object" || value === null) return value;
+  if (value instanceof Date || value instanceof Uint8Array) return value;
+  const properties = Object.entries(value).map(([name, item]) => [name, sorted(item)] as const);
+  return Object.fromEntries(properties.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /**
@@ -76,7 +100,10 @@ export function mergeObjects<P = Data>(
         .map(({ value, dot }) => ({ type: "value" as const, value: value[name] as P, dot }));
       const first = having[0]?.value as P;
       const agree = having.every(({ value }) => isDeepStrictEqual(value, first));
-      merged.push([name, agree ? first : await property(having, `${key}.${name}`)]);
+      merged.push([
+        name,
+        agree ? first : await mergeSiblings(property, having, `${key}.${name}`, { isRead: true }),
+      ]);
     }
     return Object.fromEntries(merged) as T;
   };
@@ -93,8 +120,9 @@ function objectOf(value: unknown, key: string): Record<string, unknown> {
   throw misfit(key, "a plain object");
 }
 
-function misfit(key: string, wanted: string): UnresolvableError {
+function misfit(key: string, wanted: string, cause?: unknown): UnresolvableError {
   return new UnresolvableError(`A sibling of ${JSON.stringify(key)} is not ${wanted}`, {
     hint: "Use another resolver for this key.",
+    cause,
   });
 }

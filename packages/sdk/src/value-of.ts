@@ -1,4 +1,5 @@
 import { ConflictError, UnresolvableError } from "./errors.js";
+import { mergeSiblings } from "./merge-siblings.js";
 import type { GetOptions, Resolver } from "./options.js";
 import type { ReadResult, UndecodableRead } from "./read-result.js";
 import type { Settings } from "./settings.js";
@@ -8,6 +9,7 @@ import type { Settings } from "./settings.js";
  *
  * @throws {ConflictError} for a conflict without a resolver
  * @throws {UnresolvableError} for a version that cannot be decoded
+ * @throws {InvalidValueError} if the resolver returns no value
  */
 export async function valueOf<T>(
   read: ReadResult<T>,
@@ -20,7 +22,7 @@ export async function valueOf<T>(
       return read.value;
     case "conflict":
       if (resolver === undefined) throw new ConflictError(read);
-      return resolver(read.siblings, read.key);
+      return mergeSiblings(resolver, read.siblings, read.key, { isRead: true });
     case "undecodable":
       throw undecodable(read);
   }

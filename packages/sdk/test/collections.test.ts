@@ -202,3 +202,38 @@ describe("a map", () => {
     expect(await listOf(both.entries({ resolver }))).toEqual([["k", 2]]);
   });
 });
+
+describe("calls as in other stores, which would store nothing,", () => {
+  it("are errors that name the right call", async () => {
+    const store = client as any;
+    for (const method of ["set", "map", "counter"]) {
+      for (const value of ["world", 5, null, [], { name: "Ann" }, new Date(0)]) {
+        expect(() => store[method]("hello", value)).toThrow(
+          expect.objectContaining({
+            code: "VC_INVALID_OPTION",
+            hint: 'To store a value, use update("hello", value).',
+          }),
+        );
+      }
+      expect(() => store[method]("hello", "world", "EX", 60)).toThrow(/takes no value/);
+    }
+    const tags = store.set("tags");
+    expect(await errorOf(tags.add("new", "sale"))).toMatchObject({ code: "VC_INVALID_OPTION" });
+    for (const call of [
+      tags.add({ text: "milk" }),
+      store.map("tags").set({ text: "milk" }, 1),
+      store.map("tags").get({ text: "milk" }),
+    ]) {
+      expect(await errorOf(call)).toMatchObject({ code: "VC_INVALID_KEY" });
+    }
+    expect(await listOf(tags)).toEqual([]);
+  });
+
+  it("do not stop programs that pass what was always ignored", async () => {
+    const store = client as any;
+    for (const options of [undefined, {}, { ttlMs: 5 }]) store.set("ignored", options);
+    const [first] = ["ignored"].map(client.set, client);
+    await (first as any).add(7);
+    expect(await listOf(client.set("ignored"))).toEqual(["7"]);
+  });
+});

@@ -32,7 +32,8 @@ export default function vclockDriver(
   let connecting: Promise<Client> | undefined;
   const open = (): Promise<Client> => {
     if (options.client !== undefined) return Promise.resolve(options.client);
-    connecting ??= connect(options).catch((error: unknown) => {
+    const { base: _, ttl: __, ...own } = options;
+    connecting ??= connect(own).catch((error: unknown) => {
       connecting = undefined;
       throw error;
     });
