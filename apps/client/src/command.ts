@@ -9,7 +9,14 @@ import { checkArguments } from "./check-arguments.js";
 import { openClient } from "./cluster/connect.js";
 import { mayLackWrite } from "./cluster/security.js";
 import { resolveSettings, type ClusterFlags, type Settings } from "./cluster/settings.js";
-import { CliError, ExitCode, INTERRUPTED, START_SERVERS } from "./errors.js";
+import {
+  CliError,
+  elsewhere,
+  ExitCode,
+  INTERRUPTED,
+  SERVERS_ELSEWHERE,
+  START_SERVERS,
+} from "./errors.js";
 import { toCliError } from "./failure.js";
 import { startProgress } from "./output/progress.js";
 import { callOf, withKey, type Call } from "./output/call.js";
@@ -48,6 +55,8 @@ export abstract class VcCommand extends CheckedCommand {
   private release: () => void = () => undefined;
   /** Whether the command writes: after a failure, the write may still take effect. */
   protected isWrite = false;
+  /** Whether the command changes files, and prints its result after that. */
+  protected changesFiles = false;
   /** The hint if the outcome of the write is unknown; `undefined`: to read the key. */
   protected ifUnknown: string | undefined;
   /** Reported if standard output cannot be written: the user must know what became of a write. */
@@ -124,7 +133,7 @@ export abstract class VcCommand extends CheckedCommand {
   /** Prints a report and sets its exit code. */
   protected print(report: Report): void {
     const { text, notes: [note] = [] } = report;
-    if (this.isWrite) {
+    if (this.isWrite || this.changesFiles) {
       this.ifOutputFails = `The command was carried out all the same. Its result:  ${text || note}`;
     }
     this.ui.report(report);
@@ -193,7 +202,10 @@ export abstract class VcCommand extends CheckedCommand {
     const hint = key === undefined ? error.hint : withKey(error.hint, key, call);
     if (asked?.server === undefined || asked.servers.length === 1) return hint;
     // The other servers may be running.
-    return hint.replace(START_SERVERS, `To start it:  \`vc serve --only ${asked.server.name}\``);
+    const { name } = asked.server;
+    return hint
+      .replace(START_SERVERS, `To start it:  \`vc serve --only ${name}\``)
+      .replace(SERVERS_ELSEWHERE, elsewhere(name));
   }
 
   /** For suggestions to start the servers: with the data that they had. */

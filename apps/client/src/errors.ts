@@ -23,6 +23,11 @@ export const START_SERVERS = "To start the servers:  `vc serve`";
 export const SERVERS_ELSEWHERE =
   "If the servers run elsewhere, give their addresses with --hosts and --ports, VC_SERVERS or vclock.json.";
 
+/** A hint for when one server does not answer: it may run at another address. */
+export function elsewhere(name: string): string {
+  return `If ${name} runs at another address, do not start it again: correct its address in --hosts and --ports, VC_SERVERS or vclock.json.`;
+}
+
 /** A hint for when the servers belong to another cluster. */
 export const OTHER_CLUSTER =
   "Give the cluster's name with --cluster, VC_CLUSTER or vclock.json, or the addresses of your own servers with --hosts and --ports.";

@@ -137,6 +137,19 @@ it("says that an asterisk is no wildcard", async () => {
   expect((await runCommand(add)).stderr).toContain("use --read flags/.");
 });
 
+it.skipIf(process.platform !== "linux").each([
+  ["access add", ["add", "ci", "--read", "b", "--json"]],
+  ["access remove", ["remove", "ci"]],
+])("with a full output, %s says that the file was changed", async (_command, args) => {
+  await runCommand(["access add", "ci", "--read", "a", "--access-file", file]);
+  const before = readFileSync(file, "utf8");
+  const full = openSync("/dev/full", "w");
+  const ended = await finished(startVc(["access", ...args, "--access-file", file], {}, full));
+  closeSync(full);
+  expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining("all the same") });
+  expect(readFileSync(file, "utf8")).not.toBe(before);
+});
+
 it.skipIf(process.platform !== "linux")("keeps no token that could not be printed", async () => {
   await runCommand(["access add", "ci", "--all", "--access-file", file]);
   const before = readFileSync(file, "utf8");

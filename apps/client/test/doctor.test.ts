@@ -17,7 +17,7 @@ it("no server runs: the exit code is 1, and the report has the command that star
   const [port = ""] = await freePorts(1);
   const { code, stdout } = await runCommand(["doctor", "--data", dir, "--ports", port]);
   expect(code).toBe(1);
-  expect(stdout).toContain(`s1 is not running: nothing listens at localhost:${port}.`);
+  expect(stdout).toContain(`s1 does not answer: nothing listens at localhost:${port}.`);
   expect(stdout).toContain(`vc serve --only s1 --data ${dir} --ports ${port}`);
   expect(stdout).toMatch(/\n\d problems, .* passed\.\n$/);
 });

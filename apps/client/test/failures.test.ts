@@ -97,7 +97,7 @@ it("one server is killed: the others continue, and doctor says how to start it",
   expect(complaints(free)).toEqual([["server", "s3", "problem"]]);
   expect(free.findings).toContainEqual(
     expect.objectContaining({
-      message: `is not running: nothing listens at localhost:${cluster.ports[2]}.`,
+      message: `does not answer: nothing listens at localhost:${cluster.ports[2]}.`,
       hint: expect.stringContaining(`vc serve --only s3 --data ${cluster.dir}`),
     }),
   );

@@ -2,9 +2,10 @@
  * `vc watch` and `vc trace` with three real servers.
  */
 import { readLog } from "@vclock/trace";
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 
-import { type Commands, sharedCluster } from "./support/cluster.js";
+import { VcCommand } from "../src/command.js";
+import { Commands, sharedCluster } from "./support/cluster.js";
 import { Documents, startVc } from "./support/processes.js";
 
 let cluster: Commands;
@@ -65,13 +66,51 @@ describe("vc watch", () => {
     await watch.ended;
   });
 
-  it.skipIf(process.platform === "win32")("prints its token after SIGTERM, too", async () => {
+  it.skipIf(process.platform === "win32").each([
+    ["SIGTERM", 143],
+    ["SIGHUP", 129],
+  ] as const)("prints its token after %s, too", async (signal, code) => {
     await cluster.vc("update", "w:term", "1");
     const watch = start("watch", "w:term", "--since", "beginning");
     await watch.next();
-    watch.child.kill("SIGTERM");
-    expect(await watch.ended).toMatchObject({ code: 143, stderr: "" });
+    watch.child.kill(signal);
+    expect(await watch.ended).toMatchObject({ code, stderr: "" });
     expect(await watch.next()).toEqual({ type: "end", token: expect.any(String) });
+  });
+
+  it("prints its token before an error, also if no server has answered", async () => {
+    const { token } = (await cluster.json("watch", "w:", "--once")).document;
+    const args = ["watch", "w:", "--since", token, "--hosts", "127.0.0.1", "--ports", "1"];
+    const { code, stdout } = await cluster.vc(...args, "--json");
+    const [end = "", error = ""] = stdout.split("\n");
+    expect(code).toBe(5);
+    expect(JSON.parse(end)).toEqual({ type: "end", token });
+    expect(JSON.parse(error).error.code).toBe("VC_NO_SERVER");
+    expect((await cluster.vc(...args)).stderr).toMatch(
+      new RegExp(`^To continue from here: .* watch w: --since ${token} .*\nerror: `),
+    );
+  });
+
+  it.each([
+    [[], "VC_NO_SERVER", /^To continue from here: .* watch w: --since vc1\.latest\nerror: gone\./],
+    [["--json"], "VC_NO_SERVER", /^\{"type":"end","token":"vc1\.latest"\}\n\{"error":.*\n$/],
+    [[], "VC_LOST", /^error: gone\.\n.* watch w: --since beginning\n$/],
+    [["--json"], "VC_LOST", /^\{"error":.* watch w: --since beginning"/],
+  ])("%j: says how to continue after %s", async (flags, code, says) => {
+    async function* fails() {
+      yield* [];
+      throw Object.assign(new Error("gone"), { code, applied: "no", unreachable: [] });
+    }
+    const changes = Object.assign(fails(), { token: "vc1.latest" });
+    const client = { changes: () => changes, events: async function* () {}, servers: [] };
+    const scope = { client, signal: new AbortController().signal, quiet: () => undefined };
+    const request = vi.spyOn(VcCommand.prototype as any, "request");
+    onTestFinished(() => request.mockRestore());
+    const run = async (...all: any[]) => ({ result: await all[2](scope) });
+    request.mockImplementation(run as () => any);
+    const ended = await new Commands([]).vc("watch", "w:", ...flags);
+    expect(ended.code).toBe(5);
+    expect(ended.stdout + ended.stderr).toMatch(says);
   });
 
   it("marks conflicts in text", async () => {

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 
 import { COMMANDS } from "../src/index.js";
 import { type Commands, sharedCluster } from "./support/cluster.js";
-import { BIN, finished, startVc } from "./support/processes.js";
+import { BIN, cleanEnv, finished, startVc } from "./support/processes.js";
 
 let cluster: Commands;
 beforeAll(async () => {
@@ -34,6 +34,37 @@ it("binary values come back byte for byte, and --raw adds no line break to text"
   expect((await cluster.spawn(["read", "bytes"])).stdout).toBe("\0Z\uFFFD\n");
   await cluster.vc("update", "text", "no line break");
   expect((await cluster.spawn(["read", "text", "--raw"])).stdout).toBe("no line break");
+});
+
+it.skipIf(process.platform === "win32")(
+  "a folder as standard input is refused, and the value stays",
+  async () => {
+    await cluster.vc("update", "precious", "text");
+    for (const args of [
+      ["update", "precious", "-"],
+      ["resolve", "precious", "--value", "-"],
+      ["import", "-"],
+      ["shell"],
+    ]) {
+      const command = ["-c", 'exec "$0" "$@" < /', process.execPath, BIN, ...args];
+      const child = spawn("sh", command, { env: cleanEnv(cluster.env) });
+      expect(await finished(child), args[0]).toEqual({
+        code: 1,
+        stdout: "",
+        stderr: expect.stringContaining("standard input: it is a folder"),
+      });
+    }
+    expect((await cluster.vc("read", "precious")).stdout).toBe("text\n");
+  },
+);
+
+it("an import from a pipe that stays open ends when it is told to", async () => {
+  const child = startVc(["import", "-"], cluster.env);
+  child.stdin?.write('{"key":"first","value":"1"}\n');
+  const isThere = async (): Promise<boolean> => (await cluster.vc("read", "first")).code === 0;
+  while (!(await isThere()));
+  child.kill("SIGTERM");
+  expect(await finished(child)).toMatchObject({ code: 143 });
 });
 
 it("a conflict is an error, and standard output stays empty", async () => {

@@ -69,7 +69,7 @@ it("all values, conflicts and types come back, and a second import changes nothi
   expect(await cluster.vc("import", path)).toEqual({
     code: 0,
     stdout: "imported 4 keys\n",
-    stderr: "",
+    stderr: expect.stringMatching(/^1 imported key is in conflict\./),
   });
   const sorted = (text: string): unknown[] =>
     withoutHeader(text)
@@ -83,9 +83,9 @@ it("all values, conflicts and types come back, and a second import changes nothi
 });
 
 it.each([
-  ["keep", { written: 1, unchanged: 1, kept: 1 }, ["new"]],
-  ["replace", { written: 2, unchanged: 1, kept: 0 }, ["old"]],
-  ["add", { written: 2, unchanged: 1, kept: 0 }, ["new", "old"]],
+  ["keep", { written: 1, unchanged: 1, kept: 1, conflicts: 0 }, ["new"]],
+  ["replace", { written: 2, unchanged: 1, kept: 0, conflicts: 0 }, ["old"]],
+  ["add", { written: 2, unchanged: 1, kept: 0, conflicts: 1 }, ["new", "old"]],
 ])("--existing %s", async (existing, counts, values) => {
   const prefix = `e:${existing}:`;
   await client.update(`${prefix}other`, "new");
@@ -209,13 +209,16 @@ it("two imports at the same time lose no value", async () => {
   const imports = ["a", "b"].map(async (value) => {
     const importer = new Importer(client, "keep");
     await importer.run(records(value), new AbortController().signal);
-    return importer.counts.written;
+    return importer;
   });
-  const written = await Promise.all(imports);
+  const importers = await Promise.all(imports);
+  const written = importers.map(({ counts }) => counts.written);
   let siblings = 0;
   for await (const key of client.keys("twice:")) siblings += key.siblings;
   expect(siblings).toBe(written.reduce((a, b) => a + b, 0));
   expect(siblings).toBeGreaterThan(500);
+  // The import that ends last sees all conflicts.
+  expect(Math.max(...importers.map(({ conflicts }) => conflicts))).toBe(siblings - 500);
 });
 
 it("two imports of the same file at the same time leave each value once", async () => {
@@ -269,4 +272,12 @@ it("an export leaves no temporary file, and says if it cannot write one", async 
   expect(readdirSync(own)).toEqual([]);
   const missing = await finished(startVc(["export"], { ...env, TMPDIR: join(own, "none") }));
   expect(missing).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining("TMPDIR") });
+});
+
+it("says how many of the imported keys are in conflict", async () => {
+  await client.update("clash:a", "new");
+  const path = file("clash.csv", "clash:a,old\nclash:b,1\n");
+  const { code, stdout, stderr } = await cluster.vc("import", path, "--existing", "add");
+  expect({ code, stdout }).toEqual({ code: 0, stdout: "imported 2 keys\n" });
+  expect(stderr).toMatch(/^1 imported key is in conflict\.\n.* keys --conflicts\n$/);
 });

@@ -1,4 +1,8 @@
 /** Writes whose answer is lost: what `vc` says, and whether its advice works as printed. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { beforeAll, beforeEach, expect, it, onTestFinished } from "vitest";
@@ -83,4 +87,14 @@ it.each([
     applied: "unknown",
   });
   expect(code).toBe(exitCode);
+});
+
+it("SIGTERM ends an import that waits for servers", async () => {
+  const file = join(mkdtempSync(join(tmpdir(), "vc-test-")), "keys.jsonl");
+  onTestFinished(() => rmSync(dirname(file), { recursive: true }));
+  writeFileSync(file, '{"key": "unknown:c", "value": 1}\n');
+  whenLost = () => void process.emit("SIGTERM", "SIGTERM");
+  const { code, document } = await cut.json("import", file);
+  expect(document.error).toMatchObject({ code: "VC_ABORTED", applied: "no" });
+  expect(code).toBe(143);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 
 import { callOf, DEFAULT_CALL, withFlag } from "../output/call.js";
-import { nextSteps, nextText, type Restored } from "./next-steps.js";
+import { dataElsewhereNote, nextSteps, nextText, type Restored } from "./next-steps.js";
 
 const [s1, s2, s3] = [1, 2, 3].map((n) => ({ name: `s${n}`, host: `10.0.0.${n}`, port: 9990 }));
 const data = "/var/lib/vclock";
@@ -76,5 +76,16 @@ describe("after vc restore", () => {
       on: "a",
       commands: ["VC_SERVERS=a=10.0.0.1:1,b=10.0.0.2:1 vc serve --only a --data /var/lib/vclock"],
     });
+  });
+
+  it("the user learns that data of other servers may still exist", () => {
+    const restored = { server: "s2", data, here: all, elsewhere: [] };
+    const moved = ["s1", "s2", "s3"].map((name) => ({ from: `${data}/${name}` }));
+    expect(dataElsewhereNote(restored, moved.slice(1, 2))).toEqual([
+      expect.stringMatching(/^No data of s1 and s3 was found\./),
+    ]);
+    expect(dataElsewhereNote(restored, moved)).toEqual([]);
+    // A new machine.
+    expect(dataElsewhereNote(restored, [])).toEqual([]);
   });
 });

@@ -78,3 +78,18 @@ export function nextText(steps: readonly NextStep[], { server, elsewhere }: Rest
   const what = `Run these commands in this order, except those that you have already run. ${names} then ${elsewhere.length === 1 ? "fetches" : "fetch"} the data from ${server}:`;
   return `${what}\n${lines.join("\n")}`;
 }
+
+/** Warns if only the restored server had data: `vc` may not know the folders of the others. */
+export function dataElsewhereNote(
+  { server, here }: Restored,
+  moved: readonly { readonly from: string }[],
+): readonly string[] {
+  const folders = new Set(moved.map(({ from }) => from));
+  const without = here
+    .filter(({ data, name }) => !folders.has(join(data, name)))
+    .map(({ name }) => name);
+  if (without.length === 0 || without.includes(server)) return [];
+  return [
+    `No data of ${list(without)} was found. If there is some in another folder, do not start servers there: the updates since the backup would come back.`,
+  ];
+}

@@ -52,6 +52,8 @@ export default class Backup extends VcCommand {
     ...jsonFlag,
   };
 
+  protected override changesFiles = true;
+
   async run(): Promise<void> {
     const { args, flags } = await this.parse(Backup);
     const settings = this.settings(flags);

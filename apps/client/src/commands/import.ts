@@ -8,8 +8,10 @@ import { VcCommand, type RequestScope } from "../command.js";
 import { ExitCode, FileError, interrupted, RequestFailedError } from "../errors.js";
 import { sentence, toCliError } from "../failure.js";
 import { clientFlags } from "../flags.js";
+import { standardInput } from "../operations/standard-input.js";
 import { importReport } from "../output/import-report.js";
 import type { Existing, Importer } from "../transfer/importer.js";
+import { untilStopped } from "../transfer/parallel.js";
 
 const CHUNK_BYTES = 1 << 18;
 const AGAIN = "To continue, run the same command again: it writes only what is missing.";
@@ -84,11 +86,13 @@ export default class Import extends VcCommand {
       const chunks = counted(source, (part) =>
         progress(`importing: ${count(importer.done, "key")}${part}`),
       );
-      await importer.run(readRecords(chunks), signal);
+      await untilStopped(signal, importer.run(readRecords(chunks), signal));
       if (signal.aborted) throw interrupted();
       return importer;
     } catch (error) {
       throw this.failure(error, importer, source);
+    } finally {
+      source.close?.();
     }
   }
 
@@ -145,11 +149,17 @@ interface Source {
   readonly open: () => AsyncIterable<unknown>;
   /** Unknown for a pipe. */
   readonly size: number | undefined;
+  /** A pipe that stays open would keep the process alive. */
+  readonly close?: () => void;
 }
 
 /** @throws FileError */
 function openSource(file: string): Source {
-  if (file === "-") return { name: "standard input", open: () => process.stdin, size: undefined };
+  if (file === "-") {
+    const stdin = standardInput();
+    const close = (): void => void stdin.destroy();
+    return { name: "standard input", open: () => stdin, size: undefined, close };
+  }
   try {
     const status = statSync(file);
     if (status.isDirectory()) throw new Error("it is a folder");

@@ -27,6 +27,10 @@ export default class Keys extends VcCommand {
       command: "<%= config.bin %> read --prefix user:",
     },
     { description: "List the first ten keys", command: "<%= config.bin %> keys | head" },
+    {
+      description: "Run a command for each key, also for keys with spaces",
+      command: "<%= config.bin %> keys | tr '\\n' '\\0' | xargs -0 -n 1 <%= config.bin %> read --",
+    },
   ];
   static override args = {
     prefix: Args.string({

@@ -14,6 +14,7 @@ import {
   type Choice,
   type Conflict,
 } from "../operations/resolve.js";
+import { standardInput } from "../operations/standard-input.js";
 import { valueFrom } from "../operations/value-input.js";
 import { commandLine } from "../output/call.js";
 import { dotText } from "../output/report.js";
@@ -109,7 +110,7 @@ export default class Resolve extends VcCommand {
       return async (conflict) => ({ type: "keep", version: siblingNamed(conflict, keep) });
     }
     if (flags.value !== undefined) {
-      const value = await valueFrom(flags.value, flags.parse, process.stdin);
+      const value = await valueFrom(flags.value, flags.parse, standardInput);
       return async () => ({ type: "value", value });
     }
     if (flags.delete) return async () => ({ type: "delete" });

@@ -7,7 +7,13 @@ import { list } from "@vclock/toolkit/text";
 
 import { copyIn, type ServerCopy } from "../backup/copy-in.js";
 import { BackupError, toBackupError } from "../backup/errors.js";
-import { nextSteps, nextText, type Restored, type ServerHere } from "../backup/next-steps.js";
+import {
+  dataElsewhereNote,
+  nextSteps,
+  nextText,
+  type Restored,
+  type ServerHere,
+} from "../backup/next-steps.js";
 import { findRunning } from "../backup/running.js";
 import type { ServerAddress } from "../cluster/address.js";
 import { connectTimeoutMs } from "../cluster/connect.js";
@@ -78,7 +84,7 @@ export default class Restore extends VcCommand {
     this.print({
       document: { server: copy.server, path: join(data, copy.server), moved, next },
       text: "",
-      notes: [nextText(next, restored)],
+      notes: [...dataElsewhereNote(restored, moved), nextText(next, restored)],
       exitCode: ExitCode.done,
     });
   }

@@ -11,6 +11,7 @@ import { VcCommand } from "../command.js";
 import { ConfigError, ServeError } from "../errors.js";
 import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../flags.js";
 import { NATS, NATS_CREDS, SITE, WITH_NATS } from "../site/flags.js";
+import { checkNotRunning } from "../serve/already-running.js";
 import { callOf, inAnyFolder, variablesElsewhere } from "../output/call.js";
 import { askForData, formerDataNote } from "../serve/ask-for-data.js";
 import { dataElsewhere, formerData, hasData, rememberData } from "../serve/former-data.js";
@@ -177,16 +178,18 @@ export default class Serve extends VcCommand {
     const { flags } = await this.parse(Serve);
     const { settings, planned } = await this.plan(flags);
     if (flags.playground) checkPlayground(flags, planned);
+    const warnOf = (event: string) => (message: string, hint: string) =>
+      this.ui.note(warningLine(event, message, hint, flags["log-format"]));
     const protection = await checkProtection(
       settings.security,
       planned.map(({ name }) => name),
     );
     await checkPorts(planned);
+    if (flags.nats === undefined)
+      await checkNotRunning(settings, planned, warnOf("already-running"));
     const playground = flags.playground ? await Playground.open(planned) : undefined;
     const { stop, hurry } = stopSignals();
-    await checkSite(planned, stop, (message, hint) =>
-      this.ui.note(warningLine("no-nats", message, hint, flags["log-format"])),
-    );
+    await checkSite(planned, stop, warnOf("no-nats"));
     if (stop.aborted) return;
     const plans = playground?.plans ?? planned;
     const restart = (names: readonly string[]): string =>

@@ -9,6 +9,7 @@ import { mayLackWrite } from "../cluster/security.js";
 import type { Settings } from "../cluster/settings.js";
 import { VcCommand } from "../command.js";
 import { clientFlags } from "../flags.js";
+import { standardInput } from "../operations/standard-input.js";
 import { withProgress } from "../output/progress.js";
 import { Ui } from "../output/ui.js";
 import { SHELL_COMMANDS } from "../shell/commands.js";
@@ -46,7 +47,8 @@ export default class Shell extends VcCommand {
   }
 
   private async serve(client: Client, settings: Settings): Promise<number> {
-    const { stdin, stdout, stderr, env } = process;
+    const { stdout, stderr, env } = process;
+    const stdin = standardInput();
     const interactive = stdin.isTTY && stderr.isTTY && !this.ui.json;
     const history = historyPath(env);
     // Without the flags of this call: suggested commands are for the shell, which knows its cluster.

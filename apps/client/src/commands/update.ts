@@ -6,8 +6,11 @@ import { VcCommand } from "../command.js";
 import { clientFlags, contextFlag, failOnConflictFlag, keyArg, ttlFlag } from "../flags.js";
 import { contextOption } from "../operations/context-option.js";
 import { ttlOption } from "../operations/ttl.js";
+import { standardInput } from "../operations/standard-input.js";
 import { valueFrom } from "../operations/value-input.js";
 import { writeReport } from "../output/write-report.js";
+
+const EMPTY_INPUT = "Standard input was empty, and so is the value.";
 
 /** `vc update KEY VALUE` */
 export default class Update extends VcCommand {
@@ -53,7 +56,7 @@ export default class Update extends VcCommand {
     this.key = args.key;
     const settings = this.settings(flags);
     const options = { ...(await contextOption(flags.context)), ...ttlOption(flags.ttl) };
-    const value = await valueFrom(args.value, flags.parse, process.stdin);
+    const value = await valueFrom(args.value, flags.parse, standardInput);
     const { result, elapsedMs } = await this.request(
       settings,
       `updating ${escapeInLine(args.key)}`,
@@ -61,6 +64,9 @@ export default class Update extends VcCommand {
         client.update(args.key, value, { ...options, returnVersions: true, signal }),
     );
     const answer = { elapsedMs, failOnConflict: flags["fail-on-conflict"] };
-    this.print(writeReport("updated", result, answer, this.ui.view));
+    const report = writeReport("updated", result, answer, this.ui.view);
+    // The command before the pipe may have failed.
+    const empty = value === "" && args.value === "-" ? [EMPTY_INPUT] : [];
+    this.print({ ...report, remarks: [...(report.remarks ?? []), ...empty] });
   }
 }

@@ -1,18 +1,24 @@
 import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
+import type { Changes } from "@vclock/sdk";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
 import { VcCommand } from "../command.js";
+import { RequestFailedError } from "../errors.js";
+import { toCliError } from "../failure.js";
 import { clientFlags } from "../flags.js";
-import { watchChanges } from "../operations/watch.js";
+import { tellOfOutages, watchChanges } from "../operations/watch.js";
 import { commandLine } from "../output/call.js";
 import { whileRead } from "../output/while-read.js";
+
+/** The codes of errors after which the same token fails again. */
+const USELESS_TOKEN: ReadonlySet<string> = new Set(["VC_INVALID_CONTEXT", "VC_LOST"]);
 
 /** `vc watch [PREFIX]` */
 export default class Watch extends VcCommand {
   static override summary = "Print changes as they happen, until Ctrl-C.";
   static override description =
-    "Prints a line for each key that changes: its value, all its values if they conflict, or that it was deleted. A program needs --json to tell a deleted key or a conflict from a text that looks like it. The changes are those of one server: --consistency has no effect. Updates in quick succession may appear as one. If a server fails, the watch continues at another one; it may then repeat changes, but it never misses one. To continue later, at any server, pass --since the token that the watch prints at its end, on a terminal or with --json. Without --since, changes made while the command starts can be missing. A script that must see them gets a token first, with --once --json.";
+    "Prints a line for each key that changes: its value, all its values if they conflict, or that it was deleted. A program needs --json to tell a deleted key or a conflict from a text that looks like it. The changes are those of one server: --consistency has no effect. Updates in quick succession may appear as one. If a server fails, the watch continues at another one; it may then repeat changes, but it never misses one. To continue later, at any server, pass --since the token that the watch prints at its end, on a terminal or with --json. After an error, too: with --json, the line with the token comes before the line with the error. Without --since, changes made while the command starts can be missing. A script that must see them gets a token first, with --once --json.";
   static override examples = [
     { description: "Watch all keys", command: "<%= config.bin %> watch" },
     {
@@ -52,30 +58,53 @@ export default class Watch extends VcCommand {
     const { ui } = this;
     const { since, once } = flags;
     const { prefix = "" } = args;
-    const { result: watched } = await this.request(
-      this.settings(flags),
-      "connecting",
-      ({ client, signal, quiet }) =>
-        whileRead(ui, signal, (whileSignal) => {
-          const changes = client.changes(prefix, { since, once, signal: whileSignal });
-          quiet();
-          if (!ui.json && !once) {
-            const which =
-              prefix === "" ? "all keys" : `keys that begin with ${escapeInLine(prefix)}`;
-            ui.remark(ui.view.err.dim(`Watching ${which}. Press Ctrl-C to stop.`));
-          }
-          return watchChanges(changes, ui);
-        }),
-    );
-    if (watched?.token === undefined) return;
+    const settings = this.settings(flags);
+    let changes: Changes | undefined;
+    try {
+      const { result: watched } = await this.request(
+        settings,
+        "connecting",
+        ({ client, signal, quiet }) =>
+          whileRead(ui, signal, (whileSignal) => {
+            changes = client.changes(prefix, { since, once, signal: whileSignal });
+            quiet();
+            if (!ui.json) void tellOfOutages(client, ui, whileSignal);
+            if (!ui.json && !once) {
+              const which =
+                prefix === "" ? "all keys" : `keys that begin with ${escapeInLine(prefix)}`;
+              ui.remark(ui.view.err.dim(`Watching ${which}. Press Ctrl-C to stop.`));
+            }
+            return watchChanges(changes, ui);
+          }),
+      );
+      if (watched?.token === undefined) return;
+      if (!ui.json) ui.remark(ui.view.err.dim(count(watched.changes, "change")));
+      this.tellToken(prefix, watched.token, process.exitCode !== undefined);
+    } catch (error) {
+      const { code, exitCode, message } = toCliError(error);
+      const token = changes?.token ?? since;
+      if (token !== undefined && !USELESS_TOKEN.has(code)) this.tellToken(prefix, token, true);
+      if (code !== "VC_LOST") throw error;
+      const again = this.commandSince("beginning", prefix);
+      const hint = `The token is from before a restore or a lost disk. To print every key again:  ${again}`;
+      throw new RequestFailedError(code, exitCode, message, hint, { cause: error });
+    }
+  }
+
+  /** @param isCutShort an error or a signal ended the watch: then a log gets the command, too */
+  private tellToken(prefix: string, token: string, isCutShort: boolean): void {
+    const { ui } = this;
     if (ui.json) {
-      ui.line(JSON.stringify({ type: "end", token: watched.token }));
+      ui.line(JSON.stringify({ type: "end", token }));
       return;
     }
-    const { call, err } = ui.view;
+    const next = `To continue from here:  ${ui.view.err.bold(this.commandSince(token, prefix))}`;
+    if (isCutShort) ui.note(next);
+    else ui.remark(next);
+  }
+
+  private commandSince(token: string, prefix: string): string {
     const words = prefix === "" ? [] : [prefix];
-    const next = commandLine(call, "watch", words, ["--since", watched.token]);
-    ui.remark(err.dim(count(watched.changes, "change")));
-    ui.remark(`To continue from here:  ${err.bold(next)}`);
+    return commandLine(this.ui.view.call, "watch", words, ["--since", token]);
   }
 }

@@ -128,7 +128,7 @@ function links(
           if (given === undefined || own === undefined || given === own) return [];
           return `${name} has the address ${given} for ${peer}, but ${peer} itself has ${own}. If the first is wrong, start ${name} again with the right list.`;
         }),
-        "Check that each machine can reach the others at the addresses in its own list of servers. A server connects to those after it in the list.",
+        "Check that each machine can reach the others at the addresses in its own list of servers. It is enough if one of two servers can reach the other.",
         ...(isProtected
           ? [
               "The servers may also have different cluster secrets, or certificates that do not fit. Their logs have the reason.",

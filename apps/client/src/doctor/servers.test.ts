@@ -21,7 +21,7 @@ it.each([
 
 it.each([
   [true, /it is running: s1 is connected to it/, /Do not start another s3/],
-  [false, /is not running/, /vc serve --only s3/],
+  [false, /nothing listens/, /vc serve --only s3/],
 ])(
   "says how to start a server only if it does not run elsewhere: %s",
   async (up, message, hint) => {
@@ -50,3 +50,29 @@ it.each([
     });
   },
 );
+
+it("names a second server of the same name", async () => {
+  const servers = [
+    { name: "s1", host: "localhost", port: 1 },
+    { name: "s3", host: "localhost", port: 3 },
+  ];
+  const peer = { name: "s3", node: "s3~aaaaaaaaaaaaaaaa", up: true };
+  const found = async (node: string) => {
+    const states = [
+      statusOf("s1~aaaaaaaaaaaaaaaa", {}, { peers: [peer] } as never),
+      statusOf(node, {}),
+    ].map((status) => ({ up: true, name: status.name, address: "", status, lag: 0 }) as const);
+    const { security } = resolveSettings({}, {}, "/");
+    const all = await checkServers(servers, states, security);
+    return all.filter(({ verdict }) => verdict !== "ok");
+  };
+  expect(await found("s3~aaaaaaaaaaaaaaaa")).toEqual([]);
+  expect(await found("s3~bbbbbbbbbbbbbbbb")).toMatchObject([
+    {
+      server: "s3",
+      verdict: "problem",
+      message: expect.stringContaining("s3~aaaaaaaaaaaaaaaa"),
+      hint: expect.stringContaining("Stop the server at localhost:3"),
+    },
+  ]);
+});

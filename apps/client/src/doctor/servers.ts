@@ -9,7 +9,8 @@ import { formatAddress, type ServerAddress } from "../cluster/address.js";
 import { isOnThisMachine } from "../cluster/locality.js";
 import { securityHint } from "../cluster/security-hint.js";
 import type { Security } from "../cluster/security.js";
-import type { ServerState } from "../operations/status.js";
+import { connectedTo, type ServerState } from "../operations/status.js";
+import { elsewhere } from "../errors.js";
 import type { WorkerStart } from "../output/call.js";
 import { lostNats, partsText } from "../site/workers.js";
 import { findingsOf, type Finding } from "./finding.js";
@@ -31,13 +32,16 @@ export async function checkServers(
     servers.map(async (server, i) => {
       const state = states[i];
       if (state === undefined) return [];
-      if (state.up) return checkUp(server, state);
+      if (state.up) return [...checkUp(server, state), ...checkName(server, state, states)];
       const isKnown = workers.some(({ name }) => name === server.name);
       const howToStart =
         isSite && !isKnown
           ? "Start this worker again, or remove it from the list of servers."
-          : `To start it:  \`vc serve --only ${server.name}\``;
-      const seenBy = states.flatMap((other) => (isConnected(other, server) ? other.name : []));
+          : [
+              `To start it:  \`vc serve --only ${server.name}\``,
+              ...(states.some(({ up }) => up) ? [elsewhere(server.name)] : []),
+            ].join("\n");
+      const seenBy = connectedTo(server.name, states);
       return [await checkDown(server, state, { security, seenBy, start: first + howToStart })];
     }),
   );
@@ -46,7 +50,6 @@ export async function checkServers(
 
 function checkUp(server: ServerAddress, { status, site }: Up): Finding[] {
   const finding = findingsOf("servers", server.name);
-  const at = formatAddress(server);
   const findings = [phase(server, status, site)];
   if (status.storeFull) {
     findings.push(
@@ -58,18 +61,38 @@ function checkUp(server: ServerAddress, { status, site }: Up): Finding[] {
       ),
     );
   }
-  // Workers with the same share may have the same name, and no other server needs it.
-  if (status.name !== server.name && !isWorker(status)) {
-    findings.push(
-      finding(
-        "name",
-        "warning",
-        `is called ${status.name} in the cluster.`,
-        `Use the same name here: VC_SERVERS=${status.name}=${at},… or "name" in vclock.json.`,
-      ),
-    );
-  }
   return findings;
+}
+
+function checkName(
+  server: ServerAddress,
+  { status }: Up,
+  states: readonly ServerState[],
+): Finding[] {
+  // Workers with the same share may have the same name, and no other server needs it.
+  if (isWorker(status)) return [];
+  const { name, node } = status;
+  const finding = findingsOf("servers", server.name);
+  const at = formatAddress(server);
+  const hint = `Use the same name here: VC_SERVERS=${name}=${at},… or "name" in vclock.json.`;
+  const other = states
+    .flatMap((state) => (state.up ? state.status.peers : []))
+    .find((peer) => peer.name === name && peer.up && peer.node !== node);
+  return [
+    ...(name === server.name
+      ? []
+      : [finding("name", "warning", `is called ${name} in the cluster.`, hint)]),
+    ...(other === undefined
+      ? []
+      : [
+          finding(
+            "second",
+            "problem",
+            `is a second ${name}: the others are connected to the one with the id ${other.node}.`,
+            `Stop the server at ${at}, and correct the address of ${name} in --hosts and --ports, VC_SERVERS or vclock.json.`,
+          ),
+        ]),
+  ];
 }
 
 function phase(server: ServerAddress, status: Up["status"], site: Up["site"]): Finding {
@@ -95,10 +118,6 @@ function phase(server: ServerAddress, status: Up["status"], site: Up["site"]): F
         : "It waits until enough other servers are up."
       : `Received from ${transfer.source} so far: ${count(transfer.keysReceived, "key")}, ${byteCount(transfer.bytesReceived)}.`;
   return finding("server", "warning", `at ${at} is ${phase} and not ready yet.`, progress);
-}
-
-function isConnected(other: ServerState, { name }: ServerAddress): boolean {
-  return other.up && other.status.peers.some((peer) => peer.name === name && peer.up);
 }
 
 interface Advice {
@@ -161,7 +180,7 @@ async function checkDown(
     );
   }
   if (taken === undefined) {
-    return problem(`is not running: nothing listens at ${at}.`, start);
+    return problem(`does not answer: nothing listens at ${at}.`, start);
   }
   if (taken === "EADDRINUSE") {
     return problem(

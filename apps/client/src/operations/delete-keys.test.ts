@@ -33,3 +33,19 @@ it.each([
     hint: expect.stringContaining("To delete the others, run the same command again."),
   });
 });
+
+it("ends after an interrupt, even if no server answers", async () => {
+  const interrupt = new AbortController();
+  const client = {
+    delete: () => {
+      interrupt.abort();
+      return new Promise(() => undefined);
+    },
+  } as unknown as Client;
+  const listed = { keys: ["a", "b"], context: CausalContext.empty };
+  const scope = { client, signal: interrupt.signal, settings: resolveSettings({}, {}, "/") };
+  await expect(deleteKeys(scope, listed, () => undefined)).rejects.toMatchObject({
+    code: "VC_ABORTED",
+    applied: "unknown",
+  });
+});

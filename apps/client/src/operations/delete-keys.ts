@@ -7,7 +7,7 @@ import type { Client } from "@vclock/sdk";
 import type { RequestScope } from "../command.js";
 import { interrupted, RequestFailedError } from "../errors.js";
 import { sentence, toCliError } from "../failure.js";
-import { forEachParallel } from "../transfer/parallel.js";
+import { forEachParallel, untilStopped } from "../transfer/parallel.js";
 import { Writes } from "../transfer/writes.js";
 import { contextOfAll } from "./context-of-all.js";
 
@@ -51,12 +51,13 @@ export async function deleteKeys(
   let kept = 0;
   const done = (): string => `${deleted} of ${keys.length} keys were deleted.`;
   try {
-    await forEachParallel(keys, AT_ONCE, signal, async (key) => {
+    const all = forEachParallel(keys, AT_ONCE, signal, async (key) => {
       const { siblings } = await writes.run(client.delete(key, { context }));
       if (siblings === 0) deleted += 1;
       else kept += 1;
       progress(deleted + kept);
     });
+    await untilStopped(signal, all);
   } catch (error) {
     const told = toCliError(error, { ifUnknown: "", security: settings.security });
     const hint = [told.hint, AGAIN].filter(Boolean).join("\n");

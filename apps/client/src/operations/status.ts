@@ -96,6 +96,15 @@ export async function statesAlone(settings: Settings): Promise<ClusterState> {
   return { cluster, servers: states.flat() };
 }
 
+/** The names of the servers that are connected to a server. */
+export function connectedTo(server: string, states: readonly ServerState[]): readonly string[] {
+  return states.flatMap((state) => {
+    const isConnected =
+      state.up && state.status.peers.some(({ name, up }) => name === server && up);
+    return isConnected ? [state.name] : [];
+  });
+}
+
 /** Adds to the SDK's reports how far each server lags behind the others. */
 export function describeReports(reports: readonly ServerReport[], cluster: string): ClusterState {
   const newest = new Map<string, number>();

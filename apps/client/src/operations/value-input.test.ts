@@ -8,19 +8,21 @@ const input = (...chunks: Uint8Array[]): Readable => Readable.from(chunks);
 
 it("reads standard input as text if it is valid UTF-8, and as bytes otherwise", async () => {
   const text = Buffer.from("\uFEFFZoë\n");
-  expect(await valueFrom("-", false, input(text.subarray(0, 6), text.subarray(6)))).toBe(
+  expect(await valueFrom("-", false, () => input(text.subarray(0, 6), text.subarray(6)))).toBe(
     "\uFEFFZoë\n",
   );
-  expect(await valueFrom("-", false, input(Buffer.of(0, 255)))).toEqual(Uint8Array.of(0, 255));
+  expect(await valueFrom("-", false, () => input(Buffer.of(0, 255)))).toEqual(
+    Uint8Array.of(0, 255),
+  );
 });
 
 it("reads JSON as editors save it", async () => {
   const json = '\uFEFF{"a": 1}\n';
   for (const bytes of [Buffer.from(json), Buffer.from(json, "utf16le")]) {
-    expect(await valueFrom("-", true, input(bytes))).toEqual({ a: 1 });
+    expect(await valueFrom("-", true, () => input(bytes))).toEqual({ a: 1 });
   }
-  expect(await valueFrom(json, true, input())).toEqual({ a: 1 });
-  await expect(valueFrom("-", true, input(Buffer.of(0x22, 0xff, 0x22)))).rejects.toThrow(
+  expect(await valueFrom(json, true, () => input())).toEqual({ a: 1 });
+  await expect(valueFrom("-", true, () => input(Buffer.of(0x22, 0xff, 0x22)))).rejects.toThrow(
     "Standard input is not JSON",
   );
 });
@@ -31,5 +33,5 @@ it("stops reading endless input", async () => {
       for (;;) yield Buffer.alloc(16 << 20);
     })(),
   );
-  await expect(valueFrom("-", false, endless)).rejects.toThrow("at most 64 MiB");
+  await expect(valueFrom("-", false, () => endless)).rejects.toThrow("at most 64 MiB");
 });

@@ -16,9 +16,13 @@ const INPUT_BYTES_MAX = 64 << 20;
  * @param parse takes the text as JSON
  * @throws UsageError for invalid JSON and for too much input
  */
-export async function valueFrom(argument: string, parse: boolean, stdin: Readable): Promise<Data> {
+export async function valueFrom(
+  argument: string,
+  parse: boolean,
+  stdin: () => Readable,
+): Promise<Data> {
   if (argument !== "-") return parse ? parseJsonValue(argument) : argument;
-  const bytes = await readAll(stdin);
+  const bytes = await readAll(stdin());
   return parse ? parseJsonValue(await textOf(bytes)) : (decodeUtf8(bytes) ?? bytes);
 }
 

@@ -1,7 +1,7 @@
 /**
  * Prints changes as they arrive.
  */
-import type { Change, Changes, KeyChange } from "@vclock/sdk";
+import type { Change, Changes, Client, KeyChange } from "@vclock/sdk";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { commandLine } from "../output/call.js";
@@ -28,6 +28,27 @@ export async function watchChanges(changes: Changes, ui: Ui): Promise<Watched> {
     if (ui.outputClosed) break;
   }
   return { changes: count, token: changes.token };
+}
+
+/** Tells a terminal that no server can be reached, and when one answers again. Ends with the client, or when the signal fires. */
+export async function tellOfOutages(
+  client: Pick<Client, "events" | "servers">,
+  ui: Ui,
+  signal: AbortSignal,
+): Promise<void> {
+  const lost = new Set<number>();
+  const isOutage = (): boolean => lost.size === client.servers.length;
+  for await (const event of client.events({ signal })) {
+    const wasOutage = isOutage();
+    if (event.type === "unreachable") {
+      lost.add(event.server.index);
+      if (isOutage() && !wasOutage)
+        ui.remark(ui.view.err.yellow("Lost all servers. Reconnecting …"));
+    } else if (event.type === "using") {
+      lost.clear();
+      if (wasOutage) ui.remark(ui.view.err.dim(`Reconnected to ${event.server.name}.`));
+    }
+  }
 }
 
 async function print(change: Change, ui: Ui): Promise<void> {

@@ -15,7 +15,7 @@ export interface ImportOptions {
 
 /** Exits with 6 if a key was rejected. */
 export function importReport(
-  { counts, rejected }: Pick<Importer, "counts" | "rejected">,
+  { counts, conflicts, rejected }: Pick<Importer, "conflicts" | "counts" | "rejected">,
   { file, elapsedMs }: ImportOptions,
   view: View,
 ): Report {
@@ -27,6 +27,12 @@ export function importReport(
     notes.push(
       `${count(kept, "key")} ${kept === 1 ? "has" : "have"} other values than the file, and ${kept === 1 ? "was" : "were"} not changed.`,
       ...(file === "-" ? [] : [`To replace them:  ${err.bold(replace)}`]),
+    );
+  }
+  if (conflicts > 0) {
+    notes.push(
+      `${count(conflicts, "imported key")} ${conflicts === 1 ? "is" : "are"} in conflict.`,
+      `To list all conflicts:  ${err.bold(commandLine(call, "keys", [], ["--conflicts"]))}`,
     );
   }
   if (expired > 0) {
@@ -50,7 +56,7 @@ export function importReport(
   }
   const same = unchanged === 0 ? "" : `, ${unchanged.toLocaleString("en-US")} had the same values`;
   return {
-    document: { ...counts, errors: rejected },
+    document: { ...counts, conflicts, errors: rejected },
     text: `imported ${count(written, "key")}${same}`,
     notes,
     remarks: [err.dim(duration(elapsedMs))],

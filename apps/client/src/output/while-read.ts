@@ -6,11 +6,12 @@
  */
 import { constants, fstatSync, openSync } from "node:fs";
 import { Socket } from "node:net";
+import { constants as system } from "node:os";
 
-import { ExitCode } from "../errors.js";
 import type { Ui } from "./ui.js";
 
 const STDOUT = 1;
+const TERMINATING = ["SIGTERM", "SIGHUP"] as const;
 
 /** The part of Node's stream handles that is used here. */
 interface Handle {
@@ -21,10 +22,10 @@ interface Handle {
 }
 
 /**
- * Runs `work`. Its signal fires with `signal`, when the reader is gone, and on SIGTERM, which `timeout` and CI systems send. So the
- * command can print how to continue.
+ * Runs `work`. Its signal fires with `signal`, when the reader is gone, on SIGTERM, which `timeout` and CI systems send, and
+ * on SIGHUP, which a closed terminal sends. So the command can print how to continue.
  *
- * @returns `undefined` if the reader is gone, or nothing was begun before SIGTERM
+ * @returns `undefined` if the reader is gone, or nothing was begun before such a signal
  */
 export async function whileRead<T>(
   ui: Ui,
@@ -33,11 +34,11 @@ export async function whileRead<T>(
 ): Promise<T | undefined> {
   const gone = new AbortController();
   const terminated = new AbortController();
-  const onTerminate = (): void => {
-    process.exitCode = ExitCode.terminated;
+  const onTerminate = (name: NodeJS.Signals): void => {
+    process.exitCode = 128 + system.signals[name];
     terminated.abort();
   };
-  process.once("SIGTERM", onTerminate);
+  for (const name of TERMINATING) process.once(name, onTerminate);
   const forget = whenReaderGone(() => {
     ui.outputClosed = true;
     gone.abort();
@@ -50,7 +51,7 @@ export async function whileRead<T>(
     throw error;
   } finally {
     forget();
-    process.off("SIGTERM", onTerminate);
+    for (const name of TERMINATING) process.off(name, onTerminate);
   }
 }
 

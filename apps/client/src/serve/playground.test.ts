@@ -41,14 +41,14 @@ describe("a playground", () => {
     },
   } as unknown as Supervisor;
 
-  it("lets each server dial the later ones through links", async () => {
+  it("lets each server dial the others through links", async () => {
     const { plans: wired } = await open();
     const ports = wired.map(({ options }) => options.members.map(({ port }) => port));
     const isLink = ports.map((row) => row.map((port, i) => port !== 9_000 + i));
     expect(isLink).toEqual([
       [false, true, true],
-      [false, false, true],
-      [false, false, false],
+      [true, false, true],
+      [true, true, false],
     ]);
     expect(wired.every(({ options }) => options.playground === true)).toBe(true);
   });

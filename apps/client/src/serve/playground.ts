@@ -25,10 +25,11 @@ export function checkPlayground(flags: ServeFlags, plans: readonly ServerPlan[])
   }
 }
 
-/** The connection between two servers. The first one dials the second one. */
+/** The connection between two servers. Each can dial the other. */
 interface Connection {
   readonly ends: readonly [string, string];
-  readonly link: TcpLink;
+  /** What the first one dials, and what the second one dials. */
+  readonly links: readonly [TcpLink, TcpLink];
   isCut: boolean;
 }
 
@@ -46,18 +47,16 @@ export class Playground {
     const pairs = plans.flatMap((from, i) => plans.slice(i + 1).map((to) => [from, to] as const));
     const connections = await Promise.all(
       pairs.map(async ([from, to]): Promise<Connection> => {
-        const link = await TcpLink.open(dialled(to.listen));
-        return { ends: [from.name, to.name], link, isCut: false };
+        const link = ({ listen }: ServerPlan): Promise<TcpLink> => TcpLink.open(dialled(listen));
+        const links = await Promise.all([link(to), link(from)]);
+        return { ends: [from.name, to.name], links, isCut: false };
       }),
     );
     const linked = plans.map((plan): ServerPlan => {
       const members = plan.options.members.map((member) => {
-        const found = connections.find(
-          ({ ends: [from, to] }) => from === plan.name && to === member.name,
-        );
-        return found === undefined
-          ? member
-          : { ...member, host: "127.0.0.1", port: found.link.port };
+        const found = between(connections, plan.name, member.name);
+        const link = found?.links[found.ends[0] === plan.name ? 0 : 1];
+        return link === undefined ? member : { ...member, host: "127.0.0.1", port: link.port };
       });
       return { ...plan, options: { ...plan.options, members, playground: true } };
     });
@@ -77,7 +76,8 @@ export class Playground {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#connections.map(({ link }) => link.close()));
+    const links = this.#connections.flatMap((connection) => connection.links);
+    await Promise.all(links.map((link) => link.close()));
   }
 
   async #act({ action, servers: names }: PlaygroundRequest, servers: Supervisor): Promise<void> {
@@ -88,11 +88,13 @@ export class Playground {
   }
 
   #cut(a: string, b: string, isCut: boolean): void {
-    const connection = this.#connections.find(
-      ({ ends }) => ends.includes(a) && ends.includes(b) && a !== b,
-    );
+    const connection = between(this.#connections, a, b);
     if (connection === undefined) throw new Error(`there is no connection between ${a} and ${b}`);
     connection.isCut = isCut;
-    connection.link.set(isCut ? "reset" : "pass");
+    for (const link of connection.links) link.set(isCut ? "reset" : "pass");
   }
+}
+
+function between(connections: readonly Connection[], a: string, b: string): Connection | undefined {
+  return connections.find(({ ends }) => ends.includes(a) && ends.includes(b) && a !== b);
 }

@@ -36,7 +36,7 @@ import type { ShellCommand, ShellSession } from "./session.js";
 
 const REPLACES = {
   read: "This replaces what your last read of the key showed.",
-  write: "This replaces what you had seen of the key at your last write, and that write.",
+  write: "This replaces your last write of the key, and what you had seen before it.",
   none: "This replaces nothing.",
 };
 

@@ -63,7 +63,7 @@ describe("contexts", () => {
     await session.execute("update color green");
     expect(printed.err).toContain("This replaces what your last read of the key showed.");
     await session.execute("update color blue");
-    expect(printed.err).toContain("at your last write, and that write.");
+    expect(printed.err).toContain("This replaces your last write of the key");
     const { context } = conflict;
     expect(calls.map((call) => call[4])).toEqual([undefined, undefined, context, context]);
   });

@@ -5,7 +5,7 @@
  * values, all imports keep the same ones: those with the first dots.
  */
 import { CausalContext, compareDots, type Dot, VersionVector } from "@vclock/clock";
-import type { Client, Version } from "@vclock/sdk";
+import type { Client, Version, Written } from "@vclock/sdk";
 
 import { type FileVersion, isSameVersion, toFileVersion } from "./file-version.js";
 import { forEachParallel } from "./parallel.js";
@@ -13,6 +13,8 @@ import { forEachParallel } from "./parallel.js";
 const AT_ONCE = 128;
 
 export class Copies {
+  /** Keys that this import has written, and that were in conflict when it last saw them. */
+  readonly conflicts = new Set<string>();
   readonly #client: Client;
   /** The updates of this import, by key. */
   readonly #written = new Map<string, Dot[]>();
@@ -27,7 +29,8 @@ export class Copies {
   }
 
   /** Remembers an acknowledged update. */
-  add(key: string, dot: Dot): void {
+  add({ key, dot, conflict }: Pick<Written, "key" | "dot" | "conflict">): void {
+    if (conflict) this.conflicts.add(key);
     const dots = this.#written.get(key);
     if (dots === undefined) this.#written.set(key, [dot]);
     else dots.push(dot);
@@ -55,9 +58,16 @@ export class Copies {
     await forEachParallel(this.#written, AT_ONCE, signal, async ([key, dots]) => {
       const { versions } = await reader.read(key, { consistency: "one", unmerged: true });
       const copies = copiesOf(versions, dots);
-      if (copies.length === 0) return;
-      const context = CausalContext.of(VersionVector.empty, copies);
-      await this.#client.delete(key, { context });
+      let isConflict = false;
+      if (copies.length > 0) {
+        const context = CausalContext.of(VersionVector.empty, copies);
+        isConflict = (await this.#client.delete(key, { context })).conflict;
+      } else if (versions.length > 1) {
+        // A rule may merge them.
+        isConflict = (await reader.read(key, { consistency: "one" })).versions.length > 1;
+      }
+      if (isConflict) this.conflicts.add(key);
+      else this.conflicts.delete(key);
     });
   }
 }

@@ -70,6 +70,11 @@ export class Importer {
     return this.#writes.applied;
   }
 
+  /** How many of the written keys are in conflict, with values of the file or of others. */
+  get conflicts(): number {
+    return this.#copies?.conflicts.size ?? 0;
+  }
+
   get done(): number {
     const { written, unchanged, kept, rejected, expired } = this.counts;
     return written + unchanged + kept + rejected + expired;
@@ -172,7 +177,7 @@ export class Importer {
     const updates = given.map(({ stored, expiresMs }) =>
       this.#writes.run(this.#client.update(key, stored, { context, ttlMs: timeLeft(expiresMs) })),
     );
-    for (const { dot } of await Promise.all(updates)) this.#copies?.add(key, dot);
+    for (const written of await Promise.all(updates)) this.#copies?.add(written);
     this.#begun.delete(key);
   }
 }

@@ -29,3 +29,23 @@ export async function forEachParallel<T>(
   await iterator.return?.();
   if (errors.length > 0) throw errors[0];
 }
+
+/** How long work that has begun may take after an interrupt. */
+const FINISH_MS = 1_000;
+
+/** Waits for `work`. Once `signal` fires, it waits only a moment longer, since servers may not answer. */
+export async function untilStopped(signal: AbortSignal, work: Promise<void>): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  let onAbort = (): void => undefined;
+  const late = new Promise<void>((resolve) => {
+    onAbort = () => (timer = setTimeout(resolve, FINISH_MS));
+    if (signal.aborted) onAbort();
+    else signal.addEventListener("abort", onAbort, { once: true });
+  });
+  try {
+    await Promise.race([work, late]);
+  } finally {
+    signal.removeEventListener("abort", onAbort);
+    clearTimeout(timer);
+  }
+}

@@ -24,7 +24,7 @@ export async function freePorts(count: number): Promise<string[]> {
 }
 
 /** The environment of this process, without variables that change what `vc` does. */
-function cleanEnv(extra: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
+export function cleanEnv(extra: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(
     ([name]) => !/^(?:VC_|npm_|NODE_OPTIONS$|NO_COLOR$|FORCE_COLOR$|DEBUG$|VITEST)/.test(name),
   );

@@ -36,6 +36,11 @@ describe("what becomes of a key that has changed, if the reader writes anyway", 
       "It is now “30” and “25”. If you write anyway, your value replaces “30” and is kept beside “25”, as a conflict.",
     ],
     [
+      "there are three values",
+      reading({ "s1:1": "30", "s1:2": "7", "s2:2": "25" }, { s1: 2, s2: 2 }),
+      "It is now “30”, “7”, and “25”. If you write anyway, your value replaces “30” and is kept beside “7” and “25”, as a conflict.",
+    ],
+    [
       "no value is left",
       reading({}, { s1: 1, s2: 1 }),
       "It has no value now. If you write anyway, it gets your value.",

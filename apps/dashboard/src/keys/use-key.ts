@@ -107,7 +107,7 @@ export function useKey(
         ? text
         : gone.length > 0
           ? `Your value is no longer there. ${offer}`
-          : `A value of this key was replaced. ${offer}`,
+          : `Your change replaced a value of this key. ${offer}`,
       isOvertaken,
       undo: isUndoable ? { name: isUndo ? "Redo" : "Undo", run: () => undo(last) } : undefined,
       lost: lost.map((value) => ({ value, restore: () => bringBack(value) })),

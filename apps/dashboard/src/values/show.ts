@@ -65,13 +65,15 @@ export const KINDS: Readonly<Record<Shown["kind"], string | undefined>> = {
   bytes: "bytes",
 };
 
+const LIST = new Intl.ListFormat("en");
+
 /** One line of each value, for a sentence: `“5” and “5” (JSON)`. */
 export function quote(versions: readonly Pick<Version, "value">[], lengthMax?: number): string {
   const quoted = versions.map(({ value }) => {
     const kind = KINDS[show(value).kind];
     return `“${showShort(value, lengthMax)}”${kind === undefined ? "" : ` (${kind})`}`;
   });
-  return quoted.join(" and ");
+  return LIST.format(quoted);
 }
 
 /** A short name for each of several different values. No two are the same, also if the values begin alike. */

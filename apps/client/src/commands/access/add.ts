@@ -117,6 +117,7 @@ export default class AccessAdd extends VcCommand {
   /** Prints the result before the file changes: a token that was not printed is lost. */
   private async show(name: string, { document, token, isNew }: Added): Promise<void> {
     const user = userDocument(document, userOf(document, name));
+    if (token === undefined) this.ifOutputFails = "The file is changed all the same.";
     this.print({
       document: { user, isNew, token: token ?? null },
       text: token ?? "",

@@ -57,6 +57,8 @@ export default class AccessRemove extends VcCommand {
     ...accessFlags,
   };
 
+  protected override changesFiles = true;
+
   async run(): Promise<void> {
     const { args, flags } = await this.parse(AccessRemove);
     const { name } = args;

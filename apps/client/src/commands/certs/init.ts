@@ -33,6 +33,8 @@ export default class CertsInit extends VcCommand {
     ...jsonFlag,
   };
 
+  protected override changesFiles = true;
+
   async run(): Promise<void> {
     const { flags } = await this.parse(CertsInit);
     const { dir } = flags;

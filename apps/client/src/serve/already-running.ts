@@ -1,0 +1,49 @@
+/**
+ * Prevents that a server starts without its data while it runs at an address that this list of servers does not have. The others would
+ * take the second one for its successor.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+
+import { list } from "@vclock/toolkit/text";
+
+import type { Settings } from "../cluster/settings.js";
+import { elsewhere, ServeError } from "../errors.js";
+import { connectedTo, statesAlone } from "../operations/status.js";
+import { hasData } from "./former-data.js";
+import type { ServerPlan } from "./plan.js";
+
+/** How long a server that is stopping may take. */
+const STOPS_WITHIN_MS = 10_000;
+const LOOK_AGAIN_MS = 500;
+/** Servers that are down must not delay a start for long. */
+const ANSWER_WITHIN_MS = 1_000;
+
+/**
+ * Asks the servers that are not to start here which ones they are connected to.
+ *
+ * @param waiting called once if one of the servers to start still runs, with a message and a hint
+ * @throws ServeError if it does not stop in time
+ */
+export async function checkNotRunning(
+  settings: Settings,
+  plans: readonly ServerPlan[],
+  waiting: (message: string, hint: string) => void,
+): Promise<void> {
+  const empty = plans.filter(({ dataDir }) => dataDir === null || !hasData(dataDir));
+  const servers = settings.servers.filter(({ name }) => plans.every((plan) => plan.name !== name));
+  if (empty.length === 0 || servers.length === 0) return;
+  const others = { ...settings, servers, server: undefined, timeoutMs: ANSWER_WITHIN_MS };
+  const until = performance.now() + STOPS_WITHIN_MS;
+  for (let isFirst = true; ; isFirst = false) {
+    const { servers: states } = await statesAlone(others);
+    const running = empty.find(({ name }) => connectedTo(name, states).length > 0);
+    if (running === undefined) return;
+    const { name } = running;
+    const seenBy = connectedTo(name, states);
+    const message = `${name} is already running: ${list(seenBy)} ${seenBy.length === 1 ? "is" : "are"} connected to it.`;
+    if (performance.now() > until) throw new ServeError(message, elsewhere(name));
+    if (isFirst)
+      waiting(message, `Waiting until it stops, because this start has no data of ${name}.`);
+    await delay(LOOK_AGAIN_MS);
+  }
+}
