@@ -34,7 +34,8 @@ export const pipelined: Benchmark = {
   name: "pipelined",
   title: "vclock and other systems, pipelined",
   method: "50 connections, each with 16 requests under way.",
-  run: (run) => compare(run, { depth: 16 }),
+  // Longer than others: at this rate, vclock's store has a checkpoint every two seconds.
+  run: (run) => compare(run, { depth: 16, measureMs: 2_500 }),
 };
 
 interface Operation extends Case {

@@ -4,6 +4,9 @@ import type { Connect } from "./client.js";
 import { runLoad, type LoadResult } from "./run-load.js";
 import type { Load } from "./workload.js";
 
+/** How long each case runs before it counts. A server in JavaScript compiles its code for some seconds of full load. */
+const WARM_UP_MS = 5_000;
+
 /** A load on a store. */
 export interface Case {
   readonly title: string;
@@ -25,7 +28,7 @@ export interface Measured<C extends Case> {
  * Measures all cases in turns, every other turn in reverse, so that a slow moment of the machine affects all of them.
  *
  * @param turnsByDefault the user may want another number
- * @param isWarm whether all cases were measured before. If not, a first turn does not count: code is compiled meanwhile
+ * @param isWarm whether all cases were measured before. If not, a first turn does not count
  */
 export async function measureInTurns<C extends Case>(
   { settings: { quick, repetitions }, progress }: Run,
@@ -38,12 +41,16 @@ export async function measureInTurns<C extends Case>(
   for (let turn = quick || isWarm ? 1 : 0; turn <= count; turn++) {
     for (const { of, turns: results } of turn % 2 === 0 ? turns : turns.toReversed()) {
       progress(`${turn === 0 ? "warm-up" : `turn ${turn} of ${count}`}: ${of.title}`);
-      const load = quick ? { ...of.load, warmUpMs: 0, measureMs: 100 } : of.load;
-      const result = await runLoad(of.connect, load, of);
+      const result = await runLoad(of.connect, loadOf(of, turn, quick), of);
       if (turn > 0) results.push(result);
     }
   }
   return turns;
+}
+
+function loadOf({ load }: Case, turn: number, quick: boolean): Load {
+  if (quick) return { ...load, warmUpMs: 0, measureMs: 100 };
+  return turn === 0 ? { ...load, measureMs: WARM_UP_MS } : load;
 }
 
 export const perSecond = (result: LoadResult): number => result.perSecond;
