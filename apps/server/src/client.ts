@@ -2,6 +2,7 @@
 import type { ClientRequest } from "@vclock/protocol";
 import type { ClientHandle } from "@vclock/replica";
 import type { Visitor } from "./access/visitor.js";
+import type { BriefMap } from "./brief-map.js";
 import type { Queued } from "./budget.js";
 import type { Connection } from "./connection.js";
 import type { Quiet } from "./quiet.js";
@@ -22,7 +23,7 @@ export interface Client extends Queued {
   readonly agent: string;
   readonly visitor: Visitor;
   readonly connection: Connection;
-  readonly waiting: Map<number, Waiting>;
+  readonly waiting: BriefMap<number, Waiting>;
   /** Its share of the budget: for its requests, and for unread replies. */
   takenBytes: number;
   requestBytes: number;

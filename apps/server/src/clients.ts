@@ -11,6 +11,7 @@ import {
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { Access } from "./access/access.js";
 import { type Guest, Visitor } from "./access/visitor.js";
+import { BriefMap } from "./brief-map.js";
 import { Budget } from "./budget.js";
 import { changes, type Client, hasAll, type Waiting, withTimeLeft } from "./client.js";
 import type { Closed, Connection } from "./connection.js";
@@ -82,7 +83,7 @@ export class Clients {
       agent,
       visitor: new Visitor({ access, server, guest }),
       connection,
-      waiting: new Map(),
+      waiting: new BriefMap(),
       resume,
       takenBytes: 0,
       requestBytes: 0,
@@ -156,7 +157,7 @@ export class Clients {
   failWaiting(message: string, kept: readonly RequestInput[] = []): void {
     const ids = new Set(kept.map(({ client, request }) => `${client}/${request.id}`));
     for (const [handle, client] of this.#clients) {
-      const isLost = (_: Waiting, id: number) => !ids.has(`${handle}/${id}`);
+      const isLost = ({ request }: Waiting) => !ids.has(`${handle}/${request.id}`);
       this.#failWaiting(client, message, isLost);
     }
   }
@@ -182,7 +183,7 @@ export class Clients {
   #ask(client: Client, request: ClientRequest, frameBytes: number): void {
     const { id } = request;
     // The replies to two requests with one id could not be told apart.
-    if (client.waiting.has(id)) throw new Error(`request id ${id} is already in use`);
+    if (client.waiting.get(id) !== undefined) throw new Error(`request id ${id} is already in use`);
     client.isSending = false;
     client.quiet.heard();
     const since = performance.now();
@@ -248,9 +249,10 @@ export class Clients {
     }
   }
 
-  #failWaiting(client: Client, message: string, isMeant = (_: Waiting, _id: number) => true): void {
-    for (const [id, waiting] of client.waiting) {
-      if (!isMeant(waiting, id)) continue;
+  #failWaiting(client: Client, message: string, isMeant = (_: Waiting) => true): void {
+    for (const waiting of client.waiting.values()) {
+      if (!isMeant(waiting)) continue;
+      const { id } = waiting.request;
       const isWithReplica = waiting.giveUp === undefined;
       const applied = isWithReplica && changes(waiting.request) ? "unknown" : "no";
       this.reply({ client: client.handle, reply: this.#failure(id, "stopped", applied, message) });

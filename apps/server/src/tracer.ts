@@ -79,8 +79,8 @@ export class EventTracer {
   }
 
   /** An event: after all that was recorded and taken before. O(1). */
-  record(happening: Happening): void {
-    this.#ring.push({ happening, known: this.#known.clock, atMs: this.#wallMs() });
+  record(happening: Happening, atMs: number = this.#wallMs()): void {
+    this.#ring.push({ happening, known: this.#known.clock, atMs });
     this.#stamp = undefined;
     const wake = this.#wake;
     this.#wake = undefined;
@@ -104,7 +104,9 @@ export class EventTracer {
       const happening = noted(note);
       if (happening !== undefined) this.record(happening);
     }
-    for (const event of events) this.record(happeningOf(event));
+    if (events.length === 0) return;
+    const atMs = this.#wallMs();
+    for (const event of events) this.record(happeningOf(event), atMs);
   }
 
   /** A message is about to leave for the first time. @param envelopes which it is in, among others. @returns its stamp */

@@ -53,6 +53,13 @@ export class Members {
     return this.others.filter((member) => this.isServing(member));
   }
 
+  /** How many of the others are up and answer. */
+  get servingCount(): number {
+    let count = 0;
+    for (const member of this.others) if (this.isServing(member)) count++;
+    return count;
+  }
+
   unreachable(): string[] {
     const names: string[] = [];
     for (const member of this.others) if (!this.isUp(member)) names.push(member.name);

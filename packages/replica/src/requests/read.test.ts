@@ -316,25 +316,41 @@ describe("a listing of keys", () => {
   });
 });
 
-describe("a key that was read or written lately", () => {
-  it("is read without asking the disk, also after it changed", () => {
+describe("the disk", () => {
+  function counted(): { cluster: Cluster; reads: () => number } {
     const cluster = new Cluster(1);
     const disk = cluster.world.disk("s1");
     const get = disk.get.bind(disk);
-    cluster.update("s1", "k", "v");
-    let asked = 0;
+    let reads = 0;
     disk.get = (key) => {
-      asked++;
+      reads++;
       return get(key);
     };
-    expect(cluster.values("s1", "k")).toEqual(["v"]);
+    return { cluster, reads: () => reads };
+  }
+
+  it("is asked once for a small value that is read again and again, and once more after it changed", () => {
+    const { cluster, reads } = counted();
+    cluster.update("s1", "k", "v");
+    const before = reads();
+    for (let i = 0; i < 3; i++) expect(cluster.values("s1", "k")).toEqual(["v"]);
     cluster.update("s1", "k", "w");
-    expect(cluster.values("s1", "k")).toEqual(["w"]);
+    expect(reads()).toBe(before + 1);
+    for (let i = 0; i < 3; i++) expect(cluster.values("s1", "k")).toEqual(["w"]);
+    expect(reads()).toBe(before + 2);
     cluster.delete("s1", "k");
     expect(cluster.values("s1", "k")).toEqual([]);
-    expect(asked).toBe(0);
-    cluster.values("s1", "other");
-    expect(asked).toBe(1);
+  });
+
+  it("is not asked for a large value that was written lately", () => {
+    const { cluster, reads } = counted();
+    const [first, second] = ["v".repeat(5_000), "w".repeat(5_000)];
+    cluster.update("s1", "k", first);
+    const before = reads();
+    expect(cluster.values("s1", "k")).toEqual([first]);
+    cluster.update("s1", "k", second);
+    expect(cluster.values("s1", "k")).toEqual([second]);
+    expect(reads()).toBe(before);
   });
 });
 

@@ -8,12 +8,13 @@ import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import { timedOut } from "./failures.js";
 import type { Failure } from "./outcome.js";
+import { RequestList } from "./request-list.js";
 import type { Origin, Wait, WaitingRequest } from "./waiting-request.js";
 
 export class RequestTable {
   readonly #core: Core;
   readonly #members: Members;
-  readonly #waiting = new Set<WaitingRequest>();
+  readonly #waiting = new RequestList();
   /** Those that are tried again with every step. */
   #parked = new Set<WaitingRequest>();
   #earliestDeadlineMs = Number.POSITIVE_INFINITY;
@@ -28,7 +29,7 @@ export class RequestTable {
   }
 
   [Symbol.iterator](): IterableIterator<WaitingRequest> {
-    return this.#waiting.values();
+    return this.#waiting.all().values();
   }
 
   /** No deadline passes before this time. */
@@ -56,6 +57,9 @@ export class RequestTable {
       deadlineMs: nowMs + ("timeoutMs" in request ? request.timeoutMs : 0),
       wait: { type: "start" },
       done: false,
+      onDone: undefined,
+      previous: undefined,
+      next: undefined,
     };
     if (request.type === "status") {
       this.finish(waiting, { type: "statusReply", id: request.id, status: status() });
@@ -90,7 +94,7 @@ export class RequestTable {
 
   /** Forgets the requests of a client that is gone. */
   clientGone(client: ClientHandle): void {
-    for (const waiting of this.#waiting) {
+    for (const waiting of this.#waiting.all()) {
       const { origin } = waiting;
       if (origin.type === "client" && origin.client === client) this.drop(waiting);
     }
@@ -126,7 +130,7 @@ export class RequestTable {
     if (nowMs < this.#earliestDeadlineMs) return [];
     const expired: WaitingRequest[] = [];
     this.#earliestDeadlineMs = Number.POSITIVE_INFINITY;
-    for (const waiting of this.#waiting) {
+    for (const waiting of this.#waiting.all()) {
       if (waiting.deadlineMs <= nowMs) expired.push(waiting);
       else this.#earliestDeadlineMs = Math.min(this.#earliestDeadlineMs, waiting.deadlineMs);
     }
@@ -178,7 +182,7 @@ export class RequestTable {
   drop(waiting: WaitingRequest): void {
     waiting.done = true;
     this.#waiting.delete(waiting);
-    this.#parked.delete(waiting);
+    if (this.#parked.size > 0) this.#parked.delete(waiting);
     waiting.onDone?.();
   }
 

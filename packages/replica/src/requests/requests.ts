@@ -111,7 +111,7 @@ export class Requests extends RequestFlow {
     if (!isWrite(request)) {
       if (request.consistency === "one") this.#read(waiting, []);
       else this.rounds.join(waiting);
-    } else if (1 + members.serving().length < members.needed(request.consistency)) {
+    } else if (1 + members.servingCount < members.needed(request.consistency)) {
       this.table.park(waiting, { type: "peers" });
     } else {
       this.#writes.write(waiting, request);

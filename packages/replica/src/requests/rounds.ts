@@ -10,7 +10,7 @@ import type { VersionVector } from "@vclock/clock";
 import type { Core } from "../state/core.js";
 import type { Member } from "../members/member.js";
 import type { Members } from "../members/members.js";
-import type { DataRequest, WaitingRequest } from "./waiting-request.js";
+import type { DataRequest, Wait, WaitingRequest } from "./waiting-request.js";
 
 interface Round {
   readonly id: number;
@@ -23,6 +23,8 @@ interface Round {
 
 /** After this time a round asks the other members too, and the next one begins: questions or answers may be lost. */
 const COLLECTING_MS_MAX = 20;
+
+const NEXT_ROUND: Wait = { type: "round", answered: () => [] };
 
 export class Rounds {
   readonly #core: Core;
@@ -48,7 +50,7 @@ export class Rounds {
   }
 
   join(waiting: WaitingRequest): void {
-    waiting.wait = { type: "round", answered: () => [] };
+    waiting.wait = NEXT_ROUND;
     this.#next.push(waiting);
   }
 
@@ -66,8 +68,8 @@ export class Rounds {
     const id = ++this.#lastId;
     const { nowMs: beganMs } = this.#core;
     const round: Round = { id, beganMs, answers: new Map(), asksAll: false, reads };
-    for (const waiting of reads)
-      waiting.wait = { type: "round", answered: () => [...round.answers.keys()] };
+    const wait: Wait = { type: "round", answered: () => [...round.answers.keys()] };
+    for (const waiting of reads) waiting.wait = wait;
     this.#rounds.set(id, round);
     this.#latest = round;
     const isForAll = reads.some(({ request }) => (request as DataRequest).consistency === "all");
@@ -138,11 +140,11 @@ export class Rounds {
     let covered = 0;
     for (const answer of round.answers.values()) if (clock.dominates(answer)) covered++;
     const waiting: WaitingRequest[] = [];
+    const answered = [...round.answers.keys()];
     for (const read of round.reads) {
       if (read.done) continue;
       const { consistency } = read.request as DataRequest;
-      if (covered >= this.#members.needed(consistency) - 1)
-        this.#answer(read, [...round.answers.keys()]);
+      if (covered >= this.#members.needed(consistency) - 1) this.#answer(read, answered);
       else waiting.push(read);
     }
     round.reads = waiting;

@@ -54,7 +54,10 @@ export interface WaitingRequest {
   /** Answered or given up: lists that still have it skip it. */
   done: boolean;
   /** Called when it is answered or given up. */
-  onDone?: () => void;
+  onDone: (() => void) | undefined;
+  /** Its neighbours in the `RequestList`. */
+  previous: WaitingRequest | undefined;
+  next: WaitingRequest | undefined;
 }
 
 export type DataRequest = ReadRequest | UpdateRequest | DeleteRequest;

@@ -7,7 +7,7 @@ import {
   type Version,
   type WriteReply,
 } from "@vclock/protocol";
-import { type Container, hasValue } from "../state/container.js";
+import { type Container, hasValue, isWhole } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import type { Coordinated } from "./outcome.js";
 import { shown } from "./shown.js";
@@ -19,22 +19,28 @@ export function writeReply(
   request: WriteRequest,
   { dot, context, container, group }: Coordinated,
   clock: VersionVector,
-  who: Participation,
+  { server, answered, unreachable }: Participation,
 ): WriteReply {
-  const others = (group?.others ?? []).map((each): KeyOutcome => {
-    const { siblings, versions } = left(core, request, each.key, each.container);
-    return { dot: each.dot, context: each.context, siblings, versions };
-  });
-  return {
+  const { siblings, versions } = left(core, request, request.key, container);
+  // Spelt out, because spreading takes several times as long.
+  const reply: WriteReply = {
     type: "writeReply",
     id: request.id,
     dot: group === undefined ? dot : group.first,
     context,
     clock,
-    ...left(core, request, request.key, container),
-    ...who,
-    ...(needsFullRequest(request) ? { others } : {}),
+    siblings,
+    versions,
+    server,
+    answered,
+    unreachable,
   };
+  if (!needsFullRequest(request)) return reply;
+  const others = (group?.others ?? []).map((each): KeyOutcome => {
+    const seen = left(core, request, each.key, each.container);
+    return { dot: each.dot, context: each.context, ...seen };
+  });
+  return { ...reply, others };
 }
 
 /**
@@ -70,7 +76,7 @@ function left(
   key: string,
   container: Container,
 ): Pick<KeyOutcome, "siblings" | "versions"> {
-  const whole = container.filter(hasValue);
+  const whole = isWhole(container) ? container : container.filter(hasValue);
   const versions = shown(core, key, whole);
   const siblings = versions.length + container.length - whole.length;
   if (!request.returnVersions) return { siblings, versions: undefined };

@@ -11,12 +11,11 @@ import { ExpiryChanges } from "./expiry-changes.js";
 import { RawWrites } from "./raw-writes.js";
 import type { Cut, Identity } from "./records.js";
 
-/** The container of a key that a batch changes: on disk, and after each of the batches that change it. */
-export interface ChangedContainer {
+/** The container of a key, without the changes of a batch and with them. */
+interface ChangedContainer {
   readonly key: string;
-  durable: Container;
-  sealed: Container | undefined;
-  open: Container | undefined;
+  readonly before: Container;
+  after: Container;
 }
 
 export class PendingBatch {
@@ -25,7 +24,7 @@ export class PendingBatch {
   identity: Identity;
   cutChanged = false;
   identityChanged = false;
-  readonly containers: ChangedContainer[] = [];
+  readonly containers: Map<string, ChangedContainer> = new Map();
   readonly deletes: DeleteChanges = new DeleteChanges();
   readonly expiries: ExpiryChanges = new ExpiryChanges();
   readonly raw: RawWrites = new RawWrites();
@@ -44,7 +43,7 @@ export class PendingBatch {
   /** Whether there is anything to write. */
   get isChanged(): boolean {
     if (this.cutChanged || this.identityChanged) return true;
-    return this.containers.length > 0 || !this.raw.isEmpty;
+    return this.containers.size > 0 || !this.raw.isEmpty;
   }
 
   /** Calls back once this batch is on disk. A function that is attached twice is called once. */

@@ -45,17 +45,23 @@ describe("RecentContainers", () => {
   });
 
   it("law: what it has is what was set last, and not too much of it", () => {
-    const step = fc.record({ key: fc.nat(9), bytes: fc.nat(1_500), isRead: fc.boolean() });
+    const step = fc.record({
+      key: fc.nat(9),
+      bytes: fc.nat(3_000),
+      isRead: fc.boolean(),
+      isWritten: fc.boolean(),
+    });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const recent = new RecentContainers(8_000);
         const last = new Map<string, Container>();
-        steps.forEach(({ key, bytes, isRead }, i) => {
+        steps.forEach(({ key, bytes, isRead, isWritten }, i) => {
           const name = `k${key}`;
           if (!isRead) {
             const container = of(i + 1, bytes);
             last.set(name, container);
-            recent.set(name, container);
+            if (isWritten) recent.replace(name, container);
+            else recent.set(name, container);
           }
           const found = recent.get(name);
           if (found !== undefined) expect(found).toBe(last.get(name));

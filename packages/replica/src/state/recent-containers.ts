@@ -1,19 +1,22 @@
 /**
- * A cache of durable containers, decoded.
+ * A cache of durable containers, decoded: those that were read, and those that were written and take long to decode.
  *
  * It has two generations, each of half the size. A container that is used goes into the young one. When that is full, it replaces the
  * old one. A hit takes one look-up, or two if it is in the old generation.
  */
-import { bytesOfValues, type Container } from "./container.js";
+import { bytesOfValues, type Container, isWhole } from "./container.js";
+import { isSpecial } from "../values/stored-value.js";
 
 /** The estimated memory of a container without its key and values. */
 const OVERHEAD_BYTES = 256;
+/** Up to this size, it costs less to read a value from the store than to keep it for its next update. */
+const SMALL_VALUE_BYTES = 2_048;
 
 export class RecentContainers {
   readonly #generationBytesMax: number;
   #young = new Map<string, Container>();
   #youngBytes = 0;
-  #old: ReadonlyMap<string, Container> = new Map();
+  #old = new Map<string, Container>();
 
   /** @param bytesMax of all that is kept; 0 keeps nothing */
   constructor(bytesMax: number) {
@@ -28,7 +31,13 @@ export class RecentContainers {
     return old;
   }
 
-  /** The container is on disk now. */
+  /** The container is on disk now, in place of another. */
+  replace(key: string, container: Container): void {
+    if (isQuickToRead(container)) this.#forget(key);
+    else this.set(key, container);
+  }
+
+  /** The container is on disk. */
   set(key: string, container: Container): void {
     const bytes = weight(key, container);
     if (bytes > this.#generationBytesMax) {
@@ -59,8 +68,15 @@ export class RecentContainers {
       this.#young.delete(key);
       this.#youngBytes -= weight(key, young);
     }
-    if (this.#old.has(key)) this.#old = new Map();
+    this.#old.delete(key);
   }
+}
+
+/** Kept containers outlive the young generation of the garbage collector, and are out of the CPU's caches when they are needed. */
+function isQuickToRead(container: Container): boolean {
+  if (container.length !== 1) return container.length === 0;
+  const { value } = container[0] as Container[0];
+  return value.bytes.length <= SMALL_VALUE_BYTES && !isSpecial(value) && isWhole(container);
 }
 
 function weight(key: string, container: Container): number {

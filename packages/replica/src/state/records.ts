@@ -11,6 +11,7 @@ import {
   type Version,
 } from "@vclock/protocol";
 import { MISSING } from "./container.js";
+import { singleVersion } from "./single-version.js";
 import { StoreDamagedError } from "../errors.js";
 import type { MergeRule, MergeRules } from "../values/merge-rules.js";
 
@@ -73,7 +74,8 @@ export interface InstallMark {
 
 /** A container of this server. The bytes of its values are copies. */
 export function decodeContainer(bytes: Uint8Array): Version[] {
-  return decodeCarried(bytes).map(whole);
+  const single = singleVersion(bytes);
+  return single === undefined ? decodeCarried(bytes).map(whole) : [single];
 }
 
 /**

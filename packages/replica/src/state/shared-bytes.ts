@@ -1,19 +1,41 @@
 /** Small arrays of bytes that share blocks: an array with a buffer of its own takes several times as long, and more memory. */
 
-const BLOCK_BYTES = 16_384;
-const SHARED_BYTES_MAX = 2_048;
+/** How many arrays a block has at least. */
+const ARRAYS_MIN = 8;
 
-let block = new Uint8Array(BLOCK_BYTES);
-let taken = 0;
+class Blocks {
+  readonly #blockBytes: number;
+  #block: ArrayBuffer;
+  #left: number;
+
+  constructor(blockBytes: number) {
+    this.#blockBytes = blockBytes;
+    this.#block = new ArrayBuffer(blockBytes);
+    this.#left = blockBytes;
+  }
+
+  take(length: number): Uint8Array {
+    if (length * ARRAYS_MIN > this.#blockBytes) return new Uint8Array(length);
+    if (length > this.#left) {
+      this.#block = new ArrayBuffer(this.#blockBytes);
+      this.#left = this.#blockBytes;
+    }
+    this.#left -= length;
+    return new Uint8Array(this.#block, this.#blockBytes - this.#left - length, length);
+  }
+}
+
+const forBatches = new Blocks(16_384);
+const forValues = new Blocks(2_048);
 
 /** Zeros, for the caller to fill. Keeping a small array keeps its block. */
 export function sharedBytes(length: number): Uint8Array {
-  if (length > SHARED_BYTES_MAX) return new Uint8Array(length);
-  if (taken + length > BLOCK_BYTES) {
-    block = new Uint8Array(BLOCK_BYTES);
-    taken = 0;
-  }
-  const array = new Uint8Array(block.buffer, taken, length);
-  taken += length;
-  return array;
+  return forBatches.take(length);
+}
+
+/** A copy of the bytes from `start` on. It may be kept for long: its block is small. */
+export function copyFrom(source: Uint8Array, start: number): Uint8Array {
+  const copy = forValues.take(source.length - start);
+  copy.set(new Uint8Array(source.buffer, source.byteOffset + start, copy.length));
+  return copy;
 }

@@ -22,7 +22,7 @@ import {
   encodeIdentity,
   type Identity,
 } from "./records.js";
-import { type ChangedContainer, PendingBatch, raiseClocks } from "./pending-batch.js";
+import { PendingBatch, raiseClocks } from "./pending-batch.js";
 import type { StorePut } from "./raw-writes.js";
 import { RecentContainers } from "./recent-containers.js";
 import { RecentDeletes } from "./recent-deletes.js";
@@ -49,9 +49,7 @@ export class State {
   /** Keys with damaged values. */
   readonly damaged: Set<string> = new Set();
   readonly #store: Store;
-  /** The containers that a batch changes. */
-  readonly #containers = new Map<string, ChangedContainer>();
-  /** A cache of other containers. */
+  /** A cache of containers that no batch changes. */
   readonly #recent: RecentContainers;
   #batch: PendingBatch;
   #sealed: PendingBatch | undefined;
@@ -150,20 +148,19 @@ export class State {
 
   /** Whether the key has changes that are not on disk yet. */
   isUnsettled(key: string): boolean {
-    return this.#containers.has(key);
+    return this.#batch.containers.has(key) || this.#sealed?.containers.has(key) === true;
   }
 
   /** The container on disk. @throws StoreReadError, StoreDamagedError */
   durableContainer(key: string): Container {
-    return this.#containers.get(key)?.durable ?? this.#load(key);
+    const changed = this.#sealed?.containers.get(key) ?? this.#batch.containers.get(key);
+    return changed?.before ?? this.#recent.get(key) ?? this.#load(key, true);
   }
 
   /** The container with every change so far. @throws StoreReadError, StoreDamagedError */
   container(key: string): Container {
-    const changed = this.#containers.get(key);
-    return changed === undefined
-      ? this.#load(key)
-      : (changed.open ?? changed.sealed ?? changed.durable);
+    const changed = this.#batch.containers.get(key) ?? this.#sealed?.containers.get(key);
+    return changed?.after ?? this.#recent.get(key) ?? this.#load(key, false);
   }
 
   /**
@@ -172,13 +169,9 @@ export class State {
    * @param before the container now, as {@link container} returns it
    */
   setContainer(key: string, before: Container, container: Container): void {
-    let changed = this.#containers.get(key);
-    if (changed === undefined) {
-      changed = { key, durable: before, sealed: undefined, open: undefined };
-      this.#containers.set(key, changed);
-    }
-    if (changed.open === undefined) this.#batch.containers.push(changed);
-    changed.open = container;
+    const changed = this.#batch.containers.get(key);
+    if (changed === undefined) this.#batch.containers.set(key, { key, before, after: container });
+    else changed.after = container;
     if (this.damaged.size > 0 && isWhole(container)) this.damaged.delete(key);
     this.#batch.expiries.replaced(key, before, container);
     const { cut } = this.#batch;
@@ -284,16 +277,13 @@ export class State {
       if (value === undefined) deletes.push(storeKey);
       else puts.push([storeKey, value]);
     };
-    for (const changed of batch.containers) {
-      const { key, durable, open } = changed;
-      assert(open !== undefined, () => "an open key has no open container");
-      changed.sealed = open;
-      changed.open = undefined;
-      write(textKey(Table.containers, key), open.length === 0 ? undefined : encodeContainer(open));
-      for (const { dot } of durable)
-        if (!hasDot(open, dot)) deletes.push(dotKey(Table.versions, dot));
-      for (const { dot } of open)
-        if (!hasDot(durable, dot)) puts.push([dotKey(Table.versions, dot), utf8(key)]);
+    for (const { key, before, after } of batch.containers.values()) {
+      const record = after.length === 0 ? undefined : encodeContainer(after);
+      write(textKey(Table.containers, key), record);
+      for (const { dot } of before)
+        if (!hasDot(after, dot)) deletes.push(dotKey(Table.versions, dot));
+      for (const { dot } of after)
+        if (!hasDot(before, dot)) puts.push([dotKey(Table.versions, dot), utf8(key)]);
     }
     batch.deletes.forEach((storeKey, key) => {
       write(storeKey, key === undefined ? undefined : utf8(key));
@@ -334,17 +324,7 @@ export class State {
     this.#sealed = undefined;
     // A read that came too early has seen these containers as they were before.
     if (sealed.raw.changesContainers) this.#recent.clear();
-    for (const changed of sealed.containers) {
-      const { key } = changed;
-      assert(changed.sealed !== undefined, () => "a sealed key has no sealed container");
-      this.#recent.set(key, changed.sealed);
-      if (changed.open === undefined) {
-        this.#containers.delete(key);
-      } else {
-        changed.durable = changed.sealed;
-        changed.sealed = undefined;
-      }
-    }
+    for (const { key, after } of sealed.containers.values()) this.#recent.replace(key, after);
     sealed.durable();
   }
 
@@ -363,7 +343,6 @@ export class State {
     this.#batch = new PendingBatch(cut, { ...open.identity, everServed: identity.everServed });
     this.#batch.identityChanged = true;
     this.#batch.cutChanged = !this.#isOnDisk;
-    this.#containers.clear();
     this.#recent.clear();
     sealed.refused(open);
     return true;
@@ -378,12 +357,11 @@ export class State {
     );
   }
 
-  #load(key: string): Container {
-    const recent = this.#recent.get(key);
-    if (recent !== undefined) return recent;
+  /** @param isKept false if the container is about to be replaced */
+  #load(key: string, isKept: boolean): Container {
     const container = readContainer(this.#store, key);
-    if (isWhole(container)) this.#recent.set(key, container);
-    else this.#noteDamage(key, container);
+    if (!isWhole(container)) this.#noteDamage(key, container);
+    else if (isKept) this.#recent.set(key, container);
     return container;
   }
 

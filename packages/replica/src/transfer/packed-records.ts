@@ -5,10 +5,7 @@
 import type { ContainerReader, ContainerWriter } from "@vclock/protocol";
 import { Table } from "../state/keyspace.js";
 import type { StorePut } from "../state/raw-writes.js";
-
-/** msgpack: arrays of one and of four items. */
-const ONE = 0x91;
-const FOUR = 0x94;
+import { FOUR, NODE_AT, ONE, placesIn } from "../state/single-version.js";
 
 /** Adds a record to a message. @returns the length of its value; `undefined` if it has several versions, or is unusual: then nothing was added */
 export function addRecord(
@@ -16,19 +13,11 @@ export function addRecord(
   storeKey: Uint8Array,
   record: Uint8Array,
 ): number | undefined {
-  if (record[0] !== ONE || record[1] !== FOUR) return undefined;
-  const idType = record[2] as number;
-  if (idType < 0xa0 || idType >= 0xc0) return undefined;
-  const counterAt = 3 + idType - 0xa0;
-  const counterType = record[counterAt] as number;
-  if (counterType >= 0x80 && (counterType < 0xcc || counterType > 0xce)) return undefined;
-  const valueStart = counterAt + (counterType < 0x80 ? 1 : 1 + (1 << (counterType - 0xcc)));
-  const bytesAt = valueStart + ((record[valueStart] as number) < 0x80 ? 1 : 2);
-  const bytesType = record[bytesAt] as number;
-  if (bytesType < 0xc4 || bytesType > 0xc6) return undefined;
-  const valueBytes = record.length - bytesAt - 1 - (1 << (bytesType - 0xc4));
+  const places = placesIn(record);
+  if (places === undefined) return undefined;
+  const valueBytes = record.length - places.bytesAt;
   const key = new Uint8Array(storeKey.buffer, storeKey.byteOffset + 1, storeKey.length - 1);
-  containers.addOne(key, record, 2, valueStart, valueBytes);
+  containers.addOne(key, record, NODE_AT, places.tagAt, valueBytes);
   return valueBytes;
 }
 
