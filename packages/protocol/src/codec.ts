@@ -34,7 +34,7 @@ import type { MessageSet } from "./message-set.js";
 import { packFrame, unpackScanned } from "./msgpack.js";
 import type { PeerFrame, PeerMessage, Traced } from "./peer-messages.js";
 import { decodePulled, encodeFramed } from "./pulled-frame.js";
-import { readShort, SHORT_BYTES_MAX } from "./read-short.js";
+import { readShort, SHORT_BYTES_MAX, SHORT_PEER_BYTES_MAX } from "./read-short.js";
 import { scanMessage } from "./scan.js";
 import { CLIENT_REQUESTS } from "./schema-client.js";
 import { REPLIES_AND_DENIALS, type Denial } from "./schema-replies.js";
@@ -196,7 +196,7 @@ function errorOf({ id, message, server }: Denial): ErrorReply {
  */
 export function decodePeerFrame(body: Uint8Array): PeerFrame {
   const decode = (bytes: Uint8Array): PeerMessage | Traced =>
-    decodeFrom(PEER_FRAMES, bytes, SERVER_SCAN);
+    decodeFrom(PEER_FRAMES, bytes, SERVER_SCAN, SHORT_PEER_BYTES_MAX);
   const framed =
     (body.length < SHAPED_BYTES_MIN ? undefined : decodePulled(body, decode)) ?? decode(body);
   if (framed.type !== "traced") return { message: framed, stamp: undefined };
@@ -213,8 +213,9 @@ export function decodeFrom<M extends object>(
   set: MessageSet<M>,
   body: Uint8Array,
   limits: ScanLimits,
+  shortBytesMax: number = SHORT_BYTES_MAX,
 ): M {
-  const short = body.length <= SHORT_BYTES_MAX ? readShort(body, limits.depthMax) : undefined;
+  const short = body.length <= shortBytesMax ? readShort(body, limits.depthMax) : undefined;
   if (short !== undefined) {
     try {
       return set.decode(short);

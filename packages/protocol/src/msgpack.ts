@@ -31,7 +31,7 @@ const unpackr = new Unpackr({ ...SETTINGS });
 /** Small copies share blocks of this size: one with a buffer of its own takes three times as long, and more memory. */
 const BLOCK_BYTES = 2048;
 const SHARED_BYTES_MAX = 256;
-let block = new Uint8Array(0);
+let block = new ArrayBuffer(BLOCK_BYTES);
 let blockBytesUsed = 0;
 
 /** msgpackr's buffer, and where in it the latest result is. */
@@ -134,12 +134,12 @@ export function compact(bytes: Uint8Array): Uint8Array {
 /** Like `compact`, but small copies share buffers of 2 KiB. */
 export function compactShared(bytes: Uint8Array): Uint8Array {
   const { length } = bytes;
-  if (length > SHARED_BYTES_MAX || 2 * length >= bytes.buffer.byteLength) return compact(bytes);
-  if (blockBytesUsed + length > block.length) {
-    block = new Uint8Array(BLOCK_BYTES);
+  if (length > SHARED_BYTES_MAX) return compact(bytes);
+  if (blockBytesUsed + length > BLOCK_BYTES) {
+    block = new ArrayBuffer(BLOCK_BYTES);
     blockBytesUsed = 0;
   }
-  const copy = new Uint8Array(block.buffer, blockBytesUsed, length);
+  const copy = new Uint8Array(block, blockBytesUsed, length);
   copy.set(bytes);
   blockBytesUsed += length;
   return copy;

@@ -10,10 +10,13 @@ import { utf8Fault } from "./utf8.js";
 
 /** Each item takes at least a byte, so a short message never has too many items for any `ScanLimits`. */
 export const SHORT_BYTES_MAX = 1024;
+/** The same between servers, whose limits are wider. Under load, one message has hundreds of operations. */
+export const SHORT_PEER_BYTES_MAX = 65_536;
 
 /** The message. So much longer that its parts are always copied: see `compact`. */
-const bytes = new Uint8Array(4 * SHORT_BYTES_MAX);
-const view = new DataView(bytes.buffer);
+const buffer = new ArrayBuffer(3 * SHORT_PEER_BYTES_MAX);
+const bytes = new Uint8Array(buffer);
+const view = new DataView(buffer);
 /** The next byte to read. It only grows: once it is beyond the end, the message is given up. */
 let at = 0;
 let end = 0;
@@ -28,7 +31,7 @@ const textBytes = new Uint8Array(32 * texts.length);
  * Decodes exactly one msgpack value without maps and extensions. Byte arrays in the result are valid until the next call: copy
  * them with `compact` or `compactShared`.
  *
- * @param message at most `SHORT_BYTES_MAX` bytes
+ * @param message at most `SHORT_PEER_BYTES_MAX` bytes
  * @param arraysMax how deep arrays may be nested
  * @returns `undefined` for what only a scan can judge
  */
@@ -89,7 +92,7 @@ function readArray(length: number, depth: number): Plain {
 
 function readBytes(length: number): Plain {
   const start = skip(length);
-  return at > end ? giveUp() : new Uint8Array(bytes.buffer, start, length);
+  return at > end ? giveUp() : new Uint8Array(buffer, start, length);
 }
 
 function readUnsigned(sizeBytes: number): number {

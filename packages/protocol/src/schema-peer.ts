@@ -45,6 +45,8 @@ const operation = record<Operation>(
   },
 );
 
+const operations = list(operation);
+
 const known = record<KnownOfYou>(
   "known of you",
   { counter: count, run, retired: boolean },
@@ -105,7 +107,18 @@ const messages: MessageTable<PeerMessage> = {
       known,
     },
   },
-  operations: { code: 65, fields: { run, operations: list(operation) } },
+  operations: {
+    code: 65,
+    fields: { run, operations },
+    direct: {
+      encode: (sent, code) => [code, run.encode(sent.run), operations.encode(sent.operations)],
+      decode: (items) => ({
+        type: "operations",
+        run: run.decode(items[1]),
+        operations: operations.decode(items[2]),
+      }),
+    },
+  },
   clock: {
     code: 66,
     fields: { clock: versionVector, phase, known, round },
@@ -160,10 +173,20 @@ const messages: MessageTable<PeerMessage> = {
 /** The messages between servers. */
 const PEER_MESSAGES: MessageSet<PeerMessage> = messageSet("peer message", messages);
 
+const stamp = vectorClock(STAMP_ENTRIES_MAX);
+
 const traced: MessageTable<Traced> = {
   traced: {
     code: 73,
-    fields: { stamp: vectorClock(STAMP_ENTRIES_MAX), message: message(PEER_MESSAGES) },
+    fields: { stamp, message: message(PEER_MESSAGES) },
+    direct: {
+      encode: (sent, code) => [code, stamp.encode(sent.stamp), PEER_MESSAGES.encode(sent.message)],
+      decode: (items) => ({
+        type: "traced",
+        stamp: stamp.decode(items[1]),
+        message: PEER_MESSAGES.decode(items[2]),
+      }),
+    },
   },
 };
 

@@ -11,8 +11,9 @@ const BLOCK_BYTES = 8_192;
 /** For a number that begins within the limit, and ends beyond it. */
 const RESERVE_BYTES = 16;
 
-let bytes = new Uint8Array(0);
-let view = new DataView(bytes.buffer);
+let block = new ArrayBuffer(0);
+let bytes = new Uint8Array(block);
+let view = new DataView(block);
 /** Where the next byte is written. Once it is beyond the end, the message is given up. */
 let at = 0;
 let end = 0;
@@ -24,15 +25,16 @@ let end = 0;
  */
 export function writeShort(value: Plain, headerBytes: number): Uint8Array | undefined {
   if (at + SHORT_BYTES_MAX + RESERVE_BYTES > bytes.length) {
-    bytes = new Uint8Array(BLOCK_BYTES);
-    view = new DataView(bytes.buffer);
+    block = new ArrayBuffer(BLOCK_BYTES);
+    bytes = new Uint8Array(block);
+    view = new DataView(block);
     at = 0;
   }
   const start = at;
   end = start + SHORT_BYTES_MAX;
   at += headerBytes;
   write(value);
-  if (at <= end) return new Uint8Array(bytes.buffer, start, at - start);
+  if (at <= end) return new Uint8Array(block, start, at - start);
   at = start;
   return undefined;
 }
