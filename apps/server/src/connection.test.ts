@@ -72,3 +72,20 @@ it("leaves what arrives while it is held in the socket, and takes it before what
   await waitFor("both frames", () => received.length === 2);
   expect(received).toEqual([1, 2]);
 });
+
+it("sends short and long frames in order, and all of them before it ends", async () => {
+  const [near, far] = await socketPair();
+  const ignore = () => undefined;
+  const connection = new Connection({
+    socket: near,
+    stallMs: 60_000,
+    onFrame: ignore,
+    onClosed: ignore,
+  });
+  const frames = [0, 9_000, 9_000, 5, 70_000, 0, 3].map((zeros, number) => frameOf(number, zeros));
+  for (const frame of frames) connection.send(frame);
+  const ended = connection.end("done", 60_000);
+  const received = Buffer.concat((await far.toArray()) as Buffer[]);
+  await ended;
+  expect(received.equals(Buffer.concat(frames))).toBe(true);
+});

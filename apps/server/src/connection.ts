@@ -7,7 +7,8 @@ import type { Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import { FrameDecoder } from "@vclock/protocol";
 import { messageOf } from "./errors.js";
-import { PacedWriter, PORTION_BYTES } from "./paced-writer.js";
+import { GatheringWriter } from "./gathering-writer.js";
+import { PacedWriter } from "./paced-writer.js";
 import { Traffic } from "./tallies.js";
 
 /** A frame of which more has arrived, and not all, is long: a socket gives so much at once. */
@@ -48,8 +49,7 @@ export interface Admission {
 
 export class Connection {
   readonly #socket: Socket;
-  /** For TLS. */
-  readonly #writer: PacedWriter | undefined;
+  readonly #writer: GatheringWriter | PacedWriter;
   #remote: string | undefined;
   readonly #decoder = new FrameDecoder();
   #onFrame: (body: Uint8Array) => void;
@@ -57,7 +57,6 @@ export class Connection {
   #traffic = new Traffic();
   #bufferBytesMax = Number.POSITIVE_INFINITY;
   #closed: Closed | undefined;
-  #corked = false;
   #held = false;
   #delivering = false;
   #onDrain: (() => void) | undefined;
@@ -70,9 +69,8 @@ export class Connection {
 
   constructor({ socket, stallMs, onFrame, onClosed }: ConnectionOptions) {
     this.#socket = socket;
-    if (socket instanceof TLSSocket) {
-      this.#writer = new PacedWriter(socket, () => this.#onDrain?.());
-    }
+    const Writer = socket instanceof TLSSocket ? PacedWriter : GatheringWriter;
+    this.#writer = new Writer(socket, () => this.#onDrain?.());
     this.#onFrame = onFrame;
     this.#onClosed = onClosed;
     this.#remote = addressOf(socket);
@@ -88,7 +86,6 @@ export class Connection {
     });
     socket.on("data", (chunk: Uint8Array) => this.#receive(chunk));
     this.#takeDirectly();
-    if (this.#writer === undefined) socket.on("drain", () => this.#onDrain?.());
     socket.on("error", (error) => this.destroy(messageOf(error)));
     socket.on("end", () => this.destroy("closed by the other side"));
     socket.on("close", () => this.destroy("closed"));
@@ -96,16 +93,12 @@ export class Connection {
 
   /** Bytes that wait for the other side to read them. */
   get bufferedBytes(): number {
-    return this.#socket.writableLength + (this.#writer?.waitingBytes ?? 0);
+    return this.#socket.writableLength + this.#writer.waitingBytes;
   }
 
   /** The same where it is much: `onDrain` will be called when they have left. */
   get undrainedBytes(): number {
-    const isMuch =
-      this.#writer === undefined
-        ? this.#socket.writableNeedDrain
-        : this.bufferedBytes > PORTION_BYTES;
-    return isMuch ? this.bufferedBytes : 0;
+    return this.#writer.isFull ? this.bufferedBytes : 0;
   }
 
   get isClosed(): boolean {
@@ -139,19 +132,7 @@ export class Connection {
     }
     this.#traffic.framesOut += 1;
     this.#traffic.bytesOut += frame.byteLength;
-    if (this.#writer !== undefined) {
-      this.#writer.write(frame);
-      return;
-    }
-    if (!this.#corked) {
-      this.#corked = true;
-      this.#socket.cork();
-      process.nextTick(() => {
-        this.#corked = false;
-        this.#socket.uncork();
-      });
-    }
-    this.#socket.write(frame);
+    this.#writer.write(frame);
   }
 
   /** Delivers no frame and reads nothing until {@link release}. */
@@ -184,9 +165,7 @@ export class Connection {
     socket.resume();
     return new Promise((resolve) => {
       socket.once("close", resolve);
-      const end = () => socket.end(resolve);
-      if (this.#writer === undefined) end();
-      else this.#writer.whenIdle(end);
+      this.#writer.whenIdle(() => socket.end(resolve));
     });
   }
 

@@ -7,7 +7,7 @@
 import type { Socket } from "node:net";
 
 /** The other side must take so much before its patience is over. */
-export const PORTION_BYTES = 65_536;
+const PORTION_BYTES = 65_536;
 
 export class PacedWriter {
   readonly #socket: Socket;
@@ -26,6 +26,11 @@ export class PacedWriter {
   /** Bytes that the socket does not have yet. */
   get waitingBytes(): number {
     return this.#waitingBytes;
+  }
+
+  /** Whether much is waiting: `onEmpty` will be called. */
+  get isFull(): boolean {
+    return this.#socket.writableLength + this.#waitingBytes > PORTION_BYTES;
   }
 
   /** Calls back when everything has left, but not if the socket closes before. */

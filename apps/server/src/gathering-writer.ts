@@ -1,0 +1,63 @@
+/**
+ * Writes the short frames of one turn to a TCP socket together.
+ *
+ * Not with `cork`: the socket would take longer for each frame than it takes to copy it.
+ */
+import type { Socket } from "node:net";
+
+/** Longer frames are written at once, as they are. */
+const GATHERED_BYTES_MAX = 16_384;
+
+export class GatheringWriter {
+  readonly #socket: Socket;
+  #frames: Uint8Array[] = [];
+  #waitingBytes = 0;
+
+  /** @param onEmpty called when everything has left, after the socket was full */
+  constructor(socket: Socket, onEmpty: () => void) {
+    this.#socket = socket;
+    socket.on("drain", onEmpty);
+  }
+
+  /** Bytes that the socket does not have yet. */
+  get waitingBytes(): number {
+    return this.#waitingBytes;
+  }
+
+  /** Whether `onEmpty` will be called. */
+  get isFull(): boolean {
+    return this.#socket.writableNeedDrain;
+  }
+
+  /** Calls back when the socket has everything. */
+  whenIdle(callback: () => void): void {
+    this.#flush();
+    callback();
+  }
+
+  write(frame: Uint8Array): void {
+    const { length } = frame;
+    if (this.#waitingBytes + length > GATHERED_BYTES_MAX) this.#flush();
+    if (length > GATHERED_BYTES_MAX) {
+      this.#socket.write(frame);
+      return;
+    }
+    this.#waitingBytes += length;
+    if (this.#frames.length > 0) {
+      this.#frames.push(frame);
+    } else {
+      this.#frames = [frame];
+      process.nextTick(this.#flush);
+    }
+  }
+
+  readonly #flush = (): void => {
+    const frames = this.#frames;
+    const [first] = frames;
+    if (first === undefined) return;
+    this.#frames = [];
+    this.#waitingBytes = 0;
+    if (!this.#socket.destroyed)
+      this.#socket.write(frames.length === 1 ? first : Buffer.concat(frames));
+  };
+}
