@@ -5,7 +5,7 @@ const SHARED_BYTES_MAX = 2_048;
 /** Fewer bytes are copied faster one by one. */
 const FEW_BYTES = 64;
 
-let block = new Uint8Array(0);
+let block = new ArrayBuffer(BLOCK_BYTES);
 let taken = 0;
 
 export function copied(source: Uint8Array, start: number, end: number): Uint8Array {
@@ -19,11 +19,11 @@ export function copied(source: Uint8Array, start: number, end: number): Uint8Arr
 
 function arrayOf(length: number): Uint8Array {
   if (length > SHARED_BYTES_MAX) return new Uint8Array(length);
-  if (taken + length > block.length) {
-    block = new Uint8Array(BLOCK_BYTES);
+  if (taken + length > BLOCK_BYTES) {
+    block = new ArrayBuffer(BLOCK_BYTES);
     taken = 0;
   }
-  const array = new Uint8Array(block.buffer, taken, length);
+  const array = new Uint8Array(block, taken, length);
   taken += length;
   return array;
 }

@@ -1,7 +1,7 @@
 /** Bringing a journal into LMDB, left at any moment, for want of room or by a crash, and done again. */
 import { mkdirSync } from "node:fs";
 
-import { StoreFullError, type Batch } from "@vclock/replica";
+import { StoreFullError, type Batch, type Range } from "@vclock/replica";
 import { describe, expect, it, onTestFinished } from "vitest";
 
 import type { Tree } from "../tree.js";
@@ -30,6 +30,11 @@ class Pairs {
 
   has(key: Uint8Array): boolean {
     return this.twin.has(text(key));
+  }
+
+  range({ from }: Range): [Uint8Array][] {
+    const keys = [...this.twin.keys()].filter((key) => key >= text(from));
+    return keys.sort().map((key) => [bytes(key)]);
   }
 
   async commit({ puts, deletes }: Batch): Promise<void> {

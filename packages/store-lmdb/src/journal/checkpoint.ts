@@ -15,6 +15,7 @@ import { COMMIT_ENTRIES_MIN } from "../room.js";
 import type { Pair, Tree } from "../tree.js";
 import type { Segment } from "./segment.js";
 import { statePair } from "./state.js";
+import { TreeKeys } from "./tree-keys.js";
 
 const COMMIT_ENTRIES_MAX = 512;
 const COMMIT_BYTES_MAX = 512 * 1024;
@@ -84,10 +85,11 @@ export class Checkpoint {
   async #findEntries(): Promise<Uint32Array> {
     const { tree, segment, next } = this.#parts;
     const { overlay } = segment;
+    const inTree = new TreeKeys(tree);
     const wanted: number[] = [];
     for (let entry = 0; entry < overlay.size; entry++) {
       const isWanted = overlay.isDeleted(entry)
-        ? tree.has(overlay.key(entry))
+        ? inTree.has(overlay.key(entry))
         : !next.replaces(overlay, entry);
       if (isWanted) wanted.push(entry);
       if ((entry + 1) % TURN_KEYS_MAX === 0) await setImmediate();

@@ -25,6 +25,10 @@ const FIELDS = 5;
 /** A power of two. */
 const ENTRIES_MIN = 1024;
 
+export const PREFETCHED_MAX = 64;
+/** What a prefetch has read. Unless it is kept, the compiler leaves the reads out. */
+const found = new Int32Array(PREFETCHED_MAX);
+
 export class KeyTable {
   /** How many keys there are. They are numbered in the order in which they came. */
   size = 0;
@@ -48,14 +52,36 @@ export class KeyTable {
     return this.#find(other.#image, other.keyAt(entry), other.valueAt(entry), hash);
   }
 
+  /** The hash of a key in the segment. */
+  hashAt(keyAt: number, keyEnd: number): number {
+    return hashOf(this.#image, keyAt, keyEnd);
+  }
+
+  /**
+   * Brings what {@link set} will read for some keys into the CPU's caches. A search waits for memory three times, one after the other.
+   * Here, the CPU waits for all keys at once.
+   *
+   * @param count at most {@link PREFETCHED_MAX}
+   */
+  prefetch(hashes: Int32Array, count: number): void {
+    for (let i = 0; i < count; i++)
+      found[i] = this.#heads[this.#headOf(hashes[i] as number)] as number;
+    for (let i = 0; i < count; i++) found[i] = this.keyAt(Math.max(0, (found[i] as number) - 1));
+    for (let i = 0; i < count; i++) found[i] = this.#image[found[i] as number] as number;
+  }
+
   /**
    * Puts an entry in place of the key's former one.
    *
    * @param valueEnd 0 if the key was deleted
    * @returns how many bytes the former value had; -1 if there was none
    */
-  set(keyAt: number, keyEnd: number, valueEnd: number): number {
-    const hash = hashOf(this.#image, keyAt, keyEnd);
+  set(
+    keyAt: number,
+    keyEnd: number,
+    valueEnd: number,
+    hash: number = this.hashAt(keyAt, keyEnd),
+  ): number {
     const found = this.#find(this.#image, keyAt, keyEnd, hash);
     const formerBytes = found < 0 ? -1 : this.valueBytes(found);
     const at = (found < 0 ? this.#add(hash) : found) * FIELDS;

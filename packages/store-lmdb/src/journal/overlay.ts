@@ -4,7 +4,7 @@
  * Values are not copied; a position in the segment's image refers to them.
  */
 import { KeyOrder, keyText, type KeyCursor } from "./key-order.js";
-import { KeyTable } from "./key-table.js";
+import { KeyTable, PREFETCHED_MAX } from "./key-table.js";
 import { sortEntries } from "./sort-entries.js";
 import { visitRecord, type EntryVisitor, type RecordHead } from "./record.js";
 
@@ -24,6 +24,14 @@ export class Overlay implements EntryVisitor {
   readonly #order = new KeyOrder();
   /** For each first byte: the entries before this one are in order. */
   readonly #orderedEnds = new Uint32Array(256);
+  /** Entries of a record that go into the table together. */
+  readonly #group = {
+    size: 0,
+    keyAts: new Int32Array(PREFETCHED_MAX),
+    keyEnds: new Int32Array(PREFETCHED_MAX),
+    valueEnds: new Int32Array(PREFETCHED_MAX),
+    hashes: new Int32Array(PREFETCHED_MAX),
+  };
   #bytes = 0;
 
   /** @param image the segment's bytes; what records say of it stays as it is */
@@ -40,6 +48,7 @@ export class Overlay implements EntryVisitor {
   /** Takes in a record that is durable. In the order of the records. */
   take(head: RecordHead): void {
     visitRecord(this.#image, head, this);
+    this.#setGroup();
   }
 
   /**
@@ -109,15 +118,38 @@ export class Overlay implements EntryVisitor {
   }
 
   put(keyAt: number, valueAt: number, valueEnd: number): void {
-    this.#set(keyAt, valueAt, valueEnd);
+    this.#add(keyAt, valueAt, valueEnd);
   }
 
   delete(keyAt: number, keyEnd: number): void {
-    this.#set(keyAt, keyEnd, 0);
+    this.#add(keyAt, keyEnd, 0);
   }
 
-  #set(keyAt: number, keyEnd: number, valueEnd: number): void {
-    const formerBytes = this.#table.set(keyAt, keyEnd, valueEnd);
+  #add(keyAt: number, keyEnd: number, valueEnd: number): void {
+    const group = this.#group;
+    const i = group.size++;
+    group.keyAts[i] = keyAt;
+    group.keyEnds[i] = keyEnd;
+    group.valueEnds[i] = valueEnd;
+    group.hashes[i] = this.#table.hashAt(keyAt, keyEnd);
+    if (group.size === PREFETCHED_MAX) this.#setGroup();
+  }
+
+  #setGroup(): void {
+    const { size, keyAts, keyEnds, valueEnds, hashes } = this.#group;
+    this.#group.size = 0;
+    this.#table.prefetch(hashes, size);
+    for (let i = 0; i < size; i++)
+      this.#set(
+        keyAts[i] as number,
+        keyEnds[i] as number,
+        valueEnds[i] as number,
+        hashes[i] as number,
+      );
+  }
+
+  #set(keyAt: number, keyEnd: number, valueEnd: number, hash: number): void {
+    const formerBytes = this.#table.set(keyAt, keyEnd, valueEnd, hash);
     const extraBytes = NODE_EXTRA_BYTES + keyEnd - keyAt;
     if (formerBytes >= 0) this.#bytes -= extraBytes + formerBytes;
     if (valueEnd > 0) this.#bytes += extraBytes + valueEnd - keyEnd;

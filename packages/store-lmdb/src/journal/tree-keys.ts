@@ -1,0 +1,56 @@
+/**
+ * Tells which keys LMDB has, while it does not change.
+ *
+ * Most keys that a segment deletes are entries of the index that came and went within the journal. They lie behind the last entry of
+ * their node that LMDB has. So a few gaps between LMDB's keys answer for nearly all of them.
+ */
+import { KEY_BYTES_MAX } from "../environment.js";
+import type { Tree } from "../tree.js";
+
+/** More than a cluster has servers. */
+const GAPS_MAX = 16;
+/** To find the end of a gap costs as much as several searches, and may be of no use. So only one in so many misses leads to it. */
+const MISSES_FOR_GAP = 32;
+
+const LAST_KEY = new Uint8Array(KEY_BYTES_MAX).fill(0xff);
+
+/** LMDB has no key `k` with `from <= k < to`. */
+interface Gap {
+  from: Uint8Array;
+  readonly to: Uint8Array;
+}
+
+export class TreeKeys {
+  readonly #tree: Pick<Tree, "has" | "range">;
+  /** The oldest first. */
+  readonly #gaps: Gap[] = [];
+  #misses = 0;
+
+  constructor(tree: Pick<Tree, "has" | "range">) {
+    this.#tree = tree;
+  }
+
+  /** @param key must not change while this is used */
+  has(key: Uint8Array): boolean {
+    for (const { from, to } of this.#gaps)
+      if (isBefore(key, to) && !isBefore(key, from)) return false;
+    if (this.#tree.has(key)) return true;
+    if (++this.#misses % MISSES_FOR_GAP === 0) this.#addGap(key);
+    return false;
+  }
+
+  #addGap(from: Uint8Array): void {
+    const [[to] = [LAST_KEY]] = this.#tree.range({ from, to: LAST_KEY });
+    const known = this.#gaps.find((gap) => Buffer.compare(gap.to, to) === 0);
+    if (known !== undefined) known.from = from;
+    else if (this.#gaps.push({ from, to }) > GAPS_MAX) this.#gaps.shift();
+  }
+}
+
+/** For short keys, this is several times as fast as `Buffer.compare`. */
+function isBefore(a: Uint8Array, b: Uint8Array): boolean {
+  const length = Math.min(a.length, b.length);
+  for (let at = 0; at < length; at++)
+    if (a[at] !== b[at]) return (a[at] as number) < (b[at] as number);
+  return a.length < b.length;
+}
