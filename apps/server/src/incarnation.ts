@@ -34,4 +34,6 @@ export interface Edge {
   readonly now: () => number;
   readonly metrics: Metrics;
   readonly output: LoopOutput;
+  /** Whether the process does nothing but run this server. */
+  readonly ownsProcess: boolean;
 }

@@ -29,11 +29,12 @@ const tick: Input = { type: "tick" };
 /** A replica that notes what it is given and answers from a script, and a store that is answered by hand. */
 function harness(
   script: (step: number, inputs: readonly Input[]) => Partial<Effects> = () => ({}),
+  ownsProcess = false,
 ) {
   const steps: string[][] = [];
   const effects: string[] = [];
   const failures: unknown[] = [];
-  const writes: { resolve: () => void; reject: (error: unknown) => void }[] = [];
+  const writes: { batch: Batch; resolve: () => void; reject: (error: unknown) => void }[] = [];
   const replica: Steppable = {
     node: nodeId("s1~aaaaaaaaaaaaaaaa"),
     step: (_now, inputs) => {
@@ -47,10 +48,10 @@ function harness(
     },
   };
   const store = {
-    write: () =>
+    write: (batch: Batch) =>
       new Promise<void>((resolve, reject) => {
         effects.push("write");
-        writes.push({ resolve, reject });
+        writes.push({ batch, resolve, reject });
       }),
   } as Partial<Store> as Store;
   const output: LoopOutput = {
@@ -69,6 +70,7 @@ function harness(
     now: () => Math.floor(performance.now()),
     metrics,
     output,
+    ownsProcess,
   });
   return { loop, steps, effects, failures, writes };
 }
@@ -99,6 +101,35 @@ describe("Loop", () => {
     loop.start();
     await nextTurn();
     expect(effects).toEqual(["write", "resolved"]);
+  });
+
+  it.each([
+    ["a lone update", { requests: 1, reads: 0, puts: 3, ownsProcess: true }, true],
+    [
+      "an update beside another request",
+      { requests: 2, reads: 0, puts: 3, ownsProcess: true },
+      false,
+    ],
+    ["an update beside a read", { requests: 1, reads: 1, puts: 3, ownsProcess: true }, false],
+    ["several updates of a peer", { requests: 0, reads: 0, puts: 5, ownsProcess: true }, false],
+    ["an update in another program", { requests: 1, reads: 0, puts: 3, ownsProcess: false }, false],
+  ])("tells the store whether it may block for %s", async (_, given, mayBlock) => {
+    const batch = { puts: Array.from({ length: given.puts }, () => BATCH.puts[0]!), deletes: [] };
+    const { loop, writes } = harness(() => ({ batch }), given.ownsProcess);
+    const request = {
+      type: "read",
+      id: 1,
+      key: "k",
+      consistency: "one",
+      session: undefined,
+      timeoutMs: 1,
+    } as const;
+    loop.start();
+    for (let i = 0; i < given.requests; i++) loop.put({ type: "request", client: 1, request });
+    for (let i = 0; i < given.reads; i++) loop.readNow(request);
+    await nextTurn();
+    expect(writes.map((write) => write.batch.mayBlock === true)).toEqual([mayBlock]);
+    expect(writes[0]?.batch.puts).toBe(batch.puts);
   });
 
   it("tells what was done, sends messages, replies and notes in order, then begins the write", async () => {

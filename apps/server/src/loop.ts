@@ -62,12 +62,17 @@ export interface LoopParts<I = Input> {
   readonly output: LoopOutput;
   /** Called for each batch. Throws if the store's folder was deleted. */
   readonly checkFolder?: () => void;
+  /** Whether the process does nothing but run this server: it may then wait for the disk itself. */
+  readonly ownsProcess?: boolean;
 }
 
 /** The longest sleep, in milliseconds: what a Node timer can hold. */
 const SLEEP_MAX_MS = 2 ** 31 - 1;
 
-export class Loop<I = Input> {
+/** The puts of a batch with one update: its container, its entry in the index, the clock, and an expiry. */
+const LONE_PUTS_MAX = 4;
+
+export class Loop<I extends { readonly type: string } = Input> {
   readonly #parts: LoopParts<I>;
   #inputs: (I | LoopInput)[] = [];
   #turn: NodeJS.Immediate | undefined;
@@ -77,6 +82,8 @@ export class Loop<I = Input> {
   #halted = false;
   #writing: Promise<void> | undefined;
   #writingSince: number | undefined;
+  /** How many requests have arrived since the last batch began. */
+  #requests = 0;
 
   constructor(parts: LoopParts<I>) {
     this.#parts = parts;
@@ -91,6 +98,7 @@ export class Loop<I = Input> {
   put(input: I | LoopInput): void {
     if (this.#halted) return;
     this.#inputs.push(input);
+    if (input.type === "request") this.#requests++;
     this.#turn ??= setImmediate(this.#step);
   }
 
@@ -112,6 +120,7 @@ export class Loop<I = Input> {
   /** Answers a read without a step. `undefined`: it needs one. */
   readNow(request: ReadRequest): ReadReply | undefined {
     if (this.#halted) return undefined;
+    this.#requests++;
     try {
       return this.#parts.replica.readNow(this.#parts.now(), request);
     } catch (error) {
@@ -151,7 +160,7 @@ export class Loop<I = Input> {
     const { output } = this.#parts;
     if (effects.batch !== undefined) {
       const isAlone = effects.messages.length + effects.replies.length === 0;
-      this.#writing = this.#write(effects.batch, isAlone);
+      this.#writing = this.#write(this.#marked(effects.batch), isAlone);
       // Not before the write begins: the batch counts only after a later step.
       this.#parts.checkFolder?.();
     }
@@ -165,6 +174,19 @@ export class Loop<I = Input> {
       void this.halt();
       output.end(effects.end);
     }
+  }
+
+  /** Lets the store block for a lone update. On a busy server, other requests would have to wait meanwhile. */
+  #marked(batch: Batch): Batch {
+    const isLone = this.#requests <= 1 && batch.puts.length <= LONE_PUTS_MAX;
+    this.#requests = 0;
+    if (!isLone || this.#parts.ownsProcess !== true) return batch;
+    return {
+      puts: batch.puts,
+      deletes: batch.deletes,
+      reserve: batch.reserve === true,
+      mayBlock: true,
+    };
   }
 
   /**

@@ -57,6 +57,7 @@ export class Server {
   readonly #servingWaiters = new ServingWaiters();
   #life: Life | undefined;
   #lastStatus: ServerStatus | undefined;
+  readonly #ownsProcess: boolean;
   readonly #births = new Births();
   #starting: Promise<void> | undefined;
   /** The latest change to a new incarnation. */
@@ -65,8 +66,9 @@ export class Server {
   #over = false;
   #close: (reason: ClosedReason) => void = () => undefined;
 
-  /** @param processMetrics whether the metrics tell of the whole process */
-  constructor(settings: Settings, log: Log, processMetrics: boolean) {
+  /** @param ownsProcess whether the process does nothing but run this server. The metrics then tell of all of it. */
+  constructor(settings: Settings, log: Log, ownsProcess: boolean) {
+    this.#ownsProcess = ownsProcess;
     this.#settings = settings;
     this.#log = log;
     this.closed = new Promise((resolve) => (this.#close = resolve));
@@ -83,7 +85,7 @@ export class Server {
       status: () => this.#currentStatus(),
       clients: () => this.#clients.count,
       site: settings.site && site,
-      processMetrics,
+      processMetrics: ownsProcess,
     });
     this.#tracer = tracerFor(settings);
     const complaints = new Complaints(log, this.#metrics, now);
@@ -294,7 +296,12 @@ export class Server {
       end: (end) => this.#ended(end),
       failed: (error) => this.#fail(error),
     };
-    return { now: () => this.#clock.now(), metrics: this.#metrics, output };
+    return {
+      now: () => this.#clock.now(),
+      metrics: this.#metrics,
+      output,
+      ownsProcess: this.#ownsProcess,
+    };
   }
 
   #stepped(effects: Effects): void {

@@ -10,6 +10,8 @@ export interface Batch {
   readonly deletes: readonly Uint8Array[];
   /** This batch may use the reserve of a full store: it frees room, or has what other servers sent. */
   readonly reserve?: boolean;
+  /** The process has nothing else to do until this batch is durable. The store may block it meanwhile, if that is quicker. */
+  readonly mayBlock?: boolean;
 }
 
 /** The keys `k` with `from <= k < to`, in the order of their bytes. */

@@ -13,6 +13,7 @@ import {
   type Range,
 } from "@vclock/replica";
 
+import { copied } from "../copied.js";
 import { claimOf, isFull } from "../room.js";
 import type { FoundPair, Tree } from "../tree.js";
 import { Checkpoint } from "./checkpoint.js";
@@ -103,11 +104,10 @@ export class Journal {
   }
 
   get(key: Uint8Array): Uint8Array | undefined {
-    for (const segment of [this.#active, this.#frozen]) {
-      const value = segment?.overlay.get(key);
-      if (value !== undefined) return value?.slice();
-    }
-    return this.#tree.get(key);
+    let value = this.#active?.overlay.get(key);
+    if (value === undefined) value = this.#frozen?.overlay.get(key);
+    if (value === undefined) return this.#tree.get(key);
+    return value === null ? undefined : copied(value, 0, value.length);
   }
 
   range(range: Range): Iterable<FoundPair> {
@@ -227,7 +227,9 @@ export class Journal {
     try {
       // A damaged batch was found once, and is not to be found again.
       if (this.#free?.isReady === false) await this.#free.prepare();
-      await segment.append(batch, this.#last + 1);
+      // Behind a transaction of a checkpoint, the disk may take long.
+      const mayBlock = batch.mayBlock === true && this.#advancing === undefined;
+      await segment.append(batch, this.#last + 1, mayBlock);
     } catch (error) {
       // Some file systems need room to write what a file has already. Nothing may be left of a batch that is refused.
       const isWiped = isFull(error) && (await segment.wipe().then(...isDone));
@@ -246,9 +248,9 @@ export class Journal {
 
   /** The segments grow one after the other. */
   get #segmentBytesMin(): number {
-    const segments = [this.#active, this.#frozen, this.#free];
-    const sizes = segments.flatMap((segment) => segment?.size ?? []);
-    return sizes.length === 0 ? this.#parts.segmentBytes : Math.min(...sizes);
+    const first = this.#parts.segmentBytes;
+    const active = this.#active?.size ?? first;
+    return Math.min(active, (this.#frozen ?? this.#free)?.size ?? active);
   }
 
   get #isDrained(): boolean {

@@ -201,14 +201,15 @@ export class Segment {
   /**
    * Makes a batch durable, and then visible. If that fails, the next batch overwrites it.
    *
+   * @param mayBlock whether this thread may wait for the disk
    * @throws errors of the file system; it is then unknown how much is on the disk
    */
-  async append(batch: Batch, number: number): Promise<void> {
+  async append(batch: Batch, number: number, mayBlock = false): Promise<void> {
     if (!this.isReady) await this.prepare();
     const at = this.#end;
     const bytes = writeRecord(this.#image, at, batch, number, this.#seed);
     this.#usedEnd = at + bytes;
-    await this.#file.write(this.#image.subarray(at, at + bytes), at);
+    await this.#file.write(this.#image.subarray(at, at + bytes), at, mayBlock);
     this.takeIn({ at, bytes, number });
   }
 

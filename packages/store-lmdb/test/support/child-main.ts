@@ -44,7 +44,7 @@ async function writeForever(): Promise<void> {
   const last = lastWhole(store);
   say({ event: "found", n: last });
   for (let n = last + 1; ; n++) {
-    await store.write(batchOf(n));
+    await store.write({ ...batchOf(n), mayBlock: n % 2 === 1 });
     say({ event: "durable", n });
   }
 }
@@ -99,7 +99,7 @@ async function attempts(begin: (attempt: () => Promise<boolean>) => Promise<void
   let n = lastWhole(store) + 1;
   const attempt = async (): Promise<boolean> => {
     try {
-      await store.write(batchOf(n));
+      await store.write({ ...batchOf(n), mayBlock: n % 2 === 1 });
     } catch (error) {
       if (!(error instanceof StoreFullError || error instanceof StoreWriteError)) throw error;
       const event = error instanceof StoreFullError ? "full" : "failed";
