@@ -132,6 +132,17 @@ describe("Loop", () => {
     expect(writes[0]?.batch.puts).toBe(batch.puts);
   });
 
+  it("does not let the store block for the first lone update after a larger batch", async () => {
+    const large = { puts: Array.from({ length: 9 }, () => BATCH.puts[0]!), deletes: [] };
+    const { loop, writes } = harness((step) => ({ batch: step === 1 ? large : BATCH }), true);
+    loop.start();
+    for (let count = 1; count <= 3; count++) {
+      await waitFor("a write", () => writes.length === count);
+      if (count < 3) writes.at(-1)?.resolve();
+    }
+    expect(writes.map(({ batch }) => batch.mayBlock === true)).toEqual([false, false, true]);
+  });
+
   it("tells what was done, sends messages, replies and notes in order, then begins the write", async () => {
     const note: Note = { level: "info", event: "noted", fields: {} };
     const { loop, effects } = harness(() => ({

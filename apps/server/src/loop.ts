@@ -84,6 +84,8 @@ export class Loop<I extends { readonly type: string } = Input> {
   #writingSince: number | undefined;
   /** How many requests have arrived since the last batch began. */
   #requests = 0;
+  /** Whether the last batch was a lone update. Under load, some are, but seldom two in a row. */
+  #wasLone = true;
 
   constructor(parts: LoopParts<I>) {
     this.#parts = parts;
@@ -179,8 +181,10 @@ export class Loop<I extends { readonly type: string } = Input> {
   /** Lets the store block for a lone update. On a busy server, other requests would have to wait meanwhile. */
   #marked(batch: Batch): Batch {
     const isLone = this.#requests <= 1 && batch.puts.length <= LONE_PUTS_MAX;
+    const isIdle = isLone && this.#wasLone;
     this.#requests = 0;
-    if (!isLone || this.#parts.ownsProcess !== true) return batch;
+    this.#wasLone = isLone;
+    if (!isIdle || this.#parts.ownsProcess !== true) return batch;
     return {
       puts: batch.puts,
       deletes: batch.deletes,
