@@ -60,6 +60,12 @@ export class Members {
     return count;
   }
 
+  /** Whether a member that serves has updates that are not on disk here. */
+  get isAnyAhead(): boolean {
+    const { clock } = this.#core.state.durable;
+    return this.serving().some(({ watermark }) => !clock.dominates(watermark));
+  }
+
   unreachable(): string[] {
     const names: string[] = [];
     for (const member of this.others) if (!this.isUp(member)) names.push(member.name);

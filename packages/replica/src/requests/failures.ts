@@ -18,6 +18,15 @@ export function storeFull(server: string): Failure {
   return { code: "store-full", message: `the disk of ${server} is full`, applied: "no" };
 }
 
+/** For what needs the updates of other servers. Without it, the client would wait for its timeout before it asks one of them. */
+export function stuck(server: string): Failure {
+  return {
+    code: "unavailable",
+    message: `the disk of ${server} is full, so it lacks updates that other servers have`,
+    applied: "no",
+  };
+}
+
 /** @param server the name of this server */
 export function timedOut(waiting: WaitingRequest, server: string, members: Members): Failure {
   const { request, wait } = waiting;

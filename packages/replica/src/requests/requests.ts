@@ -11,7 +11,7 @@ import type { FullDisk } from "../state/full-disk.js";
 import type { Operations } from "../transfer/operations.js";
 import { Coordinator } from "./coordinator.js";
 import { Expiries } from "./expiries.js";
-import { lost } from "./failures.js";
+import { lost, stuck } from "./failures.js";
 import { Forwards } from "./forwards.js";
 import { MemberExpiries } from "./member-expiries.js";
 import { readReply } from "./read-reply.js";
@@ -104,12 +104,14 @@ export class Requests extends RequestFlow {
   }
 
   protected serve(waiting: WaitingRequest, request: DataRequest): void {
-    const { core, members } = this.#deps;
+    const { core, members, fullDisk } = this.#deps;
     // A write goes into the open batch; a read shows the durable cut only.
     const clock = isWrite(request) ? core.state.open.clock : core.state.durable.clock;
     if (!this.covers(waiting, request, clock)) return;
     if (!isWrite(request)) {
       if (request.consistency === "one") this.#read(waiting, []);
+      else if (fullDisk.isStuck && members.isAnyAhead)
+        this.table.fail(waiting, stuck(core.config.name));
       else this.rounds.join(waiting);
     } else if (1 + members.servingCount < members.needed(request.consistency)) {
       this.table.park(waiting, { type: "peers" });

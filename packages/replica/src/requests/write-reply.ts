@@ -37,8 +37,13 @@ export function writeReply(
   };
   if (!needsFullRequest(request)) return reply;
   const others = (group?.others ?? []).map((each): KeyOutcome => {
-    const seen = left(core, request, each.key, each.container);
-    return { dot: each.dot, context: each.context, ...seen };
+    const after = left(core, request, each.key, each.container);
+    return {
+      dot: each.dot,
+      context: each.context,
+      siblings: after.siblings,
+      versions: after.versions,
+    };
   });
   return { ...reply, others };
 }

@@ -12,7 +12,7 @@ import type { FullDisk } from "../state/full-disk.js";
 import { Acknowledgements } from "./acknowledgements.js";
 import { changesOf, DELETION, faultOf } from "./changes-of.js";
 import type { Coordinator } from "./coordinator.js";
-import { acknowledgedBy, storeFull } from "./failures.js";
+import { acknowledgedBy, storeFull, stuck } from "./failures.js";
 import type { Coordinated, Excess } from "./outcome.js";
 import type { RequestTable } from "./request-table.js";
 import { stored } from "./stored.js";
@@ -91,7 +91,11 @@ export class Writes {
     request: WriteRequest,
     outcome: Coordinated,
   ): void {
-    const { core, table, visible } = this.#deps;
+    const { core, table, visible, fullDisk, members } = this.#deps;
+    if (request.consistency !== "one" && fullDisk.isStuck && members.isAnyAhead) {
+      table.fail(waiting, stuck(core.config.name));
+      return;
+    }
     const durable = nothingDeleted(core, request, outcome, visible(core.state.durable.clock));
     if (durable === undefined) table.park(waiting, { type: "idleStore" });
     else this.#confirm(waiting, durable, []);

@@ -59,12 +59,68 @@ describe("a server whose disk is full", () => {
     expect(cluster.status("s1").storeFull).toBe(false);
     cluster.askUpdate("s1", "other", "v");
     world.refuse("s1");
-    world.pass(900);
+    world.pass(2_900);
     world.settle();
     expect(cluster.status("s1").storeFull).toBe(true);
     world.pass(100);
     world.settle();
     expect(cluster.status("s1").storeFull).toBe(false);
+  });
+
+  describe("and has no room for what another server has", () => {
+    /** Lets time pass, in which s1 has room for probes only. @returns whether it was full all the time */
+    function cramped(cluster: Cluster, milliseconds: number): boolean {
+      const { world } = cluster;
+      let wasFull = true;
+      for (let passed = 0; passed < milliseconds; passed += 50) {
+        world.pass(50);
+        for (const flight of world.flights.splice(0)) world.deliver(flight);
+        while (world.hasBatch("s2")) world.commit("s2");
+        if (world.hasBatch("s1")) {
+          if (world.batch("s1").puts.length > 1) world.refuse("s1");
+          else world.commit("s1");
+        }
+        wasFull &&= cluster.status("s1").storeFull;
+      }
+      return wasFull;
+    }
+
+    function stuck(): Cluster {
+      const cluster = full();
+      cluster.askUpdate("s2", "theirs", "v", { consistency: "one" });
+      cramped(cluster, 3_000);
+      return cluster;
+    }
+
+    it("stays full all the time, and catches up once there is room", () => {
+      const cluster = stuck();
+      expect(cramped(cluster, 20_000)).toBe(true);
+      for (let second = 0; second < 4; second++) {
+        cluster.world.pass(1_000);
+        cluster.world.settle();
+      }
+      expect(cluster.status("s1").storeFull).toBe(false);
+      expect(cluster.values("s1", "theirs")).toEqual(["v"]);
+    });
+
+    it("rejects at once what needs those updates, so that the client asks another server", () => {
+      const cluster = stuck();
+      const { world } = cluster;
+      const rejected = {
+        code: "unavailable",
+        applied: "no",
+        message: expect.stringContaining("is full"),
+      };
+      expect(
+        world.answer(cluster.askRead("s1", "theirs", { consistency: "quorum" })),
+      ).toMatchObject(rejected);
+      expect(
+        world.answer(cluster.askDelete("s1", "theirs", { consistency: "quorum" })),
+      ).toMatchObject(rejected);
+      expect(world.answer(cluster.askRead("s1", "k", { consistency: "one" }))).toMatchObject({
+        type: "readReply",
+      });
+    });
   });
 
   it("loses nothing that came while it asked for room in vain", () => {

@@ -17,6 +17,9 @@ export class FullDisk {
   #isFull = false;
   #retryAtMs = 0;
   #probeAtMs = 0;
+  /** A refusal before this time shows that the last one was no exception. */
+  #doubtUntilMs = Number.NEGATIVE_INFINITY;
+  #isStuck = false;
 
   constructor(core: Core) {
     this.#core = core;
@@ -24,6 +27,11 @@ export class FullDisk {
 
   get isFull(): boolean {
     return this.#isFull;
+  }
+
+  /** Whether batches are refused again and again. What other servers have may then never arrive. */
+  get isStuck(): boolean {
+    return this.#isStuck && this.#core.nowMs < this.#doubtUntilMs;
   }
 
   /** Whether the next batch has to wait. */
@@ -47,12 +55,16 @@ export class FullDisk {
 
   /** A batch was refused, and its changes are lost. */
   refused(): void {
-    const { nowMs, outbox } = this.#core;
+    const { nowMs, outbox, tuning } = this.#core;
     this.#retryAtMs = nowMs + RETRY_MS;
+    this.#isStuck = nowMs < this.#doubtUntilMs;
+    // By then, a pull that was refused has been tried again.
+    this.#doubtUntilMs = nowMs + tuning.pullTimeoutMs + PROBE_MS;
+    // A probe needs little room, so it proves nothing while other batches are refused.
+    if (this.#isStuck) this.#probeAtMs = this.#doubtUntilMs;
+    else if (!this.#isFull) this.#probeAtMs = this.#retryAtMs;
     if (this.#isFull) return;
     this.#isFull = true;
-    // A probe needs little room. If a batch is refused soon after one passed, the next one waits as long as usual.
-    this.#probeAtMs = Math.max(this.#probeAtMs, this.#retryAtMs);
     outbox.note("warn", "the disk is full: updates fail, reads go on");
   }
 
