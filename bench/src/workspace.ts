@@ -57,7 +57,7 @@ export class Workspace {
     } finally {
       signal?.removeEventListener("abort", interrupt);
       end.abort(new Error("the benchmark has ended"));
-      await Promise.all([...workspace.#processes].map((each) => each.stop()));
+      await workspace.stopAll();
       await rm(directory, { recursive: true, force: true, maxRetries: 3 });
     }
   }
@@ -69,6 +69,11 @@ export class Workspace {
     this.#processes.add(started);
     started.failure().catch((error: unknown) => this.#end.abort(error));
     return started;
+  }
+
+  /** Stops all programs that were started so far. */
+  async stopAll(): Promise<void> {
+    await Promise.all([...this.#processes].map((each) => each.stop()));
   }
 
   /**

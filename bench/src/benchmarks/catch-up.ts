@@ -7,7 +7,7 @@ import type { Cell } from "../results/table.js";
 import { preload, SERVERS } from "../systems/system.js";
 import { Cluster, connectTo } from "../systems/vclock.js";
 
-const KEYS = 1_000_000;
+export const KEYS = 1_000_000;
 /** How many keys change while a server is away. */
 const CHANGES = [0, 1, 1_000];
 /** The server that is away. */
@@ -16,13 +16,12 @@ const AWAY = 2;
 export const catchUp: Benchmark = {
   name: "catch-up",
   title: "A server that was away, and a new one",
-  method: `One of three servers stops, some keys change, and it starts again. In the last row, it has lost its disk and fetches everything. Time counts from when it listens until it has the same data as the others. The aim for a new server is 100,000 keys a second.`,
+  method: `One of three servers stops, some keys change, and it starts again. In the last row, it has lost its disk and fetches everything. Time counts from when it listens until it has the same data as the others.`,
   run: async ({ settings: { quick, keys = quick ? 1_000 : KEYS }, workspace, progress }) => {
     progress(`writing ${keys} keys`);
     const records = new Workload({ ...STANDARD_LOAD, keys }).records();
     const cluster = await Cluster.start(workspace, SERVERS);
-    await preload(cluster.connect("one"), records);
-    await cluster.untilServing();
+    await cluster.fill(records);
     const others = connectTo(cluster.addresses.slice(0, AWAY), "one", "one");
     const rows: Cell[][] = [];
     for (const changes of CHANGES.filter((count) => count < keys)) {
@@ -32,9 +31,7 @@ export const catchUp: Benchmark = {
       rows.push([keys, changes, ...(await measure(cluster))]);
     }
     progress("a server lost its disk");
-    await cluster.processes[AWAY]?.stop();
-    await rm(cluster.dataDir(AWAY), { recursive: true });
-    rows.push([keys, keys, ...(await measure(cluster))]);
+    rows.push([keys, keys, ...(await measureNewServer(cluster))]);
     return {
       head: ["keys", "missing", "seconds", "KiB received", "its CPU s", "its memory MiB"],
       rows,
@@ -42,8 +39,17 @@ export const catchUp: Benchmark = {
   },
 };
 
+type Figures = readonly [seconds: number, ...others: Cell[]];
+
+/** Starts a server again without its data. */
+export async function measureNewServer(cluster: Cluster): Promise<Figures> {
+  await cluster.processes[AWAY]?.stop();
+  await rm(cluster.dataDir(AWAY), { recursive: true });
+  return measure(cluster);
+}
+
 /** Starts the server that is away. */
-async function measure(cluster: Cluster): Promise<Cell[]> {
+async function measure(cluster: Cluster): Promise<Figures> {
   const { adminPort } = await cluster.startServer(AWAY);
   const startMs = performance.now();
   await cluster.untilServing();

@@ -7,7 +7,7 @@ import { cpuMsOf } from "../load/usage.js";
 export const logs: Benchmark = {
   name: "logs",
   title: "Reading and checking logs of events",
-  method: `ShiViz logs in which hosts send and receive messages at random, read in chunks as a file is. Memory is that of the whole process when the log has been read.`,
+  method: `ShiViz logs in which hosts send and receive messages at random, read in chunks as a file is. Memory is that of the whole process when the log has been read, with the garbage of earlier rows and benchmarks.`,
   run: async ({ settings: { quick }, progress }) => {
     const sizes = quick ? [1_000] : [10_000, 100_000, 1_000_000];
     const rows = [];

@@ -32,7 +32,7 @@ export const sites: Benchmark = {
         const title = `${workers} workers: ${operation}`;
         const one = { operation, workers, share, load: { ...load, readShare }, servers };
         const { addresses } = cluster;
-        const knowsAll = connectTo(addresses, level, level, {}, true);
+        const knowsAll = connectTo(addresses, level, level, { connectsToAll: true });
         cases.push({ ...one, title, isPassedOn: false, connect: knowsAll });
         if (workers === 1) continue;
         const knowsOne: Connect = (index) =>

@@ -18,7 +18,7 @@ import { startSystems } from "../systems/start.js";
 export const systems: Benchmark = {
   name: "systems",
   title: "vclock and other systems",
-  method: `50 connections, each with one request under way. \`vclock / this\` is how many times as many operations vclock does, with the closest guarantee that it has; \`aim\` is the ratio we want to reach. At half load, operations start at random moments, at half the rate that the same system reached before, and latency counts from when an operation was due. There, vclock is meant to be faster than etcd.`,
+  method: `50 connections, each with one request under way. \`vclock / this\` is how many times as many operations vclock does, with the closest guarantee that it has: the row \`compared with\`. It is the median of the ratios of all turns, so it can differ from the ratio of the two rows. At half load, operations start at random moments, at half the rate that the same system reached before, and latency counts from when an operation was due. There, vclock is meant to be faster than etcd.`,
   run: (run) => compare(run, {}),
 };
 
@@ -26,7 +26,7 @@ export const single: Benchmark = {
   name: "single",
   title: "vclock and other systems, one connection",
   method:
-    "One connection with one request under way: how long an operation takes while the servers have nothing else to do. The aim for an update at `quorum` is a median of 1 ms.",
+    "One connection with one request under way: how long an operation takes while the servers have nothing else to do.",
   run: (run) => compare(run, { connections: 1, measureMs: 2_000 }),
 };
 
@@ -40,7 +40,6 @@ export const pipelined: Benchmark = {
 
 interface Operation extends Case {
   readonly counterpart: string | undefined;
-  readonly aim: number | undefined;
 }
 
 async function compare(run: Run, change: Partial<Load>): Promise<Table> {
@@ -51,26 +50,23 @@ async function compare(run: Run, change: Partial<Load>): Promise<Table> {
   const { ways, notes } = await startSystems(run, load);
   const cases = ways
     .filter(({ kind }) => kind !== "mix")
-    .map(
-      ({ title, kind, connect, connectDeep = connect, servers, counterpart, aim }): Operation => {
-        const mix = { ...load, readShare: kind === "read" ? 1 : 0 };
-        return {
-          title,
-          connect: isPipelined ? connectDeep : connect,
-          load: mix,
-          servers,
-          counterpart,
-          aim,
-        };
-      },
-    );
+    .map(({ title, kind, connect, connectDeep = connect, servers, counterpart }): Operation => {
+      const mix = { ...load, readShare: kind === "read" ? 1 : 0 };
+      return {
+        title,
+        connect: isPipelined ? connectDeep : connect,
+        load: mix,
+        servers,
+        counterpart,
+      };
+    });
   const measured = await measureInTurns(run, cases, isPipelined ? 2 : 3);
   const halfLoad = isStandard ? await atHalfLoad(run, measured) : [];
   const columns: Record<string, (row: Measured<Operation>, at: number) => Cell> = {
     operation: ({ of }) => of.title,
     "a second": (row) => over(row, perSecond),
     "vclock / this": (row) => ratioToOurs(row, measured),
-    ...(isStandard && { aim: ({ of }) => of.aim }),
+    "compared with": ({ of }) => of.counterpart?.replace("vclock ", ""),
     "p50 ms": (row) => over(row, p50),
     "p99 ms": (row) => over(row, p99),
     ...(isStandard && { "p99 ms at half load": (_, at) => halfLoad[at] }),

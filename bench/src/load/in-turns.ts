@@ -77,6 +77,12 @@ export function disturbances(measured: readonly Measured<Case>[]): string[] {
     const errors = turns.flatMap((result) => Object.entries(result.errors));
     return errors.map(([name, count]) => `${of.title}: ${count} operations failed (${name}).`);
   });
-  const others = Math.max(...measured.map((each) => over(each, (r) => r.cost.othersShare) ?? 0));
-  return [...failed, `Other processes took up to ${Math.round(100 * others)} % of the CPU.`];
+  const percent = (share: "othersShare" | "stolenShare"): number =>
+    Math.round(
+      100 * Math.max(...measured.map((each) => over(each, ({ cost }) => cost[share]) ?? 0)),
+    );
+  return [
+    ...failed,
+    `Other processes took up to ${percent("othersShare")} % of the CPU, and other machines on the same host up to ${percent("stolenShare")} %.`,
+  ];
 }

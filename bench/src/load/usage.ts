@@ -1,7 +1,7 @@
 /**
  * What processes cost: CPU time and memory, from /proc where there is one.
  */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { cpus } from "node:os";
 
 export interface Usage {
@@ -52,11 +52,13 @@ export interface Cost {
   readonly clientCpuMs: number;
   /** The share of the machine's CPU time that other processes took, 0 to 1. */
   readonly othersShare: number;
+  /** The same for the time in which the host of a virtual machine did not run it. */
+  readonly stolenShare: number;
 }
 
 /** Begins to count; the function it returns ends it. */
 export function countCost(servers: readonly number[]): () => Cost {
-  const [startMs, startCpuMs] = [performance.now(), machineCpuMs()];
+  const [startMs, startCpuMs, startStolenMs] = [performance.now(), machineCpuMs(), stolenMs()];
   const startClient = process.cpuUsage();
   const starts = servers.map((pid) => usageOf([pid]));
   return () => {
@@ -76,6 +78,7 @@ export function countCost(servers: readonly number[]): () => Cost {
       serversMemoryBytes: end?.memoryBytes,
       clientCpuMs,
       othersShare: Math.min(1, Math.max(0, othersMs) / machineMs),
+      stolenShare: Math.min(1, (stolenMs() - startStolenMs) / machineMs),
     };
   };
 }
@@ -86,6 +89,15 @@ function machineCpuMs(): number {
     (sum, { times }) => sum + times.user + times.nice + times.sys + times.irq,
     0,
   );
+}
+
+/** The time since the machine's start that its host gave to others; 0 where there is no /proc. */
+function stolenMs(): number {
+  return existsSync("/proc/stat") ? parseStolenMs(readFileSync("/proc/stat", "utf8")) : 0;
+}
+
+export function parseStolenMs(stat: string): number {
+  return Number(stat.split(/\s+/, 9)[8] ?? 0) * TICK_MS;
 }
 
 /** CPU time that `work` takes in this process, on all threads: garbage collection included. */

@@ -32,16 +32,17 @@ export async function conditions(directory: string): Promise<Conditions> {
   const memoryGiB = Math.round(totalmem() / 2 ** 30);
   return {
     date: new Date().toISOString().slice(0, 10),
-    commit: commit(),
+    commit: commitIn(import.meta.dirname),
     machine: `${cpus().length} × ${cpu?.model.trim()}, ${memoryGiB} GiB, ${fileSystem}, Node ${process.version}`,
     loadBefore: loadavg()[0] ?? 0,
   };
 }
 
-function commit(): string | undefined {
+/** `undefined` outside a repository. */
+export function commitIn(folder: string): string | undefined {
   const git = (...args: string[]): string | undefined => {
     const { status, stdout } = spawnSync("git", args, {
-      cwd: import.meta.dirname,
+      cwd: folder,
       encoding: "utf8",
     });
     return status === 0 ? stdout.trim() : undefined;

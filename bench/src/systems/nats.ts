@@ -32,7 +32,6 @@ export const nats: System = {
           kind: "update",
           connect: open,
           counterpart: "vclock update, quorum",
-          aim: 4,
         },
         { title: "NATS KV get", kind: "read", connect: open, counterpart: "vclock read, one" },
         { title: "NATS KV", kind: "mix", connect: open },

@@ -48,7 +48,6 @@ export const redis: System = {
           kind: "update",
           connect,
           counterpart: "vclock update, quorum",
-          aim: 0.8,
         },
         { title: "Redis GET", kind: "read", connect, counterpart: "vclock read, one" },
         { title: "Redis", kind: "mix", connect },

@@ -35,8 +35,6 @@ export interface Way {
   readonly connectDeep?: Connect;
   /** The way of vclock with the closest guarantee, by its title. */
   readonly counterpart?: string;
-  /** How many times as many operations vclock is meant to do. */
-  readonly aim?: number;
 }
 
 /** Servers of a cluster, in systems that are one. */

@@ -19,13 +19,17 @@ export function encodeFrame(message: EchoMessage): Uint8Array {
   return frame;
 }
 
-/** Sends a message. All that one turn of the event loop sends leaves in one write. */
 export function send(socket: Socket, message: EchoMessage): void {
+  sendFrame(socket, encodeFrame(message));
+}
+
+/** All that one turn of the event loop sends leaves in one write. */
+export function sendFrame(socket: Socket, frame: Uint8Array): void {
   if (socket.writableCorked === 0) {
     socket.cork();
     process.nextTick(() => socket.uncork());
   }
-  socket.write(encodeFrame(message));
+  socket.write(frame);
 }
 
 /** Cuts a byte stream into frames and decodes them. */

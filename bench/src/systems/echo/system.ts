@@ -23,7 +23,6 @@ export const echo: System = {
           kind: "update",
           connect: () => connectEcho(port),
           counterpart: "vclock read, one",
-          aim: 0.7,
         },
       ],
     };

@@ -53,14 +53,12 @@ export const etcd: System = {
           kind: "update",
           ...connects(false),
           counterpart: "vclock update, quorum",
-          aim: 4,
         },
         {
           title: "etcd get, linearizable",
           kind: "read",
           ...connects(false),
           counterpart: "vclock read, quorum",
-          aim: 8,
         },
         {
           title: "etcd get, serializable",

@@ -1,33 +1,169 @@
 /**
- * A server that decodes and checks each read as vclock does, and sends vclock's reply. It stores nothing and has no sessions, levels,
- * limits or metrics.
+ * A server that decodes, checks and sends the messages that vclock needs for reads and updates, and syncs updates in the same order: first
+ * here, then at the others. It does nothing else. There are no keys, conflicts, causal order, sessions, limits or metrics.
+ *
+ * Arguments: a file to write to, and the ports of all servers, its own first.
  */
-import { createServer } from "node:net";
-import { parseDot, VersionVector } from "@vclock/clock";
-import { decodeClientRequest, encodeClientReply, FrameDecoder, ValueTag } from "@vclock/protocol";
+import { connect, createServer, type Socket } from "node:net";
+import { CausalContext, nodeId, VersionVector, type NodeId } from "@vclock/clock";
+import {
+  decodeClientRequest,
+  decodePeerMessage,
+  encodeClientReply,
+  encodePeerMessage,
+  FrameDecoder,
+  ValueTag,
+  type Operation,
+  type PeerMessage,
+  type UpdateRequest,
+} from "@vclock/protocol";
+import { sendFrame } from "../echo/frames.js";
+import { GroupFile } from "../group-file.js";
 import { listen } from "../listen.js";
 
-const FRAME_BYTES_MAX = 65_536;
-const dot = parseDot("s1~aaaaaaaaaaaaaaaa:1000");
-const ids = ["s1", "s2", "s3"].map((name) => `${name}~aaaaaaaaaaaaaaaa`);
-const clock = VersionVector.of(ids.map((id) => [id, 1_000] as const));
-const value = { tag: ValueTag.bytes, bytes: new Uint8Array(100).fill(7) };
-const versions = [{ dot, value }];
+const FRAME_BYTES_MAX = 2 ** 24;
+/** The code of a message is its second byte. From this one on, it comes from another server. */
+const PEER_CODE_MIN = 64;
 
-listen(
-  createServer({ noDelay: true }, (socket) => {
-    const decoder = new FrameDecoder(FRAME_BYTES_MAX);
-    socket.on("error", () => socket.destroy());
-    socket.on("data", (chunk) => {
-      decoder.push(chunk);
-      for (let body = decoder.next(); body !== undefined; body = decoder.next()) {
-        const { id } = decodeClientRequest(body);
-        const who = { server: "s1", answered: ["s1"], unreachable: [] };
-        const more = { others: [], after: undefined };
-        socket.write(
-          encodeClientReply({ type: "readReply", id, versions, clock, ...who, ...more }),
-        );
-      }
-    });
-  }),
-);
+interface Asked {
+  readonly from: Socket;
+  readonly id: number;
+}
+
+/** A client's update, or the last of the operations that another server sent. */
+type Entry = { readonly from: Socket; readonly request: UpdateRequest } | Operation;
+
+const [path = "", ownPort = "", ...otherPorts] = process.argv.slice(2);
+const nodeAt = (port: string): NodeId => nodeId(`s~${port}`.padEnd(19, "a"));
+const node = nodeAt(ownPort);
+const run = "a".repeat(16);
+const clock = VersionVector.of([ownPort, ...otherPorts].map((port) => [nodeAt(port), 100_000]));
+const context = CausalContext.of(clock);
+const dot = clock.next(node);
+const versions = [{ dot, value: { tag: ValueTag.bytes, bytes: new Uint8Array(100).fill(7) } }];
+const [server, answered, unreachable] = ["s1", ["s1"], []];
+
+const file = new GroupFile<Entry>(path, written);
+const others = new Map<NodeId, Socket>();
+/** Updates that wait for another server, in the order of their counters. */
+const underWay: (Asked & { readonly counter: number })[] = [];
+let counter = 0;
+/** Reads that wait for the clock of another server, and those for the next question. */
+let round: readonly Asked[] = [];
+let nextRound: Asked[] = [];
+
+function asked(from: Socket, body: Uint8Array): void {
+  const request = decodeClientRequest(body);
+  if (request.type === "update") file.add({ from, request }, body);
+  else if (request.type !== "read" || request.consistency === "one") show({ from, id: request.id });
+  else if (nextRound.push({ from, id: request.id }) === 1) setImmediate(askClock);
+}
+
+function show({ from, id }: Asked): void {
+  const [type, more, after] = ["readReply" as const, [], undefined];
+  sendFrame(
+    from,
+    encodeClientReply({
+      type,
+      id,
+      versions,
+      clock,
+      server,
+      answered,
+      unreachable,
+      others: more,
+      after,
+    }),
+  );
+}
+
+function askClock(): void {
+  const [other] = others.values();
+  if (round.length > 0 || nextRound.length === 0 || other === undefined) return;
+  [round, nextRound] = [nextRound, []];
+  sendFrame(other, encodePeerMessage({ type: "askClock", round: 1 }));
+}
+
+function told(from: Socket, message: PeerMessage, body: Uint8Array): void {
+  if (message.type === "operations") file.add(message.operations.at(-1) as Operation, body);
+  else if (message.type === "askClock") sendClock(from, 0, message.round);
+  else if (message.type !== "clock") throw new Error(`unexpected message: ${message.type}`);
+  else if (message.round === undefined) acknowledged(message.known.counter);
+  else {
+    round.forEach(show);
+    round = [];
+    setImmediate(askClock);
+  }
+}
+
+function sendClock(to: Socket, last: number, asking: number | undefined): void {
+  const known = { counter: last, run, retired: false };
+  sendFrame(
+    to,
+    encodePeerMessage({ type: "clock", clock, phase: "serving", known, round: asking }),
+  );
+}
+
+function written(entries: readonly Entry[]): void {
+  const operations: Operation[] = [];
+  const newest = new Map<NodeId, number>();
+  for (const entry of entries) {
+    if ("dot" in entry) {
+      newest.set(entry.dot.node, entry.dot.counter);
+      continue;
+    }
+    const { id, key, value } = entry.request;
+    const deps = operations.length === 0 ? clock : undefined;
+    operations.push({ key, dot: { node, counter: ++counter }, value, supersedes: [dot], deps });
+    underWay.push({ from: entry.from, id, counter });
+  }
+  for (const [sender, last] of newest) sendClock(others.get(sender) as Socket, last, undefined);
+  if (operations.length === 0) return;
+  const frame = encodePeerMessage({ type: "operations", run, operations });
+  for (const other of others.values()) sendFrame(other, frame);
+}
+
+function acknowledged(last: number): void {
+  const count = last + 1 - (underWay[0]?.counter ?? Infinity);
+  for (const { from, id } of underWay.splice(0, Math.max(0, count))) {
+    const [type, siblings, shown] = ["writeReply" as const, 1, undefined];
+    sendFrame(
+      from,
+      encodeClientReply({
+        type,
+        id,
+        dot,
+        context,
+        clock,
+        siblings,
+        versions: shown,
+        server,
+        answered,
+        unreachable,
+      }),
+    );
+  }
+}
+
+function serve(socket: Socket): Socket {
+  const decoder = new FrameDecoder(FRAME_BYTES_MAX);
+  socket.on("data", (chunk) => {
+    decoder.push(chunk);
+    for (let body = decoder.next(); body !== undefined; body = decoder.next()) {
+      if ((body[1] as number) >= PEER_CODE_MIN) told(socket, decodePeerMessage(body), body);
+      else asked(socket, body);
+    }
+  });
+  return socket.on("error", () => socket.destroy());
+}
+
+/** All servers listen before the first connection comes. */
+function dialOthers(): void {
+  for (const port of otherPorts)
+    others.set(
+      nodeAt(port),
+      serve(connect({ host: "127.0.0.1", port: Number(port), noDelay: true })),
+    );
+}
+
+listen(createServer({ noDelay: true }, serve).once("connection", dialOthers), Number(ownPort));

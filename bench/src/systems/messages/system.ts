@@ -1,41 +1,41 @@
-/** The least that a read costs with vclock's messages: what a read at level `one` can come near to. */
+/** The least that reads and updates cost with vclock's messages: what vclock can come near to without breaking its clients. */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
-import { resolve } from "node:path";
-import { decodeClientReply, encodeClientRequest, FrameDecoder } from "@vclock/protocol";
+import {
+  decodeClientReply,
+  encodeClientRequest,
+  FrameDecoder,
+  ValueTag,
+  type ClientRequest,
+  type Consistency,
+} from "@vclock/protocol";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { StoreClient } from "../../load/client.js";
-import { SERVERS, type System } from "../system.js";
+import { startBareCluster } from "../bare-cluster.js";
+import { SERVERS, type System, type Way } from "../system.js";
 
-/** What was built: a process of its own cannot run TypeScript. */
-const SERVER = resolve(import.meta.dirname, "../../../dist/systems/messages/server.js");
+const TIMEOUT_MS = 30_000;
 const FRAME_BYTES_MAX = 65_536;
 const readBuffer = Buffer.alloc(65_536);
 
 export const messages: System = {
   name: "messages",
   start: async (workspace) => {
-    const processes = Array.from({ length: SERVERS }, (_, at) =>
-      workspace.start(`messages ${at + 1}`, process.execPath, [SERVER]),
-    );
-    const ports = (await Promise.all(processes.map(({ started }) => started))).map(
-      ({ port }) => port,
-    );
+    const { processes, ports } = await startBareCluster(workspace, "messages");
+    const way = (kind: "read" | "update", level: Consistency): Way => ({
+      title: `bare ${kind}, ${level}`,
+      kind,
+      connect: async (index) => {
+        const client = new MessageClient(ports[index % SERVERS] as number, level);
+        await client.connected;
+        return client;
+      },
+      counterpart: `vclock ${kind}, ${level}`,
+    });
     return {
       versions: "vclock's messages over node:net, to three servers",
       processes,
-      ways: [
-        {
-          title: "bare read",
-          kind: "read",
-          connect: async (index) => {
-            const client = new MessageClient(ports[index % SERVERS] as number);
-            await client.connected;
-            return client;
-          },
-          counterpart: "vclock read, one",
-        },
-      ],
+      ways: [way("read", "one"), way("read", "quorum"), way("update", "quorum")],
     };
   },
 };
@@ -44,12 +44,14 @@ export const messages: System = {
 class MessageClient implements StoreClient {
   readonly connected: Promise<unknown>;
   readonly #socket: Socket;
+  readonly #level: Consistency;
   readonly #decoder = new FrameDecoder(FRAME_BYTES_MAX);
   readonly #waiting = new Map<number, (value: unknown) => void>();
   #frames: Uint8Array[] = [];
   #lastId = 0;
 
-  constructor(port: number) {
+  constructor(port: number, level: Consistency) {
+    this.#level = level;
     const callback = (length: number): true => {
       this.#receive(Buffer.from(readBuffer.subarray(0, length)));
       return true;
@@ -61,11 +63,34 @@ class MessageClient implements StoreClient {
   }
 
   read(key: string): Promise<unknown> {
-    const id = ++this.#lastId;
-    const request = { type: "read", id, key, consistency: "one", others: [] } as const;
-    const frame = encodeClientRequest({ ...request, session: undefined, timeoutMs: 30_000 });
-    if (this.#frames.push(frame) === 1) setImmediate(() => this.#flush());
-    return new Promise((answer) => this.#waiting.set(id, answer));
+    return this.#ask({
+      type: "read",
+      id: ++this.#lastId,
+      key,
+      consistency: this.#level,
+      session: undefined,
+      timeoutMs: TIMEOUT_MS,
+      others: [],
+    });
+  }
+
+  write(key: string, bytes: Uint8Array): Promise<unknown> {
+    return this.#ask({
+      type: "update",
+      id: ++this.#lastId,
+      key,
+      value: { tag: ValueTag.bytes, bytes },
+      context: undefined,
+      consistency: this.#level,
+      session: undefined,
+      timeoutMs: TIMEOUT_MS,
+      returnVersions: false,
+    });
+  }
+
+  #ask(request: ClientRequest): Promise<unknown> {
+    if (this.#frames.push(encodeClientRequest(request)) === 1) setImmediate(() => this.#flush());
+    return new Promise((answer) => this.#waiting.set(request.id, answer));
   }
 
   #flush(): void {
@@ -82,10 +107,8 @@ class MessageClient implements StoreClient {
     }
   }
 
-  /** The servers store nothing. */
-  async write(): Promise<void> {}
-
-  async replace(): Promise<true> {
+  async replace(key: string, value: Uint8Array): Promise<true> {
+    await this.write(key, value);
     return true;
   }
 

@@ -5,9 +5,9 @@
  *
  * Arguments: a file to write to, and the ports of all servers, its own first.
  */
-import { constants, openSync, write, writeFileSync } from "node:fs";
 import { connect, createServer, type Socket } from "node:net";
 import { encodeFrame, FrameReader, send, type EchoMessage } from "../echo/frames.js";
+import { GroupFile } from "../group-file.js";
 import { listen } from "../listen.js";
 
 /** An update of a client, or a batch of another server. */
@@ -19,35 +19,13 @@ interface Entry {
 /** The key of a message that has a batch of updates as its value. */
 const BATCH = "\0batch";
 const NOTHING = new Uint8Array(0);
-const FILE_BYTES = 2 ** 24;
 
 const [path = "", ownPort, ...otherPorts] = process.argv.slice(2);
-writeFileSync(path, Buffer.alloc(FILE_BYTES));
-const file = openSync(path, constants.O_RDWR | constants.O_DSYNC);
+const file = new GroupFile<Entry>(path, written);
 const values = new Map<string, Uint8Array>();
 const underWay = new Map<number, readonly Entry[]>();
 let others: readonly Socket[] = [];
-let arrived: Entry[] = [];
-let isWriting = false;
-let end = 0;
 let lastBatch = 0;
-
-/** Writes all that has arrived, over and over in the same room. */
-function writeNext(): void {
-  if (isWriting || arrived.length === 0) return;
-  const entries = arrived;
-  arrived = [];
-  isWriting = true;
-  const bytes = Buffer.concat(entries.map(({ message }) => encodeFrame(message)));
-  if (end + bytes.length > FILE_BYTES) end = 0;
-  write(file, bytes, 0, bytes.length, end, (error) => {
-    if (error !== null) throw error;
-    isWriting = false;
-    written(entries);
-    writeNext();
-  });
-  end += bytes.length;
-}
 
 function written(entries: readonly Entry[]): void {
   const updates = entries.filter(({ message }) => message[1] !== BATCH);
@@ -84,10 +62,7 @@ function read(socket: Socket, onMessage: (message: EchoMessage) => void): Socket
 
 const server = createServer({ noDelay: true }, (from) => {
   others = others.length > 0 ? others : otherPorts.map(dial);
-  read(from, (message) => {
-    arrived.push({ from, message });
-    writeNext();
-  });
+  read(from, (message) => file.add({ from, message }, encodeFrame(message)));
 });
 
 function dial(port: string): Socket {
