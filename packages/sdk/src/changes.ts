@@ -11,7 +11,7 @@ import type { Route } from "./route.js";
 import type { Version } from "./read-result.js";
 import { isTroubleOfServer } from "./server-error.js";
 import type { SessionState } from "./session-state.js";
-import { steadyNow } from "./steady-time.js";
+import { deadlineIn, steadyNow } from "./steady-time.js";
 
 /** How long a server may wait for a change before it replies. */
 const WAIT_MS = 20_000;
@@ -90,7 +90,7 @@ export class ChangeStream<T> implements Changes<T> {
   async #ask(waitMs: number): Promise<ChangesReply | undefined> {
     const { signal, giveUpMs = GIVE_UP_MS } = this.#options;
     const { route, timeoutMs } = this.#deps;
-    let troubleSinceMs: number | undefined;
+    let giveUpAtMs: number | undefined;
     let wait = waitMs;
     for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
       try {
@@ -109,8 +109,9 @@ export class ChangeStream<T> implements Changes<T> {
         return reply;
       } catch (error) {
         if (isAborted(signal)) return undefined;
-        troubleSinceMs ??= steadyNow();
-        const isOver = steadyNow() - troubleSinceMs >= giveUpMs;
+        // Only a deadline keeps the clock running during long pauses.
+        giveUpAtMs ??= Number.isFinite(giveUpMs) ? deadlineIn(giveUpMs) : giveUpMs;
+        const isOver = steadyNow() >= giveUpAtMs;
         if (!this.#isAnswered || isOver || !isTroubleOfServer(error)) throw error;
         await pause(pauseMs, signal);
         if (isAborted(signal)) return undefined;

@@ -118,6 +118,42 @@ describe("changes", () => {
     await short.close();
   });
 
+  it("count the pauses between their attempts before they give up", async () => {
+    let attempts = 0;
+    const server = await FakeServer.start({
+      behaviour: ({ request: { id }, reply }) => {
+        const [clock, name] = [VersionVector.of({ "s1~x": 2 }), "s1"];
+        if (attempts++ === 0)
+          return reply({
+            type: "changesReply",
+            id,
+            changes: [],
+            next: VersionVector.of({ "s1~x": 1 }),
+            clock,
+            floor: VersionVector.empty,
+            server: name,
+          });
+        const who = { server: name, answered: [name], unreachable: [] };
+        reply({
+          type: "errorReply",
+          id,
+          code: "unavailable",
+          message: "no",
+          applied: "no",
+          dot: undefined,
+          ...who,
+        });
+      },
+    });
+    onTestFinished(() => server.stop());
+    await using client = await connect({ servers: server.address, timeoutMs: 100 });
+    await expect(
+      all(client.changes("", { since: "beginning", once: true, giveUpMs: 5_000 })),
+    ).rejects.toThrow(Error);
+    // Pauses double up to two seconds. A slow machine makes fewer attempts.
+    expect(attempts).toBeLessThanOrEqual(10);
+  }, 60_000);
+
   it("have a context that covers what they show, also if it is newer than the clock of the answer", async () => {
     const node = nodeId("eu~x");
     const clockAt = (counter: number) => VersionVector.of([[node, counter]]);
