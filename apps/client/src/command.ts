@@ -24,6 +24,9 @@ import type { Report } from "./output/report.js";
 import { failIfOutputFails, Ui } from "./output/ui.js";
 import { withoutTokens } from "./tokens.js";
 
+/** After SIGTERM, the reader of a pipe has this long to take the last lines. */
+const READER_GRACE_MS = 2_000;
+
 /** What the work of a request gets. */
 export interface RequestScope {
   readonly client: Client;
@@ -148,7 +151,10 @@ export abstract class VcCommand extends CheckedCommand {
       controller.abort(new Error("interrupted"));
     };
     const onInterrupt = (): void => interrupt(ExitCode.interrupted);
-    const onTerminate = (): void => interrupt(ExitCode.terminated);
+    const onTerminate = (): void => {
+      interrupt(ExitCode.terminated);
+      setInterval(endIfUnread, READER_GRACE_MS).unref();
+    };
     process.once("SIGINT", onInterrupt);
     process.once("SIGTERM", onTerminate);
     this.release = () => {
@@ -225,4 +231,9 @@ function stackOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const cause = error.cause === undefined ? "" : `\ncaused by ${stackOf(error.cause)}`;
   return `${error.stack ?? error.message}${cause}`;
+}
+
+/** A reader that takes nothing must not keep a command alive after SIGTERM. */
+function endIfUnread(): void {
+  if (process.stdout.writableLength > 0) process.exit(ExitCode.terminated);
 }

@@ -2,6 +2,7 @@
  * Commands in pipes and files: standard output has what a program needs, byte for byte, and nothing else.
  */
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
 
 import { beforeAll, describe, expect, it } from "vitest";
@@ -66,6 +67,21 @@ it("an import from a pipe that stays open ends when it is told to", async () => 
   child.kill("SIGTERM");
   expect(await finished(child)).toMatchObject({ code: 143 });
 });
+
+it
+  .skipIf(process.platform === "win32")
+  .each([["export"], ["watch", "--since", "beginning", "--json"]])(
+  "%s ends when it is told to, although its reader takes nothing",
+  async (...args) => {
+    for (const key of ["unread:1", "unread:2"])
+      await cluster.spawn(["update", key, "-"], "x".repeat(1_000_000));
+    const child = startVc([...args, "unread:"], cluster.env);
+    await once(child.stdout!, "readable");
+    child.kill("SIGTERM");
+    expect(await once(child, "exit")).toEqual([143, null]);
+    child.stdout?.destroy();
+  },
+);
 
 it("a conflict is an error, and standard output stays empty", async () => {
   await cluster.vc("update", "conf", "a=1");

@@ -12,7 +12,7 @@ const CHUNK_BYTES = 65_536;
 export default class Export extends VcCommand {
   static override summary = "Print all keys with their values, for vc import.";
   static override description =
-    "Prints one JSON object per line. The first line names the moment that the export shows: it has every update that was acknowledged before the command began, and never an update without those that it depends on. Updates continue meanwhile. All types of values, and conflicting values, can be imported again, also those that the servers merge. A value that expires is exported with the time when it does. Until the export is complete, it is in a temporary file that only you can read.";
+    "Prints one JSON object per line. The first line names the moment that the export shows: it has every update that was acknowledged before the command began, and never an update without those that it depends on. Updates continue meanwhile. If the servers stop answering during the export, it waits about a minute for them: --timeout is for each request. All types of values, and conflicting values, can be imported again, also those that the servers merge. A value that expires is exported with the time when it does. Until the export is complete, it is in a temporary file that only you can read.";
   static override examples = [
     { description: "Export all keys", command: "<%= config.bin %> export > keys.jsonl" },
     {
