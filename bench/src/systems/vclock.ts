@@ -163,7 +163,8 @@ export class Cluster {
 
   /** Writes records, and waits until all servers have them. */
   async fill(records: readonly StoreRecord[]): Promise<void> {
-    await preload(this.connect("one"), records);
+    // At a lower level, a server that falls behind makes it all slower.
+    await preload(this.connect("all"), records);
     await this.untilServing();
   }
 
