@@ -57,7 +57,7 @@ export class Server {
   readonly #servingWaiters = new ServingWaiters();
   #life: Life | undefined;
   #lastStatus: ServerStatus | undefined;
-  readonly #ownsProcess: boolean;
+  readonly #edge: Edge;
   readonly #births = new Births();
   #starting: Promise<void> | undefined;
   /** The latest change to a new incarnation. */
@@ -68,7 +68,6 @@ export class Server {
 
   /** @param ownsProcess whether the process does nothing but run this server. The metrics then tell of all of it. */
   constructor(settings: Settings, log: Log, ownsProcess: boolean) {
-    this.#ownsProcess = ownsProcess;
     this.#settings = settings;
     this.#log = log;
     this.closed = new Promise((resolve) => (this.#close = resolve));
@@ -87,6 +86,7 @@ export class Server {
       site: settings.site && site,
       processMetrics: ownsProcess,
     });
+    this.#edge = { now, metrics: this.#metrics, output: this.#output(), ownsProcess };
     this.#tracer = tracerFor(settings);
     const complaints = new Complaints(log, this.#metrics, now);
     const shared = { limits, log, complaints, metrics: this.#metrics, put, now };
@@ -158,7 +158,7 @@ export class Server {
 
   async #start(): Promise<void> {
     try {
-      this.#life = await beginLife(this.#settings, this.#edge());
+      this.#life = await beginLife(this.#settings, this.#edge);
       this.port = await this.#listener.listen(this.#settings.listen);
       if (this.#settings.admin !== undefined) {
         this.adminPort = await this.#admin?.listen(this.#settings.admin);
@@ -286,8 +286,8 @@ export class Server {
     }
   }
 
-  #edge(): Edge {
-    const output: LoopOutput = {
+  #output(): LoopOutput {
+    return {
       stepped: (effects) => this.#stepped(effects),
       messages: (envelopes) => this.#peers.send(envelopes),
       reply: (reply) =>
@@ -295,12 +295,6 @@ export class Server {
       note: (note) => logNote(this.#log, note),
       end: (end) => this.#ended(end),
       failed: (error) => this.#fail(error),
-    };
-    return {
-      now: () => this.#clock.now(),
-      metrics: this.#metrics,
-      output,
-      ownsProcess: this.#ownsProcess,
     };
   }
 
@@ -326,7 +320,7 @@ export class Server {
     this.#log.warn({ event: "new-id", node, reason }, `${what}: ${reason}`);
     try {
       this.#births.count(reason);
-      this.#life = lifeOn(store, this.#settings, this.#edge(), freshNode);
+      this.#life = lifeOn(store, this.#settings, this.#edge, freshNode);
     } catch (error) {
       this.#fail(error);
       return;
@@ -355,7 +349,7 @@ export class Server {
     this.#hangUpOnAll(`this server ${what}`);
     await life.close();
     await this.#setAside();
-    this.#life = await beginLife(this.#settings, this.#edge());
+    this.#life = await beginLife(this.#settings, this.#edge);
     if (this.#over) return;
     this.#tracer?.record({ kind: "new-life", node: this.#life.node, former: node, reason });
     // Connections made meanwhile have received the old id.

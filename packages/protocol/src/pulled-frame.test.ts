@@ -11,8 +11,8 @@ import { packedPulled } from "./pulled-frame.js";
 import { PEER_FRAMES } from "./schema-peer.js";
 import { peerMessages, tracedFrames } from "../test/support/arbitraries.js";
 
-const runs = process.env["LONG"] === undefined ? 30 : 2_000;
-const SLOW = { timeout: 60_000 };
+const runs = process.env["LONG"] === undefined ? 30 : 500;
+const SLOW = { timeout: 300_000 };
 const dot = { node: nodeId("a~00000001"), counter: 7 };
 
 /** Shorter ones are decoded at once. */

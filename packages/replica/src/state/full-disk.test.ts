@@ -77,7 +77,7 @@ describe("a server whose disk is full", () => {
         for (const flight of world.flights.splice(0)) world.deliver(flight);
         while (world.hasBatch("s2")) world.commit("s2");
         if (world.hasBatch("s1")) {
-          if (world.batch("s1").puts.length > 1) world.refuse("s1");
+          if (world.batch("s1")!.puts.length > 1) world.refuse("s1");
           else world.commit("s1");
         }
         wasFull &&= cluster.status("s1").storeFull;
