@@ -1,5 +1,5 @@
 import { Random } from "@vclock/simulation";
-import { canSyncEachWrite, type NatsServer, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { type NatsServer, natsVersion, skipped } from "@vclock/toolkit/nats";
 import { expect, onTestFinished, test } from "vitest";
 import { SitesUnderLoad } from "./support/site.js";
 
@@ -11,14 +11,10 @@ const FAULTS: Readonly<Record<string, (site: SitesUnderLoad, random: Random) => 
     await site.more();
     await server.start();
   },
-  "stop all NATS servers": async (site) => {
-    // Earlier versions have the last confirmed entries only in memory. Without them, workers refuse to go on, and they must.
-    const keepsAll = canSyncEachWrite(natsVersion ?? "");
-    const servers = serversOf(site);
-    await Promise.all(servers.map((server) => (keepsAll ? server.kill() : server.pause())));
+  "kill all NATS servers": async (site) => {
+    await Promise.all(serversOf(site).map((server) => server.kill()));
     await site.tried();
-    if (keepsAll) await Promise.all(servers.map((server) => server.start()));
-    else for (const server of servers) server.resume();
+    await Promise.all(serversOf(site).map((server) => server.start()));
   },
   "pause a NATS server": async (site, random) => {
     const server = random.pick(serversOf(site));
