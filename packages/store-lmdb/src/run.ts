@@ -6,14 +6,12 @@
  */
 import type { Batch } from "@vclock/replica";
 
-import { KEY_BYTES_MAX, type Database } from "./environment.js";
+import { LAST_KEY, type Database } from "./environment.js";
 
 /** Fewer keys fill only a few pages. */
 const RUN_PAIRS_MIN = 256;
 /** What is this far behind the new keys is on another page. */
 const PAGE_BYTES = 4096;
-
-const LAST_KEY = new Uint8Array(KEY_BYTES_MAX).fill(0xff);
 
 export interface Run {
   /** How many puts it has, from the first on. */

@@ -10,11 +10,11 @@ import { sharedBytes } from "./shared-bytes.js";
 
 /** The first bytes of msgpack's short arrays, and of binary data and integers whose size takes one byte. */
 const ARRAY = 0x90;
-const BIN8 = 0xc4;
-const UINT8 = 0xcc;
+export const BIN8 = 0xc4;
+export const UINT8 = 0xcc;
 
 const SHORT_ARRAY_MAX = 15;
-const SHORT_INTEGER_MAX = 0x7f;
+export const SHORT_INTEGER_MAX = 0x7f;
 const UINT32_MAX = 0xffff_ffff;
 
 /** Packed node ids: a few ids are part of all dots. */

@@ -5,19 +5,16 @@
  */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { Version } from "@vclock/protocol";
+import { BIN8, SHORT_INTEGER_MAX, UINT8 } from "./container-record.js";
 import { fromUtf8 } from "./keyspace.js";
 import { copyFrom } from "./shared-bytes.js";
 
 /** msgpack: arrays of one and of four items. */
 export const ONE = 0x91;
 export const FOUR = 0x94;
-/** msgpack: the first bytes of an empty text, and of an integer and binary data whose size takes one byte. */
+/** msgpack: an empty text. Short ones add their length to it. */
 const TEXT = 0xa0;
-const UINT8 = 0xcc;
-const BIN8 = 0xc4;
-
 const TEXT_BYTES_MAX = 31;
-const SHORT_INTEGER_MAX = 0x7f;
 
 /** Where the node id begins, with its head. */
 export const NODE_AT = 2;

@@ -4,15 +4,13 @@
  * Most keys that a segment deletes are entries of the index that came and went within the journal. They lie behind the last entry of
  * their node that LMDB has. So a few gaps between LMDB's keys answer for nearly all of them.
  */
-import { KEY_BYTES_MAX } from "../environment.js";
+import { LAST_KEY } from "../environment.js";
 import type { Tree } from "../tree.js";
 
 /** More than a cluster has servers. */
 const GAPS_MAX = 16;
 /** To find the end of a gap costs as much as several searches, and may be of no use. So only one in so many misses leads to it. */
 const MISSES_FOR_GAP = 32;
-
-const LAST_KEY = new Uint8Array(KEY_BYTES_MAX).fill(0xff);
 
 /** LMDB has no key `k` with `from <= k < to`. */
 interface Gap {
