@@ -33,6 +33,27 @@ const requireLate = {
   },
 };
 
+/** What oclif needs only for help, plugins and spinners: the beginnings of paths. It is larger than all that a command uses of it. */
+const SELDOM = [
+  ...["help/command", "help/formatter", "help/index", "ux/", "module-loader", "performance"].map(
+    (part) => `@oclif/core/lib/${part}`,
+  ),
+  "ansi", "brace-expansion/", "cli-spinners/", "color-", "ejs/", "emoji-regex/", "fdir/", "lilconfig/", "minimatch/", "picomatch/", "tinyglobby/", "wrap-ansi/",
+];
+
+function isSeldom(id) {
+  const path = id.replaceAll("\\", "/").split("/node_modules/").at(-1);
+  return SELDOM.some((begin) => path.startsWith(begin));
+}
+
+/** Each file begins with this. It loads large modules that most commands do not need when one of their exports is first used. */
+const LOAD_LATE = `{
+  const load = require;
+  const late = ["./seldom.cjs", "node:crypto", "node:http", "node:https", "node:tls"];
+  const standIn = (id) => new Proxy({}, { get: (_, name) => load(id)[name] });
+  require = Object.assign((id) => (late.includes(id) ? standIn(id) : load(id)), load);
+}`;
+
 /** The licences of the packages in the bundle. */
 function licences(moduleIds) {
   const folders = new Set(
@@ -84,12 +105,14 @@ const { output } = await bundle.write({
   format: "cjs",
   sourcemap: true,
   minify: { compress: true, mangle: false, codegen: true },
+  intro: LOAD_LATE,
   entryFileNames: "[name].cjs",
   chunkFileNames: "[name].cjs",
   // One file for what most commands use, instead of one for each set of commands that share a part of it.
   codeSplitting: {
     includeDependenciesRecursively: false,
     groups: [
+      { name: "seldom", test: isSeldom },
       { name: "output", test: /[\\/]client[\\/]src[\\/](?:output|cluster)[\\/]/, minShareCount: 2 },
     ],
   },

@@ -69,12 +69,17 @@ it("talks to servers without its dependencies, and loads only what a command nee
   });
   const read = await finished(start(["--require", REPORT, bin, "read", "packed"], env));
   expect(read).toMatchObject({ code: 0, stdout: "blue\n" });
-  const loaded = JSON.parse(read.stderr.trimEnd().split("\n").at(-1) ?? "") as string[];
+  const { files, ofNode } = JSON.parse(read.stderr.trimEnd().split("\n").at(-1) ?? "") as {
+    files: string[];
+    ofNode: string[];
+  };
   // The bundler decides which parts get a file of their own.
-  expect(loaded.length).toBeLessThan(30);
-  for (const never of ["node_modules", "serve.cjs", "trace.cjs", "prompts", "lmdb"]) {
-    expect(loaded.filter((path) => path.includes(never))).toEqual([]);
+  expect(files.length).toBeLessThan(30);
+  for (const never of ["node_modules", "serve.cjs", "trace.cjs", "seldom", "prompts", "lmdb"]) {
+    expect(files.filter((path) => path.includes(never))).toEqual([]);
   }
+  expect(ofNode).toContain("NativeModule net");
+  expect(ofNode.filter((name) => /^NativeModule (?:crypto|https?|tls)$/.test(name))).toEqual([]);
 });
 
 it("reports errors, and with DEBUG their place in the source", async () => {

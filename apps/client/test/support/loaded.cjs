@@ -1,5 +1,6 @@
 "use strict";
-// Loaded with --require: says at the end which files were.
+// Loaded with --require: says at the end which files and which modules of Node were.
 process.on("exit", () => {
-  process.stderr.write(`${JSON.stringify(Object.keys(require.cache))}\n`);
+  const loaded = { files: Object.keys(require.cache), ofNode: process.moduleLoadList };
+  process.stderr.write(`${JSON.stringify(loaded)}\n`);
 });
