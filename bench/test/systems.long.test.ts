@@ -27,7 +27,7 @@ async function use(connect: Connect, key: string, canLose: boolean): Promise<voi
 }
 
 /** They keep nothing that can be read. */
-const BARE = new Set(["echo", "messages", "replication"]);
+const BARE = new Set(["echo", "messages", "store", "replication"]);
 
 describe.each(SYSTEMS.filter(({ name }) => !BARE.has(name)))("$name", ({ name, needs, start }) => {
   it("keeps what it is given, and replaces only what was read", { timeout: 120_000 }, async () => {

@@ -92,6 +92,8 @@ const TRIALS: readonly Trial[] = [
   },
 ];
 
+const NO_BARE_SERVERS = [undefined, undefined, undefined];
+
 const TURNS = 7;
 const JOINS = 3;
 const IDLE_MS = 20_000;
@@ -99,7 +101,7 @@ const IDLE_MS = 20_000;
 export const aims: Benchmark = {
   name: "aims",
   title: "The aims",
-  method: `The speed that we aim at, and how near vclock is. Unless a row says otherwise, the level is \`quorum\`, and each of 50 connections has one request under way. _to X_ is how many times as many operations a column does as X. \`before\` is an earlier version. The last two columns are limits, not stores: [servers in Node that do the least](README.md#the-other-systems), with vclock's messages and without them.`,
+  method: `The speed that we aim at, and how near vclock is. Unless a row says otherwise, the level is \`quorum\`, and each of 50 connections has one request under way. _to X_ is how many times as many operations a column does as X. \`before\` is an earlier version. The last three columns are limits: [servers in Node that do the least](README.md#the-other-systems), with vclock's messages and store, with only its messages, and with neither.`,
   run: async (run) => {
     const { quick, before, keys = quick ? 1_000 : STANDARD_LOAD.keys } = run.settings;
     const earlier = before === undefined ? undefined : await buildIn(before);
@@ -119,8 +121,7 @@ export const aims: Benchmark = {
       "% of a core, each server",
       "",
       ...(await idle(run, [old?.pids, ours])),
-      undefined,
-      undefined,
+      ...NO_BARE_SERVERS,
     ]);
     await run.workspace.stopAll();
     rows.push([
@@ -128,11 +129,10 @@ export const aims: Benchmark = {
       "keys a second",
       "≥ 100,000",
       ...(await joins(run, [earlier, THIS_BUILD])),
-      undefined,
-      undefined,
+      ...NO_BARE_SERVERS,
     ]);
     return {
-      head: ["load", "figure", "aim", "before", "vclock", "bare messages", "bare replication"],
+      head: ["load", "figure", "aim", "before", "vclock", "bare store", "bare messages", "bare replication"],
       rows,
       notes: [
         ...notes,
@@ -145,8 +145,8 @@ export const aims: Benchmark = {
 
 /** The ways that the columns stand for, by their titles. */
 function columnsOf({ kind, level }: Trial): readonly (string | undefined)[] {
-  const replication = kind === "update" ? "bare replication" : undefined;
-  return ["before", `vclock ${kind}, ${level}`, `bare ${kind}, ${level}`, replication];
+  const ways = ["vclock", "bare store", "bare"].map((name) => `${name} ${kind}, ${level}`);
+  return ["before", ...ways, kind === "update" ? "bare replication" : undefined];
 }
 
 function casesOf(

@@ -4,10 +4,11 @@ import type { ServerProcess } from "@vclock/toolkit/server-process";
 import type { Workspace } from "../workspace.js";
 import { SERVERS } from "./system.js";
 
-/** Starts the `server.ts` of a folder three times. Each gets a file to write to, and the ports of all servers, its own first. */
+/** Starts the `server.ts` of a folder three times. Each gets the flags, a path to write to, and the ports of all servers, its own first. */
 export async function startBareCluster(
   workspace: Workspace,
   folder: string,
+  flags: readonly string[] = [],
 ): Promise<{ readonly processes: readonly ServerProcess[]; readonly ports: readonly number[] }> {
   // What was built: a process of its own cannot run TypeScript.
   const server = resolve(import.meta.dirname, "../../dist/systems", folder, "server.js");
@@ -15,7 +16,7 @@ export async function startBareCluster(
   const processes = ports.map((port, at) => {
     const file = resolve(workspace.directory, `${folder}-${port}`);
     const all = [...ports.slice(at), ...ports.slice(0, at)].map(String);
-    return workspace.start(`${folder} ${at + 1}`, process.execPath, [server, file, ...all]);
+    return workspace.start(`${folder} ${at + 1}`, process.execPath, [server, ...flags, file, ...all]);
   });
   await Promise.all(processes.map(({ started }) => started));
   return { processes, ports };

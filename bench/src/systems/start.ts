@@ -7,7 +7,7 @@ import { Workload, type Load } from "../load/workload.js";
 import { couchdb } from "./couchdb.js";
 import { echo } from "./echo/system.js";
 import { etcd } from "./etcd/system.js";
-import { messages } from "./messages/system.js";
+import { messages, store } from "./messages/system.js";
 import { nats } from "./nats.js";
 import { pouchdb } from "./pouchdb/system.js";
 import { redis } from "./redis.js";
@@ -18,6 +18,7 @@ import { vclock } from "./vclock.js";
 export const SYSTEMS: readonly System[] = [
   echo,
   messages,
+  store,
   replication,
   vclock,
   etcd,

@@ -2,7 +2,8 @@
  * A server that decodes, checks and sends the messages that vclock needs for reads and updates, and syncs updates in the same order: first
  * here, then at the others. It does nothing else. There are no keys, conflicts, causal order, sessions, limits or metrics.
  *
- * Arguments: a file to write to, and the ports of all servers, its own first.
+ * Arguments: a path to write to, and the ports of all servers, its own first. With `--store` before them, it keeps updates in a store
+ * by their keys, instead of writing them to a file.
  */
 import { connect, createServer, type Socket } from "node:net";
 import { CausalContext, nodeId, VersionVector, type NodeId } from "@vclock/clock";
@@ -18,8 +19,9 @@ import {
   type UpdateRequest,
 } from "@vclock/protocol";
 import { sendFrame } from "../echo/frames.js";
-import { GroupFile } from "../group-file.js";
+import { Groups, toFile } from "../groups.js";
 import { listen } from "../listen.js";
+import type { Changes } from "./to-store.js";
 
 const FRAME_BYTES_MAX = 2 ** 24;
 /** The code of a message is its second byte. From this one on, it comes from another server. */
@@ -30,10 +32,15 @@ interface Asked {
   readonly id: number;
 }
 
-/** A client's update, or the last of the operations that another server sent. */
-type Entry = { readonly from: Socket; readonly request: UpdateRequest } | Operation;
+/** A client's update, or the operations that another server sent. */
+interface Entry extends Changes {
+  readonly from: Socket;
+  readonly changes: readonly [UpdateRequest] | readonly Operation[];
+  readonly bytes: Uint8Array;
+}
 
-const [path = "", ownPort = "", ...otherPorts] = process.argv.slice(2);
+const hasStore = process.argv[2] === "--store";
+const [path = "", ownPort = "", ...otherPorts] = process.argv.slice(hasStore ? 3 : 2);
 const nodeAt = (port: string): NodeId => nodeId(`s~${port}`.padEnd(19, "a"));
 const node = nodeAt(ownPort);
 const run = "a".repeat(16);
@@ -43,7 +50,8 @@ const dot = clock.next(node);
 const versions = [{ dot, value: { tag: ValueTag.bytes, bytes: new Uint8Array(100).fill(7) } }];
 const [server, answered, unreachable] = ["s1", ["s1"], []];
 
-const file = new GroupFile<Entry>(path, written);
+const write = hasStore ? await (await import("./to-store.js")).toStore(path) : toFile(path);
+const groups = new Groups<Entry>(write, written);
 const others = new Map<NodeId, Socket>();
 /** Updates that wait for another server, in the order of their counters. */
 const underWay: (Asked & { readonly counter: number })[] = [];
@@ -54,7 +62,7 @@ let nextRound: Asked[] = [];
 
 function asked(from: Socket, body: Uint8Array): void {
   const request = decodeClientRequest(body);
-  if (request.type === "update") file.add({ from, request }, body);
+  if (request.type === "update") groups.add({ from, changes: [request], bytes: body });
   else if (request.type !== "read" || request.consistency === "one") show({ from, id: request.id });
   else if (nextRound.push({ from, id: request.id }) === 1) setImmediate(askClock);
 }
@@ -85,7 +93,7 @@ function askClock(): void {
 }
 
 function told(from: Socket, message: PeerMessage, body: Uint8Array): void {
-  if (message.type === "operations") file.add(message.operations.at(-1) as Operation, body);
+  if (message.type === "operations") groups.add({ from, changes: message.operations, bytes: body });
   else if (message.type === "askClock") sendClock(from, 0, message.round);
   else if (message.type !== "clock") throw new Error(`unexpected message: ${message.type}`);
   else if (message.round === undefined) acknowledged(message.known.counter);
@@ -107,15 +115,16 @@ function sendClock(to: Socket, last: number, asking: number | undefined): void {
 function written(entries: readonly Entry[]): void {
   const operations: Operation[] = [];
   const newest = new Map<NodeId, number>();
-  for (const entry of entries) {
-    if ("dot" in entry) {
-      newest.set(entry.dot.node, entry.dot.counter);
+  for (const { from, changes } of entries) {
+    const last = changes.at(-1) as UpdateRequest | Operation;
+    if ("dot" in last) {
+      newest.set(last.dot.node, last.dot.counter);
       continue;
     }
-    const { id, key, value } = entry.request;
+    const { id, key, value } = last;
     const deps = operations.length === 0 ? clock : undefined;
     operations.push({ key, dot: { node, counter: ++counter }, value, supersedes: [dot], deps });
-    underWay.push({ from: entry.from, id, counter });
+    underWay.push({ from, id, counter });
   }
   for (const [sender, last] of newest) sendClock(others.get(sender) as Socket, last, undefined);
   if (operations.length === 0) return;

@@ -22,23 +22,48 @@ export const messages: System = {
   name: "messages",
   start: async (workspace) => {
     const { processes, ports } = await startBareCluster(workspace, "messages");
-    const way = (kind: "read" | "update", level: Consistency): Way => ({
-      title: `bare ${kind}, ${level}`,
-      kind,
-      connect: async (index) => {
-        const client = new MessageClient(ports[index % SERVERS] as number, level);
-        await client.connected;
-        return client;
-      },
-      counterpart: `vclock ${kind}, ${level}`,
-    });
     return {
       versions: "vclock's messages over node:net, to three servers",
       processes,
-      ways: [way("read", "one"), way("read", "quorum"), way("update", "quorum")],
+      ways: [
+        wayOf("bare", ports, "read", "one"),
+        wayOf("bare", ports, "read", "quorum"),
+        wayOf("bare", ports, "update", "quorum"),
+      ],
     };
   },
 };
+
+/** The same servers, but they keep each key's newest value on disk. */
+export const store: System = {
+  name: "store",
+  start: async (workspace) => {
+    const { processes, ports } = await startBareCluster(workspace, "messages", ["--store"]);
+    return {
+      versions: "vclock's messages and its store, without the replica",
+      processes,
+      ways: [wayOf("bare store", ports, "update", "quorum")],
+    };
+  },
+};
+
+function wayOf(
+  name: string,
+  ports: readonly number[],
+  kind: "read" | "update",
+  level: Consistency,
+): Way {
+  return {
+    title: `${name} ${kind}, ${level}`,
+    kind,
+    connect: async (index) => {
+      const client = new MessageClient(ports[index % SERVERS] as number, level);
+      await client.connected;
+      return client;
+    },
+    counterpart: `vclock ${kind}, ${level}`,
+  };
+}
 
 /** Like the SDK, it reads into one buffer, and wakes servers for several requests at once. */
 class MessageClient implements StoreClient {

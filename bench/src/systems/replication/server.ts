@@ -7,13 +7,14 @@
  */
 import { connect, createServer, type Socket } from "node:net";
 import { encodeFrame, FrameReader, send, type EchoMessage } from "../echo/frames.js";
-import { GroupFile } from "../group-file.js";
+import { Groups, toFile } from "../groups.js";
 import { listen } from "../listen.js";
 
 /** An update of a client, or a batch of another server. */
 interface Entry {
   readonly from: Socket;
   readonly message: EchoMessage;
+  readonly bytes: Uint8Array;
 }
 
 /** The key of a message that has a batch of updates as its value. */
@@ -21,7 +22,7 @@ const BATCH = "\0batch";
 const NOTHING = new Uint8Array(0);
 
 const [path = "", ownPort, ...otherPorts] = process.argv.slice(2);
-const file = new GroupFile<Entry>(path, written);
+const groups = new Groups<Entry>(toFile(path), written);
 const values = new Map<string, Uint8Array>();
 const underWay = new Map<number, readonly Entry[]>();
 let others: readonly Socket[] = [];
@@ -62,7 +63,7 @@ function read(socket: Socket, onMessage: (message: EchoMessage) => void): Socket
 
 const server = createServer({ noDelay: true }, (from) => {
   others = others.length > 0 ? others : otherPorts.map(dial);
-  read(from, (message) => file.add({ from, message }, encodeFrame(message)));
+  read(from, (message) => groups.add({ from, message, bytes: encodeFrame(message) }));
 });
 
 function dial(port: string): Socket {
