@@ -1,12 +1,14 @@
-/** A ring of the last `size` items, numbered from 1 in the order of arrival. */
+/** A ring of the last `size` items, numbered from 1 in the order of arrival. The oldest item is used again for the next. */
 export class Ring<T> {
   readonly #size: number;
+  readonly #make: () => T;
   readonly #items: T[] = [];
   #newest = 0;
 
   /** @param size how many are kept, at least 1; room is taken as they come */
-  constructor(size: number) {
+  constructor(size: number, make: () => T) {
     this.#size = size;
+    this.#make = make;
   }
 
   /** The number of the newest; 0 for none. */
@@ -19,10 +21,10 @@ export class Ring<T> {
     return Math.max(1, this.#newest - this.#size + 1);
   }
 
-  /** O(1). Pushes the oldest out when there is no room. */
-  push(item: T): void {
+  /** The item for the next number, for the caller to fill. O(1). */
+  next(): T {
     this.#newest += 1;
-    this.#items[this.#newest % this.#size] = item;
+    return (this.#items[this.#newest % this.#size] ??= this.#make());
   }
 
   /** The item of this number, or `undefined` when it is not kept, or never came. */

@@ -7,6 +7,7 @@ import { EventTracer } from "./tracer.js";
 import { type Happening, tell } from "./tracer-happening.js";
 import { KnownEvents } from "./tracer-known.js";
 import { Ring } from "./tracer-ring.js";
+import { Slot } from "./tracer-slot.js";
 
 const s1 = nodeId("s1~a");
 const s2 = nodeId("s2~b");
@@ -290,12 +291,40 @@ describe("KnownEvents", () => {
   });
 });
 
+describe("Slot", () => {
+  const dot = fc.record({ node: fc.constantFrom(s1, s2), counter: fc.maxSafeNat() });
+  const key = fc.string();
+  const happening = fc.oneof(
+    fc.record({ kind: fc.constant("applied"), key, dot }),
+    fc.record({
+      kind: fc.constant("accepted"),
+      key,
+      dot,
+      isDelete: fc.boolean(),
+      supersedes: fc.array(dot, { maxLength: 3 }),
+    }),
+    fc.record({ kind: fc.constant("conflict"), key, dots: fc.array(dot) }),
+  );
+
+  it("gives back what it was given last, and nothing of what it had before", () => {
+    fc.assert(
+      fc.property(fc.array(happening), (happenings) => {
+        const slot = new Slot();
+        for (const each of happenings) {
+          slot.happening = each;
+          expect(slot.happening).toEqual(each);
+        }
+      }),
+    );
+  });
+});
+
 describe("Ring", () => {
   it("keeps the last so many, by number", () => {
-    const ring = new Ring<string>(2);
+    const ring = new Ring(2, () => ({ text: "" }));
     expect([ring.newest, ring.oldest, ring.at(1)]).toEqual([0, 1, undefined]);
-    for (const item of ["a", "b", "c"]) ring.push(item);
+    for (const text of ["a", "b", "c"]) ring.next().text = text;
     expect([ring.newest, ring.oldest]).toEqual([3, 2]);
-    expect([1, 2, 3, 4].map((n) => ring.at(n))).toEqual([undefined, "b", "c", undefined]);
+    expect([1, 2, 3, 4].map((n) => ring.at(n)?.text)).toEqual([undefined, "b", "c", undefined]);
   });
 });

@@ -5,7 +5,7 @@
  * servers, so that of any two events of any two servers it is known which can have caused the other. A frame that only keeps
  * a connection alive carries a stamp, too, but is no event.
  *
- * Recording costs an object; clocks and texts are put together when somebody reads.
+ * Recording is cheap: clocks and texts are put together when somebody reads.
  *
  * @see Fidge 1988, Timestamps in Message-Passing Systems That Preserve the Partial Ordering
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems
@@ -25,6 +25,7 @@ import {
 } from "./tracer-happening.js";
 import { KnownEvents } from "./tracer-known.js";
 import { Ring } from "./tracer-ring.js";
+import { Slot } from "./tracer-slot.js";
 
 export interface TracerParts {
   readonly name: string;
@@ -47,18 +48,11 @@ export interface TracedEvents {
   readonly dropped: number;
 }
 
-interface Kept {
-  readonly happening: Happening;
-  /** What was known of others. Shared by all events between two frames. */
-  readonly known: VersionVector;
-  readonly atMs: number;
-}
-
 export class EventTracer {
   /** This line of events: `s1#k3q9x7`. */
   readonly host: NodeId;
   readonly #wallMs: () => number;
-  readonly #ring: Ring<Kept>;
+  readonly #ring: Ring<Slot>;
   readonly #known: KnownEvents;
   #stamp: VectorClock | undefined;
   /** Called after an event was recorded, once. */
@@ -68,7 +62,7 @@ export class EventTracer {
   constructor({ name, run, eventsMax, wallMs }: TracerParts) {
     this.host = nodeId(`${name}#${run}`);
     this.#wallMs = wallMs;
-    this.#ring = new Ring(eventsMax);
+    this.#ring = new Ring(eventsMax, () => new Slot());
     this.#known = new KnownEvents(this.host);
     this.record({ kind: "started" });
   }
@@ -80,7 +74,10 @@ export class EventTracer {
 
   /** An event: after all that was recorded and taken before. O(1). */
   record(happening: Happening, atMs: number = this.#wallMs()): void {
-    this.#ring.push({ happening, known: this.#known.clock, atMs });
+    const slot = this.#ring.next();
+    slot.happening = happening;
+    slot.known = this.#known.clock;
+    slot.atMs = atMs;
     this.#stamp = undefined;
     const wake = this.#wake;
     this.#wake = undefined;
@@ -141,7 +138,7 @@ export class EventTracer {
     this.#wake = wake;
   }
 
-  #told(n: number, { happening, known, atMs }: Kept): TracedEvent {
+  #told(n: number, { happening, known, atMs }: Slot): TracedEvent {
     const clock = this.#clockOf(n, known);
     return { n, clock, kind: happening.kind, ...tell(happening), atMs };
   }
