@@ -38,7 +38,18 @@ const SELDOM = [
   ...["help/command", "help/formatter", "help/index", "ux/", "module-loader", "performance"].map(
     (part) => `@oclif/core/lib/${part}`,
   ),
-  "ansi", "brace-expansion/", "cli-spinners/", "color-", "ejs/", "emoji-regex/", "fdir/", "lilconfig/", "minimatch/", "picomatch/", "tinyglobby/", "wrap-ansi/",
+  "ansi",
+  "brace-expansion/",
+  "cli-spinners/",
+  "color-",
+  "ejs/",
+  "emoji-regex/",
+  "fdir/",
+  "lilconfig/",
+  "minimatch/",
+  "picomatch/",
+  "tinyglobby/",
+  "wrap-ansi/",
 ];
 
 function isSeldom(id) {

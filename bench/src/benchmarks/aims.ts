@@ -132,7 +132,16 @@ export const aims: Benchmark = {
       ...NO_BARE_SERVERS,
     ]);
     return {
-      head: ["load", "figure", "aim", "before", "vclock", "bare store", "bare messages", "bare replication"],
+      head: [
+        "load",
+        "figure",
+        "aim",
+        "before",
+        "vclock",
+        "bare store",
+        "bare messages",
+        "bare replication",
+      ],
       rows,
       notes: [
         ...notes,

@@ -16,7 +16,12 @@ export async function startBareCluster(
   const processes = ports.map((port, at) => {
     const file = resolve(workspace.directory, `${folder}-${port}`);
     const all = [...ports.slice(at), ...ports.slice(0, at)].map(String);
-    return workspace.start(`${folder} ${at + 1}`, process.execPath, [server, ...flags, file, ...all]);
+    return workspace.start(`${folder} ${at + 1}`, process.execPath, [
+      server,
+      ...flags,
+      file,
+      ...all,
+    ]);
   });
   await Promise.all(processes.map(({ started }) => started));
   return { processes, ports };

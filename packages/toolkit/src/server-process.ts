@@ -8,6 +8,7 @@
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
+import { totalmem } from "node:os";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
@@ -55,7 +56,20 @@ export function serverCommand(
   options: object,
   nodeOptions: readonly string[] = [],
 ): [string, ...string[]] {
-  return [process.execPath, ...nodeOptions, main, JSON.stringify(options)];
+  const memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  const heap = heapOptions(memoryBytes, process.env["NODE_OPTIONS"]);
+  return [process.execPath, ...heap, ...nodeOptions, main, JSON.stringify(options)];
+}
+
+/**
+ * Limits V8's young generation to the size that it has in Node 20. Node 24 takes four times as much, which doubles the memory of a busy
+ * server. With little memory, V8 takes less by itself.
+ *
+ * @param usersOptions `NODE_OPTIONS`, which the command line would override
+ */
+export function heapOptions(memoryBytes: number, usersOptions = ""): readonly string[] {
+  const isLeft = memoryBytes < 2 * 2 ** 30 || /semi[-_]space/.test(usersOptions);
+  return isLeft ? [] : ["--max-semi-space-size=16"];
 }
 
 export class ServerProcess {

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { ServerProcess, type ProcessSetup } from "../src/server-process.js";
+import { heapOptions, ServerProcess, type ProcessSetup } from "../src/server-process.js";
 
 /** Says that it listens, and repeats what it is told. */
 const SERVER = `
@@ -83,4 +83,14 @@ test("a paused server can be ended, and its log can go to a file", async () => {
   expect(await server.stop()).toEqual({ code: 3, signal: null });
   expect(readFileSync(log, "utf8")).toBe("starts\n");
   rmSync(dir, { recursive: true });
+});
+
+test.each([
+  [24, undefined, ["--max-semi-space-size=16"]],
+  [24, "--max-old-space-size=4096", ["--max-semi-space-size=16"]],
+  [24, "--max-semi-space-size=64", []],
+  [24, "--max_semi_space_size=64", []],
+  [1, undefined, []],
+])("with %d GiB and NODE_OPTIONS %s, a server's heap gets %j", (gib, given, expected) => {
+  expect(heapOptions(gib * 2 ** 30, given)).toEqual(expected);
 });
