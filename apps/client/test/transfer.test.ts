@@ -267,7 +267,8 @@ it.each([
 
 it("an export leaves no temporary file, and says if it cannot write one", async () => {
   const own = mkdtempSync(join(dir, "tmp-"));
-  const env = { ...cluster.env, TMPDIR: own };
+  // Since version 22, Node would keep compiled code there.
+  const env = { ...cluster.env, TMPDIR: own, NODE_DISABLE_COMPILE_CACHE: "1" };
   expect((await finished(startVc(["export"], env))).code).toBe(0);
   expect(readdirSync(own)).toEqual([]);
   const missing = await finished(startVc(["export"], { ...env, TMPDIR: join(own, "none") }));

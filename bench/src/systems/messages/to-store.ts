@@ -10,7 +10,7 @@ export interface Changes {
 /** Reads each key before it writes it, as every server must that keeps concurrent values. */
 export async function toStore(directory: string): Promise<Write<Changes>> {
   const store = await openLmdbStore({ directory });
-  return (entries, done) => {
+  return (entries, written) => {
     const puts: [Uint8Array, Uint8Array][] = [];
     for (const { changes } of entries) {
       for (const { key, value } of changes) {
@@ -19,6 +19,6 @@ export async function toStore(directory: string): Promise<Write<Changes>> {
         if (value !== undefined) puts.push([storeKey, value.bytes]);
       }
     }
-    void store.write({ puts, deletes: [] }).then(done);
+    void store.write({ puts, deletes: [] }).then(written);
   };
 }
