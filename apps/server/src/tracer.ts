@@ -5,7 +5,7 @@
  * servers, so that of any two events of any two servers it is known which can have caused the other. A frame that only keeps
  * a connection alive carries a stamp, too, but is no event.
  *
- * Recording is cheap: clocks and texts are put together when somebody reads.
+ * Recording only fills a slot. Clocks and texts are made when a client reads the events.
  *
  * @see Fidge 1988, Timestamps in Message-Passing Systems That Preserve the Partial Ordering
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems

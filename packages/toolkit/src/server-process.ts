@@ -62,7 +62,7 @@ export function serverCommand(
 }
 
 /**
- * Limits V8's young generation to the size that it has in Node 20. Node 24 takes four times as much, which doubles the memory of a busy
+ * Limits V8's young generation to the size that it has in Node 20. On Node 24, that saves a quarter of the memory of a busy
  * server. With little memory, V8 takes less by itself.
  *
  * @param usersOptions `NODE_OPTIONS`, which the command line would override
