@@ -45,7 +45,7 @@ it("measures the aims beside an earlier build and the bare servers", async () =>
   const output = { print: () => undefined, progress: () => undefined };
   const json = join(directory, "results.json");
   const before = join(import.meta.dirname, "../..");
-  const systems = "echo,messages,store,replication,vclock";
+  const systems = "echo,messages,store,replica,replication,vclock";
   await run(
     ["aims", "--quick", "--systems", systems, "--before", before, "--json", json],
     output,
@@ -57,11 +57,11 @@ it("measures the aims beside an earlier build and the bare servers", async () =>
   }[];
   const figures = (load: string) => aims!.rows.find(([each]) => each === load)!.slice(3);
   const number = expect.any(Number) as number;
-  expect(figures("update, one connection")).toEqual([number, number, number, number, number]);
-  expect(figures("read at one")).toEqual([number, number, null, number, null]);
-  expect(figures("new server")).toEqual([number, number, null, null, null]);
+  expect(figures("update, one connection")).toEqual(Array(6).fill(number));
+  expect(figures("read at one")).toEqual([number, number, null, null, number, null]);
+  expect(figures("new server")).toEqual([number, number, null, null, null, null]);
   // Without Redis.
-  expect(figures("update")).toEqual([null, null, null, null, null]);
+  expect(figures("update")).toEqual(Array(6).fill(null));
   expect(aims?.notes.join()).not.toContain("failed");
 }, 180_000);
 

@@ -92,7 +92,8 @@ const TRIALS: readonly Trial[] = [
   },
 ];
 
-const NO_BARE_SERVERS = [undefined, undefined, undefined];
+const BARE_SERVERS = ["bare replica", "bare store", "bare messages", "bare replication"];
+const NO_BARE_SERVERS = BARE_SERVERS.map(() => undefined);
 
 const TURNS = 7;
 const JOINS = 3;
@@ -101,7 +102,7 @@ const IDLE_MS = 20_000;
 export const aims: Benchmark = {
   name: "aims",
   title: "The aims",
-  method: `The speed that we aim at, and how near vclock is. Unless a row says otherwise, the level is \`quorum\`, and each of 50 connections has one request under way. _to X_ is how many times as many operations a column does as X. \`before\` is an earlier version. The last three columns are limits: [servers in Node that do the least](README.md#the-other-systems), with vclock's messages and store, with only its messages, and with neither.`,
+  method: `The speed that we aim at, and how near vclock is. Unless a row says otherwise, the level is \`quorum\`, and each of 50 connections has one request under way. _to X_ is how many times as many operations a column does as X. \`before\` is an earlier version. The last four columns are limits: [servers that leave something out](README.md#the-other-systems). The first lacks vclock's store, the second its replica, the third both, and the fourth also its messages.`,
   run: async (run) => {
     const { quick, before, keys = quick ? 1_000 : STANDARD_LOAD.keys } = run.settings;
     const earlier = before === undefined ? undefined : await buildIn(before);
@@ -132,16 +133,7 @@ export const aims: Benchmark = {
       ...NO_BARE_SERVERS,
     ]);
     return {
-      head: [
-        "load",
-        "figure",
-        "aim",
-        "before",
-        "vclock",
-        "bare store",
-        "bare messages",
-        "bare replication",
-      ],
+      head: ["load", "figure", "aim", "before", "vclock", ...BARE_SERVERS],
       rows,
       notes: [
         ...notes,
@@ -154,7 +146,9 @@ export const aims: Benchmark = {
 
 /** The ways that the columns stand for, by their titles. */
 function columnsOf({ kind, level }: Trial): readonly (string | undefined)[] {
-  const ways = ["vclock", "bare store", "bare"].map((name) => `${name} ${kind}, ${level}`);
+  const ways = ["vclock", "bare replica", "bare store", "bare"].map(
+    (name) => `${name} ${kind}, ${level}`,
+  );
   return ["before", ...ways, kind === "update" ? "bare replication" : undefined];
 }
 

@@ -11,6 +11,7 @@ import { messages, store } from "./messages/system.js";
 import { nats } from "./nats.js";
 import { pouchdb } from "./pouchdb/system.js";
 import { redis } from "./redis.js";
+import { replica } from "./replica/system.js";
 import { replication } from "./replication/system.js";
 import { isInstalled, leftOut, preload, type System, type Way } from "./system.js";
 import { vclock } from "./vclock.js";
@@ -19,6 +20,7 @@ export const SYSTEMS: readonly System[] = [
   echo,
   messages,
   store,
+  replica,
   replication,
   vclock,
   etcd,

@@ -1,0 +1,9 @@
+/** A hook for Node's loader: whoever imports the store gets `no-store.ts`. */
+import type { ResolveHook } from "node:module";
+
+const NO_STORE = new URL("no-store.js", import.meta.url).href;
+
+export const resolve: ResolveHook = (specifier, context, next) => {
+  const isStore = specifier === "@vclock/store-lmdb" && context.parentURL !== NO_STORE;
+  return next(isStore ? NO_STORE : specifier, context);
+};

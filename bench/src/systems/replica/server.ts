@@ -1,0 +1,5 @@
+/** vclock's server, but with `no-store.ts` in place of its store. */
+import { register } from "node:module";
+
+register("./replace-store.js", import.meta.url);
+await import("@vclock/server/main");
