@@ -81,7 +81,7 @@ const TRIALS: readonly Trial[] = [
     title: "read at one",
     kind: "read",
     level: "one",
-    rows: [{ name: "bare echo", aim: "≥ 0.7" }, RATE],
+    rows: [{ name: "bare echo", aim: "≥ 0.7" }, { name: "etcd get, linearizable" }, RATE],
   },
   {
     title: "update, one connection",

@@ -74,7 +74,7 @@ interface WithReplace extends Redis {
 /** What is sent in one turn of the event loop. */
 interface Turn {
   replicated?: Promise<void>;
-  end?: () => void;
+  waiting?: { readonly resolve: () => void; readonly reject: (error: unknown) => void };
 }
 
 /**
@@ -128,7 +128,7 @@ class RedisClient implements StoreClient<Buffer> {
   #replicated(): Promise<void> {
     const turn = this.#inTurn();
     turn.replicated ??= new Promise((resolve, reject) => {
-      turn.end = () => void this.#wait().then(resolve, reject);
+      turn.waiting = { resolve, reject };
     });
     return turn.replicated;
   }
@@ -146,7 +146,7 @@ class RedisClient implements StoreClient<Buffer> {
     stream.cork();
     process.nextTick(() => {
       this.#turn = undefined;
-      turn.end?.();
+      if (turn.waiting) this.#wait().then(turn.waiting.resolve, turn.waiting.reject);
       stream.uncork();
     });
     return turn;
