@@ -228,7 +228,7 @@ export class Connection {
   }
 
   #stalled(): void {
-    for (const pending of this.#inFlight) pending.onStall?.();
+    for (const pending of this.#inFlight) pending.stalled();
   }
 
   #receive(chunk: Uint8Array): void {

@@ -43,13 +43,12 @@ export class Pending {
   /** 0 while it is queued. Once sent, the server may have it. */
   id = 0;
   settled = false;
-  /** Called once if the server stops answering. */
-  onStall: (() => void) | undefined;
 
   readonly #server: string;
   readonly #onSettled: (pending: Pending) => void;
   readonly #recover: Recovery | undefined;
   readonly #forget: (() => void) | undefined;
+  #onStall: (() => void) | undefined;
   #resolve!: (reply: ClientReply | Promise<ClientReply>) => void;
   #reject!: (error: VclockError) => void;
 
@@ -86,6 +85,19 @@ export class Pending {
     if (this.#recover === undefined) this.#reject(failure);
     // Not at once: the connection may be about to end its other requests.
     else this.#resolve(Promise.resolve(failure).then(this.#recover));
+  }
+
+  /**
+   * Calls back once if the server stops answering.
+   *
+   * Not a property: V8 puts a function that is written as `object.name = () => …` into the old generation, where it keeps the request alive.
+   */
+  onStall(call: () => void): void {
+    this.#onStall = call;
+  }
+
+  stalled(): void {
+    this.#onStall?.();
   }
 
   abort(): void {

@@ -170,13 +170,13 @@ export class AnyServer implements Route {
     if (!plan.writes || plan.isRepeatable === true) {
       // A stalled server may recover, so its request stays open. Meanwhile other servers get the same request. This server is
       // tried last, over a new connection, because only the old one may be dead.
-      pending.onStall = () => {
+      pending.onStall(() => {
         this.#pool.leave(endpoint);
         this.#tryEach(plan, budget, new Set(excluded)).then(
           (reply) => pending.resolve(reply),
           () => {},
         );
-      };
+      });
     }
     return pending.promise;
   }

@@ -13,7 +13,7 @@ import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/index-entries.js";
 import type { RequestTable } from "./request-table.js";
 import { shown } from "./shown.js";
-import type { WaitingRequest } from "./waiting-request.js";
+import { type WaitingRequest, whenDone } from "./waiting-request.js";
 
 /** What a key weighs beside its values, for the bound only. */
 const KEY_OVERHEAD_BYTES = 64;
@@ -45,10 +45,10 @@ export class Changes {
   /** The durable clock covers what the request knows. */
   add(waiting: WaitingRequest): void {
     waiting.wait = { type: "idleStore" };
-    waiting.onDone = () => {
+    whenDone(waiting, () => {
       this.#due.delete(waiting);
       this.#idle.delete(waiting);
-    };
+    });
     this.#due.add(waiting);
   }
 

@@ -6,7 +6,7 @@
 import { type ClientRequest, needsFullRequest } from "@vclock/protocol";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
-import { type WaitingRequest, withTimeLeft } from "./waiting-request.js";
+import { type WaitingRequest, whenDone, withTimeLeft } from "./waiting-request.js";
 
 /** The most time that a request keeps for the way back of its answer: if the peer cannot carry it out, the client learns why. */
 const RETURN_MS = 100;
@@ -35,7 +35,7 @@ export class Forwards {
     const forward = ++this.#last;
     this.#out.set(forward, { peer, waiting });
     waiting.wait = { type: "forwarded", peer, forward };
-    waiting.onDone = () => this.#out.delete(forward);
+    whenDone(waiting, () => this.#out.delete(forward));
     this.#core.outbox.send(peer, { type: "forward", forward, request });
     return true;
   }

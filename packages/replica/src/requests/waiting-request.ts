@@ -53,7 +53,7 @@ export interface WaitingRequest {
   wait: Wait;
   /** Answered or given up: lists that still have it skip it. */
   done: boolean;
-  /** Called when it is answered or given up. */
+  /** Set by {@link whenDone}. */
   onDone: (() => void) | undefined;
   /** Its neighbours in the `RequestList`. */
   previous: WaitingRequest | undefined;
@@ -64,6 +64,15 @@ export type DataRequest = ReadRequest | UpdateRequest | DeleteRequest;
 /** Requests that may depend on what a client has seen. */
 export type CausalRequest = DataRequest | ChangesRequest;
 export type WriteRequest = UpdateRequest | DeleteRequest;
+
+/**
+ * Calls back when the request is answered or given up.
+ *
+ * V8 puts a function that is written as `waiting.onDone = () => …` into the old generation, where it keeps the request alive.
+ */
+export function whenDone(waiting: WaitingRequest, call: () => void): void {
+  waiting.onDone = call;
+}
 
 export function isWrite(request: ClientRequest): request is WriteRequest {
   return request.type === "update" || request.type === "delete";

@@ -13,7 +13,7 @@ import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../requests/outcome.js";
 import type { RequestTable } from "../requests/request-table.js";
 import { contextOf } from "../requests/stored.js";
-import type { WaitingRequest, WriteRequest } from "../requests/waiting-request.js";
+import { type WaitingRequest, whenDone, type WriteRequest } from "../requests/waiting-request.js";
 import { nothingDeleted, writeReply } from "../requests/write-reply.js";
 import { type Container, dotsSeen } from "../state/container.js";
 import type { FullDisk } from "../state/full-disk.js";
@@ -86,7 +86,7 @@ export class SiteWrites implements Publisher {
       const id = `${config.run} ${++this.#lastId}`;
       this.#published.set(id, waiting);
       waiting.wait = { type: "log", failure: unconfirmed(this.#core) };
-      waiting.onDone = () => this.#published.delete(id);
+      whenDone(waiting, () => this.#published.delete(id));
       this.#publish(id, plan.changes, Math.min(waiting.deadlineMs - nowMs, PUBLISH_MS_MAX));
     } else if (isFresh) {
       this.#answerNothingDeleted(waiting, request, plan);
