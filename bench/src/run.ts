@@ -14,6 +14,9 @@ import { Workspace } from "./workspace.js";
 
 const RESULTS = resolve(import.meta.dirname, "../RESULTS.md");
 
+const NOTE = "bench/README.md and bench/RESULTS.md explain the rows and columns.";
+const QUICK_NOTE = "With --quick, the figures show only that it works. Do not compare them.";
+
 /** Where the command writes. */
 export interface Output {
   readonly print: (text: string) => void;
@@ -44,8 +47,8 @@ export async function run(
     const result = await measure(benchmark, settings, progress, signal);
     results.push(result);
     await save();
-    const notes = (result.table.notes ?? []).map((note) => `${note}\n`).join("");
-    print(`\n${benchmark.title}\n\n${formatPlain(result.table)}\n\n${notes}`);
+    const notes = [...(result.table.notes ?? []), settings.quick ? QUICK_NOTE : NOTE];
+    print(`\n${benchmark.title}\n\n${formatPlain(result.table)}\n\n${notes.join("\n")}\n`);
     if (settings.write) {
       await writeFile(RESULTS, updateResults(await readFile(RESULTS, "utf8"), BENCHMARKS, result));
     }

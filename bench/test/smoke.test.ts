@@ -20,6 +20,7 @@ it("measures what it is asked to, prints tables and writes them as JSON", async 
   const flags = ["--quick", "--systems", "echo,vclock", "--dir", directory, "--json", json];
   await run(["systems", "disk", ...flags], output, signal);
   expect(printed).toContain("vclock update, quorum");
+  expect(printed).toContain("Do not compare them.");
   const [systems, disk] = JSON.parse(await readFile(json, "utf8")) as {
     name: string;
     rows: (string | number)[][];
@@ -45,7 +46,7 @@ it("measures the aims beside an earlier build and the bare servers", async () =>
   const output = { print: () => undefined, progress: () => undefined };
   const json = join(directory, "results.json");
   const before = join(import.meta.dirname, "../..");
-  const systems = "echo,messages,store,replica,replication,vclock";
+  const systems = "echo,messages,store,no-store,replication,vclock";
   await run(
     ["aims", "--quick", "--systems", systems, "--before", before, "--json", json],
     output,

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { BENCHMARKS } from "../src/benchmarks.js";
 import type { Connect } from "../src/load/client.js";
 import { run } from "../src/run.js";
-import { replica } from "../src/systems/replica/system.js";
+import { noStore } from "../src/systems/no-store/system.js";
 import { SYSTEMS } from "../src/systems/start.js";
 import { isInstalled, preload } from "../src/systems/system.js";
 import { Workspace } from "../src/workspace.js";
@@ -28,7 +28,7 @@ async function use(connect: Connect, key: string, canLose: boolean): Promise<voi
 }
 
 /** They keep nothing that can be read. */
-const BARE = new Set(["echo", "messages", "store", "replica", "replication"]);
+const BARE = new Set(["echo", "messages", "store", "no-store", "replication"]);
 
 describe.each(SYSTEMS.filter(({ name }) => !BARE.has(name)))("$name", ({ name, needs, start }) => {
   it("keeps what it is given, and replaces only what was read", { timeout: 120_000 }, async () => {
@@ -52,15 +52,19 @@ describe.each(SYSTEMS.filter(({ name }) => !BARE.has(name)))("$name", ({ name, n
   });
 });
 
-it("the bare replica acknowledges an update, and keeps nothing", { timeout: 120_000 }, async () => {
-  await Workspace.use({}, async (workspace) => {
-    const { ways } = await replica.start(workspace);
-    const client = await ways[0]!.connect(0);
-    await client.write("key", value);
-    expect(await client.read("key")).toBeUndefined();
-    await client.close();
-  });
-});
+it(
+  "servers without a store acknowledge an update, and keep nothing",
+  { timeout: 120_000 },
+  async () => {
+    await Workspace.use({}, async (workspace) => {
+      const { ways } = await noStore.start(workspace);
+      const client = await ways[0]!.connect(0);
+      await client.write("key", value);
+      expect(await client.read("key")).toBeUndefined();
+      await client.close();
+    });
+  },
+);
 
 it.each(BENCHMARKS.map(({ name }) => name))(
   "the benchmark %s runs, and no operation fails",

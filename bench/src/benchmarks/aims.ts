@@ -92,7 +92,7 @@ const TRIALS: readonly Trial[] = [
   },
 ];
 
-const BARE_SERVERS = ["bare replica", "bare store", "bare messages", "bare replication"];
+const BARE_SERVERS = ["no store", "bare store", "bare messages", "bare replication"];
 const NO_BARE_SERVERS = BARE_SERVERS.map(() => undefined);
 
 const TURNS = 7;
@@ -102,7 +102,7 @@ const IDLE_MS = 20_000;
 export const aims: Benchmark = {
   name: "aims",
   title: "The aims",
-  method: `The speed that we aim at, and how near vclock is. Unless a row says otherwise, the level is \`quorum\`, and each of 50 connections has one request under way. _to X_ is how many times as many operations a column does as X. \`before\` is an earlier version. The last four columns are limits: [servers that leave something out](README.md#the-other-systems). The first lacks vclock's store, the second its replica, the third both, and the fourth also its messages.`,
+  method: `The speed that we aim at, and how near vclock is. Unless a row says otherwise, the level is \`quorum\`, and each of 50 connections has one request under way. _to X_ is how many times as many operations a column does as X. \`before\` is an earlier version. CPU time is for one operation. The last four columns are limits: [servers that leave something out](README.md#the-other-systems).`,
   run: async (run) => {
     const { quick, before, keys = quick ? 1_000 : STANDARD_LOAD.keys } = run.settings;
     const earlier = before === undefined ? undefined : await buildIn(before);
@@ -118,7 +118,7 @@ export const aims: Benchmark = {
     }
     const ours = ways.find(({ title }) => title === "vclock read, one")?.servers;
     rows.push([
-      "none",
+      "idle",
       "% of a core, each server",
       "",
       ...(await idle(run, [old?.pids, ours])),
@@ -146,7 +146,7 @@ export const aims: Benchmark = {
 
 /** The ways that the columns stand for, by their titles. */
 function columnsOf({ kind, level }: Trial): readonly (string | undefined)[] {
-  const ways = ["vclock", "bare replica", "bare store", "bare"].map(
+  const ways = ["vclock", "no store", "bare store", "bare messages"].map(
     (name) => `${name} ${kind}, ${level}`,
   );
   return ["before", ...ways, kind === "update" ? "bare replication" : undefined];

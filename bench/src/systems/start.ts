@@ -9,9 +9,9 @@ import { echo } from "./echo/system.js";
 import { etcd } from "./etcd/system.js";
 import { messages, store } from "./messages/system.js";
 import { nats } from "./nats.js";
+import { noStore } from "./no-store/system.js";
 import { pouchdb } from "./pouchdb/system.js";
 import { redis } from "./redis.js";
-import { replica } from "./replica/system.js";
 import { replication } from "./replication/system.js";
 import { isInstalled, leftOut, preload, type System, type Way } from "./system.js";
 import { vclock } from "./vclock.js";
@@ -20,7 +20,7 @@ export const SYSTEMS: readonly System[] = [
   echo,
   messages,
   store,
-  replica,
+  noStore,
   replication,
   vclock,
   etcd,

@@ -15,7 +15,7 @@ export const echo: System = {
     const server = workspace.start("echo", process.execPath, [SERVER]);
     const { port } = await server.started;
     return {
-      versions: "msgpackr over node:net",
+      versions: "bare echo: msgpackr over node:net",
       processes: [server],
       ways: [
         {

@@ -23,12 +23,12 @@ export const messages: System = {
   start: async (workspace) => {
     const { processes, ports } = await startBareCluster(workspace, "messages");
     return {
-      versions: "vclock's messages over node:net, to three servers",
+      versions: "bare messages: vclock's messages over node:net, to three servers",
       processes,
       ways: [
-        wayOf("bare", ports, "read", "one"),
-        wayOf("bare", ports, "read", "quorum"),
-        wayOf("bare", ports, "update", "quorum"),
+        wayOf("bare messages", ports, "read", "one"),
+        wayOf("bare messages", ports, "read", "quorum"),
+        wayOf("bare messages", ports, "update", "quorum"),
       ],
     };
   },
@@ -40,7 +40,7 @@ export const store: System = {
   start: async (workspace) => {
     const { processes, ports } = await startBareCluster(workspace, "messages", ["--store"]);
     return {
-      versions: "vclock's messages and its store, without the replica",
+      versions: "bare store: vclock's messages and its store, without the replica",
       processes,
       ways: [wayOf("bare store", ports, "update", "quorum")],
     };

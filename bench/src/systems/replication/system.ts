@@ -8,7 +8,7 @@ export const replication: System = {
   start: async (workspace) => {
     const { processes, ports } = await startBareCluster(workspace, "replication");
     return {
-      versions: "msgpackr over node:net, to three servers with a file each",
+      versions: "bare replication: msgpackr over node:net, to three servers with a file each",
       processes,
       ways: [
         {

@@ -1,7 +1,7 @@
-/** A hook for Node's loader: whoever imports the store gets `no-store.ts`. */
+/** A hook for Node's loader: whoever imports the store gets `store.ts`. */
 import type { ResolveHook } from "node:module";
 
-const NO_STORE = new URL("no-store.js", import.meta.url).href;
+const NO_STORE = new URL("store.js", import.meta.url).href;
 
 export const resolve: ResolveHook = (specifier, context, next) => {
   const isStore = specifier === "@vclock/store-lmdb" && context.parentURL !== NO_STORE;

@@ -1,4 +1,4 @@
-/** vclock's server, but with `no-store.ts` in place of its store. */
+/** vclock's server, but with `store.ts` in place of its store. */
 import { register } from "node:module";
 
 register("./replace-store.js", import.meta.url);

@@ -4,18 +4,18 @@ import { THIS_BUILD } from "../build.js";
 import { SERVERS, type System } from "../system.js";
 import { Cluster } from "../vclock.js";
 
-export const replica: System = {
-  name: "replica",
+export const noStore: System = {
+  name: "no-store",
   start: async (workspace) => {
     // What was built: a process of its own cannot run TypeScript.
-    const main = resolve(import.meta.dirname, "../../../dist/systems/replica/server.js");
+    const main = resolve(import.meta.dirname, "../../../dist/systems/no-store/server.js");
     const cluster = await Cluster.start(workspace, SERVERS, {}, {}, { ...THIS_BUILD, main });
     return {
-      versions: "vclock with a store that keeps nothing",
+      versions: "no store: vclock with a store that keeps nothing",
       processes: cluster.processes,
       ways: [
         {
-          title: "bare replica update, quorum",
+          title: "no store update, quorum",
           kind: "update",
           connect: cluster.connect("quorum"),
           counterpart: "vclock update, quorum",
