@@ -162,7 +162,7 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
       "the connection to s1 broke before the backup was complete",
       "this is not a copy of a store",
       "invalid server name",
-      "its version of vclock is too old",
+      "its version of vclock is too old\n  Stop s1, copy its data folder",
     ]) {
       const { code, stderr } = await runCommand(["backup", dir, "--admin-ports", `${port}`], env);
       expect(stderr).toContain(problem);

@@ -116,7 +116,8 @@ async function refusalOf(response: IncomingMessage, name: string): Promise<CliEr
   const status = response.statusCode ?? 0;
   if (status === 404) {
     const message = `${name} cannot be copied while it runs: its version of vclock is too old`;
-    return new RequestFailedError("VC_VERSION_MISMATCH", ExitCode.notAllowed, message);
+    const hint = `Stop ${name}, copy its data folder, and start it again.`;
+    return new RequestFailedError("VC_VERSION_MISMATCH", ExitCode.notAllowed, message, hint);
   }
   const { detail, code } = problemIn(text);
   const message = detail ?? `${name} answered with HTTP status ${status}`;

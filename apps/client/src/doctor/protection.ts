@@ -30,7 +30,7 @@ export function checkProtection(pages: readonly PageReport[]): Finding[] {
         "protection",
         "skipped",
         why,
-        "To check it, give the pages' ports with --admin-ports.",
+        "To check it, give the pages' ports with --admin-ports. Servers of the first release do not tell it.",
       ),
     ];
   }
