@@ -69,8 +69,18 @@ export class Connection {
 
   constructor({ socket, stallMs, onFrame, onClosed }: ConnectionOptions) {
     this.#socket = socket;
-    const Writer = socket instanceof TLSSocket ? PacedWriter : GatheringWriter;
-    this.#writer = new Writer(socket, () => this.#onDrain?.());
+    const onEmpty = (): void => this.#onDrain?.();
+    // Node's socket timeout counts a write that makes progress as activity, so it rings for readers that take nothing.
+    const watch = (): void => {
+      if (socket.timeout !== stallMs) socket.setTimeout(stallMs);
+    };
+    if (socket instanceof TLSSocket) {
+      this.#writer = new PacedWriter(socket, onEmpty);
+      socket.setTimeout(stallMs);
+    } else {
+      // Only once it is needed: from then on, each read and each write moves a timer.
+      this.#writer = new GatheringWriter(socket, onEmpty, watch);
+    }
     this.#onFrame = onFrame;
     this.#onClosed = onClosed;
     this.#remote = addressOf(socket);
@@ -79,8 +89,6 @@ export class Connection {
     });
     socket.setNoDelay(true);
     socket.setKeepAlive(true, 60_000);
-    // Node's socket timeout counts a write that makes progress as activity, so it rings for readers that take nothing.
-    socket.setTimeout(stallMs);
     socket.on("timeout", () => {
       if (this.bufferedBytes > 0) this.destroy("does not read", "slow-reader");
     });

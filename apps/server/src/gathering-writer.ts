@@ -10,12 +10,17 @@ const GATHERED_BYTES_MAX = 16_384;
 
 export class GatheringWriter {
   readonly #socket: Socket;
+  readonly #onBacklog: () => void;
   #frames: Uint8Array[] = [];
   #waitingBytes = 0;
 
-  /** @param onEmpty called when everything has left, after the socket was full */
-  constructor(socket: Socket, onEmpty: () => void) {
+  /**
+   * @param onEmpty called when everything has left, after the socket was full
+   * @param onBacklog called after each write that could not leave at once
+   */
+  constructor(socket: Socket, onEmpty: () => void, onBacklog: () => void) {
     this.#socket = socket;
+    this.#onBacklog = onBacklog;
     socket.on("drain", onEmpty);
   }
 
@@ -39,7 +44,7 @@ export class GatheringWriter {
     const { length } = frame;
     if (this.#waitingBytes + length > GATHERED_BYTES_MAX) this.#flush();
     if (length > GATHERED_BYTES_MAX) {
-      this.#socket.write(frame);
+      this.#put(frame);
       return;
     }
     this.#waitingBytes += length;
@@ -57,7 +62,11 @@ export class GatheringWriter {
     if (first === undefined) return;
     this.#frames = [];
     this.#waitingBytes = 0;
-    if (!this.#socket.destroyed)
-      this.#socket.write(frames.length === 1 ? first : Buffer.concat(frames));
+    if (!this.#socket.destroyed) this.#put(frames.length === 1 ? first : Buffer.concat(frames));
   };
+
+  #put(bytes: Uint8Array): void {
+    this.#socket.write(bytes);
+    if (this.#socket.writableLength > 0) this.#onBacklog();
+  }
 }
