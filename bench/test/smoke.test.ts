@@ -59,7 +59,7 @@ it("measures the aims beside an earlier build and the bare servers", async () =>
   const figures = (load: string) => aims!.rows.find(([each]) => each === load)!.slice(3);
   const number = expect.any(Number) as number;
   expect(figures("update, one connection")).toEqual(Array(6).fill(number));
-  expect(figures("read at one")).toEqual([number, number, null, null, number, null]);
+  expect(figures("read at one")).toEqual([number, number, null, number, number, null]);
   expect(figures("new server")).toEqual([number, number, null, null, null, null]);
   // Without Redis.
   expect(figures("update")).toEqual(Array(6).fill(null));

@@ -3,7 +3,7 @@
  * here, then at the others. It does nothing else. There are no keys, conflicts, causal order, sessions, limits or metrics.
  *
  * Arguments: a path to write to, and the ports of all servers, its own first. With `--store` before them, it keeps updates in a store
- * by their keys, instead of writing them to a file.
+ * by their keys, instead of writing them to a file, and a read looks up its key in memory.
  */
 import { connect, createServer, type Socket } from "node:net";
 import { CausalContext, nodeId, VersionVector, type NodeId } from "@vclock/clock";
@@ -32,6 +32,10 @@ interface Asked {
   readonly id: number;
 }
 
+interface Read extends Asked {
+  readonly key: string;
+}
+
 /** A client's update, or the operations that another server sent. */
 interface Entry extends Changes {
   readonly from: Socket;
@@ -47,7 +51,9 @@ const run = "a".repeat(16);
 const clock = VersionVector.of([ownPort, ...otherPorts].map((port) => [nodeAt(port), 100_000]));
 const context = CausalContext.of(clock);
 const dot = clock.next(node);
-const versions = [{ dot, value: { tag: ValueTag.bytes, bytes: new Uint8Array(100).fill(7) } }];
+const anyBytes = new Uint8Array(100).fill(7);
+/** Each key that was read has a value of its own. */
+const values = new Map<string, Uint8Array>();
 const [server, answered, unreachable] = ["s1", ["s1"], []];
 
 const write = hasStore ? await (await import("./to-store.js")).toStore(path) : toFile(path);
@@ -57,17 +63,27 @@ const others = new Map<NodeId, Socket>();
 const underWay: (Asked & { readonly counter: number })[] = [];
 let counter = 0;
 /** Reads that wait for the clock of another server, and those for the next question. */
-let round: readonly Asked[] = [];
-let nextRound: Asked[] = [];
+let round: readonly Read[] = [];
+let nextRound: Read[] = [];
 
 function asked(from: Socket, body: Uint8Array): void {
   const request = decodeClientRequest(body);
-  if (request.type === "update") groups.add({ from, changes: [request], bytes: body });
-  else if (request.type !== "read" || request.consistency === "one") show({ from, id: request.id });
-  else if (nextRound.push({ from, id: request.id }) === 1) setImmediate(askClock);
+  if (request.type === "update") return groups.add({ from, changes: [request], bytes: body });
+  if (request.type !== "read") throw new Error(`unexpected request: ${request.type}`);
+  const read = { from, id: request.id, key: request.key };
+  if (request.consistency === "one") show(read);
+  else if (nextRound.push(read) === 1) setImmediate(askClock);
 }
 
-function show({ from, id }: Asked): void {
+function valueOf(key: string): Uint8Array {
+  let bytes = values.get(key);
+  if (bytes === undefined) values.set(key, (bytes = anyBytes.slice()));
+  return bytes;
+}
+
+function show({ from, id, key }: Read): void {
+  const bytes = hasStore ? valueOf(key) : anyBytes;
+  const versions = [{ dot, value: { tag: ValueTag.bytes, bytes } }];
   const [type, more, after] = ["readReply" as const, [], undefined];
   sendFrame(
     from,

@@ -25,11 +25,7 @@ export const messages: System = {
     return {
       versions: "bare messages: vclock's messages over node:net, to three servers",
       processes,
-      ways: [
-        wayOf("bare messages", ports, "read", "one"),
-        wayOf("bare messages", ports, "read", "quorum"),
-        wayOf("bare messages", ports, "update", "quorum"),
-      ],
+      ways: waysOf("bare messages", ports),
     };
   },
 };
@@ -42,10 +38,18 @@ export const store: System = {
     return {
       versions: "bare store: vclock's messages and its store, without the replica",
       processes,
-      ways: [wayOf("bare store", ports, "update", "quorum")],
+      ways: waysOf("bare store", ports),
     };
   },
 };
+
+function waysOf(name: string, ports: readonly number[]): Way[] {
+  return [
+    wayOf(name, ports, "read", "one"),
+    wayOf(name, ports, "read", "quorum"),
+    wayOf(name, ports, "update", "quorum"),
+  ];
+}
 
 function wayOf(
   name: string,
