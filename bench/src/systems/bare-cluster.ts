@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { freePorts } from "@vclock/toolkit/ports";
 import type { ServerProcess } from "@vclock/toolkit/server-process";
 import type { Workspace } from "../workspace.js";
-import { SERVERS } from "./system.js";
+import { builtServer, SERVERS } from "./system.js";
 
 /** Starts the `server.ts` of a folder three times. Each gets the flags, a path to write to, and the ports of all servers, its own first. */
 export async function startBareCluster(
@@ -10,8 +10,7 @@ export async function startBareCluster(
   folder: string,
   flags: readonly string[] = [],
 ): Promise<{ readonly processes: readonly ServerProcess[]; readonly ports: readonly number[] }> {
-  // What was built: a process of its own cannot run TypeScript.
-  const server = resolve(import.meta.dirname, "../../dist/systems", folder, "server.js");
+  const server = builtServer(folder);
   const ports = await freePorts(SERVERS);
   const processes = ports.map((port, at) => {
     const file = resolve(workspace.directory, `${folder}-${port}`);

@@ -1,7 +1,6 @@
 /** The least that it takes to make entries durable: one synced write at a time. Entries that arrive meanwhile share the next one. */
-import { constants, openSync, write, writeFileSync } from "node:fs";
-
-const FILE_BYTES = 2 ** 24;
+import { write } from "node:fs";
+import { RingFile } from "./ring-file.js";
 
 /** Calls back once the entries are on the disk. */
 export type Write<Entry> = (entries: readonly Entry[], done: () => void) => void;
@@ -38,18 +37,13 @@ export class Groups<Entry> {
   };
 }
 
-/** Writes over and over in the same room: nothing is ever read. */
 export function toFile(path: string): Write<{ readonly bytes: Uint8Array }> {
-  writeFileSync(path, Buffer.alloc(FILE_BYTES));
-  const file = openSync(path, constants.O_RDWR | constants.O_DSYNC);
-  let end = 0;
+  const file = new RingFile(path);
   return (entries, done) => {
     const all = Buffer.concat(entries.map(({ bytes }) => bytes));
-    if (end + all.length > FILE_BYTES) end = 0;
-    write(file, all, 0, all.length, end, (error) => {
+    write(file.descriptor, all, 0, all.length, file.place(all.length), (error) => {
       if (error !== null) throw error;
       done();
     });
-    end += all.length;
   };
 }

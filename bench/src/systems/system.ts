@@ -69,6 +69,11 @@ export function leftOut({ name, needs }: Pick<System, "name" | "needs">): string
   return `Left out: ${name}. To install it: \`${needs?.install}\`.`;
 }
 
+/** The built `server.ts` of a system's folder: a process of its own cannot run TypeScript. */
+export function builtServer(folder: string): string {
+  return join(import.meta.dirname, "../../dist/systems", folder, "server.js");
+}
+
 /** The version of an npm package that this one depends on. */
 export function packageVersion(name: string): string {
   const path = join(import.meta.dirname, "../../node_modules", name, "package.json");

@@ -3,16 +3,15 @@
  */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
-import { resolve } from "node:path";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { StoreClient } from "../../load/client.js";
-import type { System } from "../system.js";
+import { builtServer, type System } from "../system.js";
 import { FrameReader, send } from "./frames.js";
 
 export const echo: System = {
   name: "echo",
   start: async (workspace) => {
-    const server = workspace.start("echo", process.execPath, [SERVER]);
+    const server = workspace.start("echo", process.execPath, [builtServer("echo")]);
     const { port } = await server.started;
     return {
       versions: "bare echo: msgpackr over node:net",
@@ -28,9 +27,6 @@ export const echo: System = {
     };
   },
 };
-
-/** What was built: a process of its own cannot run TypeScript. */
-const SERVER = resolve(import.meta.dirname, "../../../dist/systems/echo/server.js");
 
 /** A client for all servers that answer with the id of the request. */
 export async function connectEcho(port: number): Promise<StoreClient> {

@@ -1,4 +1,4 @@
-/** A hook for Node's loader: whoever imports the store gets `store.ts`. */
+/** Makes Node load `store.ts` instead of `@vclock/store-lmdb`. */
 import type { ResolveHook } from "node:module";
 
 const NO_STORE = new URL("store.js", import.meta.url).href;

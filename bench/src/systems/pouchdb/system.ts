@@ -2,16 +2,19 @@
  * PouchDB behind HTTP: one server, since it cannot be a cluster.
  */
 import { mkdir } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { CouchClient } from "../couch-client.js";
-import { packageVersion, type System } from "../system.js";
+import { builtServer, packageVersion, type System } from "../system.js";
 
 export const pouchdb: System = {
   name: "pouchdb",
   start: async (workspace) => {
     const directory = join(workspace.directory, "pouchdb");
     await mkdir(directory);
-    const server = workspace.start("pouchdb", process.execPath, [SERVER, directory]);
+    const server = workspace.start("pouchdb", process.execPath, [
+      builtServer("pouchdb"),
+      directory,
+    ]);
     const { port } = await server.started;
     const connect = await CouchClient.open(port);
     return {
@@ -25,6 +28,3 @@ export const pouchdb: System = {
     };
   },
 };
-
-/** What was built: a process of its own cannot run TypeScript. */
-const SERVER = resolve(import.meta.dirname, "../../../dist/systems/pouchdb/server.js");
