@@ -30,7 +30,7 @@ catalog:
   koffi: 3.3.4
   keyv: 5.6.0
   kubernetes-models: 4.5.1
-  lmdb: 3.5.6
+  lmdb: 3.5.9
   msgpackr: 2.1.3
   oxfmt: 0.79.0
   oxlint: 1.94.0

@@ -1,5 +1,5 @@
 /**
- * The LMDB environment of one directory: lmdb 3.5.6 with the options that make it safe.
+ * The LMDB environment of one directory: lmdb with the options that make it safe.
  *
  * - `overlappingSync: false`: a commit's promise resolves only once pages and header are on the disk.
  * - `eventTurnBatching: false`, and a `batchStartThreshold` that is never reached: a batch reaches the writing thread as a

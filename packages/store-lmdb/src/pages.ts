@@ -1,7 +1,7 @@
 /**
  * Reads LMDB's data file without LMDB: data version 2, 64 bits, little-endian, as lmdb 3.x writes it.
  *
- * lmdb 3.5.6 crashes on a file with a bad header, and LMDB follows page numbers without checking them. So the file is checked
+ * lmdb crashes on a file with a bad header, and LMDB follows page numbers without checking them. So the file is checked
  * here first.
  *
  * @see `MDB_meta`, `MDB_page` and `MDB_node` in liblmdb's mdb.c

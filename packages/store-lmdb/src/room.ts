@@ -1,8 +1,9 @@
 /**
  * Reserves disk space for a batch before LMDB writes it.
  *
- * If a write of lmdb 3.5.6 fails, it formats a message into a buffer that is too small, and the process may crash. So this
- * module first extends the file with zeros. A full disk is then an ordinary error before anything was written.
+ * A batch in the journal is acknowledged long before LMDB writes it, and LMDB reports a write that a full disk cuts short as
+ * `EIO`, like a broken disk. So this module first extends the file with zeros. A full disk is then an ordinary error before
+ * anything was written.
  */
 import { open, statfs, type FileHandle } from "node:fs/promises";
 import { constants } from "node:os";
