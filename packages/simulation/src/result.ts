@@ -12,7 +12,7 @@ export interface SimulationOptions {
   readonly actions?: number;
   /**
    * The number of further actions, in which clients also change several keys at once, add to a counter and write values that expire. Default:
-   * 300, or none if `actions` is given.
+   * 300, or none if `actions` is given or the system does not declare `dataTypes`.
    */
   readonly mixedActions?: number;
   /** Whether to simulate sites, whose workers have logs between them, instead of a cluster of servers. */

@@ -19,7 +19,7 @@ import type { Schedule } from "./schedule/action.js";
 import { Generator } from "./schedule/generator.js";
 import { keysOf } from "./schedule/names.js";
 import { drawSwarm } from "./schedule/swarm.js";
-import { REPLICA } from "./system.js";
+import { hasDataTypes, REPLICA } from "./system.js";
 import { replaySites, simulateSites } from "./sites/run.js";
 
 /** About 200 requests of clients. */
@@ -35,9 +35,11 @@ const FINAL_ANSWERS = 40;
  * @param seed 0 to 2^64 − 1; the same seed gives the same run, in every detail
  */
 export function simulate(seed: bigint, options: SimulationOptions = {}): SimulationResult {
-  const { actions: plain = ACTIONS_DEFAULT } = options;
-  const { mixedActions = options.actions === undefined ? MIXED_ACTIONS_DEFAULT : 0 } = options;
-  if (options.sites === true) return simulateSites(seed, { plain, mixed: mixedActions }, options);
+  const { actions: plain = ACTIONS_DEFAULT, system = REPLICA, sites = false } = options;
+  // Workers of sites have always had these requests.
+  const isMixed = options.actions === undefined && (sites || hasDataTypes(system));
+  const { mixedActions = isMixed ? MIXED_ACTIONS_DEFAULT : 0 } = options;
+  if (sites) return simulateSites(seed, { plain, mixed: mixedActions }, options);
   const random = new Random(seed);
   const swarm = drawSwarm(random);
   return run({ seed, setup: swarm.setup }, options, (cluster) => {

@@ -22,9 +22,19 @@ export interface System {
   open(config: ReplicaConfig, store: Store): Process;
   /** Returns an empty disk; by default one that is atomic and durable. */
   newDisk?(): SimulatedDisk;
+  /**
+   * Whether its processes handle counters, TTLs and requests with several keys. Seeds draw these requests only for such a system. Default:
+   * true only if `open` is that of {@link REPLICA}.
+   */
+  readonly dataTypes?: boolean;
   /** The workers of simulated sites; by default the real ones. */
   readonly site?: SiteSystem;
 }
 
 /** The real replica. */
 export const REPLICA: System = { open: (config, store) => Replica.open(config, store) };
+
+/** `REPLICA` does not declare it, because `{ ...REPLICA, open }` would inherit the claim. */
+export function hasDataTypes(system: System): boolean {
+  return system.dataTypes ?? system.open === REPLICA.open;
+}

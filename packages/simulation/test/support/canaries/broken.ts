@@ -36,6 +36,7 @@ export interface Changes {
 /** A system whose replicas have these changes. The closure of `changes` keeps the state of a process. */
 export function broken(changes: (site: Site) => Changes): System {
   return {
+    dataTypes: true,
     open: (config, store) => {
       const disk = store as SimulatedDisk;
       return changed(Replica.open(config, store), config, changes({ config, disk }));
@@ -48,6 +49,7 @@ export function opened(
   change: (site: Site) => { readonly config?: ReplicaConfig; readonly store?: Store },
 ): System {
   return {
+    dataTypes: true,
     open: (config, store) => {
       const disk = store as SimulatedDisk;
       const { config: other = config, store: shown = store } = change({ config, disk });
