@@ -145,7 +145,7 @@ catalogs:
       specifier: 4.6.7
       version: 4.6.7
 
-pnpmfileChecksum: sha256-7/sEgeaZl8X7L0Yv4BulfiCTX1KeEqIw6dteJ3zGQxE=
+pnpmfileChecksum: sha256-k3z85DEhzCtOfd/LRaAzgTD4/TDF0zCoXcxF5nChmwo=
 
 importers:
 

@@ -18,6 +18,7 @@ import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
 
 import { copyRepository, plainEnv, publicPackages, root } from "./lib.mjs";
+import { checkVersions } from "./release-versions.mjs";
 
 const verdaccio = "verdaccio@6.8.0"; // the latest that runs on Node 20
 const startMsMax = 60_000;
@@ -141,7 +142,7 @@ try {
   run("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"]);
 
   say("Versions and changelogs");
-  run("npm", ["run", "--silent", "release:version"]);
+  checkVersions(copy, () => run("npm", ["run", "--silent", "release:version"]));
   const packages = publicPackages().map(({ dir: folder }) => ({
     dir: folder,
     manifest: JSON.parse(readFileSync(join(copy, folder, "package.json"), "utf8")),
