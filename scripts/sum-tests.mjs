@@ -28,21 +28,27 @@ export function newResults() {
 
 const MESSAGE_LINES_MAX = 8;
 
+/** Tests whose program is not installed say so in their name. */
+const lacksProgram = ({ status, fullName }) => status !== "passed" && /\bSKIPPED: /.test(fullName);
+
 /**
  * Counts passed and failed tests, and says where each failure is and how its message begins. A test file that fails as a whole
  * (it does not compile, for example) reports no test and counts as one failed test.
  *
+ * @param needsPrograms whether a test that is skipped for a missing program counts as failed
  * @returns {{ passed: number, failed: number, failures: string[] }}
  */
-export function countResults() {
+export function countResults(needsPrograms, allResults = dirs.map(readResults)) {
   let passed = 0;
   const failures = [];
-  for (const results of dirs.map(readResults)) {
+  for (const results of allResults) {
     if (results === undefined) continue;
     passed += results.numPassedTests;
     for (const suite of results.testResults) {
       const path = relative(root, suite.name);
-      const failed = suite.assertionResults.filter(({ status }) => status === "failed");
+      const failed = suite.assertionResults.filter(
+        (test) => test.status === "failed" || (needsPrograms && lacksProgram(test)),
+      );
       for (const test of failed)
         failures.push(`${path} > ${test.fullName}\n${begin(test.failureMessages.join("\n"))}`);
       if (suite.status === "failed" && failed.length === 0)

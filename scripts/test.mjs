@@ -79,7 +79,7 @@ await stage(isLong ? "Tests, the long ones too" : "Tests", () =>
 clearInterval(telling);
 tellResults();
 
-const { passed, failed, failures } = countResults();
+const { passed, failed, failures } = countResults(process.env.CI === "true");
 for (const failure of failures) console.log(`FAILED: ${failure}`);
 if (passed + failed === 0) problems.push("no test ran");
 for (const problem of problems) console.log(`FAILED: ${problem}`);

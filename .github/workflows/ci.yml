@@ -16,7 +16,10 @@ jobs:
   test:
     name: Node ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 15
+    timeout-minutes: 90
+    env:
+      # Ubuntu's Chromium is a snap, which cannot read the tests' temporary files.
+      VC_CHROMIUM: /usr/bin/google-chrome
     strategy:
       fail-fast: false
       matrix:
@@ -30,6 +33,23 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       - run: .ci/run
+
+  # Apple silicon has memory pages of 16 KiB, and macOS syncs files in its own way.
+  macos:
+    name: macOS
+    runs-on: macos-latest
+    timeout-minutes: 45
+    env:
+      VC_CHROMIUM: /Applications/Google Chrome.app/Contents/MacOS/Google Chrome
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: .ci/install
+      - run: npm test
 
   release-dry-run:
     name: Release, to a registry of its own

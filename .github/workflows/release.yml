@@ -16,7 +16,7 @@ jobs:
   release:
     if: github.repository == 'vclock/vclock'
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 120
     permissions:
       contents: write # tags, and the branch of the pull request
       pull-requests: write
@@ -29,6 +29,8 @@ jobs:
         with:
           node-version: 24
       - run: .ci/run
+        env:
+          VC_CHROMIUM: /usr/bin/google-chrome
       - uses: changesets/action@v1
         id: release
         with:
