@@ -457,9 +457,6 @@ importers:
       '@vclock/nats':
         specifier: workspace:*
         version: link:../packages/nats
-      '@vclock/protocol':
-        specifier: workspace:*
-        version: link:../packages/protocol
       '@vclock/replica':
         specifier: workspace:*
         version: link:../packages/replica

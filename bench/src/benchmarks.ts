@@ -2,7 +2,6 @@
  * The table of benchmarks, in the order of RESULTS.md. `npm run bench` runs them all.
  */
 import type { Benchmark } from "./benchmark.js";
-import { aims } from "./benchmarks/aims.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { checker } from "./benchmarks/checker.js";
 import { clocks, clockTypes } from "./benchmarks/clocks.js";
@@ -19,7 +18,6 @@ import { tracing } from "./benchmarks/tracing.js";
 import { ycsb } from "./benchmarks/ycsb.js";
 
 export const BENCHMARKS: readonly Benchmark[] = [
-  aims,
   systems,
   single,
   pipelined,

@@ -22,10 +22,6 @@ const FLAGS = {
   dir: text("FOLDER", "where servers keep their data; default: the temporary folder"),
   profile: text("FOLDER", "where vclock servers leave CPU profiles"),
   systems: text("NAMES", "compare only these, such as vclock,etcd"),
-  before: text(
-    "FOLDER",
-    "for aims: a built checkout of an earlier version, to measure beside this one",
-  ),
   repetitions: count("N", "repeat each measurement so often; figures are medians", undefined),
   keys: count("N", "keys in the store", undefined),
   help: toggle("show this help"),

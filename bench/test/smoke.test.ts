@@ -42,33 +42,8 @@ it("measures what it is asked to, prints tables and writes them as JSON", async 
   expect(await readdir(directory)).toEqual(["results.json"]);
 }, 120_000);
 
-it("measures the aims beside an earlier build and the bare servers", async () => {
-  const output = { print: () => undefined, progress: () => undefined };
-  const json = join(directory, "results.json");
-  const before = join(import.meta.dirname, "../..");
-  const systems = "echo,messages,store,no-store,replication,vclock";
-  await run(
-    ["aims", "--quick", "--systems", systems, "--before", before, "--json", json],
-    output,
-    signal,
-  );
-  const [aims] = JSON.parse(await readFile(json, "utf8")) as {
-    rows: unknown[][];
-    notes: string[];
-  }[];
-  const figures = (load: string) => aims!.rows.find(([each]) => each === load)!.slice(3);
-  const number = expect.any(Number) as number;
-  expect(figures("update, one connection")).toEqual(Array(6).fill(number));
-  expect(figures("read at one")).toEqual([number, number, null, number, number, null]);
-  expect(figures("new server")).toEqual([number, number, null, null, null, null]);
-  // Without Redis.
-  expect(figures("update")).toEqual(Array(6).fill(null));
-  expect(aims?.notes.join()).not.toContain("failed");
-}, 180_000);
-
 it.each([
-  [["disc"], 'Unknown benchmark "disc". Use some of aims, systems,'],
-  [["aims", "--before", "nowhere"], "--before: nowhere has no built vclock."],
+  [["disc"], 'Unknown benchmark "disc". Use some of systems, single,'],
   [["systems", "--systems", "mysql"], '--systems: unknown system "mysql". Use some of echo,'],
 ])("rejects %j", async (args, message) => {
   const output = { print: () => undefined, progress: () => undefined };

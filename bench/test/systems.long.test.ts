@@ -5,7 +5,6 @@ import { describe, expect, it } from "vitest";
 import { BENCHMARKS } from "../src/benchmarks.js";
 import type { Connect } from "../src/load/client.js";
 import { run } from "../src/run.js";
-import { noStore } from "../src/systems/no-store/system.js";
 import { SYSTEMS } from "../src/systems/start.js";
 import { isInstalled, preload } from "../src/systems/system.js";
 import { Workspace } from "../src/workspace.js";
@@ -27,10 +26,8 @@ async function use(connect: Connect, key: string, canLose: boolean): Promise<voi
   await expect(client.write(key, value)).rejects.toThrow(Error);
 }
 
-/** They keep nothing that can be read. */
-const BARE = new Set(["echo", "messages", "store", "no-store", "replication"]);
-
-describe.each(SYSTEMS.filter(({ name }) => !BARE.has(name)))("$name", ({ name, needs, start }) => {
+// The echo keeps nothing that can be read.
+describe.each(SYSTEMS.filter(({ name }) => name !== "echo"))("$name", ({ name, needs, start }) => {
   it("keeps what it is given, and replaces only what was read", { timeout: 120_000 }, async () => {
     if (!isInstalled({ needs })) {
       console.log(`left out: ${name} is not installed`);
@@ -51,20 +48,6 @@ describe.each(SYSTEMS.filter(({ name }) => !BARE.has(name)))("$name", ({ name, n
     });
   });
 });
-
-it(
-  "servers without a store acknowledge an update, and keep nothing",
-  { timeout: 120_000 },
-  async () => {
-    await Workspace.use({}, async (workspace) => {
-      const { ways } = await noStore.start(workspace);
-      const client = await ways[0]!.connect(0);
-      await client.write("key", value);
-      expect(await client.read("key")).toBeUndefined();
-      await client.close();
-    });
-  },
-);
 
 it.each(BENCHMARKS.map(({ name }) => name))(
   "the benchmark %s runs, and no operation fails",

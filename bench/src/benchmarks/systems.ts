@@ -18,7 +18,7 @@ import { startSystems } from "../systems/start.js";
 export const systems: Benchmark = {
   name: "systems",
   title: "vclock and other systems",
-  method: `50 connections, each with one request under way. vclock is used through its SDK, unless a row says HTTP. CPU time is for one operation. \`vclock / this\` is how many times as many operations vclock does, with the closest guarantee that it has: the row \`compared with\`. It is the median of the ratios of all turns, so it can differ from the ratio of the two rows. At half load, operations start at random moments, at half the rate that the same system reached before, and latency counts from when an operation was due. There, vclock is meant to be faster than etcd.`,
+  method: `50 connections, each with one request under way. vclock is used through its SDK, unless a row says HTTP. CPU time is for one operation. \`vclock / this\` is how many times as many operations vclock does, with the closest guarantee that it has: the row \`compared with\`. It is the median of the ratios of all turns, so it can differ from the ratio of the two rows. At half load, operations start at random moments, at half the rate that the same system reached before, and latency counts from when an operation was due.`,
   run: (run) => compare(run, {}),
 };
 

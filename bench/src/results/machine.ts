@@ -39,7 +39,7 @@ export async function conditions(directory: string): Promise<Conditions> {
 }
 
 /** `undefined` outside a repository. */
-export function commitIn(folder: string): string | undefined {
+function commitIn(folder: string): string | undefined {
   const git = (...args: string[]): string | undefined => {
     const { status, stdout } = spawnSync("git", args, {
       cwd: folder,

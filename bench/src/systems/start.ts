@@ -7,28 +7,13 @@ import { Workload, type Load } from "../load/workload.js";
 import { couchdb } from "./couchdb.js";
 import { echo } from "./echo/system.js";
 import { etcd } from "./etcd/system.js";
-import { messages, store } from "./messages/system.js";
 import { nats } from "./nats.js";
-import { noStore } from "./no-store/system.js";
 import { pouchdb } from "./pouchdb/system.js";
 import { redis } from "./redis.js";
-import { replication } from "./replication/system.js";
 import { isInstalled, leftOut, preload, type System, type Way } from "./system.js";
 import { vclock } from "./vclock.js";
 
-export const SYSTEMS: readonly System[] = [
-  echo,
-  messages,
-  store,
-  noStore,
-  replication,
-  vclock,
-  etcd,
-  redis,
-  nats,
-  couchdb,
-  pouchdb,
-];
+export const SYSTEMS: readonly System[] = [echo, vclock, etcd, redis, nats, couchdb, pouchdb];
 
 export interface RunningWay extends Way {
   /** Process ids of the system's servers. */

@@ -1,7 +1,8 @@
 /**
  * vclock itself: servers as `vc serve` starts them, with their data on disk, used through the SDK.
  */
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
 import {
   connect,
   type Client,
@@ -14,7 +15,6 @@ import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, type Listening, type ServerProcess } from "@vclock/toolkit/server-process";
 import type { Connect, StoreClient, StoreRecord } from "../load/client.js";
 import type { Workspace } from "../workspace.js";
-import { THIS_BUILD, type Build } from "./build.js";
 import { httpWays } from "./vclock-http.js";
 import { packageVersion, preload, SERVERS, type System, type Way } from "./system.js";
 
@@ -43,6 +43,12 @@ export const vclock: System = {
   },
 };
 
+/** The built server: a process of its own cannot run TypeScript. */
+const SERVER_MAIN = join(
+  dirname(createRequire(import.meta.url).resolve("@vclock/server/package.json")),
+  "dist/main.js",
+);
+
 /** Longer than a stall that is worth measuring. */
 const TIMEOUT_MS = 30_000;
 
@@ -60,16 +66,13 @@ export class Cluster {
   readonly #workspace: Workspace;
   readonly #options: readonly ServerOptions[];
   readonly #credentials: Credentials;
-  readonly #build: Build;
   readonly #processes: ServerProcess[] = [];
 
   private constructor(
     workspace: Workspace,
     options: readonly ServerOptions[],
     credentials: Credentials,
-    build: Build,
   ) {
-    this.#build = build;
     this.#workspace = workspace;
     this.#options = options;
     this.#credentials = credentials;
@@ -88,7 +91,6 @@ export class Cluster {
     servers: number,
     options: Partial<ServerOptions> | OptionsOf = {},
     credentials: Credentials = {},
-    build: Build = THIS_BUILD,
   ): Promise<Cluster> {
     const ports = await freePorts(servers);
     const members = ports.map((port, at) => ({ name: `s${at + 1}`, host: LOOPBACK, port }));
@@ -103,7 +105,6 @@ export class Cluster {
         ...(typeof options === "function" ? options(member, at) : options),
       })),
       credentials,
-      build,
     );
     await Promise.all(members.map((_, at) => cluster.startServer(at)));
     await cluster.untilServing();
@@ -121,11 +122,7 @@ export class Cluster {
   /** Starts a server that was not started, or was stopped. Resolves when it listens. */
   async startServer(at: number): Promise<Listening> {
     const options = this.#options[at] as ServerOptions;
-    const [program, ...args] = serverCommand(
-      this.#build.main,
-      options,
-      this.#workspace.nodeOptions,
-    );
+    const [program, ...args] = serverCommand(SERVER_MAIN, options, this.#workspace.nodeOptions);
     const server = this.#workspace.start(options.name, program, args);
     this.#processes[at] = server;
     const listening = await server.started;
@@ -155,10 +152,7 @@ export class Cluster {
 
   /** Connections spread over the servers, for a load with this level of reads and updates. */
   connect(reads: Consistency, updates: Consistency = reads): Connect {
-    return connectTo(this.addresses, reads, updates, {
-      credentials: this.#credentials,
-      build: this.#build,
-    });
+    return connectTo(this.addresses, reads, updates, { credentials: this.#credentials });
   }
 
   /** Writes records, and waits until all servers have them. */
@@ -177,20 +171,19 @@ interface ClientSetup {
   readonly credentials?: Credentials;
   /** Whether clients are connected to all servers from the start. */
   readonly connectsToAll?: boolean;
-  readonly build?: Build;
 }
 
 export function connectTo(
   addresses: readonly string[],
   reads: Consistency,
   updates: Consistency,
-  { credentials = {}, connectsToAll = false, build = THIS_BUILD }: ClientSetup = {},
+  { credentials = {}, connectsToAll = false }: ClientSetup = {},
 ): Connect {
   return async (index) => {
     const first = index % addresses.length;
     const servers = [...addresses.slice(first), ...addresses.slice(0, first)];
     const agent = "vclock-bench";
-    const client = await build.connect({ servers, timeoutMs: TIMEOUT_MS, agent, ...credentials });
+    const client = await connect({ servers, timeoutMs: TIMEOUT_MS, agent, ...credentials });
     if (connectsToAll) await client.statusAll();
     return new VclockClient(client, reads, updates);
   };
