@@ -41,6 +41,7 @@ catalog:
   playwright-core: 1.65.1
   preact: 11.2.0
   publint: 0.3.25
+  recheck: 4.5.0
   reflect-metadata: 0.2.2
   rolldown: 1.2.19
   turbo: 2.11.11
@@ -51,6 +52,10 @@ catalog:
   vitest: 4.1.12
   yaml: 2.9.1
   zod: 4.6.7
+
+# recheck has a native program for most platforms and JavaScript for the others, so it needs no Java.
+ignoredOptionalDependencies:
+  - recheck-jar
 
 # Install scripts that may run. koffi, lmdb and msgpackr ship prebuilt binaries.
 allowBuilds:

@@ -73,7 +73,7 @@ export { packValue } from "./pack-value.js";
 export { hashOf, partOf } from "./part-of.js";
 export * from "./peer-messages.js";
 export { packedPulled, unpackContainer } from "./pulled-frame.js";
-export { repeatedField } from "./repeated-field.js";
+export { repeatedField, replaceNumbers } from "./json-text.js";
 export { scanStructure } from "./scan.js";
 export { needsFullRequest } from "./schema-client.js";
 export * from "./traced-event.js";

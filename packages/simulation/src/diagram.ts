@@ -150,7 +150,7 @@ class Pen {
   }
 }
 
-const NODE = /([A-Za-z0-9._-]+)~([A-Za-z0-9_-]+)/;
+const NODE = /(?<![A-Za-z0-9._-])([A-Za-z0-9._-]+)~([A-Za-z0-9_-]+)/;
 const NODES = new RegExp(NODE, "g");
 
 /** Equal texts in a row are counted, as in `durable ×3`. */

@@ -19,5 +19,5 @@ export function tiedCommand(program: string, args: readonly string[]): [string, 
 export function programVersion(name: string): string | undefined {
   const env = { ...process.env, PATH };
   const { error, stdout } = spawnSync(name, ["--version"], { env, encoding: "utf8" });
-  return error ? undefined : (/\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? "of unknown version");
+  return error ? undefined : (/(?<!\d)\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? "of unknown version");
 }

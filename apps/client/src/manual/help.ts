@@ -73,7 +73,7 @@ export default class VcHelp extends Help {
 
   /** oclif leaves blanks where a flag has no value or alternative: `[--parse ]`. */
   protected override formatCommand(command: Command.Loadable): string {
-    return super.formatCommand(command).replaceAll(/ +\]/g, "]");
+    return super.formatCommand(command).replaceAll(/(?<! ) +\]/g, "]");
   }
 
   private say(heading: string, rows: Rows): void {

@@ -197,7 +197,7 @@ export function clusterVariables({ env }: Call): readonly string[] {
  */
 export function withCommands(text: string, call: Call): string {
   return text.replaceAll(
-    /`vc ((?:(?:access|site) )?[a-z]+)([^`]*)`/g,
+    /`vc ((?:(?:access|site) )?[a-z]+)([^a-z`][^`]*|)`/g,
     (_, command: string, rest: string) => {
       const starts = command === "serve" ? startsFor(call, rest) : [];
       if (starts.length > 0) return startOfAll(starts);

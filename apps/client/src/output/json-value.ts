@@ -26,7 +26,9 @@ export const SPECIAL_FIELDS: SpecialFields = {
   $number: {
     takes: '"NaN", "Infinity", "-Infinity" or "-0"',
     read: (content) =>
-      /^(?:NaN|-?Infinity|-0)$/.test(String(content)) ? Number(content) : undefined,
+      typeof content === "string" && /^(?:NaN|-?Infinity|-0)$/.test(content)
+        ? Number(content)
+        : undefined,
   },
 };
 
@@ -86,10 +88,12 @@ function toBase64(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
 }
 
+const PADDING = /(?<!=)=+$/;
+
 /** The bytes; `undefined` if the text is not base64. */
 export function fromBase64(text: unknown): Uint8Array | undefined {
   if (typeof text !== "string") return undefined;
   const bytes = Buffer.from(text, "base64");
-  const isSame = bytes.toString("base64").replace(/=+$/, "") === text.replace(/=+$/, "");
+  const isSame = bytes.toString("base64").replace(PADDING, "") === text.replace(PADDING, "");
   return isSame ? new Uint8Array(bytes) : undefined;
 }

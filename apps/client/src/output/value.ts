@@ -1,7 +1,7 @@
 /**
  * Values as text for people, and as people give them.
  */
-import { repeatedField } from "@vclock/protocol";
+import { repeatedField, replaceNumbers } from "@vclock/protocol";
 import type { Data, Version } from "@vclock/sdk";
 import { byteCount, escapeControls, escapeInLine, shorten } from "@vclock/toolkit/text";
 
@@ -123,9 +123,8 @@ export function checkLossless(json: string): void {
     );
   }
   if (!/\d{16}|[eE]\+?\d{3}/.test(json)) return;
-  for (const [token] of json.matchAll(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g)) {
-    if (token.startsWith('"')) continue;
-    const isWhole = /^-?\d+$/.test(token);
+  replaceNumbers(json, (token) => {
+    const isWhole = /^-?\d+$/.test(token) && Number.isFinite(Number(token));
     if (isWhole && BigInt(token) !== BigInt(Number(token))) {
       throw new UsageError(
         `VALUE: the number ${shorten(token, 40)} would be rounded`,
@@ -138,5 +137,6 @@ export function checkLossless(json: string): void {
         'For infinity, write {"$number": "Infinity"}.',
       );
     }
-  }
+    return token;
+  });
 }

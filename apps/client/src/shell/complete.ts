@@ -14,7 +14,7 @@ export async function complete(
   line: string,
 ): Promise<[candidates: string[], replaced: string]> {
   const { commands, settings } = session;
-  const word = /\S*$/.exec(line)?.[0] ?? "";
+  const word = line.split(/\s/).at(-1) ?? "";
   const before = line.slice(0, line.length - word.length).trim();
   const startingWith = (words: readonly string[]): [string[], string] => [
     words.filter((each) => each.startsWith(word)).map((each) => `${each} `),

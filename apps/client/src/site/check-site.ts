@@ -179,7 +179,7 @@ function nats(told: readonly WorkerSite[]): Finding[] {
       // `retention` has reported it.
       .filter(({ code }) => code !== "old-snapshots" || !isOverdue(told))
       // Workers asked at different times.
-      .map((warning) => [warning.message.replace(/(?:\d+ )?entries/, ""), warning]),
+      .map((warning) => [warning.message.replace(/(?:\b\d+ )?entries/, ""), warning]),
   );
   if (warnings.size === 0) return [finding("nats", "ok", "NATS reports no problems")];
   return [...warnings.values()].map(({ message, hint }) =>

@@ -1,4 +1,5 @@
 /** Lines of a file that `vc import` reads, made of the lines of `/v1/changes`. */
+import { replaceNumbers } from "@vclock/protocol";
 
 export interface Line {
   readonly key: string;
@@ -29,16 +30,13 @@ const SPECIAL: ReadonlySet<string> = new Set([
   "$object",
 ]);
 
-/** Strings, and numbers outside of them. */
-const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
-
 /** Names a large integer, which `JSON.parse` would round. No value has this name. */
 const MARK = `integer ${Math.random()}`;
 
 /** Parses a change, so that its values are ready for the file. */
 export function parseChange(line: string): Change {
   const exact = /\d{16}/.test(line)
-    ? line.replaceAll(TOKENS, (token) => (isRounded(token) ? `{"${MARK}":"${token}"}` : token))
+    ? replaceNumbers(line, (token) => (isRounded(token) ? `{"${MARK}":"${token}"}` : token))
     : line;
   return JSON.parse(exact, (_, value: unknown) => {
     if (typeof value !== "object" || value === null || Array.isArray(value)) return value;

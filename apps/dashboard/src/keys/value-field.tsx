@@ -13,7 +13,7 @@ const TYPES: Readonly<Record<DraftType, string>> = {
 const NOTATION = /"\$(?:bigint|number|date|binary|object)"/;
 
 /** A text with several kinds of line breaks. */
-const MIXED = /^".*\\r.*"$/;
+const MIXED = /^(?=.*\\r)".*"$/;
 
 /** A value to edit, and its type. */
 export function ValueField({

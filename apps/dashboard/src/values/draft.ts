@@ -1,5 +1,5 @@
 /** Values as a person edits them: as a text that becomes a value of the same type again. */
-import { repeatedField } from "@vclock/protocol";
+import { repeatedField, replaceNumbers } from "@vclock/protocol";
 import type { RawValue } from "../api/types.js";
 import { fromBase64, fromHex, toBase64, toHex, toPlainText } from "./bytes.js";
 import { type Data, encode, type Json } from "./msgpack.js";
@@ -96,13 +96,12 @@ function parse(text: string): Data {
   if (repeated !== undefined) {
     throw new DraftError(`An object has the field ${JSON.stringify(repeated)} twice. Remove one.`);
   }
-  const numbers = text.replaceAll(/"(?:[^"\\]|\\.)*"/g, "").match(/-?\d[\d.eE+-]*/g) ?? [];
-  const inexact = numbers.find((number) => !isExact(number));
-  if (inexact !== undefined) {
+  replaceNumbers(text, (number) => {
+    if (isExact(number)) return number;
     throw new DraftError(
-      `The page would round ${inexact}. Write it as text, or up to 64 bits as {"$bigint": "${inexact}"}.`,
+      `The page would round ${number}. Write it as text, or up to 64 bits as {"$bigint": "${number}"}.`,
     );
-  }
+  });
   try {
     return fromJson(json);
   } catch (error) {

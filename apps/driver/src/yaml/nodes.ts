@@ -57,7 +57,7 @@ export function readYaml<T>(
   const source: Source = { file, document, lines, problems: [] };
   for (const error of document.errors) {
     const [message = ""] = error.message.split("\n");
-    record(source, error.pos[0], message.replace(/ at line \d+.*$/, ""));
+    record(source, error.pos[0], message.replace(/ at line \d.*/, ""));
   }
   visit(document, {
     Alias: (_, node) => record(source, node.range?.[0] ?? 0, "aliases are not supported"),

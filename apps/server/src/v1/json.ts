@@ -1,12 +1,10 @@
 /** JSON that keeps integers of 64 bits, which `JSON.parse` would round and `JSON.stringify` rejects. */
 import { randomUUID } from "node:crypto";
-import { repeatedField, utf8Length } from "@vclock/protocol";
+import { repeatedField, replaceNumbers, utf8Length } from "@vclock/protocol";
 import { PageError } from "../http/page-error.js";
 
 /** What may be a number that `JSON.parse` rounds. */
 const SUSPICIOUS = /\d{16}|\d[eE]\+?\d{3}/;
-/** Strings, and numbers outside of them. */
-const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 const INTEGER = /^-?[1-9]\d{15,}$/;
 const INTEGER_MIN = -(2n ** 63n);
 const INTEGER_MAX = 2n ** 64n - 1n;
@@ -21,16 +19,9 @@ const DEPTH_MAX = 128;
  * @throws PageError for what is not JSON, for repeated fields, for numbers that would be rounded, and for values that clients could not decode
  */
 export function parseJson(text: string): unknown {
-  const mark = SUSPICIOUS.test(text) ? randomUUID() : undefined;
-  const marked =
-    mark === undefined
-      ? text
-      : text.replaceAll(TOKENS, (token) =>
-          token.startsWith('"') || isExact(token) ? token : `"${mark}${token}"`,
-        );
   let value: unknown;
   try {
-    value = JSON.parse(marked);
+    value = JSON.parse(text);
   } catch {
     throw PageError.badRequest("The body is not valid JSON");
   }
@@ -40,7 +31,12 @@ export function parseJson(text: string): unknown {
     throw PageError.badRequest(`The JSON has the field ${name} twice in one object`);
   }
   check(value, 0, HALF_PAIR.test(text));
-  return mark === undefined ? value : withBigints(value, mark);
+  if (!SUSPICIOUS.test(text)) return value;
+  const mark = randomUUID();
+  const marked = replaceNumbers(text, (number) =>
+    isExact(number) ? number : `"${mark}${number}"`,
+  );
+  return marked === text ? value : withBigints(JSON.parse(marked), mark);
 }
 
 /** Writes JSON, with all digits of bigints. */
@@ -57,7 +53,7 @@ export function writeJson(value: unknown): string {
   }
 }
 
-/** Whether a number keeps its size, and all digits of an integer. What is not a number fails later. */
+/** Whether a number keeps its size, and all digits of an integer. */
 function isExact(token: string): boolean {
   const number = Number(token);
   if (!INTEGER.test(token)) return Math.abs(number) !== Number.POSITIVE_INFINITY;
@@ -73,7 +69,7 @@ function withBigints(value: unknown, mark: string): unknown {
 }
 
 function integer(digits: string): bigint {
-  const number = INTEGER.test(digits) ? BigInt(digits) : undefined;
+  const number = digits.length <= 20 && INTEGER.test(digits) ? BigInt(digits) : undefined;
   if (number !== undefined && number >= INTEGER_MIN && number <= INTEGER_MAX) return number;
   throw PageError.badRequest(`The number ${digits.slice(0, 40)} is too large. Send it as text`);
 }

@@ -41,7 +41,7 @@ export function themeRules(palette: Palette, scope = ""): string {
     ]),
     `.vc .name{fill:${onHost}}`,
   ];
-  return rules.map((rule) => rule.replaceAll(/(?<=^|,)(?=[^{]*\{)/g, scope)).join("\n");
+  return rules.map((rule) => rule.replaceAll(".vc ", `${scope}.vc `)).join("\n");
 }
 
 /** The style sheet of a drawing. */

@@ -131,7 +131,7 @@ export default class AccessAdd extends VcCommand {
 /** In other systems, an asterisk stands for any text. */
 function noteOn(permission: string, prefix: string): readonly string[] {
   if (!prefix.endsWith("*")) return [];
-  const word = shellWord(prefix.replace(/\*+$/, ""));
+  const word = shellWord(prefix.replace(/(?<!\*)\*+$/, ""));
   return [
     `${shellWord(prefix)} covers only keys with the asterisk in them. For all keys that begin with the text before it, use --${permission} ${word}.`,
   ];

@@ -44,7 +44,7 @@ export function parseEdn(text: string): readonly EdnValue[] {
   return new EdnParser(text).items("", 0);
 }
 
-const BLANK = /(?:[\s,]+|;.*)*/y;
+const BLANK = /[\s,]*(?:;.*(?!.)[\s,]*)*/y;
 /** A string, a character, the beginning of a set or discard, a bracket, or anything else up to the next delimiter. */
 const TOKEN = /"[^"\\]*(?:\\[^][^"\\]*)*"|\\(?:\w+|[^])|#[{_]|[()[\]{}]|[^\s,"()[\]{};]+/y;
 const CLOSING = new Map([

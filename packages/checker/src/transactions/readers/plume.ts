@@ -11,8 +11,7 @@ import { TransactionSyntaxError } from "../errors.js";
 import type { TransactionHistory, TransactionOperation } from "../history.js";
 import { HistoryBuilder, linesOf, match, operationOn, wholeNumber } from "./builder.js";
 
-const OPERATION =
-  /^([rw])\(\s*([^,()]+?)\s*,\s*([+-]?\d{1,40})\s*,\s*([^,()]+?)\s*,\s*([^,()]+?)\s*\)$/;
+const OPERATION = /^([rw])\(([^,()]+),\s*([+-]?\d{1,40})\s*,([^,()]+),([^,()]+)\)$/;
 
 export function isPlumeLine(line: string): boolean {
   return match(OPERATION, line) !== null;
@@ -26,7 +25,9 @@ export function readPlume(text: string): TransactionHistory {
     const parts = match(OPERATION, content);
     if (parts === null)
       throw new TransactionSyntaxError(line, "neither r(key,value,session,transaction) nor w(…)");
-    const [, kind, key = "", digits = "", session = "", transaction = ""] = parts;
+    const [, kind, key = "", digits = "", session = "", transaction = ""] = parts.map((part) =>
+      part.trim(),
+    );
     const value = wholeNumber(digits);
     if (kind === "w" && value === 0) continue;
     const isAborted = transaction === "-1";

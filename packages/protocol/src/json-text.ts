@@ -1,3 +1,5 @@
+/** Finds in a JSON text what `JSON.parse` would lose. Strings are skipped by hand: a pattern for them overflows the stack on long ones. */
+
 /** All that matters outside of strings. */
 const MARK = /["{}[\],]/g;
 
@@ -37,6 +39,30 @@ export function repeatedField(json: string): string | undefined {
     }
   }
   return undefined;
+}
+
+/**
+ * Replaces the numbers in a JSON text, but not the digits in its strings. O(length), even if the text is not valid JSON.
+ *
+ * @example
+ * replaceNumbers('[1, "2"]', (number) => `${number}0`) //=> '[10, "2"]'
+ */
+export function replaceNumbers(json: string, replace: (number: string) => string): string {
+  const start = /"|-?\d[\d.eE+-]*/g;
+  let replaced = "";
+  let copied = 0;
+  for (let found = start.exec(json); found !== null; found = start.exec(json)) {
+    const [token] = found;
+    if (token === '"') {
+      start.lastIndex = endOfString(json, start.lastIndex);
+      continue;
+    }
+    const other = replace(token);
+    if (other === token) continue;
+    replaced += json.slice(copied, found.index) + other;
+    copied = start.lastIndex;
+  }
+  return replaced + json.slice(copied);
 }
 
 /** @returns the position behind the closing quote */

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { repeatedField } from "./repeated-field.js";
+import { repeatedField, replaceNumbers } from "./json-text.js";
 
 describe("a repeated field", () => {
   it.each([
@@ -16,5 +16,20 @@ describe("a repeated field", () => {
 
   it("is in no JSON that JSON.stringify writes", () => {
     fc.assert(fc.property(fc.json(), (json) => repeatedField(json) === undefined));
+  });
+});
+
+describe("replacing numbers", () => {
+  it("changes the numbers that JSON.parse finds, and nothing else", () => {
+    fc.assert(
+      fc.property(fc.json(), (json) => {
+        const expected = JSON.parse(json, (_, part) => (typeof part === "number" ? 7 : part));
+        expect(JSON.parse(replaceNumbers(json, () => "7"))).toEqual(expected);
+      }),
+    );
+  });
+
+  it("leaves a string without its end alone", () => {
+    expect(replaceNumbers(String.raw`[1,"\"2`, () => "7")).toBe(String.raw`[7,"\"2`);
   });
 });
