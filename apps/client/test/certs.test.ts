@@ -61,6 +61,14 @@ it("makes an authority, and a pair for each server and for clients", async () =>
   expect(readdirSync(dir).filter((name) => name.endsWith(".lock"))).toEqual([]);
 });
 
+it("adds allowed hosts to each server's certificate, but never another server's name", async () => {
+  const more = ["--allow-host", "kv.example", "{name}.pods.example", "B"];
+  await runJson(["certs init", "--dir", dir, ...more], { VC_SERVERS: "a=x:1,b=y:1" });
+  expect(hosts("a")).toMatch(/^DNS:a, DNS:x, DNS:kv.example, DNS:a.pods.example, DNS:localhost,/);
+  expect(hosts("b")).toMatch(/^DNS:b, DNS:y, DNS:kv.example, DNS:b.pods.example, DNS:localhost,/);
+  expect(hosts("client")).toBe("DNS:client");
+});
+
 it("renews certificates of the same authority, with new servers and hosts", async () => {
   await init();
   const before = contents();

@@ -33,6 +33,8 @@ interface Answer {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
+/** Load balancers check these with any `Host`, or with none. They show no data. */
+const HEALTH_PATHS: ReadonlySet<string> = new Set(["/healthz", "/readyz"]);
 const CONNECTIONS_MAX = 1_024;
 /** Connections that have sent nothing yet. */
 const STRANGERS_MAX = 64;
@@ -172,7 +174,7 @@ export class Admin {
       return { ...text(405, "GET and HEAD only"), headers: { allow: "GET, HEAD" } };
     }
     const [path = "/"] = url.split("?");
-    this.#parts.page.gate.check(request, `GET ${path}`);
+    if (!HEALTH_PATHS.has(path)) this.#parts.page.gate.check(request, `GET ${path}`);
     if (path === "/v1/backup") {
       await this.#backup.answer(request, response);
       return undefined;

@@ -16,6 +16,11 @@ export function text(value: unknown, field: string): string {
   return value;
 }
 
+/** Whether this is a name as in DNS, without scheme, port or wildcard. */
+export function isHostName(name: string): boolean {
+  return /^\w[\w.-]{0,253}$/.test(name);
+}
+
 /** Accepts the number of a port; 0 stands for any free port. */
 export function port(value: unknown, field: string): number {
   if (!Number.isInteger(value) || Number(value) < 0 || Number(value) > 65_535) {

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { DEFAULT_TUNING, MERGE_RULES, type MergeRules, type Tuning } from "@vclock/replica";
-import { oneOf, port, record, text } from "./checks.js";
+import { isHostName, oneOf, port, record, text } from "./checks.js";
 import { InvalidOptionsError } from "./errors.js";
 import { checkLimits, type Limits } from "./limits.js";
 import { LOG_LEVELS, type Log, type LogFormat, type LogLevel } from "./log.js";
@@ -72,6 +72,11 @@ export interface ServerOptions {
   /** Web pages of these origins may use the HTTP API, such as `https://app.example`. Default: none but the server's own page. */
   readonly allowedOrigins?: readonly string[];
   /**
+   * More names by which clients may call the HTTP port, such as that of a load balancer. It always accepts IP addresses, `localhost`, the
+   * members' hosts and the names in the server's certificate.
+   */
+  readonly allowedHosts?: readonly string[];
+  /**
    * Also accepts connections without TLS, and servers that do not prove who they are: while you protect a running cluster,
    * server by server.
    */
@@ -104,6 +109,7 @@ export interface Settings {
   readonly clusterSecretFile: string | undefined;
   readonly accessFile: string | undefined;
   readonly allowedOrigins: readonly string[];
+  readonly allowedHosts: readonly string[];
   readonly allowUnprotected: boolean;
   readonly mergeRules: MergeRules;
   readonly site: SiteSettings | undefined;
@@ -127,6 +133,7 @@ const FIELDS: ReadonlySet<string> = new Set<keyof ServerOptions>([
   "clusterSecretFile",
   "accessFile",
   "allowedOrigins",
+  "allowedHosts",
   "allowUnprotected",
   "mergeRules",
   "site",
@@ -183,6 +190,7 @@ export function checkOptions(options: ServerOptions): Settings {
     clusterSecretFile: path(options.clusterSecretFile, "clusterSecretFile"),
     accessFile: path(options.accessFile, "accessFile"),
     allowedOrigins: checkOrigins(options.allowedOrigins ?? []),
+    allowedHosts: checkHosts(options.allowedHosts ?? []),
     allowUnprotected: options.allowUnprotected === true,
     mergeRules: checkMergeRules(options.mergeRules ?? {}),
     site: options.site === undefined ? undefined : checkSite(options.site, members.length),
@@ -253,6 +261,16 @@ function checkOrigins(given: unknown): readonly string[] {
     }
     throw new InvalidOptionsError(
       `allowedOrigins: ${JSON.stringify(origin)} is not an origin such as https://app.example`,
+    );
+  });
+}
+
+function checkHosts(given: unknown): readonly string[] {
+  if (!Array.isArray(given)) throw new InvalidOptionsError("allowedHosts: not an array");
+  return given.map((host: unknown) => {
+    if (typeof host === "string" && isHostName(host)) return host;
+    throw new InvalidOptionsError(
+      `allowedHosts: ${JSON.stringify(host)} is not a host name such as kv.example`,
     );
   });
 }

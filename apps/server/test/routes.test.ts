@@ -116,12 +116,12 @@ describe("each route and each role", () => {
     }
   });
 
-  it("rejects names of other hosts everywhere", async () => {
+  it("rejects names of other hosts everywhere but in health checks", async () => {
     const server = await alone();
     for (const route of [...Object.keys(ROUTE_NEEDS), "GET /", "GET /nothing"]) {
       expect([route, await statusOf(server, route, { host: "rebind.example" })]).toEqual([
         route,
-        403,
+        route === "GET /healthz" || route === "GET /readyz" ? 200 : 403,
       ]);
     }
   });

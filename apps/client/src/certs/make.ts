@@ -38,11 +38,13 @@ export interface Certificates {
 /**
  * Keeps the authority in `dir`, or creates one. Makes new certificates for the servers, and one for clients.
  *
+ * @param moreHostsOf further host names of a server
  * @throws ConfigError if the folder has files that would be lost, or an authority that cannot sign
  */
 export async function makeCertificates(
   dir: string,
   servers: readonly ServerAddress[],
+  moreHostsOf: (server: string) => readonly string[],
 ): Promise<Certificates> {
   for (const { name } of servers) {
     if (!["ca", CLIENT].includes(name.toLowerCase())) continue;
@@ -58,7 +60,7 @@ export async function makeCertificates(
   const next = await NextFile.open(paths.cert);
   try {
     const present = readAuthority(dir);
-    const subjects = subjectsIn(dir, servers, present);
+    const subjects = subjectsIn(dir, servers, moreHostsOf, present);
     const authority = present ?? (await createAuthority("vclock authority", AUTHORITY_DAYS));
     const days = Math.min(DAYS_MAX, Math.floor((endOf(authority) - Date.now()) / DAY_MS));
     const issued = await Promise.all(
@@ -97,15 +99,19 @@ type Named = Required<Omit<Subject, "days">>;
 function subjectsIn(
   dir: string,
   servers: readonly ServerAddress[],
+  moreHostsOf: (server: string) => readonly string[],
   authority: Issued | undefined,
 ): readonly Named[] {
+  // With the name of another server in its certificate, a server could pass for that one.
+  const names = new Set(servers.map(({ name }) => name.toLowerCase()));
+  const more = (name: string) => moreHostsOf(name).filter((host) => !names.has(host.toLowerCase()));
   const subject = (name: string, role: Subject["role"], hosts: readonly string[]): Named => {
     const all = new Set([...hosts, ...hostsOf(dir, name, authority)]);
     all.delete(name);
     return { name, role, hosts: [...all] };
   };
   return [
-    ...servers.map(({ name, host }) => subject(name, "server", [host, ...LOCAL])),
+    ...servers.map(({ name, host }) => subject(name, "server", [host, ...more(name), ...LOCAL])),
     subject(CLIENT, "client", []),
   ];
 }

@@ -29,6 +29,7 @@ export interface FileSettings {
   readonly clusterSecretFile?: string;
   readonly accessFile?: string;
   readonly allowUnprotected?: boolean;
+  readonly allowedHosts?: readonly string[];
   readonly token?: string;
   readonly tokenFile?: string;
 }
@@ -63,6 +64,7 @@ const FIELDS = [
   ...FILE_FIELDS,
   "token",
   "allowUnprotected",
+  "allowedHosts",
 ];
 
 /** The path of the nearest config file at or above `dir`. */
@@ -99,7 +101,7 @@ export function readConfigFile(path: string): FileSettings {
       `The fields are ${list(FIELDS)}.`,
     );
   }
-  const { servers, server, timeoutMs, allowUnprotected } = parsed;
+  const { servers, server, timeoutMs, allowUnprotected, allowedHosts } = parsed;
   const texts = TEXTS.map((field) => optional(field, parsed[field], isString, path, "a string"));
   return {
     ...Object.assign({}, ...texts),
@@ -119,6 +121,7 @@ export function readConfigFile(path: string): FileSettings {
       path,
       "true or false",
     ),
+    ...optional("allowedHosts", allowedHosts, isStrings, path, "an array of strings"),
   };
 }
 
@@ -176,6 +179,10 @@ function optional<K extends string, T>(
 
 function isString(value: unknown): value is string {
   return typeof value === "string";
+}
+
+function isStrings(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every(isString);
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

@@ -32,6 +32,7 @@ export interface ClusterFlags {
   readonly "cluster-secret-file"?: string | undefined;
   readonly "access-file"?: string | undefined;
   readonly "allow-unprotected"?: boolean | undefined;
+  readonly "allow-host"?: readonly string[] | undefined;
   readonly "token-file"?: string | undefined;
 }
 
@@ -79,6 +80,12 @@ export function pickFrom(
   };
 }
 
+const IRREGULAR_FLAGS: Partial<Record<keyof FileSettings, Source>> = {
+  servers: "--hosts and --ports",
+  timeoutMs: "--timeout",
+  allowedHosts: "--allow-host",
+};
+
 function flagLayer(flags: ClusterFlags): Layer {
   const { hosts, ports, cluster, server, consistency, timeout, data } = flags;
   return {
@@ -92,11 +99,9 @@ function flagLayer(flags: ClusterFlags): Layer {
       timeoutMs: timeout === undefined ? undefined : Number(timeout || Number.NaN),
       ...fileValues((field) => flags[FILE_FLAGS[field]]),
       allowUnprotected: flags["allow-unprotected"] || undefined,
+      allowedHosts: flags["allow-host"],
     },
-    source: (field) =>
-      field === "servers"
-        ? "--hosts and --ports"
-        : `--${field === "timeoutMs" ? "timeout" : flagOf(field)}`,
+    source: (field) => IRREGULAR_FLAGS[field] ?? `--${flagOf(field)}`,
   };
 }
 
@@ -114,6 +119,9 @@ function envLayer(env: Readonly<Record<string, string | undefined>>): Layer {
       ...fileValues((field) => nonEmpty(env[variableOf(field)])),
       token: nonEmpty(env["VC_TOKEN"]),
       allowUnprotected: isOn(nonEmpty(env["VC_ALLOW_UNPROTECTED"])),
+      allowedHosts: nonEmpty(env["VC_ALLOWED_HOSTS"])
+        ?.split(",")
+        .map((host) => host.trim()),
     },
     source: variableOf,
   };

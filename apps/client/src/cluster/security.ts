@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import { ConfigError } from "../errors.js";
 import type { Source } from "./address.js";
 import { isSystem, type FileField } from "./config-file.js";
-import type { Pick } from "./layers.js";
+import type { Pick, Picked } from "./layers.js";
 
 /** A file, and the setting that names it. */
 export interface NamedFile {
@@ -36,6 +36,8 @@ export interface Security {
   readonly clusterSecretFile: NamedFile | undefined;
   readonly accessFile: NamedFile | undefined;
   readonly allowUnprotected: boolean;
+  /** More names of the servers. Each may have `{name}` in it: see {@link allowedHostsOf}. */
+  readonly allowedHosts?: readonly string[] | undefined;
   readonly token: TokenSetting | undefined;
 }
 
@@ -68,6 +70,7 @@ export function securityOf(pick: Pick, dir: string): Security {
     clusterSecretFile: file("clusterSecretFile"),
     accessFile: file("accessFile"),
     allowUnprotected: pick("allowUnprotected")?.value ?? false,
+    allowedHosts: checkHosts(pick("allowedHosts")),
     token:
       token === undefined
         ? undefined
@@ -75,6 +78,22 @@ export function securityOf(pick: Pick, dir: string): Security {
           ? { type: "text", text: token.value, source: token.source }
           : { type: "file", path: resolve(dir, token.value), source: token.source },
   };
+}
+
+const HOST_NAME = /^\w[\w.-]{0,253}$/;
+
+function checkHosts(picked: Picked<"allowedHosts"> | undefined): readonly string[] | undefined {
+  const wrong = picked?.value.find((host) => !HOST_NAME.test(host.replaceAll("{name}", "s1")));
+  if (wrong === undefined) return picked?.value;
+  throw new ConfigError(
+    `${picked?.source}: ${JSON.stringify(wrong)} is not a host name`,
+    "Give each name in full, without scheme and port, such as kv.example.",
+  );
+}
+
+/** The names by which clients may call one server, beside its host. */
+export function allowedHostsOf({ allowedHosts = [] }: Security, name: string): readonly string[] {
+  return allowedHosts.map((host) => host.replaceAll("{name}", name));
 }
 
 /** Whether the servers may have users with few permissions, of which this may be one. */

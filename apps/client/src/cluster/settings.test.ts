@@ -177,6 +177,8 @@ describe("an invalid setting is rejected, and the error names its place", () => 
     [{ "tls-key": "a.key" }, {}, /--tls-key also needs the certificate/],
     [{}, { VC_TLS_CERT: "a.crt" }, /VC_TLS_CERT also needs the key/],
     [{ "tls-ca": "" }, {}, /--tls-ca: the name of the file is empty/],
+    [{ "allow-host": ["kv.example:443"] }, {}, /--allow-host: "kv.example:443" is not a host name/],
+    [{}, { VC_ALLOWED_HOSTS: "a,*" }, /VC_ALLOWED_HOSTS: "\*" is not a host name/],
     [{}, { VC_ALLOW_UNPROTECTED: "maybe" }, /VC_ALLOW_UNPROTECTED: "maybe" is not 1 or 0/],
     [{ config: "missing.json" }, {}, /missing\.json: the config file does not exist/],
   ])("%j %j", (flags, env, message) => {
@@ -193,6 +195,8 @@ describe("an invalid setting is rejected, and the error names its place", () => 
     [{ timeoutMs: "1" }, /vclock\.json: timeoutMs: not a number/],
     [{ cluster: 1 }, /vclock\.json: cluster: not a string/],
     [{ tlsCa: true }, /vclock\.json: tlsCa: not a string/],
+    [{ allowedHosts: "lb" }, /vclock\.json: allowedHosts: not an array of strings/],
+    [{ allowedHosts: ["http://lb"] }, /vclock\.json: allowedHosts: "http:..lb" is not a host name/],
     [{ allowUnprotected: "yes" }, /vclock\.json: allowUnprotected: not true or false/],
   ])("config file %j", (content, message) => {
     writeConfig("vclock.json", content);

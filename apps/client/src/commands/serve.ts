@@ -107,6 +107,13 @@ export default class Serve extends VcCommand {
       description:
         "also accept connections without TLS, and servers without a secret or certificate: only while you protect a running cluster",
     }),
+    "allow-host": Flags.string({
+      multiple: true,
+      helpGroup: "SECURITY",
+      helpValue: "HOST",
+      description:
+        "also accept HTTP requests for this host name, such as that of a load balancer [default: IP addresses, localhost, the servers' hosts and the names in the certificate]",
+    }),
     "allow-origin": Flags.string({
       multiple: true,
       helpGroup: "SECURITY",

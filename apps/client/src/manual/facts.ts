@@ -35,6 +35,7 @@ export const VARIABLES = [
       "files that protect the servers of vc serve, like --cluster-secret-file and --access-file",
   },
   { name: "VC_ALLOW_UNPROTECTED", about: "1 has the effect of --allow-unprotected" },
+  { name: "VC_ALLOWED_HOSTS", about: "host names, separated by commas, like --allow-host" },
 ] as const satisfies readonly Entry[];
 
 /** Variables that are not only for `vc`. */
@@ -52,7 +53,7 @@ export const FILES: readonly Entry[] = [
   {
     name: "vclock.json, .config/vclock.json",
     about:
-      'the config file, in the current folder or the nearest one above that has either. It is a JSON object with the optional fields cluster, servers, server, consistency, timeoutMs, data, tlsCert, tlsKey, tlsCa, clusterSecretFile, accessFile, allowUnprotected, tokenFile and token. servers is a list of "host:port", "name=host:port" or {"name", "host", "port"}. data is the folder for vc serve. Paths are relative to the file. A flag overrides a variable, and a variable overrides the file. vc doctor shows which file is used',
+      'the config file, in the current folder or the nearest one above that has either. It is a JSON object with the optional fields cluster, servers, server, consistency, timeoutMs, data, tlsCert, tlsKey, tlsCa, clusterSecretFile, accessFile, allowUnprotected, allowedHosts, tokenFile and token. servers is a list of "host:port", "name=host:port" or {"name", "host", "port"}. data is the folder for vc serve. Paths are relative to the file. A flag overrides a variable, and a variable overrides the file. vc doctor shows which file is used',
   },
   {
     name: ".vclock/NAME",

@@ -98,7 +98,7 @@ export const TAKEN_OVER: Readonly<
 /** Never the token itself: it would be on the screen, and in the history of a shell. */
 const CLUSTER_VARIABLES = ["VC_SERVERS", "VC_CLUSTER"];
 const FILE_VARIABLES = ["VC_CONFIG", "VC_TLS_CA", "VC_TLS_CERT", "VC_TLS_KEY", "VC_TOKEN_FILE"];
-const SERVE_VARIABLES = ["VC_CLUSTER_SECRET_FILE", "VC_ACCESS_FILE"];
+const SERVE_VARIABLES = ["VC_CLUSTER_SECRET_FILE", "VC_ACCESS_FILE", "VC_ALLOWED_HOSTS"];
 const FILE_FLAG =
   /^--(?:config|tls-ca|tls-cert|tls-key|token-file|cluster-secret-file|access-file|nats-creds)$/;
 

@@ -7,14 +7,14 @@ import { count } from "@vclock/toolkit/text";
 import { checkClusterSecret } from "../cluster/cluster-secret.js";
 import { readTls } from "../cluster/credentials.js";
 import { howToRenew } from "../cluster/new-certificates.js";
-import { fileOf, type Security } from "../cluster/security.js";
+import { allowedHostsOf, fileOf, type Security } from "../cluster/security.js";
 import { ConfigError } from "../errors.js";
 import { protectionLine } from "../output/protection-line.js";
 import { readUsers } from "./users.js";
 
 type Protection = Pick<
   ServerOptions,
-  "tls" | "clusterSecretFile" | "accessFile" | "allowUnprotected"
+  "tls" | "clusterSecretFile" | "accessFile" | "allowUnprotected" | "allowedHosts"
 >;
 
 /**
@@ -24,11 +24,13 @@ type Protection = Pick<
  */
 export function protectionOf(security: Security, name: string): Protection {
   const { tls, clusterSecretFile, accessFile, allowUnprotected } = security;
+  const allowedHosts = allowedHostsOf(security, name);
   return {
     ...(tls === undefined ? {} : { tls: tlsOf(tls, name) }),
     ...(clusterSecretFile === undefined ? {} : { clusterSecretFile: clusterSecretFile.path }),
     ...(accessFile === undefined ? {} : { accessFile: accessFile.path }),
     ...(allowUnprotected ? { allowUnprotected } : {}),
+    ...(allowedHosts.length === 0 ? {} : { allowedHosts }),
   };
 }
 

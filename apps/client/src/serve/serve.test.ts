@@ -62,6 +62,14 @@ describe("the plan", () => {
     }
   });
 
+  it("gives each server the allowed hosts of the flag, or else of the variable", () => {
+    const env = { VC_ALLOWED_HOSTS: "kv.example, {name}.kv.example" };
+    const hostsOf = (given: object) =>
+      planServers(resolveSettings(given, env, "/"), flags)[1]?.options.allowedHosts;
+    expect(hostsOf({})).toEqual(["kv.example", "s2.kv.example"]);
+    expect(hostsOf({ "allow-host": ["lb"] })).toEqual(["lb"]);
+  });
+
   it("has merge rules by prefix", () => {
     const rulesOf = (...merge: string[]) =>
       planServers(settings, { ...flags, merge })[0]?.options.mergeRules;

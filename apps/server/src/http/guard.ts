@@ -2,11 +2,14 @@
  * Rejects requests from the pages of other sites.
  *
  * Without an access file, the port is protected by listening on loopback only. But a browser on this machine could send requests
- * for any page that it has open. So a request must name this server by an address or a configured name (which prevents DNS
- * rebinding), must not come from another origin, and needs a header for changes that pages of other origins cannot send.
+ * for any page that it has open. So a request must name this server by an address, a configured name or a name in its certificate
+ * (which prevents DNS rebinding), must not come from another origin, and needs a header for changes that pages of other origins cannot send.
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
+import { isHostName } from "../checks.js";
+import type { Settings } from "../options.js";
+import type { Certificates } from "../trust/tls.js";
 import { PageError } from "./page-error.js";
 
 /** What the page, and other servers, send along with every request that changes something. */
@@ -15,14 +18,14 @@ export const PAGE_HEADER = "x-vclock-page";
 export class Guard {
   readonly #names: ReadonlySet<string>;
   readonly #origins: ReadonlySet<string>;
+  readonly #certificates: Certificates | undefined;
 
-  /**
-   * @param names the hosts that this server and its members are configured with
-   * @param origins whose pages may use the public API
-   */
-  constructor(names: Iterable<string>, origins: Iterable<string> = []) {
-    this.#names = new Set(Array.from(names, (name) => name.toLowerCase()));
-    this.#origins = new Set(origins);
+  constructor(settings: Settings, certificates: Certificates | undefined) {
+    const { members, listen, admin = listen, allowedHosts, allowedOrigins } = settings;
+    const hosts = [...members, listen, admin].map(({ host }) => host);
+    this.#names = new Set([...hosts, ...allowedHosts].map(normalised));
+    this.#origins = new Set(allowedOrigins);
+    this.#certificates = certificates;
   }
 
   /** Whether pages of this origin may use the public API. */
@@ -42,9 +45,8 @@ export class Guard {
   }
 
   /** For the page itself, to which a link may lead. @throws PageError unless it was called by a name of this server's */
-  checkVisit({ host }: IncomingHttpHeaders): void {
-    if (host !== undefined && this.#isOurs(hostName(host))) return;
-    throw forbidden(`Unknown host ${host ?? ""}. Use the address of this server`);
+  checkVisit({ host = "" }: IncomingHttpHeaders): void {
+    this.#checkHost(host);
   }
 
   /** @throws PageError unless the request may read */
@@ -55,9 +57,16 @@ export class Guard {
       throw forbidden("requests from other sites are rejected");
     }
     const { origin } = headers;
-    if (origin !== undefined && originHost(origin) !== headers.host?.toLowerCase()) {
+    if (origin === undefined) return;
+    const host = originHost(origin);
+    if (host === headers.host?.toLowerCase()) return;
+    // A proxy may have replaced `Host`. The browser still shows that the request goes to the origin of its page: it says so, or it
+    // lets the page set our header. The origin then is the name by which this server was called.
+    const isSameOrigin = site === "same-origin" || headers[PAGE_HEADER] !== undefined;
+    if (host === undefined || !isSameOrigin) {
       throw forbidden("requests from other origins are rejected");
     }
+    this.#checkHost(host);
   }
 
   /** @throws PageError unless the request may change something */
@@ -70,9 +79,15 @@ export class Guard {
     }
   }
 
-  #isOurs(name: string): boolean {
+  #checkHost(host: string): void {
+    const name = hostName(host);
     const isLocal = name === "localhost" || name.endsWith(".localhost");
-    return isLocal || isIP(name) !== 0 || this.#names.has(name);
+    if (isLocal || isIP(name) !== 0 || this.#names.has(name)) return;
+    if (!isHostName(name)) throw forbidden("The header Host is missing or invalid");
+    if (this.#certificates?.isFor(name) === true) return;
+    throw forbidden(
+      `Unknown host ${name}. Use the address of this server, or start it with --allow-host ${name}`,
+    );
   }
 }
 
@@ -83,7 +98,12 @@ function forbidden(message: string): PageError {
 /** Without port and brackets. */
 function hostName(host: string): string {
   const bare = host.startsWith("[") ? host.slice(1, host.indexOf("]")) : host.replace(/:\d*$/, "");
-  return bare.toLowerCase();
+  return normalised(bare);
+}
+
+/** In lower case, and without the dot that may end a full name. */
+function normalised(name: string): string {
+  return name.toLowerCase().replace(/\.$/, "");
 }
 
 function originHost(origin: string): string | undefined {

@@ -2,6 +2,12 @@
 import type { ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
 
+/** Asks proxies to pass on each line at once: nginx would buffer the response, and others would compress it. */
+export const UNBUFFERED = {
+  "cache-control": "no-store, no-transform",
+  "x-accel-buffering": "no",
+} as const;
+
 export class Stream {
   readonly #over = new AbortController();
 

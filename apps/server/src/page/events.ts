@@ -7,7 +7,7 @@ import type { ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
 import { isAllowed } from "../access/rules.js";
 import { PageError } from "../http/page-error.js";
-import { Stream } from "../http/stream.js";
+import { Stream, UNBUFFERED } from "../http/stream.js";
 import { type Api, type TraceDocument, type TraceQuery, visibleTrace } from "./api.js";
 import type { Members } from "./members.js";
 import type { Neighbour, Neighbours } from "./neighbours.js";
@@ -44,7 +44,8 @@ export class EventStreams {
     if (this.#open.size >= STREAMS_MAX) {
       throw new PageError(503, "overloaded", `${STREAMS_MAX} pages are open. Close one first`);
     }
-    response.writeHead(200, { ...headers, "content-type": "text/event-stream; charset=utf-8" });
+    const type = { "content-type": "text/event-stream; charset=utf-8" };
+    response.writeHead(200, { ...headers, ...UNBUFFERED, ...type });
     response.write(`retry: ${AGAIN_MS}\n\n`);
     const stream = new NewsStream(asker, response);
     this.#open.add(stream);

@@ -75,12 +75,8 @@ export class Page {
 
   constructor(parts: PageParts) {
     const { settings, access, trust, status, site, workers, put, traces, metrics } = parts;
-    const { name, cluster, admin, listen, tuning, playground, mergeRules } = settings;
-    const hosts = [...settings.members.map(({ host }) => host), listen.host];
-    this.#guard = new Guard(
-      admin === undefined ? hosts : [...hosts, admin.host],
-      settings.allowedOrigins,
-    );
+    const { name, cluster, tuning, playground, mergeRules } = settings;
+    this.#guard = new Guard(settings, trust.certificates);
     this.gate = new Gate(this.#guard, access);
     this.client = new LocalClient(put, metrics);
     const neighbours = new Neighbours(settings.members, name, trust);

@@ -28,6 +28,8 @@ const SERVER_PURPOSE = "1.3.6.1.5.5.7.3.1";
 
 export class Certificates {
   readonly #files: WatchedFiles<Pems>;
+  /** Parsing takes longer than answering a request. */
+  #parsed: { readonly pem: string; readonly own: X509Certificate } | undefined;
 
   /**
    * @param provenName set if other servers recognise this one by its certificate, which then must be for this name
@@ -69,6 +71,13 @@ export class Certificates {
         return new Error(`its certificate is not for the name ${name}`);
       },
     };
+  }
+
+  /** Whether this server's certificate is for a host name. */
+  isFor(host: string): boolean {
+    const pem = this.#files.value.cert;
+    if (this.#parsed?.pem !== pem) this.#parsed = { pem, own: new X509Certificate(pem) };
+    return this.#parsed.own.checkHost(host) !== undefined;
   }
 
   /** Calls back after each change. */

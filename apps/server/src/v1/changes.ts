@@ -4,7 +4,7 @@ import type { ChangesReply } from "@vclock/protocol";
 import type { Access, Asker } from "../access/access.js";
 import { optionalText } from "../http/input.js";
 import { PageError } from "../http/page-error.js";
-import { Stream } from "../http/stream.js";
+import { Stream, UNBUFFERED } from "../http/stream.js";
 import type { ApiParts, Call } from "./call.js";
 import { accepts } from "./content.js";
 import { type VersionDocument, versionDocument } from "./documents.js";
@@ -54,8 +54,7 @@ export class Changes {
     const resumed = request.headers["last-event-id"];
     const position = new Position(sinceOf(resumed ?? query["since"]), sessionIn(request));
     response.setHeader("content-type", `${isEvents ? EVENTS : LINES}; charset=utf-8`);
-    // Asks proxies such as nginx to pass on each line at once.
-    response.setHeader("x-accel-buffering", "no");
+    for (const [name, value] of Object.entries(UNBUFFERED)) response.setHeader(name, value);
     if (request.method === "HEAD") {
       response.end();
       return;

@@ -28,14 +28,14 @@ export class TestAuthority {
     return join(this.#dir, file);
   }
 
-  issue(name: string, role: "server" | "client" = "client"): Promise<Issued> {
-    const hosts = role === "server" ? ["localhost", "127.0.0.1"] : [];
+  issue(name: string, role: "server" | "client" = "client", more: string[] = []): Promise<Issued> {
+    const hosts = role === "server" ? ["localhost", "127.0.0.1", ...more] : [];
     return issueCertificate(this.#authority, { name, role, hosts, days: 1 });
   }
 
   /** Writes a new certificate for a server. @returns the files for its option `tls` */
-  async filesFor(server: string): Promise<TlsFiles> {
-    const { cert, key } = await this.issue(server, "server");
+  async filesFor(server: string, hosts: string[] = []): Promise<TlsFiles> {
+    const { cert, key } = await this.issue(server, "server", hosts);
     await replace(this.path(`${server}.crt`), cert);
     await replace(this.path(`${server}.key`), key);
     return {

@@ -5,6 +5,7 @@ import * as Flags from "@oclif/core/flags";
 import { makeCertificates } from "../../certs/make.js";
 import { certificatesReport } from "../../certs/report.js";
 import { findConfigFile } from "../../cluster/config-file.js";
+import { allowedHostsOf } from "../../cluster/security.js";
 import { VcCommand } from "../../command.js";
 import { clusterFlags, jsonFlag } from "../../flags.js";
 
@@ -29,6 +30,12 @@ export default class CertsInit extends VcCommand {
       helpValue: "FOLDER",
       description: "the folder for certificates and keys",
     }),
+    "allow-host": Flags.string({
+      multiple: true,
+      helpValue: "HOST",
+      description:
+        "add this host name to each server's certificate; {name} stands for the server's name",
+    }),
     ...clusterFlags,
     ...jsonFlag,
   };
@@ -39,7 +46,7 @@ export default class CertsInit extends VcCommand {
     const { flags } = await this.parse(CertsInit);
     const { dir } = flags;
     const { servers, security } = this.settings(flags);
-    const made = await makeCertificates(dir, servers);
+    const made = await makeCertificates(dir, servers, (name) => allowedHostsOf(security, name));
     const named = flags.config ?? process.env["VC_CONFIG"]?.trim();
     const configFile = named || findConfigFile(process.cwd());
     const isInUse = security.tls?.cert?.path === resolve(dir, "{name}.crt");
