@@ -57,28 +57,33 @@ async function ask<T>(path: string, init: Init = {}): Promise<T> {
 }
 
 async function askOnce<T>(path: string, init: Init): Promise<T> {
-  const signal = AbortSignal.timeout(ANSWER_MS);
+  const isWrite = init.method === "POST";
   let response: Response;
-  let answer: Partial<Problem> & { error?: { message?: string; reason?: string } & Applied };
   try {
-    response = await fetch(path, { ...init, signal });
-    answer = (await response.json().catch((error: unknown) => {
-      if (response.ok) throw error;
-      return {};
-    })) as typeof answer;
+    response = await fetch(path, { ...init, signal: AbortSignal.timeout(ANSWER_MS) });
+    if (response.ok) return (await response.json()) as T;
   } catch {
-    const applied = init.method === "POST" ? "unknown" : undefined;
-    throw new ApiError("The server of this page does not answer.", "unreachable", applied);
+    throw unreachable(isWrite);
   }
-  if (response.ok) return answer as T;
-  // Routes under /v1/ answer with problem documents, the page's own routes with `error`.
-  const {
-    detail,
-    code,
-    error = { message: detail, reason: code, applied: answer.applied },
-  } = answer;
-  const { message, reason, applied } = error;
-  throw new ApiError(message ?? `The server answers ${response.status}.`, reason ?? "", applied);
+  throw await errorOf(response, isWrite);
+}
+
+function unreachable(isWrite: boolean): ApiError {
+  const applied = isWrite ? "unknown" : undefined;
+  return new ApiError("The server of this page does not answer.", "unreachable", applied);
+}
+
+/** Routes under /v1/ answer with problem documents, the page's own routes with `error`, and proxies with anything. */
+async function errorOf(response: Response, isWrite: boolean): Promise<ApiError> {
+  const { status } = response;
+  const answer = ((await response.json().catch(() => null)) ?? {}) as Partial<Problem> & {
+    error?: { message?: string; reason?: string } & Applied;
+  };
+  const { detail, code } = answer;
+  const { message = detail, reason = code, applied = answer.applied } = answer.error ?? {};
+  // A proxy may have passed the request on before it lost the server.
+  if (reason === undefined && status >= 500) return unreachable(isWrite);
+  return new ApiError(message ?? `The server answers ${status}.`, reason ?? "", applied);
 }
 
 /** The lines of a long answer. Rejects if it breaks off. */
@@ -91,10 +96,7 @@ export async function* readLines(
     headers: { ...headers, ...bearer(currentSession().token) },
     signal,
   });
-  if (!response.ok) {
-    const { detail, code } = (await response.json()) as Problem;
-    throw new ApiError(detail, code, undefined);
-  }
+  if (!response.ok) throw await errorOf(response, false);
   const decoder = new TextDecoder();
   const reader = response.body?.getReader();
   let rest = "";

@@ -9,7 +9,7 @@ import { lineOf, parseChange } from "./file-line.js";
 
 const LENGTH_MAX = 200_000_000;
 
-/** The keys do not fit into the page, or changed too fast. */
+/** The keys do not fit into the page, changed too fast, or did not all arrive. */
 export class ExportError extends Error {}
 
 /** The command that does the same in a terminal. */
@@ -34,7 +34,7 @@ export async function exportKeys(
   const lines = new Map<string, string>();
   const conflicts = new Set<string>();
   let length = 0;
-  let token = "";
+  let token: string | undefined;
   const from = { prefix, since: "beginning", once: "true", unmerged: "true" };
   const query = new URLSearchParams(from);
   for await (const text of readLines(
@@ -43,7 +43,7 @@ export async function exportKeys(
     signal,
   )) {
     const change = parseChange(text);
-    token = change.token;
+    if (change.type === "progress") token = change.token;
     if (change.type === "gap") throw new ExportError("The keys changed too fast. Try again.");
     if (change.type !== "changed") continue;
     const line = lineOf(change);
@@ -55,6 +55,8 @@ export async function exportKeys(
     else conflicts.delete(line.key);
     progress(lines.size);
   }
+  // Through a proxy that speaks HTTP/1.0 to the server, a broken response ends like a complete one.
+  if (token === undefined) throw new ExportError("The export is incomplete.");
   const sorted = [...lines].sort(([a], [b]) => (a < b ? -1 : 1));
   const header = { vclock: "export", version: 1, prefix, token };
   const counts = { keys: lines.size, conflicts: conflicts.size };
