@@ -18,7 +18,7 @@ export async function listTogether(
   const share = { ...request, limit: shareOf(request.limit, workers) };
   const told = await workers.askAll({ ...asked, request: share });
   const pages = told.map(({ reply }) => ({ items: reply.keys, after: reply.after }));
-  const { items: keys, after } = mergePages(pages);
+  const { items: keys, after } = mergePages(pages, request.limit);
   return { type: "keysReply", id: request.id, keys, after, server: workers.name };
 }
 
@@ -32,7 +32,10 @@ export function shareOf(limit: number, workers: Workers): number {
  *
  * The result ends with the page that ends first: the next keys of that worker are not known.
  */
-export function mergePages<T extends { readonly key: string }>(pages: readonly Page<T>[]): Page<T> {
+export function mergePages<T extends { readonly key: string }>(
+  pages: readonly Page<T>[],
+  limit: number,
+): Page<T> {
   const ends = pages.flatMap(({ after }) => (after === undefined ? [] : [Buffer.from(after)]));
   const [end] = ends.toSorted((a, b) => a.compare(b));
   // Two workers may have the same part.
@@ -42,5 +45,7 @@ export function mergePages<T extends { readonly key: string }>(pages: readonly P
     if (end === undefined || bytes.compare(end) <= 0) items.set(item.key, [bytes, item]);
   }
   const sorted = [...items.values()].toSorted(([a], [b]) => a.compare(b));
-  return { items: sorted.map(([, item]) => item), after: end?.toString() };
+  // Shares are rounded up.
+  const kept = sorted.slice(0, limit).map(([, item]) => item);
+  return { items: kept, after: sorted.length > limit ? kept.at(-1)?.key : end?.toString() };
 }

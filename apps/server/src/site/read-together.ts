@@ -101,7 +101,7 @@ function join(
   const base = { type: "readReply", id, clock, server, answered, unreachable: [] } as const;
   if (page !== undefined) {
     const pages = replies.map((reply) => ({ items: reply.others ?? [], after: reply.after }));
-    const { items, after } = mergePages(pages);
+    const { items, after } = mergePages(pages, page.limit);
     return { ...base, versions: [], others: items, after };
   }
   const found = new Map<string, ChangedKey["versions"]>();

@@ -7,7 +7,7 @@ import { PageError } from "../http/page-error.js";
 import { Stream, UNBUFFERED } from "../http/stream.js";
 import type { ApiParts, Call } from "./call.js";
 import { accepts } from "./content.js";
-import { type VersionDocument, versionDocument } from "./documents.js";
+import { contextFor, type VersionDocument, versionDocument } from "./documents.js";
 import { writeJson } from "./json.js";
 import { flag, sessionIn, tokenOf } from "./parameters.js";
 
@@ -140,19 +140,16 @@ class Position {
     const after = CausalContext.of(next).toToken();
     const before = this.#token ?? after;
     if (mayMiss) yield { type: "gap", token: before, server };
-    const seen = CausalContext.of(clock);
-    const common = seen.toToken();
+    const common = CausalContext.of(clock).toToken();
     for (const [i, { key, versions }] of changes.entries()) {
       const token = isAll && i === changes.length - 1 ? after : before;
       const documents = versions.map(versionDocument);
-      // The workers of a site may show a key newer than the clock that all of them have.
-      const newer = versions.filter(({ dot }) => !clock.covers(dot));
-      const context = newer.reduce((all, { dot }) => all.add(dot), seen);
+      const isCovered = versions.every(({ dot }) => clock.covers(dot));
       yield {
         type: "changed",
         key,
         versions: documents,
-        context: context === seen ? common : context.toToken(),
+        context: isCovered ? common : contextFor(versions, clock).toToken(),
         token,
         server,
       };

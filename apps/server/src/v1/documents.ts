@@ -1,5 +1,5 @@
 /** What answers tell in JSON. The same members mean the same everywhere. */
-import { CausalContext, formatDot } from "@vclock/clock";
+import { CausalContext, formatDot, type VersionVector } from "@vclock/clock";
 import type { Participation, ReadReply, Version, WriteReply } from "@vclock/protocol";
 import { type Embedded, embed } from "./content.js";
 import { type Problem, problem } from "./problem.js";
@@ -15,13 +15,16 @@ export function versionDocument({ dot, value, ttlMs }: Version): VersionDocument
   return ttlMs === undefined ? document : { ...document, ttlMs };
 }
 
-/** What a key has. */
-export function keyDocument({ versions, clock }: ReadReply): object {
-  return { versions: versions.map(versionDocument), context: CausalContext.of(clock).toToken() };
+/** The context of a key's versions. The workers of a site may show a key newer than the clock that all of them have. */
+export function contextFor(versions: readonly Version[], clock: VersionVector): CausalContext {
+  const newer = versions.filter(({ dot }) => !clock.covers(dot));
+  return newer.reduce((all, { dot }) => all.add(dot), CausalContext.of(clock));
 }
 
 export function readDocument(key: string, reply: ReadReply): object {
-  return { key, ...keyDocument(reply), ...participation(reply) };
+  const versions = reply.versions.map(versionDocument);
+  const context = CausalContext.of(reply.clock).toToken();
+  return { key, versions, context, ...participation(reply) };
 }
 
 /** A read without a value, or with several. */
