@@ -228,7 +228,7 @@ export interface Access {
 
   /**
    * Lists like {@link keys}, and reads each key. An entry is what `read` returns, so it shows conflicts, and has the context to
-   * update the key with.
+   * update the key with. Keys are read at different moments, so the entries can show half of an `updateMany`; {@link readMany} cannot.
    */
   entries<T = Data>(prefix?: string, options?: EntriesOptions): AsyncIterableIterator<Entry<T>>;
 
