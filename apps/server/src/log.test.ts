@@ -25,6 +25,28 @@ describe("openLog", () => {
       /^\[\d\d:\d\d:\d\d\.\d{3}\] INFO: s1 1 connected to s2 \{"peer":"s2"\}\n$/,
     );
   });
+
+  describe("with control characters from a client", () => {
+    const who = "x\n[12:00:00.000] INFO: forged\r\u001b[2J\u009b\u202e\u2028";
+    function lineOf(format: "json" | "pretty", fields: object): string {
+      let written = "";
+      const write = (line: string) => void (written += line);
+      openLog({ name: "s1", level: "info", format, write }).log.warn(fields, `rejected ${who}`);
+      return written;
+    }
+
+    it.each(["json", "pretty"] as const)("writes one harmless line as %s", (format) => {
+      expect(lineOf(format, { who, names: [who] })).toMatch(/^[ -~]+\n$/);
+    });
+
+    it("keeps the exact text in JSON", () => {
+      expect(JSON.parse(lineOf("json", { who }))).toMatchObject({ who, msg: `rejected ${who}` });
+    });
+
+    it("indents all lines of an error", () => {
+      expect(lineOf("pretty", { err: new Error(who) })).toMatch(/^[ -~]+\n(?: [ -~]*\n)+$/);
+    });
+  });
 });
 
 describe("RateLimit", () => {

@@ -48,11 +48,31 @@ export function openLog(options: LogOptions): OpenLog {
     ignore: "server,n,event",
     messageFormat: "{server} {n} {msg}",
   });
-  const stream: DestinationStream =
-    format === "json" ? { write } : { write: (line) => write(pretty(line) ?? line) };
+  const stream: DestinationStream = {
+    write: (line) => write(format === "json" ? escapeControls(line) : pretty(forTerminal(line))),
+  };
   let lines = 0;
   const log = pino({ level, base: { server: name }, mixin: () => ({ n: (lines += 1) }) }, stream);
   return { log, flush };
+}
+
+/** All but line breaks. Messages and fields quote what clients send, and a terminal may show the log. */
+const CONTROL = /(?!\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+
+/** Escapes as JSON does, so a JSON text keeps its value. */
+function escapeControls(text: string): string {
+  return text.replace(
+    CONTROL,
+    (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+/** Only a stack trace keeps its line breaks. Its lines are indented, so none looks like a line of the log. */
+function forTerminal(line: string): unknown {
+  return JSON.parse(line, (field, value: unknown) => {
+    if (typeof value !== "string") return value;
+    return escapeControls(field === "stack" ? value : value.replaceAll("\n", "\\n"));
+  });
 }
 
 function nothing(): void {

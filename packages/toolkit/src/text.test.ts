@@ -35,6 +35,8 @@ it.each([
   ["", "''"],
   ["$HOME", "'$HOME'"],
   ["🎉", "'🎉'"],
+  ["it's\\\n\u001b1\u200f", String.raw`$'it\047s\134\012\0331\342\200\217'`],
+  ["a\0b", String.raw`$'a\1340b'`],
 ])("shellWord(%j)", (text, expected) => {
   expect(shellWord(text)).toBe(expected);
 });

@@ -1,8 +1,8 @@
 /** Text for people: escaped for terminals and shells, counted, in columns. */
 
 // Control characters (C0, DEL, C1), and the characters that change the direction of a line.
-const UNSAFE = /(?![\n\t])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
-const UNSAFE_IN_LINE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+const UNSAFE = /(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
+const UNSAFE_IN_LINE = /[\p{Cc}\u2028\u2029\p{Bidi_Control}]/gu;
 
 const SHORT_ESCAPES: Readonly<Record<string, string>> = { "\n": "\\n", "\t": "\\t", "\r": "\\r" };
 
@@ -25,10 +25,19 @@ export function escapeInLine(text: string): string {
   return text.replace(UNSAFE_IN_LINE, escapeCharacter);
 }
 
-/** Quotes `text` so that a POSIX shell takes it as one word. */
+/** Quotes `text` so that a POSIX shell takes it as one word. Control characters become visible: `$'a\012b'`. */
 export function shellWord(text: string): string {
   if (/^[A-Za-z0-9_@%+=:,./-]+$/.test(text)) return text;
-  return `'${text.replaceAll("'", `'\\''`)}'`;
+  if (escapeInLine(text) === text) return `'${text.replaceAll("'", `'\\''`)}'`;
+  // No argument can hold NUL. A shell would cut the word off there, and so name another key.
+  const escaped = text.replaceAll("\0", "\\0").replaceAll(/['\\]/g, octal);
+  return `$'${escaped.replace(UNSAFE_IN_LINE, octal)}'`;
+}
+
+/** The bytes of a character. Octal escapes mean the same in every shell and locale. */
+function octal(character: string): string {
+  const bytes = new TextEncoder().encode(character);
+  return Array.from(bytes, (byte) => `\\${byte.toString(8).padStart(3, "0")}`).join("");
 }
 
 /** `"1 key"`, `"2 keys"`, `"100,000 keys"`. */

@@ -8,7 +8,7 @@ import {
   type AccessDocument,
   type User,
 } from "@vclock/server/access";
-import { columns, count, escapeInLine, list, shellWord, type Cell } from "@vclock/toolkit/text";
+import { columns, count, list, shellWord, type Cell } from "@vclock/toolkit/text";
 
 import { ExitCode } from "../errors.js";
 import type { Report } from "../output/report.js";
@@ -97,5 +97,5 @@ function limitsOf({ requestsPerSecond, connections }: User): string {
 /** Prefixes as a shell takes them; the empty one in words. */
 function named(prefixes: readonly string[]): readonly string[] {
   if (prefixes.includes("")) return ["all keys"];
-  return prefixes.map((prefix) => escapeInLine(shellWord(prefix)));
+  return prefixes.map(shellWord);
 }

@@ -5,6 +5,7 @@ import { VcCommand } from "../command.js";
 import { interrupted } from "../errors.js";
 import { clientFlags } from "../flags.js";
 import { commandLine } from "../output/call.js";
+import { harmless } from "../output/harmless.js";
 
 const CHUNK_BYTES = 65_536;
 
@@ -68,16 +69,18 @@ export default class Export extends VcCommand {
   private async write(lines: Iterable<Buffer>, signal: AbortSignal): Promise<void> {
     let chunk: Buffer[] = [];
     let bytes = 0;
+    // Also in a file, which may be printed later.
+    const flush = (): Promise<void> => this.ui.lines(harmless(Buffer.concat(chunk).toString()));
     for (const line of lines) {
       chunk.push(line);
       bytes += line.length;
       if (bytes < CHUNK_BYTES) continue;
-      await this.ui.lines(Buffer.concat(chunk));
+      await flush();
       if (signal.aborted) throw interrupted();
       if (this.ui.outputClosed) return;
       chunk = [];
       bytes = 0;
     }
-    await this.ui.lines(Buffer.concat(chunk));
+    await flush();
   }
 }

@@ -7,7 +7,6 @@ import type { ClusterFlags } from "../cluster/settings.js";
 import { VcCommand } from "../command.js";
 import { UsageError } from "../errors.js";
 import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../flags.js";
-import { jsonText } from "../output/json.js";
 import { withProgress } from "../output/progress.js";
 import { wantsColour } from "../output/style.js";
 import { whileRead } from "../output/while-read.js";
@@ -284,7 +283,7 @@ export default class Trace extends VcCommand {
   ): Promise<void> {
     const { ui } = this;
     if (ui.json) {
-      ui.line(jsonText(betweenDocument(found, files)));
+      ui.line(JSON.stringify(betweenDocument(found, files)));
       return;
     }
     const { execution, a, b, path, text } = found;

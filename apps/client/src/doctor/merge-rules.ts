@@ -55,6 +55,6 @@ function allRules(pages: readonly PageReport[]): ServerMergeRules | undefined {
 
 /** As the flags of `vc serve` have them. */
 function textOf(rules: ServerMergeRules): string {
-  const flags = Object.entries(rules).map((rule) => escapeInLine(shellWord(rule.join("="))));
+  const flags = Object.entries(rules).map((rule) => shellWord(rule.join("=")));
   return list(flags.sort());
 }

@@ -1,7 +1,7 @@
 /**
  * A progress line on standard error, for work that takes more than a second. Shown only on a terminal.
  */
-import { duration } from "@vclock/toolkit/text";
+import { duration, escapeInLine } from "@vclock/toolkit/text";
 
 import type { Sink } from "./ui.js";
 
@@ -26,7 +26,9 @@ export function startProgress(text: string, stderr: Sink): Progress {
   let current = text;
   let shown = false;
   const show = (): void => {
-    stderr.write(`${CLEAR_LINE}${current} (${duration(performance.now() - startedAt)})`);
+    stderr.write(
+      `${CLEAR_LINE}${escapeInLine(current)} (${duration(performance.now() - startedAt)})`,
+    );
     shown = true;
   };
   let repeat: NodeJS.Timeout | undefined;

@@ -23,6 +23,16 @@ it("an error says what to type next, with the flags of this command", () => {
   );
 });
 
+it("a terminal gets our colours, and no other control sequence of a server's message", () => {
+  const [stdout, stderr] = [new PassThrough(), new PassThrough()];
+  const terminals = [stdout, stderr].map((stream) => Object.assign(stream, { isTTY: true }));
+  const ui = new Ui(terminals[0]!, terminals[1]!, {}, false);
+  const text = ui.view.out.red("a\u001b[8m\u001b]0;b\u0007\r\u009b");
+  ui.report({ document: {}, text, notes: [text], exitCode: 0 });
+  const shown = "\u001b[31ma\\u001b[8m\\u001b]0;b\\u0007\\u000d\\u009b\u001b[39m\n";
+  expect([String(stdout.read()), String(stderr.read())]).toEqual([shown, shown]);
+});
+
 it("an error is one document with --json", () => {
   expect(JSON.parse(told("`vc serve`", DEFAULT_CALL, true))).toEqual({
     error: { code: "VC_X", message: "It failed.", hint: "vc serve" },

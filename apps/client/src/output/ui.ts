@@ -7,7 +7,7 @@ import { escapeControls } from "@vclock/toolkit/text";
 import { withoutTokens } from "../tokens.js";
 import { DEFAULT_CALL, withCommands, type Call } from "./call.js";
 import { errorDocument, type Problem } from "./documents.js";
-import { jsonText } from "./json.js";
+import { harmless } from "./harmless.js";
 import type { Report } from "./report.js";
 import { makeStyle, wantsColour, type View } from "./style.js";
 
@@ -62,11 +62,11 @@ export class Ui {
   /** Prints a report, or its document with `--json`. */
   report(report: Report): void {
     if (this.json) {
-      this.line(jsonText(report.document));
+      this.line(JSON.stringify(report.document));
       return;
     }
     if (report.bytes !== undefined) this.stdout.write(report.bytes);
-    else if (report.text.endsWith("\n")) this.stdout.write(report.text);
+    else if (report.text.endsWith("\n")) this.#write(report.text);
     else if (report.text !== "") this.line(report.text);
     this.rest(report);
   }
@@ -80,7 +80,7 @@ export class Ui {
 
   /** One line on standard output. */
   line(text: string): void {
-    this.stdout.write(`${text}\n`);
+    this.#write(`${text}\n`);
   }
 
   /** Waits until everything for standard output is written. @returns whether that worked */
@@ -91,7 +91,7 @@ export class Ui {
 
   /** One line on standard error. */
   note(text: string): void {
-    this.stderr.write(`${text}\n`);
+    this.stderr.write(`${harmless(text)}\n`);
   }
 
   /** One line on standard error if that is a terminal. */
@@ -100,8 +100,8 @@ export class Ui {
   }
 
   /** Many lines on standard output. Resolves when the reader is ready for more, or has closed the pipe. */
-  async lines(text: string | Uint8Array): Promise<void> {
-    if (this.outputClosed || this.stdout.write(text)) return;
+  async lines(text: string): Promise<void> {
+    if (this.outputClosed || this.#write(text)) return;
     await new Promise<void>((resolve) => {
       const done = (): void => {
         for (const event of ["drain", "error", "close"] as const) this.stdout.off(event, done);
@@ -111,12 +111,17 @@ export class Ui {
     });
   }
 
+  /** A pipe gets text as it is. Nothing else gets a control sequence, whichever text it came with. */
+  #write(text: string): boolean {
+    return this.stdout.write(this.json || this.view.terminal ? harmless(text) : text);
+  }
+
   /** Reports an error. Its hint may have commands in backticks: see {@link withCommands}. */
   error(problem: Problem, call = this.view.call): void {
     const message = withoutTokens(problem.message);
     const hint = problem.hint && withoutTokens(withCommands(problem.hint, call));
     if (this.json) {
-      this.line(jsonText(errorDocument({ ...problem, message, hint })));
+      this.line(JSON.stringify(errorDocument({ ...problem, message, hint })));
       return;
     }
     const { err } = this.view;

@@ -1,7 +1,7 @@
 /**
  * Formats a line of a server's JSON log for people, and warnings like such lines.
  */
-import { escapeInLine } from "@vclock/toolkit/text";
+import { escapeControls, escapeInLine, indent } from "@vclock/toolkit/text";
 
 import type { Style } from "../output/style.js";
 
@@ -44,7 +44,7 @@ export function warningLine(event: string, msg: string, hint: string, logFormat:
 function stackOf(error: unknown): string[] {
   if (typeof error !== "object" || error === null || !("stack" in error)) return [];
   const isExpected = "code" in error && String(error.code).startsWith("VC_SERVER_");
-  return isExpected ? [] : [`\n${String(error.stack)}`];
+  return isExpected ? [] : [`\n${indent(escapeControls(String(error.stack)), "  ")}`];
 }
 
 function parse(line: string): Record<string, unknown> | undefined {

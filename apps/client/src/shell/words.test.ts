@@ -1,5 +1,8 @@
+import { fuzz } from "@vclock/toolkit/fuzz";
+import { shellWord } from "@vclock/toolkit/text";
 import { expect, it } from "vitest";
 
+import { UsageError } from "../errors.js";
 import { splitWords } from "./words.js";
 
 it.each([
@@ -16,6 +19,16 @@ it.each([
   ["update __proto__ 🎉", ["update", "__proto__", "🎉"]],
 ])("%j", (line, words) => {
   expect(splitWords(line)).toEqual(words);
+});
+
+it("reads every word that vc suggests", () => {
+  const words = ["a\u001b[1m\n\t7", "it's \\ \u009b\u202e🎉", "$", "$'"];
+  expect(splitWords(words.map(shellWord).join(" "))).toEqual(words);
+});
+
+it("survives fuzzing", async () => {
+  const samples = [String.raw`update "a \" b" 'c' d\ e $'\033x'`];
+  await fuzz(splitWords, { samples, errors: [UsageError] });
 });
 
 it("refuses a quote that is not closed", () => {

@@ -3,6 +3,9 @@
  */
 import { UsageError } from "../errors.js";
 
+/** How `shellWord` quotes a word with control characters. */
+const ESCAPED_WORD = /\$'(?:[^'\\]|\\[0-3][0-7]{2})*'/y;
+
 /**
  * @throws UsageError when a quote is not closed
  * @example
@@ -15,7 +18,12 @@ export function splitWords(line: string): string[] {
   for (let i = 0; i < line.length; i += 1) {
     const character = line[i] ?? "";
     const next = line[i + 1];
-    if (quote !== "" && character === quote) quote = "";
+    ESCAPED_WORD.lastIndex = i;
+    const escaped = quote === "" && character === "$" ? ESCAPED_WORD.exec(line)?.[0] : undefined;
+    if (escaped?.includes("\\") === true) {
+      word = (word ?? "") + escaped.slice(2, -1).replaceAll(/(?:\\[0-3][0-7]{2})+/g, fromOctal);
+      i += escaped.length - 1;
+    } else if (quote !== "" && character === quote) quote = "";
     else if (character === "\\" && next !== undefined && mayEscape(quote, next)) {
       word = (word ?? "") + next;
       i += 1;
@@ -31,6 +39,11 @@ export function splitWords(line: string): string[] {
   if (quote !== "") throw new UsageError(`Missing closing quote: ${quote}`);
   if (word !== undefined) words.push(word);
   return words;
+}
+
+function fromOctal(escapes: string): string {
+  const digits = escapes.split("\\").slice(1);
+  return Buffer.from(digits.map((byte) => Number.parseInt(byte, 8))).toString();
 }
 
 /** Within single quotes, a backslash escapes nothing; within double quotes, only a double quote or a backslash. */

@@ -3,7 +3,6 @@
  */
 import type { Execution, TraceEvent, Violation } from "@vclock/trace";
 
-import { jsonText } from "../output/json.js";
 import type { Between } from "./between.js";
 import type { LogFiles } from "./log-files.js";
 import type { Source } from "./source.js";
@@ -30,13 +29,13 @@ export function* traceDocument(
   source: Source,
   executions: readonly Execution[],
 ): IterableIterator<string> {
-  yield `{"source":${jsonText(source.name)},${parts(reading(source))}"executions":[`;
+  yield `{"source":${JSON.stringify(source.name)},${parts(reading(source))}"executions":[`;
   for (const [i, execution] of executions.entries()) {
     const { label, hosts } = execution;
     yield `${i > 0 ? "," : ""}{${parts({ label, hosts })}"events":[`;
     let separator = "";
     for (const event of execution.all()) {
-      yield `${separator}${jsonText(eventDocument(execution, event, source.files))}`;
+      yield `${separator}${JSON.stringify(eventDocument(execution, event, source.files))}`;
       separator = ",";
     }
     yield "]}";
@@ -98,6 +97,6 @@ interface Placed {
 /** The JSON text of properties, within an object that continues after them. */
 function parts(properties: object): string {
   return Object.entries(properties)
-    .map(([name, value]) => `${jsonText(name)}:${jsonText(value)},`)
+    .map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)},`)
     .join("");
 }
