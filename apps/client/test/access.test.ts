@@ -14,7 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { hashOf, parseAccess } from "@vclock/server/access";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 
 import { runCommand, runJson } from "./support/in-process.js";
 import { finished, runVc, startVc } from "./support/processes.js";
@@ -36,6 +36,42 @@ it("creates the file, and prints the token alone", async () => {
   expect(stdout).toMatch(/^vc_[\w-]{43}\n$/);
   expect(users()).toEqual({ ci: { tokens: [hashOf(stdout.trim())], write: ["flags/"] } });
   expect(statSync(file).mode & 0o777).toBe(0o600);
+});
+
+describe("for a user that exists", () => {
+  const add = (...flags: string[]) => ["access", "add", "ci", ...flags, "--access-file", file];
+  beforeEach(async () => void (await runVc(add("--write", "a/"))));
+
+  async function intoFile(args: readonly string[], isLog = false) {
+    const output = openSync(join(dir, "ci.token"), "w");
+    const result = await finished(startVc(args, {}, output, isLog ? output : "pipe"));
+    closeSync(output);
+    return result;
+  }
+
+  it("the same command into a file fails, and says how to get a token", async () => {
+    const { code, stderr } = await intoFile(add("--write", "a/"));
+    expect(code).toBe(2);
+    expect(stderr).toContain("vc access add ci --new-token");
+    expect((await intoFile(add("--new-token"))).code).toBe(0);
+    const token = readFileSync(join(dir, "ci.token"), "utf8").trim();
+    expect(users()["ci"]?.tokens).toContain(hashOf(token));
+  });
+
+  it("a change into a file is made, with a warning", async () => {
+    const { code, stderr } = await intoFile(add("--write", "b/"));
+    expect([code, users()["ci"]?.write]).toEqual([0, ["b/"]]);
+    expect(stderr).toContain("no token is printed");
+  });
+
+  it("a script may repeat the command into a pipe or a log", async () => {
+    const piped = await runVc(add("--write", "a/"));
+    expect(piped).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining("no token is printed"),
+    });
+    expect((await intoFile(add("--write", "a/"), true)).code).toBe(0);
+  });
 });
 
 it("loses no user when several are added at the same time", async () => {

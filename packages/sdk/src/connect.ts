@@ -60,7 +60,8 @@ function isOptions<T>(
 /** Without `servers`, takes what is missing from the environment. */
 async function completed<T>(options: ClientOptions<T>): Promise<ClientOptions<T>> {
   if (options.servers !== undefined) return options;
-  const { servers, cluster, token, tls } = await optionsOf(processEnvironment());
+  const unused = options.token === undefined ? {} : { VC_TOKEN_FILE: undefined };
+  const { servers, cluster, token, tls } = await optionsOf({ ...processEnvironment(), ...unused });
   return {
     ...options,
     servers,

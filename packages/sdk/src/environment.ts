@@ -29,6 +29,12 @@ export async function optionsOf(env: Environment): Promise<ClientOptions<never>>
   // With `{name}`, one setting serves servers and clients. A client with a token needs no certificate.
   const readOwn = (name: string): Promise<string | undefined> =>
     valueOf(name)?.includes("{name}") === true ? read(name).catch(() => undefined) : read(name);
+  // The file may have the token of another user.
+  if (env["VC_TOKEN"]?.trim() === "" && valueOf("VC_TOKEN_FILE") !== undefined) {
+    throw new InvalidOptionError("VC_TOKEN is set, but empty", {
+      hint: "Give it a value, or unset it to use VC_TOKEN_FILE.",
+    });
+  }
   return {
     servers: valueOf("VC_SERVERS") ?? DEFAULT_SERVERS,
     cluster: valueOf("VC_CLUSTER"),

@@ -77,6 +77,15 @@ describe("the environment", () => {
     expect(await optionsOf({ VC_TLS_CA: "system" })).toMatchObject({ tls: { ca: undefined } });
   });
 
+  it("does not replace an empty VC_TOKEN by the token of a file", async () => {
+    const file = await writeTemporary("token", "admin");
+    const error = await errorOf(optionsOf({ VC_TOKEN: "", VC_TOKEN_FILE: file }));
+    expect(error).toMatchObject({
+      code: "VC_INVALID_OPTION",
+      message: "VC_TOKEN is set, but empty",
+    });
+  });
+
   it("says which file cannot be read", async () => {
     const error = await errorOf(optionsOf({ VC_TOKEN_FILE: "/missing/token" }));
     expect(error.code).toBe("VC_INVALID_OPTION");

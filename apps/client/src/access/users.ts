@@ -1,6 +1,8 @@
 /**
  * Changes to the users of an access file.
  */
+import { isDeepStrictEqual } from "node:util";
+
 import {
   AccessFileError,
   ANONYMOUS,
@@ -21,6 +23,7 @@ export type Permission = "read" | "write" | "list" | "watch" | "administer" | "m
 export interface Added {
   readonly document: AccessDocument;
   readonly isNew: boolean;
+  readonly isChanged: boolean;
   readonly token: string | undefined;
 }
 
@@ -57,7 +60,8 @@ export function addUser(
   const tokens = token === undefined ? {} : { tokens: [...(present?.tokens ?? []), hashOf(token)] };
   // Tokens come first in a new entry.
   const entry = { ...tokens, ...present, ...given, ...tokens };
-  return { document: withUser(document, name, entry), isNew, token };
+  const isChanged = !isDeepStrictEqual(entry, present);
+  return { document: withUser(document, name, entry), isNew, isChanged, token };
 }
 
 /** Removes a user. @throws UsageError if there is none */

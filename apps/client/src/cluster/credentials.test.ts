@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 
 import { latestToken, readCredentials } from "./credentials.js";
 import { resolveSettings, type ClusterFlags } from "./settings.js";
@@ -38,6 +38,36 @@ it.each([
 ])("reads a token that was saved as %s", (_, content) => {
   write("token", content);
   expect(read({ "token-file": "token" })).toEqual({ token: "vc_1" });
+});
+
+it.each([
+  [{ VC_TOKEN: "" }, { token: "admin" }],
+  [{ VC_TOKEN: " \n" }, { tokenFile: "admin.token" }],
+  [{ VC_TOKEN: "", VC_TOKEN_FILE: "admin.token" }, {}],
+  [{ VC_TOKEN_FILE: "" }, { token: "admin" }],
+  [
+    { VC_TLS_CERT: "", VC_TLS_KEY: "" },
+    { tlsCert: "s1.crt", tlsKey: "s1.key" },
+  ],
+  [{ VC_CONFIG: "" }, { token: "admin" }],
+])("does not replace an empty variable in %j by %j", (env, config) => {
+  write("admin.token", "admin");
+  write("vclock.json", JSON.stringify(config));
+  onTestFinished(() => rmSync(join(dir, "vclock.json")));
+  // A server needs no token, and starts.
+  const { security } = resolveSettings({}, env, dir);
+  expect(() => readCredentials(security)).toThrow(`${Object.keys(env)[0]} is set, but empty`);
+});
+
+it("ignores an empty variable that would not be used", () => {
+  write("own.token", "own");
+  expect(read({ "token-file": "own.token" }, { VC_TOKEN: "" })).toEqual({ token: "own" });
+  expect(read({}, { VC_TOKEN: "own", VC_TOKEN_FILE: "", VC_CONFIG: "" })).toEqual({ token: "own" });
+});
+
+it("says that a token file is empty", () => {
+  write("empty.token", "\n");
+  expect(() => read({ "token-file": "empty.token" })).toThrow("--token-file: the token is empty");
 });
 
 it("a client with only the authority's certificate uses the settings of all", () => {

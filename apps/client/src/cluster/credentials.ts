@@ -24,7 +24,14 @@ export interface Credentials {
 }
 
 /** @throws ConfigError when a file cannot be read, or is invalid */
-export function readCredentials({ token, tls }: Security): Credentials {
+export function readCredentials({ token, tls, fallback }: Security): Credentials {
+  if (fallback !== undefined) {
+    const { variable, source } = fallback;
+    throw new ConfigError(
+      `${variable} is set, but empty`,
+      `Give it a value. Or, to use ${source} instead:  unset ${variable}`,
+    );
+  }
   return {
     ...(token === undefined ? {} : { token: checkToken(tokenText(token), token.source) }),
     ...(tls === undefined ? {} : { tls: clientTls(tls) }),
@@ -58,7 +65,7 @@ function tokenText(token: NonNullable<Security["token"]>): string {
 function checkToken(token: string, source: string): string {
   if (/^[!-~]{1,1024}$/.test(token)) return token;
   throw new ConfigError(
-    `${source}: this is not a token`,
+    `${source}: ${token === "" ? "the token is empty" : "this is not a token"}`,
     "A token is one word. `vc access add` prints it.",
   );
 }

@@ -44,6 +44,8 @@ export interface Picked<K extends keyof FileSettings> {
   readonly field: K;
   readonly value: NonNullable<FileSettings[K]>;
   readonly source: Source;
+  /** A variable that would have replaced this setting, but is empty. */
+  readonly emptyVariable: string | undefined;
 }
 
 type Values = { readonly [K in keyof FileSettings]: FileSettings[K] | undefined };
@@ -60,20 +62,22 @@ export function pickFrom(
   env: Readonly<Record<string, string | undefined>>,
   dir: string,
 ): Pick {
-  const layers = [
-    flagLayer(flags),
-    envLayer(env),
-    fileLayer(flags.config ?? nonEmpty(env["VC_CONFIG"]), dir),
-  ];
+  const variables = envLayer(env);
+  const file = fileLayer(flags.config ?? nonEmpty(env["VC_CONFIG"]), dir);
+  const layers = [flagLayer(flags), variables, file];
   return (...fields) => {
+    const passed: string[] = [];
     for (const layer of layers) {
+      if (layer === file && flags.config === undefined) passed.push("VC_CONFIG");
       for (const field of fields) {
+        if (layer === variables) passed.push(variableOf(field));
         const value = layer.values[field];
         if (value === undefined) continue;
         const source = layer.source(field);
         const isPath = typeof value === "string" && Object.hasOwn(FILE_FLAGS, field);
         if (isPath && hasToken(value)) throw tokenAsPath(source);
-        return { field, value, source };
+        const emptyVariable = passed.find((name) => env[name]?.trim() === "");
+        return { field, value, source, emptyVariable };
       }
     }
     return undefined;

@@ -39,6 +39,8 @@ export interface Security {
   /** More names of the servers. Each may have `{name}` in it: see {@link allowedHostsOf}. */
   readonly allowedHosts?: readonly string[] | undefined;
   readonly token: TokenSetting | undefined;
+  /** The token or certificate takes the place of an empty variable. It may be that of another user, so a client does not use it. */
+  readonly fallback?: { readonly variable: string; readonly source: Source } | undefined;
 }
 
 /**
@@ -65,7 +67,11 @@ export function securityOf(pick: Pick, dir: string): Security {
   const ca = isSystem("tlsCa", authorities?.value) ? undefined : file("tlsCa");
   const source = authorities?.source ?? cert?.source;
   const token = pick("token", "tokenFile");
+  const identity = token ?? pick("tlsCert");
+  const variable = identity?.emptyVariable;
   return {
+    fallback:
+      identity && variable !== undefined ? { variable, source: identity.source } : undefined,
     tls: source === undefined ? undefined : { cert, key, ca, source },
     clusterSecretFile: file("clusterSecretFile"),
     accessFile: file("accessFile"),

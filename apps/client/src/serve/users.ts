@@ -42,7 +42,9 @@ export async function signInCommand({ vc }: Call, security: Security): Promise<s
   const { may } = await import("@vclock/server/access");
   // Another terminal does not have this one's VC_TOKEN.
   const isThere = token !== undefined && token.source !== "VC_TOKEN";
-  const own = isThere ? readCredentials({ ...security, tls: undefined }).token : undefined;
+  const own = isThere
+    ? readCredentials({ ...security, tls: undefined, fallback: undefined }).token
+    : undefined;
   const user = own === undefined ? users.anonymous : users.userOfToken(own);
   if (user !== undefined && may(user, "write", FIRST_KEY)) return undefined;
   return `export VC_TOKEN=$(${vc} access add demo --write ${FIRST_KEY} --new-token --access-file ${shellWord(accessFile.path)})`;

@@ -1,3 +1,5 @@
+import { fstatSync } from "node:fs";
+
 import * as Flags from "@oclif/core/flags";
 import { ANONYMOUS, KEY_PERMISSIONS, type UserEntry } from "@vclock/server/access";
 import { shellWord } from "@vclock/toolkit/text";
@@ -115,7 +117,11 @@ export default class AccessAdd extends VcCommand {
   }
 
   /** Prints the result before the file changes: a token that was not printed is lost. */
-  private async show(name: string, { document, token, isNew }: Added): Promise<void> {
+  private async show(name: string, added: Added): Promise<void> {
+    const { document, token, isNew, isChanged } = added;
+    if (token === undefined && name !== ANONYMOUS && !this.ui.json && !this.ui.view.terminal) {
+      this.explainMissingToken(name, isChanged);
+    }
     const user = userDocument(document, userOf(document, name));
     if (token === undefined) this.ifOutputFails = "The file is changed all the same.";
     this.print({
@@ -126,6 +132,22 @@ export default class AccessAdd extends VcCommand {
     if (token === undefined || (await this.ui.flushed())) return;
     throw new OutputError("The token could not be printed, so nothing was changed.");
   }
+
+  /** After `> FILE`, the shell has already emptied the file, and the token in it is lost. A script that only sets permissions goes on. */
+  private explainMissingToken(name: string, isChanged: boolean): void {
+    const message = `${name} exists already, so no token is printed.`;
+    const command = commandLine(this.ui.view.call, "access add", [name], ["--new-token"]);
+    const hint = `If you need a token, add one:  ${command}`;
+    const isEmptied = isOutputEmptyFile();
+    if (isEmptied && !isChanged) throw new UsageError(`${message} The output file is empty.`, hint);
+    if (isEmptied || !isChanged) this.ui.note(`${message} ${hint}`);
+  }
+}
+
+/** A file that also takes standard error is a log. */
+function isOutputEmptyFile(): boolean {
+  const [output, errors] = [fstatSync(1), fstatSync(2)];
+  return output.isFile() && output.size === 0 && output.ino !== errors.ino;
 }
 
 /** In other systems, an asterisk stands for any text. */
