@@ -132,7 +132,7 @@ export interface Access {
 
   /**
    * Returns the value of a key, `undefined` if the key is absent, or what the resolver makes of a conflict; without a resolver,
-   * a conflict throws.
+   * siblings that differ throw.
    *
    * @throws {ConflictError} with the siblings
    * @throws {UnresolvableError} if a version cannot be decoded

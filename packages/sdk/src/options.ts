@@ -85,7 +85,7 @@ export interface KeysOptions extends RequestOptions {
 /** Options of `get` and `getMany`. */
 export interface GetOptions<T = Data> extends RequestOptions {
   readonly consistency?: Consistency | undefined;
-  /** Replaces the client's resolver. Its result is returned, not written. `false`: a conflict throws. */
+  /** Replaces the client's resolver. Its result is returned, not written. `false`: siblings that differ throw. */
   readonly resolver?: Resolver<T> | false | undefined;
 }
 

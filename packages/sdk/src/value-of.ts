@@ -1,13 +1,14 @@
+import { isDeepStrictEqual } from "node:util";
 import { ConflictError, UnresolvableError } from "./errors.js";
 import { mergeSiblings } from "./merge-siblings.js";
 import type { GetOptions, Resolver } from "./options.js";
-import type { ReadResult, UndecodableRead } from "./read-result.js";
+import type { ConflictRead, ReadResult, UndecodableRead } from "./read-result.js";
 import type { Settings } from "./settings.js";
 
 /**
  * The one value of a key, or `undefined` if the key is absent.
  *
- * @throws {ConflictError} for a conflict without a resolver
+ * @throws {ConflictError} for siblings that differ, without a resolver
  * @throws {UnresolvableError} for a version that cannot be decoded
  * @throws {InvalidValueError} if the resolver returns no value
  */
@@ -21,11 +22,17 @@ export async function valueOf<T>(
     case "value":
       return read.value;
     case "conflict":
-      if (resolver === undefined) throw new ConflictError(read);
+      if (resolver === undefined) return commonValue(read);
       return mergeSiblings(resolver, read.siblings, read.key, { isRead: true });
     case "undecodable":
       throw undecodable(read);
   }
+}
+
+function commonValue<T>(read: ConflictRead<T>): T {
+  const [first, ...others] = read.siblings.map(({ value }) => value);
+  if (others.every((value) => isDeepStrictEqual(value, first))) return first as T;
+  throw new ConflictError(read);
 }
 
 /** The resolver of a call: its own, or else that of the client, of which the caller knows that it fits what the key holds. */

@@ -44,6 +44,23 @@ describe("get", () => {
     expect(await client.get("get/secret")).toBe("new");
   });
 
+  it("returns the value of equal siblings, and so do getMany and maps", async () => {
+    const value = { at: new Date(1), tags: ["a"] };
+    await conflict("get/equal/k", value, { tags: ["a"], at: new Date(1) });
+    expect(await client.get("get/equal/k")).toEqual(value);
+    expect(await client.getMany(["get/equal/k"], { resolver: false })).toEqual([value]);
+    expect(await client.map("get/equal").get("k")).toEqual(value);
+    expect(await listOf(client.map("get/equal"))).toEqual([["k", value]]);
+    expect((await client.read("get/equal/k")).type).toBe("conflict");
+    await conflict("get/equal/k", { ...value, tags: ["b"] });
+    expect(await errorOf(client.get("get/equal/k"))).toBeInstanceOf(ConflictError);
+  });
+
+  it("gives equal siblings to a resolver, which may count them", async () => {
+    await conflict("get/votes", 1, 1);
+    expect(await client.get<number>("get/votes", { resolver: ({ length }) => length })).toBe(2);
+  });
+
   it("throws for bytes that it cannot decode", async () => {
     await client.update("get/raw", raw(200, new Uint8Array([1])));
     expect(await errorOf(client.get("get/raw"))).toMatchObject({ code: "VC_UNRESOLVABLE" });
