@@ -25,6 +25,7 @@ catalog:
   axe-core: 4.14.1
   diff: 9.0.0
   dockerfile-utils: 0.16.3
+  express-session: 1.19.0
   fast-check: 4.10.2
   knip: 6.44.2
   koffi: 3.3.4

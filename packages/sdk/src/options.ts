@@ -11,10 +11,10 @@ import type { Data, ReadResult, Sibling } from "./read-result.js";
 export type Resolver<T = Data> = (siblings: readonly Sibling<T>[], key: string) => T | Promise<T>;
 
 /** Return this from an update function to write nothing. */
-export const unchanged: unique symbol = Symbol("vclock.unchanged");
+export const unchanged: unique symbol = Symbol.for("vclock.unchanged");
 
 /** Return this from an update function to delete the key. */
-export const remove: unique symbol = Symbol("vclock.remove");
+export const remove: unique symbol = Symbol.for("vclock.remove");
 
 /**
  * Any type that may be plain data; `update` rejects other values before it sends anything. A read returns what was written,

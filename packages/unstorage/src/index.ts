@@ -3,12 +3,21 @@
  *
  * @packageDocumentation
  */
-import { connect, OutdatedServerError, remove, type Client, type ClientOptions } from "@vclock/sdk";
+import {
+  connect,
+  InvalidOptionError,
+  remove,
+  type Client,
+  type ClientOptions,
+  type ConflictError,
+  type Resolver,
+  type Sibling,
+} from "@vclock/sdk";
 import type { Driver } from "unstorage";
 
 /** The options of `connect`, and where the items are. */
 export interface VclockDriverOptions extends ClientOptions {
-  /** Comes before all keys, with a colon. By default, the driver has all keys of the cluster, and `clear` deletes them. */
+  /** Comes before all keys, with a colon. Without it, the driver has all keys of the cluster, and `clear` fails. */
   readonly base?: string | undefined;
   /** After so many seconds, the servers delete an item that was written without a `ttl` of its own. By default, it stays. */
   readonly ttl?: number | undefined;
@@ -18,6 +27,8 @@ export interface VclockDriverOptions extends ClientOptions {
 
 /** How many keys `clear` deletes with one request. */
 const DELETES = 1_000;
+/** An item with a longer TTL never expires. */
+const TTL_MS_MAX = 36_525 * 24 * 60 * 60 * 1000;
 
 /**
  * Creates a driver. It connects when it is used for the first time.
@@ -39,25 +50,33 @@ export default function vclockDriver(
     });
     return connecting;
   };
-  const get = async (key: string): Promise<unknown> =>
-    (await (await open()).get<unknown>(prefix + key)) ?? null;
+  /** The resolver of the options, or else that of the client, comes before the default. */
+  const get = async (key: string): Promise<unknown> => {
+    const resolver = options.resolver as Resolver<unknown> | undefined;
+    const value = await (await open()).get(prefix + key, { resolver }).catch((error: unknown) => {
+      if (!hasCode(error, "VC_CONFLICT")) throw error;
+      return longestLived((error as ConflictError).read.siblings);
+    });
+    return bufferOf(value) ?? value ?? null;
+  };
   const set = async (
     key: string,
     value: string | object,
     { ttl = options.ttl }: { readonly ttl?: number } = {},
   ): Promise<void> => {
     const client = await open();
-    const ttlMs = ttl ? Math.ceil(ttl * 1000) : undefined;
+    const ttlMs = ttl && ttl * 1000 <= TTL_MS_MAX ? Math.ceil(ttl * 1000) : undefined;
     try {
       await client.update(prefix + key, value, { ttlMs });
     } catch (error) {
-      if (!(error instanceof OutdatedServerError)) throw error;
+      if (!hasCode(error, "VC_OUTDATED_SERVER")) throw error;
       await client.update(prefix + key, value);
     }
   };
-  const getKeys = async (base = ""): Promise<string[]> => {
+  const below = (base = ""): string => prefix + (base === "" ? "" : `${base.replace(/:$/, "")}:`);
+  const getKeys = async (base?: string): Promise<string[]> => {
     const keys: string[] = [];
-    for await (const { key } of (await open()).keys(prefix + base)) {
+    for await (const { key } of (await open()).keys(below(base))) {
       keys.push(key.slice(prefix.length));
     }
     return keys;
@@ -70,20 +89,47 @@ export default function vclockDriver(
     getItem: (key) => get(key),
     getItemRaw: get,
     setItem: set,
-    setItemRaw: set,
+    setItemRaw: (key, value: string | object, own) => set(key, bufferOf(value) ?? value, own),
     removeItem: async (key) => void (await (await open()).delete(prefix + key)),
     getKeys,
     clear: async (base) => {
-      const client = await open();
-      const keys = await getKeys(base);
-      while (keys.length > 0)
-        await client.updateMany(
-          keys.splice(0, DELETES).map((key) => [prefix + key, remove] as const),
+      if (below(base) === "") {
+        throw new InvalidOptionError(
+          "Without a base, clear would delete every key of the cluster",
+          {
+            hint: "Give the driver a `base`, or remove the items one by one.",
+          },
         );
+      }
+      const client = await open();
+      const deletes: [string, typeof remove][] = [];
+      for await (const { key } of client.keys(below(base))) {
+        if (deletes.push([key, remove]) === DELETES) await client.updateMany(deletes.splice(0));
+      }
+      await client.updateMany(deletes);
     },
     dispose: async () => {
       await (await connecting)?.close();
       connecting = undefined;
     },
   };
+}
+
+/** Bytes in any form as a `Buffer`, which unstorage's own drivers return. `undefined` for other values. */
+function bufferOf(value: unknown): Buffer | undefined {
+  if (value instanceof ArrayBuffer) return Buffer.from(value);
+  if (!ArrayBuffer.isView(value)) return undefined;
+  return Buffer.from(value.buffer, value.byteOffset, value.byteLength);
+}
+
+/** Picks the sibling that expires last, so that the choice stands when the others expire. Of several, the one with the last dot. */
+function longestLived(siblings: readonly Sibling<unknown>[]): unknown {
+  return siblings.reduce((best, next) =>
+    (next.ttlMs ?? Infinity) >= (best.ttlMs ?? Infinity) ? next : best,
+  ).value;
+}
+
+/** Unlike `instanceof`, this also works if the client comes from another copy of the SDK. */
+function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && "code" in error && error.code === code;
 }

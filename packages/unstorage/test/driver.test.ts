@@ -31,9 +31,21 @@ it("keeps values of all types that unstorage can serialise", async () => {
   await expect(storage.setItem("a", new Map())).rejects.toThrow("stringify");
 });
 
-it("keeps bytes", async () => {
-  await storage.setItemRaw("raw", Buffer.from([0, 255]));
-  expect(await storage.getItemRaw("raw")).toEqual(new Uint8Array([0, 255]));
+it("keeps bytes in any form, and returns a Buffer", async () => {
+  const { buffer } = new Uint8Array([7, 7, 0, 255]);
+  const forms = [
+    Buffer.from([0, 255]),
+    new Uint8Array(buffer, 2),
+    new Uint16Array(buffer, 2),
+    new DataView(buffer, 2),
+    buffer.slice(2),
+  ];
+  for (const form of forms) {
+    await storage.setItemRaw("raw", form);
+    expect(await storage.getItemRaw("raw")).toStrictEqual(Buffer.from([0, 255]));
+  }
+  await storage.setItemRaw("raw", "text");
+  expect(await storage.getItemRaw("raw")).toBe("text");
 });
 
 it("says what is absent", async () => {
@@ -60,6 +72,22 @@ it("lists and clears below a base, and leaves other keys of the cluster alone", 
   expect(await client.get("application")).toBe(1);
 });
 
+it("takes a base for a whole segment, and clears more keys than fit in a request", async () => {
+  await client.updateMany(Array.from({ length: 1000 }, (_, at) => [`app:b:${at}`, "1"] as const));
+  await restoreSnapshot(storage, { "b:last": 1, bc: 2 });
+  const { driver } = storage.getMount();
+  expect(await driver.getKeys("b", {})).toHaveLength(1001);
+  await driver.clear?.("b", {});
+  expect(await storage.getKeys()).toEqual(["bc"]);
+});
+
+it("refuses to clear the whole cluster", async () => {
+  await client.update("of another program", 1);
+  const whole = createStorage({ driver: vclockDriver({ client }) });
+  await expect(whole.clear()).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
+  expect(await client.get("of another program")).toBe(1);
+});
+
 it("reads and writes several items", async () => {
   await storage.setItems([
     { key: "x", value: "1" },
@@ -72,13 +100,17 @@ it("reads and writes several items", async () => {
   ]);
 });
 
-it("throws for a conflict, which the next write resolves", async () => {
-  await client.update("app:c", "1");
-  await client.update("app:c", "2", { context: "none" });
-  await expect(storage.getItem("c")).rejects.toMatchObject({ code: "VC_CONFLICT" });
+it("resolves a conflict in favour of the value that expires last, or with a resolver", async () => {
+  await client.update("app:c", "1", { ttlMs: 600_000 });
+  await client.update("app:c", "2", { ttlMs: 60_000, context: "none" });
+  expect(await storage.getItem("c")).toBe(1);
   expect(await storage.hasItem("c")).toBe(true);
-  await storage.setItem("c", 3);
-  expect(await storage.getItem("c")).toBe(3);
+  for (const value of ["3", "4"]) await client.update("app:c", value, { context: "none" });
+  expect(await storage.getItemRaw("c")).toBe("4");
+  const driver = vclockDriver({ client, base: "app", resolver: () => "merged" });
+  expect(await createStorage({ driver }).getItem("c")).toBe("merged");
+  await storage.setItem("c", 5);
+  expect(await client.get("app:c")).toBe("5");
 });
 
 it("lets items expire, with the times in seconds", async () => {
@@ -93,8 +125,10 @@ it("lets items expire, with the times in seconds", async () => {
   expect(await ttlMs("default")).toBeLessThanOrEqual(60_000);
   await other.setItemRaw("own", Buffer.from([1]), { ttl: 3600 });
   expect(await ttlMs("own")).toBeGreaterThan(60_000);
-  await other.setItem("own", 1, { ttl: 0 });
-  expect(await ttlMs("own")).toBeUndefined();
+  for (const ttl of [0, Infinity, Number.MAX_SAFE_INTEGER]) {
+    await other.setItem("own", 1, { ttl });
+    expect(await ttlMs("own")).toBeUndefined();
+  }
 });
 
 it("keeps items if the servers are of an earlier release", async () => {
