@@ -11,6 +11,7 @@ import { describe, expect, it } from "vitest";
 
 import type { LmdbStore } from "./lmdb-store.js";
 import { openLmdbStore } from "./open.js";
+import { pageScale } from "../test/support/data-file.js";
 import { freshDirectory } from "../test/support/directory.js";
 import { bytes, pairsIn, text } from "../test/support/twin.js";
 
@@ -106,7 +107,7 @@ describe("reading", () => {
       await store.write({ puts: [[Buffer.from("c"), Buffer.alloc(3000, n)]], deletes: [] });
       pages.add(readFileSync(join(store.directory, "data.mdb")).length);
     }
-    expect(Math.max(...pages)).toBeLessThan(1_000_000);
+    expect(Math.max(...pages)).toBeLessThan(1_000_000 * (await pageScale()));
     await store.close();
   });
 });

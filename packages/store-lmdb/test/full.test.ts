@@ -8,9 +8,13 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { openLmdbStore, openWith } from "../src/open.js";
 import { lastWhole } from "./support/batches.js";
 import { Child, childProgram } from "./support/child.js";
+import { pageScale } from "./support/data-file.js";
 import { freshDirectory, freshDirectoryInMemory, freshDisk } from "./support/directory.js";
 
 const MIB = 2 ** 20;
+
+/** The store reserves room in pages. */
+const SCALE = await pageScale();
 
 /** Small enough for small disks. */
 const SEGMENT_BYTES = `${64 * 1024}`;
@@ -38,32 +42,43 @@ async function fillsAndGoesOn(child: Child, makeRoom: () => void): Promise<numbe
 }
 
 describe("without room", { timeout: 60_000 }, () => {
-  it("refuses batches when a file may not grow, and goes on when it may", async () => {
-    const directory = freshDirectory();
-    const command = 'ulimit -S -f 2048; exec "$@"';
-    const child = new Child("sh", [
-      "-c",
-      command,
-      "sh",
-      process.execPath,
-      program.path,
-      "fill",
-      directory,
-      SEGMENT_BYTES,
-    ]);
-    const last = await fillsAndGoesOn(child, () => {
-      const raised = spawnSync("prlimit", ["--pid", `${child.process.pid}`, "--fsize=unlimited"]);
-      expect(raised.status).toBe(0);
-    });
-    const store = await openLmdbStore({ directory });
-    expect(lastWhole(store)).toBe(last);
-    await store.close();
-  });
+  // Only Linux can raise the limit of a running process.
+  it.runIf(process.platform === "linux")(
+    "refuses batches when a file may not grow, and goes on when it may",
+    async () => {
+      const directory = freshDirectory();
+      const command = `ulimit -S -f ${2048 * SCALE}; exec "$@"`;
+      const child = new Child("sh", [
+        "-c",
+        command,
+        "sh",
+        process.execPath,
+        program.path,
+        "fill",
+        directory,
+        SEGMENT_BYTES,
+      ]);
+      const last = await fillsAndGoesOn(child, () => {
+        const raised = spawnSync("prlimit", ["--pid", `${child.process.pid}`, "--fsize=unlimited"]);
+        expect(raised.status).toBe(0);
+      });
+      const store = await openLmdbStore({ directory });
+      expect(lastWhole(store)).toBe(last);
+      await store.close();
+    },
+  );
 
   it("refuses batches on a full disk, and goes on when it has space again", async () => {
     const directory = freshDirectory();
     const disk = dirname(directory);
-    const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=1200k", "tmpfs", disk]);
+    const mounted = spawnSync("mount", [
+      "-t",
+      "tmpfs",
+      "-o",
+      `size=${1200 * SCALE}k`,
+      "tmpfs",
+      disk,
+    ]);
     // Not everybody may mount: then, the other tests have to do.
     if (mounted.status !== 0) return;
     onTestFinished(() => void spawnSync("umount", ["-l", disk]));
@@ -81,7 +96,10 @@ describe("without room", { timeout: 60_000 }, () => {
     await expect(openLmdbStore({ directory: noRoom })).rejects.toThrow(StoreFullError);
     const again = await openLmdbStore({ directory });
     expect(lastWhole(again), "what is there is read on a full disk, too").toBe(last);
-    const large = { puts: [[Buffer.from("large"), Buffer.alloc(2 * MIB)] as const], deletes: [] };
+    const large = {
+      puts: [[Buffer.from("large"), Buffer.alloc(2 * MIB * SCALE)] as const],
+      deletes: [],
+    };
     await expect(again.write(large)).rejects.toThrow(StoreFullError);
     await again.close();
   });
@@ -150,9 +168,12 @@ describe("without room", { timeout: 60_000 }, () => {
 
   it("keeps its file within mapSizeMax, and takes batches again when others are deleted", async () => {
     const directory = freshDirectory();
-    const store = await openLmdbStore({ directory, mapSizeMax: 4 * MIB });
+    const store = await openLmdbStore({ directory, mapSizeMax: 4 * MIB * SCALE });
     const put = (n: number): Promise<void> =>
-      store.write({ puts: [[Buffer.from(`key ${n}`), Buffer.alloc(20_000, n)]], deletes: [] });
+      store.write({
+        puts: [[Buffer.from(`key ${n}`), Buffer.alloc(20_000 * SCALE, n)]],
+        deletes: [],
+      });
     let n = 0;
     const fill = async (): Promise<never> => {
       for (;;) {
@@ -162,16 +183,16 @@ describe("without room", { timeout: 60_000 }, () => {
     };
     await expect(fill()).rejects.toThrow(StoreFullError);
     expect(n).toBeGreaterThan(150);
-    expect(statSync(join(directory, "data.mdb")).size).toBeLessThan(5 * MIB);
-    expect(store.get(Buffer.from("key 0"))).toHaveLength(20_000);
+    expect(statSync(join(directory, "data.mdb")).size).toBeLessThan(5 * MIB * SCALE);
+    expect(store.get(Buffer.from("key 0"))).toHaveLength(20_000 * SCALE);
     const deletes = Array.from({ length: n }, (_, i) => Buffer.from(`key ${i}`));
     await store.write({ puts: [], deletes });
     n = 0;
     await expect(fill()).rejects.toThrow(/mapSizeMax/);
     expect(n).toBeGreaterThan(150);
-    expect(statSync(join(directory, "data.mdb")).size).toBeLessThan(9 * MIB);
+    expect(statSync(join(directory, "data.mdb")).size).toBeLessThan(9 * MIB * SCALE);
     await store.close();
-    const larger = await openLmdbStore({ directory, mapSizeMax: 8 * MIB });
+    const larger = await openLmdbStore({ directory, mapSizeMax: 8 * MIB * SCALE });
     await larger.write({ puts: [[Buffer.from("more"), Buffer.alloc(MIB)]], deletes: [] });
     await larger.close();
   });
@@ -198,7 +219,7 @@ describe("without room", { timeout: 60_000 }, () => {
       if (n % 1000 === 0) expect(store.get(key)).toEqual(new Uint8Array(value));
     }
     await store.close();
-    expect(statSync(join(directory, "data.mdb")).size).toBeLessThan(MIB);
+    expect(statSync(join(directory, "data.mdb")).size).toBeLessThan(MIB * SCALE);
     await (await openLmdbStore({ directory })).close();
   });
 });

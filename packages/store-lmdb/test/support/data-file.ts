@@ -1,6 +1,25 @@
-import { closeSync, openSync, statSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 
+import { openLmdbStore } from "../../src/open.js";
 import { branchesOf, leavesOf, readMetas, readPage, type Meta } from "../../src/pages.js";
+
+/** The size of a data file's pages. */
+export function pageBytesOf(path: string): number {
+  return newest(path).pageBytes;
+}
+
+/** How many times larger than 4 KiB the pages of a new store are: 4 on Apple silicon and the Raspberry Pi 5. */
+export async function pageScale(): Promise<number> {
+  const directory = mkdtempSync(join(tmpdir(), "vclock-store-"));
+  try {
+    await (await openLmdbStore({ directory })).close();
+    return pageBytesOf(join(directory, "data.mdb")) / 4096;
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
 
 /** How much of a data file LMDB has written to. */
 export function usedBytes(path: string): number {
