@@ -32,6 +32,7 @@ import {
 } from "./state/records.js";
 import type { Store } from "./store.js";
 
+export { FORMAT_MAX, formatOf } from "./state/format.js";
 export type { Cut, Identity, OwnRun } from "./state/records.js";
 export { type Expiry, interpret, type Interpreted, type Part } from "./values/stored-value.js";
 

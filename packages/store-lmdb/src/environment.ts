@@ -58,6 +58,9 @@ export const KEY_BYTES_MAX = 1900;
 /** No key comes after it. */
 export const LAST_KEY: Uint8Array = new Uint8Array(KEY_BYTES_MAX).fill(0xff);
 
+/** The end of a range that has every key. */
+export const AFTER_ALL_KEYS: Uint8Array = new Uint8Array(KEY_BYTES_MAX + 1).fill(0xff);
+
 /** A byte goes before each key, so that one tree has room for the store's pairs and for its own records. */
 const keyEncoder = {
   writeKey(key: Uint8Array, target: Uint8Array, start: number): number {

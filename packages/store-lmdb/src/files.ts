@@ -4,6 +4,14 @@ import { constants, existsSync } from "node:fs";
 import { copyFile, link, mkdir, open, rename, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 
+/**
+ * Whether a write with O_DSYNC survives a power failure. On macOS, it can stay in the drive's cache. Node's `fsync` and
+ * `fdatasync` flush that cache there, with F_FULLFSYNC. On Windows, Node has no such flag.
+ */
+export function isDsyncDurable(): boolean {
+  return process.platform === "linux";
+}
+
 const OWNER_ONLY_DIRECTORY = 0o700;
 const OWNER_ONLY_FILE = 0o600;
 

@@ -6,11 +6,13 @@ import {
   type Range,
   type Store,
 } from "@vclock/replica";
+import { FORMAT_MAX, formatOf } from "@vclock/replica/inspect";
 
 import { Copying } from "./copy/copying.js";
-import { KEY_BYTES_MAX } from "./environment.js";
+import { AFTER_ALL_KEYS, KEY_BYTES_MAX } from "./environment.js";
 import type { Journal } from "./journal/journal.js";
 import type { LostBatch } from "./journal/record.js";
+import { withVersion, writeMarker, type Marker } from "./marker.js";
 import type { FoundPair, Tree } from "./tree.js";
 
 /** A store in a directory. Made by `openLmdbStore`. */
@@ -23,20 +25,22 @@ export class LmdbStore implements Store {
   readonly lostBatch: LostBatch | undefined;
   /** Copies that are being made. */
   readonly #copies = new Set<Copying>();
+  #marker: Marker;
   #generation = 0;
   #writing: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
-  private constructor(tree: Tree, journal: Journal) {
+  private constructor(tree: Tree, journal: Journal, marker: Marker) {
     this.directory = tree.directory;
     this.#tree = tree;
     this.#journal = journal;
+    this.#marker = marker;
     this.lostBatch = journal.lost;
   }
 
   /** @internal */
-  static on(tree: Tree, journal: Journal): LmdbStore {
-    return new LmdbStore(tree, journal);
+  static on(tree: Tree, journal: Journal, marker: Marker): LmdbStore {
+    return new LmdbStore(tree, journal, marker);
   }
 
   get(key: Uint8Array): Uint8Array | undefined {
@@ -66,7 +70,11 @@ export class LmdbStore implements Store {
     }
     checkKeys(batch);
     if (batch.puts.length === 0 && batch.deletes.length === 0) return;
-    this.#writing = this.#journal.write(batch);
+    const format = this.#formatWith(batch.puts);
+    this.#writing =
+      format === this.#marker.version
+        ? this.#journal.write(batch)
+        : this.#raiseFormat(format).then(() => this.#journal.write(batch));
     try {
       await this.#writing;
       this.#generation++;
@@ -78,6 +86,18 @@ export class LmdbStore implements Store {
       this.#writing = undefined;
       for (const copy of this.#copies) copy.idle();
     }
+  }
+
+  /**
+   * Reads all pairs, and raises the store's format number if one of them needs it. `write` does that for each batch, so this is
+   * only for data that an earlier release wrote. Do not write or close the store meanwhile.
+   *
+   * @throws StoreReadError, StoreFullError, StoreWriteError
+   */
+  async updateFormat(): Promise<void> {
+    const all = { from: new Uint8Array(0), to: AFTER_ALL_KEYS };
+    const format = this.#read(() => this.#formatWith(this.#journal.range(all)));
+    if (format > this.#marker.version) await this.#raiseFormat(format);
   }
 
   /**
@@ -97,6 +117,7 @@ export class LmdbStore implements Store {
       get isWriting() {
         return isWriting();
       },
+      format: () => this.#marker.version,
     });
     this.#copies.add(copying);
     try {
@@ -116,6 +137,27 @@ export class LmdbStore implements Store {
       }
     })();
     return this.#closing;
+  }
+
+  /** The format that the store needs once it has these pairs. */
+  #formatWith(pairs: Iterable<FoundPair>): number {
+    let format = this.#marker.version;
+    for (const [key, value] of pairs) {
+      if (format === FORMAT_MAX) break;
+      if (value !== undefined) format = Math.max(format, formatOf(key, value));
+    }
+    return format;
+  }
+
+  /** Comes before the data that needs it: a crash in between leaves a number that is too high, never one that is too low. */
+  async #raiseFormat(format: number): Promise<void> {
+    const marker = withVersion(this.#marker, format);
+    try {
+      await writeMarker(this.directory, marker);
+    } catch (error) {
+      throw this.#tree.unwritten(error);
+    }
+    this.#marker = marker;
   }
 
   #read<T>(read: () => T): T {

@@ -2,25 +2,25 @@
  * The record that identifies a store of this package and its format.
  *
  * It is stored twice: as a file, which is read before LMDB opens the directory, and in LMDB, which reveals a directory that
- * was assembled from two stores.
+ * was assembled from two stores. Only the file follows the format when that rises.
  */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 
+import { FORMAT_MAX } from "@vclock/replica/inspect";
+
 import { DirectoryDamagedError, DirectoryForeignError, DirectoryNewerError } from "./errors.js";
 import { replaceFile } from "./files.js";
 
 export const MARKER_FILE = "vclock-store.json";
 
-/** The newest format that this version reads, and the one it writes. */
-export const FORMAT_VERSION = 1;
-
 const FORMAT_NAME = "vclock-store-lmdb";
 
 export interface Marker {
   readonly format: typeof FORMAT_NAME;
+  /** The highest format of any pair that was written to the store. */
   readonly version: number;
   /** The store's random id. */
   readonly id: string;
@@ -33,11 +33,15 @@ export interface Marker {
 export function makeMarker(): Marker {
   const fields = {
     format: FORMAT_NAME,
-    version: FORMAT_VERSION,
+    version: 1,
     id: randomBytes(15).toString("base64url"),
     created: new Date().toISOString(),
   } as const;
   return { ...fields, checksum: checksumOf(fields) };
+}
+
+export function withVersion(marker: Marker, version: number): Marker {
+  return { ...marker, version, checksum: checksumOf({ ...marker, version }) };
 }
 
 /** The marker in bytes, for the file and for the record. */
@@ -58,8 +62,8 @@ export function parseMarker(directory: string, bytes: Uint8Array, where: string)
     throw new DirectoryForeignError(directory, `${where} does not say "${FORMAT_NAME}"`);
   }
   // Checked before the checksum, which a newer format may compute differently.
-  if (typeof version === "number" && version > FORMAT_VERSION) {
-    throw new DirectoryNewerError(directory, version, FORMAT_VERSION);
+  if (typeof version === "number" && version > FORMAT_MAX) {
+    throw new DirectoryNewerError(directory, version, FORMAT_MAX);
   }
   const marker = { format, version, id, created, checksum } as Marker;
   if (checksum !== checksumOf(marker)) {

@@ -16,6 +16,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 
 import { DamagedValueError, InvalidConfigError } from "@vclock/replica";
+import { FORMAT_MAX } from "@vclock/replica/inspect";
 import { open as openLmdb } from "lmdb";
 import { beforeAll, describe, expect, it } from "vitest";
 
@@ -29,7 +30,7 @@ import {
 import type { LmdbStore } from "./lmdb-store.js";
 import { openLmdbStore } from "./open.js";
 import { batchOf, lastWhole } from "../test/support/batches.js";
-import { lastKeyOfFirstPage, usedBytes } from "../test/support/data-file.js";
+import { lastKeyOfFirstPage, pageBytesOf, usedBytes } from "../test/support/data-file.js";
 import { freshDirectory, freshDirectoryInMemory } from "../test/support/directory.js";
 import { generator, randomSeed } from "../test/support/random.js";
 import { pairsIn } from "../test/support/twin.js";
@@ -184,7 +185,7 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
     writeFileSync(join(directory, "vclock-store.json"), JSON.stringify(newer));
     const error = await errorOf(openLmdbStore({ directory }));
     expect(error).toBeInstanceOf(DirectoryNewerError);
-    expect(error).toMatchObject({ format: 7, formatMax: 1 });
+    expect(error).toMatchObject({ format: 7, formatMax: FORMAT_MAX });
   });
 
   it.each<[string, (directory: string) => void, RegExp]>([
@@ -212,7 +213,7 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
     ],
     [
       "its second header overwritten",
-      (dir) => patch(join(dir, "data.mdb"), 4096, Buffer.alloc(200)),
+      (dir) => patch(join(dir, "data.mdb"), pageBytesOf(join(dir, "data.mdb")), Buffer.alloc(200)),
       /header/,
     ],
     [
@@ -266,12 +267,13 @@ describe("openLmdbStore", { timeout: 60_000 }, () => {
     const path = join(directory, "data.mdb");
     const whole = readFileSync(path);
     const inUse = usedBytes(path);
+    const pageBytes = pageBytesOf(path);
     let found = 0;
     for (let round = 0; round < ROUNDS; round++) {
       // Half of them in the headers.
       const at = Math.floor(random() * (round % 2 === 0 ? 200 : inUse));
       const bytes = Buffer.from(whole);
-      bytes[at + (round % 4 === 0 ? 4096 : 0)]! ^= 1 << (round % 8);
+      bytes[at + (round % 4 === 0 ? pageBytes : 0)]! ^= 1 << (round % 8);
       writeFileSync(path, bytes);
       const result = await openLmdbStore({ directory }).catch((error: unknown) => error);
       if (result instanceof Error) {

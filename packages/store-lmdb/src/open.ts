@@ -192,14 +192,15 @@ async function openOnce(
 async function withJournal(
   { directory, mapSizeMax, segmentBytes }: Opening,
   environment: Environment,
-  { id }: Marker,
+  marker: Marker,
   hold: Hold,
 ): Promise<LmdbStore> {
   const room = await Room.of(join(directory, DATA_FILE), mapSizeMax);
   try {
     const tree = new Tree({ directory, environment, room, hold });
     const state = parseState(directory, tree.get(JOURNAL_KEY));
-    return LmdbStore.on(tree, await Journal.open({ tree, storeId: id, segmentBytes }, state));
+    const journal = await Journal.open({ tree, storeId: marker.id, segmentBytes }, state);
+    return LmdbStore.on(tree, journal, marker);
   } catch (error) {
     await room.close();
     throw error;

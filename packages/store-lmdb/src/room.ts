@@ -202,6 +202,11 @@ export class Room {
     this.#stats = undefined;
   }
 
+  /** Makes all writes to the file durable, including LMDB's. */
+  async sync(): Promise<void> {
+    await this.file.datasync();
+  }
+
   async close(): Promise<void> {
     await this.file.close();
   }

@@ -1,6 +1,6 @@
 /**
  * The pairs in LMDB. A commit is one LMDB transaction: it writes the changed pages, calls `fdatasync`, and writes the header
- * with `O_DSYNC` before its promise resolves.
+ * with `O_DSYNC`. Where that is not durable, another sync follows before its promise resolves.
  */
 import {
   DamagedValueError,
@@ -11,6 +11,7 @@ import {
 } from "@vclock/replica";
 
 import { KEY_BYTES_MAX, MARKER_KEY, type Database, type Environment } from "./environment.js";
+import { isDsyncDurable } from "./files.js";
 import type { Hold } from "./hold.js";
 import { NoRoomError, isFull, type Claim, type Room } from "./room.js";
 import { findRun, type Run } from "./run.js";
@@ -94,7 +95,7 @@ export class Tree {
       const written = behind.length === 0 ? batch : { puts: [...puts, ...behind], deletes };
       await this.#room.make(written, claim, database);
     } catch (error) {
-      throw this.#withoutRoom(error);
+      throw this.unwritten(error);
     }
     const { run, behind } = found;
     const sealer = new Sealer(puts);
@@ -113,7 +114,17 @@ export class Tree {
     } finally {
       this.#room.changed();
     }
+    if (!isDsyncDurable()) await this.#syncHeader();
     this.#database.resetReadTxn();
+  }
+
+  /** The commit has happened, so no error of this counts as a refused batch. */
+  async #syncHeader(): Promise<void> {
+    try {
+      await this.#room.sync();
+    } catch (error) {
+      throw this.failed("it is not known what of it is on the disk", error);
+    }
   }
 
   /**
@@ -126,7 +137,7 @@ export class Tree {
     try {
       await this.#room.expect(bytes, claim, this.#database);
     } catch (error) {
-      throw this.#withoutRoom(error);
+      throw this.unwritten(error);
     }
   }
 
@@ -174,8 +185,8 @@ export class Tree {
     return new StoreWriteError(message, { cause });
   }
 
-  /** Nothing was begun yet. */
-  #withoutRoom(error: unknown): Error {
+  /** The error for a batch of which nothing was written yet. */
+  unwritten(error: unknown): Error {
     if (error instanceof NoRoomError) return this.full(error.message);
     if (isFull(error)) return this.full("no space left on the disk", error);
     return this.failed("nothing was written", error);

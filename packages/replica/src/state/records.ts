@@ -15,7 +15,7 @@ import { singleVersion } from "./single-version.js";
 import { StoreDamagedError } from "../errors.js";
 import type { MergeRule, MergeRules } from "../values/merge-rules.js";
 
-/** The format of the store. A newer one is rejected. */
+/** The layout of the records in the table `meta`. A newer one is rejected. `format.ts` numbers the kinds of data. */
 export const FORMAT = 1;
 
 /** The part of a replica's state that changes with every operation. */
@@ -101,10 +101,15 @@ export function countVersions(bytes: Uint8Array): number {
 
 /** A container as it travels: values that the receiver has may be left out. The bytes of its values are copies. */
 export function decodeCarried(bytes: Uint8Array): CarriedVersion[] {
-  return carried(read(bytes)).map(({ dot, value }) => {
+  return viewCarried(bytes).map(({ dot, value }) => {
     if (value === undefined) return { dot, value };
     return { dot, value: { tag: value.tag, bytes: new Uint8Array(value.bytes) } };
   });
+}
+
+/** The same with views on `bytes`. */
+export function viewCarried(bytes: Uint8Array): CarriedVersion[] {
+  return carried(read(bytes));
 }
 
 /** The bytes of its values are views on what was decoded. */

@@ -78,6 +78,11 @@ function read(value: Value): Interpreted | undefined {
   return { type: "part", expiry, part: { sum: number, recent } };
 }
 
+/** Whether an encoded container can have a value that servers interpret. Much faster than decoding it. */
+export function mayInterpret(record: Uint8Array): boolean {
+  return record.includes(TAG);
+}
+
 /** Whether values with this tag can expire. */
 export function mayExpire(tag: number): boolean {
   return tag === TAG;

@@ -1,4 +1,5 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 
 import type { Batch } from "@vclock/replica";
@@ -7,6 +8,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { CopyError, DirectoryForeignError } from "../errors.js";
 import type { LmdbStore } from "../lmdb-store.js";
 import { openLmdbStore, openWith } from "../open.js";
+import { usedBytes } from "../../test/support/data-file.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
 import { generator, randomSeed } from "../../test/support/random.js";
 import { bytes, pairsIn, pairsOf, text, twinOf } from "../../test/support/twin.js";
@@ -54,6 +56,8 @@ async function loaded(copy: AsyncIterable<Uint8Array>): Promise<[string, string]
   const directory = freshDirectoryInMemory();
   await loadCopy(directory, copy);
   expect(readdirSync(directory).toSorted()).toEqual(["data.mdb", "vclock-store.json"]);
+  const path = join(directory, "data.mdb");
+  expect(statSync(path).size, "no zeros at the end").toBe(usedBytes(path));
   const store = await openLmdbStore({ directory });
   const pairs = pairsIn(store);
   await store.close();
@@ -113,7 +117,7 @@ describe("a copy of a store in use", { timeout: 60_000 }, () => {
     const nothing = new Uint8Array(0);
     const keys = Array.from({ length: 1000 }, (_, i) => bytes(`z${i}`));
     const range = () => keys.map((key) => [key, nothing] as const);
-    const copying = new Copying({ get: () => nothing, range, isWriting: false });
+    const copying = new Copying({ get: () => nothing, range, isWriting: false, format: () => 1 });
     const copy = copying.stream();
     // The header, and the first keys.
     for (let i = 0; i < 2; i++) await expect(copy.next()).resolves.toMatchObject({ done: false });
@@ -126,6 +130,7 @@ describe("a copy of a store in use", { timeout: 60_000 }, () => {
     const values = new Map([["a", "before"]]);
     let isWaiting = false;
     const source = {
+      format: () => 1,
       get: (key: Uint8Array) => bytes(values.get(text(key)) as string),
       range: () => [...values].map(([key, value]) => [bytes(key), bytes(value)] as const),
       get isWriting() {

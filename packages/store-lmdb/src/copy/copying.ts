@@ -9,7 +9,7 @@ import { setImmediate, setTimeout as delay } from "node:timers/promises";
 
 import type { Batch, Store } from "@vclock/replica";
 
-import { KEY_BYTES_MAX } from "../environment.js";
+import { AFTER_ALL_KEYS } from "../environment.js";
 import { CopyError } from "../errors.js";
 import { keyText } from "../journal/key-order.js";
 import { CopyWriter } from "./format.js";
@@ -35,12 +35,12 @@ const LAST_BYTES_MAX = 32 * 2 ** 20;
 /** The part of the changes that are copied after the walk by which the last part may rise. */
 const LAST_BYTES_SHARE = 1 / 16;
 
-const AFTER_ALL_KEYS = Buffer.alloc(KEY_BYTES_MAX + 1, 0xff);
-
 /** The store, as far as a copy needs it. */
 export interface CopySource extends Pick<Store, "get" | "range"> {
   /** Whether a batch is under way. */
   readonly isWriting: boolean;
+  /** The format of the store now. */
+  format(): number;
 }
 
 export class Copying {
@@ -82,7 +82,7 @@ export class Copying {
 
   /** @throws CopyError, and errors of reading the store */
   async *stream(): AsyncGenerator<Uint8Array, void> {
-    yield this.#writer.header();
+    yield this.#writer.header(this.#source.format());
     let lastBytesMax = LAST_BYTES_MIN;
     while (this.#from !== undefined || this.#changedBytes > lastBytesMax) {
       const beganAt = performance.now();
@@ -145,7 +145,7 @@ export class Copying {
   #last(): readonly Uint8Array[] {
     const records: Uint8Array[] = [];
     while (this.#changed.size > 0) records.push(this.#copyChanged());
-    return [...records, this.#writer.end()];
+    return [...records, this.#writer.end(this.#source.format())];
   }
 
   /** Runs `read` at a moment when no batch is under way, before another one can begin. */

@@ -3,6 +3,7 @@
  * what earlier ones say of its keys. An empty record is the end: without it, the copy was cut off.
  */
 import type { Batch } from "@vclock/replica";
+import { FORMAT_MAX } from "@vclock/replica/inspect";
 
 import { CopyError } from "../errors.js";
 import {
@@ -17,7 +18,6 @@ import {
 import { newSeed } from "../journal/state.js";
 
 const FORMAT_NAME = "vclock-copy";
-const FORMAT_VERSION = 1;
 const HEADER_BYTES_MAX = 512;
 const LINE_BREAK = 10;
 
@@ -26,12 +26,19 @@ const RECORD_BYTES_MAX = 256 * 2 ** 20;
 
 const NOTHING: Batch = { puts: [], deletes: [] };
 
+/** A copy has the format number of its store, but 1 in place of 2: every release that reads copies knows the data of format 2. */
+function versionFor(storeFormat: number): number {
+  return storeFormat === 2 ? 1 : storeFormat;
+}
+
 export class CopyWriter {
   readonly #seed = newSeed();
   #number = 0;
+  #version = 0;
 
-  header(): Uint8Array {
-    const header = { format: FORMAT_NAME, version: FORMAT_VERSION, seed: this.#seed };
+  header(storeFormat: number): Uint8Array {
+    this.#version = versionFor(storeFormat);
+    const header = { format: FORMAT_NAME, version: this.#version, seed: this.#seed };
     return Buffer.from(`${JSON.stringify(header)}\n`);
   }
 
@@ -40,7 +47,10 @@ export class CopyWriter {
     return batch.puts.length + batch.deletes.length === 0 ? Buffer.alloc(0) : this.#write(batch);
   }
 
-  end(): Uint8Array {
+  /** @throws CopyError if the header has become wrong */
+  end(storeFormat: number): Uint8Array {
+    if (versionFor(storeFormat) !== this.#version)
+      throw new CopyError("the format of the store changed while it was copied; try again");
     return this.#write(NOTHING);
   }
 
@@ -83,9 +93,10 @@ function parseHeader(line: string): number {
   } catch {}
   const { format, version, seed } = header;
   if (format !== FORMAT_NAME) throw new CopyError("this is not a copy of a store");
-  if (version !== FORMAT_VERSION)
+  const versionMax = versionFor(FORMAT_MAX);
+  if (typeof version !== "number" || version < 1 || version > versionMax)
     throw new CopyError(
-      `the copy has format ${String(version)}, but this version reads only ${FORMAT_VERSION}`,
+      `the copy has format ${String(version)}, but this version reads only up to ${versionMax}`,
     );
   if (!Number.isSafeInteger(seed)) throw new CopyError("the header of the copy is damaged");
   return seed as number;

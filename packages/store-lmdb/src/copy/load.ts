@@ -1,6 +1,6 @@
 /** Makes a store from a copy. */
 import { existsSync } from "node:fs";
-import { rename, rm } from "node:fs/promises";
+import { open, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 
 import { DirectoryForeignError, DirectoryHeldError } from "../errors.js";
@@ -9,7 +9,8 @@ import { Hold } from "../hold.js";
 import { SEGMENT_FILES } from "../journal/segment.js";
 import type { LmdbStore } from "../lmdb-store.js";
 import { openLmdbStore } from "../open.js";
-import { LOCK_FILE } from "../survey.js";
+import { readMetas } from "../pages.js";
+import { DATA_FILE, LOCK_FILE } from "../survey.js";
 import { readCopy } from "./format.js";
 
 /** Added to the name of a directory until its store is complete. */
@@ -17,6 +18,9 @@ const INCOMPLETE = ".incomplete";
 
 /** What is written at once. Every write waits for the disk. */
 const WRITE_BYTES = 4 * 2 ** 20;
+
+/** The store reserves up to three pages of the disk for each entry of a write. */
+const WRITE_ENTRIES = 4096;
 
 /**
  * Makes a store from a copy that `LmdbStore.copy` has made.
@@ -43,6 +47,7 @@ export async function loadCopy(directory: string, copy: AsyncIterable<Uint8Array
     // After an orderly end, all data is in the data file.
     for (const name of [...SEGMENT_FILES, LOCK_FILE])
       await rm(join(building, name), { force: true });
+    await trim(join(building, DATA_FILE));
     await syncDirectory(building);
     await rename(building, target);
   } catch (error) {
@@ -51,6 +56,18 @@ export async function loadCopy(directory: string, copy: AsyncIterable<Uint8Array
     throw error;
   }
   await syncDirectory(dirname(target));
+}
+
+/** Cuts off the room that the store has reserved for further batches. */
+async function trim(path: string): Promise<void> {
+  const file = await open(path, "r+");
+  try {
+    const [{ lastPage, pageBytes }] = readMetas(file.fd, (await file.stat()).size);
+    await file.truncate((lastPage + 1) * pageBytes);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
 }
 
 /** Deletes what a process has left that was killed. */
@@ -79,7 +96,7 @@ async function fill(store: LmdbStore, copy: AsyncIterable<Uint8Array>): Promise<
       entries.set(key, value);
       bytes += key.length + (value?.length ?? 0);
     }
-    if (bytes >= WRITE_BYTES) await write();
+    if (bytes >= WRITE_BYTES || entries.size >= WRITE_ENTRIES) await write();
   }
   await write();
 }

@@ -1,13 +1,12 @@
 /**
  * A file whose writes are on the disk once they resolve.
  *
- * On Linux it is opened with O_DSYNC, so that one call writes and syncs. On macOS, a drive could still lose such writes in
- * its cache in a power failure; `fdatasync` prevents that. Windows has no such flag.
+ * Where O_DSYNC is enough, one call writes and syncs. Elsewhere, `fdatasync` follows each write.
  */
 import { constants, fdatasync, write as writeFile, writeSync } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
 
-const SYNCS_ITSELF = process.platform === "linux";
+import { isDsyncDurable } from "../files.js";
 
 /** After a write that took longer, the next one does not block the process: beside it, waking another thread costs little. */
 const QUICK_MS = 2;
@@ -22,7 +21,7 @@ export class DurableFile {
 
   /** Opens a file that is there. */
   static async open(path: string): Promise<DurableFile> {
-    const flags = constants.O_RDWR | (SYNCS_ITSELF ? constants.O_DSYNC : 0);
+    const flags = constants.O_RDWR | (isDsyncDurable() ? constants.O_DSYNC : 0);
     return new DurableFile(await open(path, flags));
   }
 
@@ -45,18 +44,20 @@ export class DurableFile {
         const length = bytes.length - begin;
         writeFile(fd, bytes, begin, length, at + begin, (error, written) => {
           if (error === null && written < length) writeFrom(begin + written);
-          else if (error === null && !SYNCS_ITSELF) fdatasync(fd, settle);
+          else if (error === null && !isDsyncDurable()) fdatasync(fd, settle);
           else settle(error);
         });
       };
-      const blocks = mayBlock && SYNCS_ITSELF && this.#isQuick;
+      const blocks = mayBlock && isDsyncDurable() && this.#isQuick;
       const written = blocks ? writeSync(fd, bytes, 0, bytes.length, at) : 0;
       if (written < bytes.length) writeFrom(written);
       else settle(null);
     });
   }
 
+  /** All of the file, which is then on the disk: a process may have been killed between a write and its sync. */
   async read(): Promise<Buffer> {
+    if (!isDsyncDurable()) await this.#handle.datasync();
     const { size } = await this.#handle.stat();
     const bytes = Buffer.alloc(size);
     let done = 0;
