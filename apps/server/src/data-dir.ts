@@ -1,7 +1,7 @@
 /** The data directory of a server, and its replacement by a new one. */
-import { existsSync, rmSync, writeFileSync } from "node:fs";
-import { readdir, rename } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { existsSync, lstatSync, readlinkSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdir, readdir, rename } from "node:fs/promises";
+import { basename, dirname, join, resolve } from "node:path";
 import { MemoryStore, StoreFullError, type Store } from "@vclock/replica";
 import { openLmdbStore, StoreDirectoryError, type LostBatch } from "@vclock/store-lmdb";
 import { codeOf, DataDirectoryError, InvalidOptionsError, messageOf } from "./errors.js";
@@ -52,25 +52,50 @@ export function refused(dataDir: string | undefined, cause: unknown): DataDirect
 }
 
 /**
+ * The directory itself, or the one that it links to, which need not exist. Rename and replace that one, and build its replacement
+ * beside it: the link then stays, and so does the data on its disk.
+ */
+export function followLink(dataDir: string): string {
+  const path = resolve(dataDir);
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return path;
+  try {
+    return realpathSync(path);
+  } catch (error) {
+    if (codeOf(error) !== "ENOENT") throw error;
+    return followLink(resolve(realpathSync(dirname(path)), readlinkSync(path)));
+  }
+}
+
+/**
  * Puts a data directory out of the way; the next life begins with an empty one in its place.
  *
  * @returns its new path
+ * @throws DataDirectoryError if it cannot be renamed
  */
 export async function setAside(dataDir: string, now: Date): Promise<string> {
+  const place = followLink(dataDir);
   // No colons: not every file system takes them.
-  const target = `${dataDir}${SET_ASIDE}${now.toISOString().replaceAll(":", "-")}`;
-  await rename(dataDir, target);
+  const target = `${place}${SET_ASIDE}${now.toISOString().replaceAll(":", "-")}`;
+  try {
+    await rename(place, target);
+  } catch (cause) {
+    throw new DataDirectoryError(`cannot move ${place} away: ${messageOf(cause)}`, {
+      cause,
+      hint: "keep the data in a folder that this user can rename: not a mount point, but a folder in it",
+    });
+  }
+  // A server does not start on a broken link, whose disk may be missing.
+  if (place !== resolve(dataDir)) await mkdir(place, { mode: 0o700 });
   return target;
 }
 
 /** What was set aside of a data directory and is still there, the oldest first. */
 export async function listSetAside(dataDir: string): Promise<readonly string[]> {
-  const parent = dirname(dataDir);
-  const names = await readdir(parent).catch(() => []);
-  const prefix = `${basename(dataDir)}${SET_ASIDE}`;
-  const found = names.filter((name) => name.startsWith(prefix));
+  const place = followLink(dataDir);
+  const names = await readdir(dirname(place)).catch(() => []);
+  const found = names.filter((name) => name.startsWith(`${basename(place)}${SET_ASIDE}`));
   found.sort((a, b) => (a < b ? -1 : 1));
-  return found.map((name) => join(parent, name));
+  return found.map((name) => join(dirname(place), name));
 }
 
 /**

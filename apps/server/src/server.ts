@@ -137,6 +137,7 @@ export class Server {
         isStopping: () => this.#stopping !== undefined,
         page: this.#page,
         store: () => this.#life?.store,
+        isProtected: settings.accessFile !== undefined,
         trust,
         complaints,
       });

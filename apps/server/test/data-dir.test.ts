@@ -1,4 +1,4 @@
-import { cp, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, readdir, realpath, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CausalContext } from "@vclock/clock";
 import { decodeHello, encodeHello } from "@vclock/protocol";
@@ -142,6 +142,21 @@ describe("a server with data on disk", () => {
     expect(lines.map(({ event }) => event)).toEqual(
       expect.arrayContaining(["life-over", "set-aside", "set-aside-found"]),
     );
+  });
+
+  it("begins a new life on the disk that its data directory links to", async () => {
+    const target = join(await realpath(await freshDir()), "data");
+    const dataDir = join(await freshDir(), "s2");
+    await mkdir(target);
+    await symlink(target, dataDir);
+    const server = await startMember("s2", { dataDir });
+    const { node } = server;
+    const { raw } = await dialAs(server.port, serverHello("s1"));
+    await hear(raw);
+    say(raw, { ...GREET, known: { counter: 7, run: "a-run-before-this", retired: false } });
+    await waitFor("the new life", () => server.node !== node);
+    expect(await realpath(dataDir)).toBe(target);
+    expect(await listSetAside(dataDir)).toEqual([expect.stringContaining(`${target}.set-aside-`)]);
   });
 
   it("calls its peers again in the name of the new life", async () => {

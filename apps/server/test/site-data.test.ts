@@ -1,8 +1,9 @@
 /** Where new workers get the data of their parts. */
-import { readdir } from "node:fs/promises";
+import { mkdir, readdir, readlink, symlink } from "node:fs/promises";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { TestClient } from "./support/client.js";
-import { startMember } from "./support/cluster.js";
+import { freshDir, startMember } from "./support/cluster.js";
 import { clientOf, hasNats, keys, skipped, TestSite } from "./support/site.js";
 
 async function write(client: TestClient, value: string): Promise<void> {
@@ -39,6 +40,24 @@ describe.skipIf(!hasNats)(`the data of a worker${skipped}`, () => {
     }
     const found = await readdir(site.dir);
     expect(found.filter((name) => name.startsWith("w2.set-aside"))).toHaveLength(1);
+  });
+
+  it("stays on the disk that its directory links to", async () => {
+    const site = await TestSite.start();
+    const disk = await freshDir();
+    for (const name of ["w1", "w3"]) {
+      await mkdir(join(disk, name));
+      await symlink(join(disk, name), join(site.dir, name));
+    }
+    const [one, two] = [await site.worker("w1", "1/2"), await site.worker("w2", "2/2")];
+    await write(await clientOf(one), "value");
+    await Promise.all([one.stop(), two.stop()]);
+    // One gets more parts, the other is new.
+    for (const name of ["w1", "w3"]) {
+      await expectAll(await clientOf(await site.worker(name)), "value");
+      expect(await readlink(join(site.dir, name))).toBe(join(disk, name));
+    }
+    expect((await readdir(site.dir)).toSorted()).toEqual(["w1", "w2", "w3"]);
   });
 
   it("goes on when a worker gets other parts", async () => {

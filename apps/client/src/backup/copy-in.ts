@@ -1,5 +1,5 @@
 /** Finds the copy of a server in a backup. */
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 
 import { list, shellWord } from "@vclock/toolkit/text";
@@ -14,10 +14,15 @@ export interface ServerCopy {
 
 /**
  * @param dir the folder of a backup, or in it that of a server
+ * @param names of the servers. A link with another name, such as `latest`, stands for its target
  * @throws UsageError unless there is exactly one copy
  */
-export function copyIn(dir: string): ServerCopy {
-  if (isCopy(dir)) return { server: basename(dir), path: dir };
+export function copyIn(dir: string, names: readonly string[]): ServerCopy {
+  const copyAt = (path: string): ServerCopy => ({
+    server: basename(names.includes(basename(path)) ? path : realpathSync(path)),
+    path,
+  });
+  if (isCopy(dir)) return copyAt(dir);
   const copies = foldersIn(dir).filter((name) => isCopy(join(dir, name)));
   const [server] = copies;
   if (server === undefined) {
@@ -32,7 +37,7 @@ export function copyIn(dir: string): ServerCopy {
       `Choose one of them, for example ${shellWord(join(dir, server))}`,
     );
   }
-  return { server, path: join(dir, server) };
+  return copyAt(join(dir, server));
 }
 
 function isCopy(folder: string): boolean {

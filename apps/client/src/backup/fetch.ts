@@ -2,7 +2,7 @@
  * Asks a running server for a copy of its data, and saves it.
  */
 import type { IncomingMessage } from "node:http";
-import { mkdirSync, readdirSync, rmdirSync } from "node:fs";
+import { mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { checkName, formatAddress, type ServerAddress } from "../cluster/address.js";
@@ -19,6 +19,12 @@ const SILENCE_MS = 30_000;
 /** The port of a server's page. */
 export interface BackupSource extends ServerAddress {
   readonly credentials: Credentials;
+}
+
+interface Answer {
+  readonly response: IncomingMessage;
+  /** Whether the server has an access file. */
+  readonly isProtected: boolean;
 }
 
 export interface SavedBackup {
@@ -48,8 +54,7 @@ export async function fetchBackup(
 ): Promise<SavedBackup> {
   const isNew = claimFolder(dir);
   try {
-    const response = await firstAnswer(sources, options);
-    return await save(response, dir, options);
+    return await save(await firstAnswer(sources, options), dir, options);
   } catch (error) {
     if (isNew) removeEmpty(dir);
     if (options.signal.aborted)
@@ -82,7 +87,7 @@ function removeEmpty(dir: string): void {
 async function firstAnswer(
   sources: readonly BackupSource[],
   { timeoutMs, signal }: FetchOptions,
-): Promise<IncomingMessage> {
+): Promise<Answer> {
   const failures: string[] = [];
   for (const source of sources) {
     const { name, host, port, credentials } = source;
@@ -95,7 +100,11 @@ async function firstAnswer(
       failures.push(`${name} at ${formatAddress(source)}: ${(error as Error).message}`);
       continue;
     }
-    if (response.statusCode === 200) return response;
+    if (response.statusCode === 200) {
+      // An older server does not say. The token is then the best evidence.
+      const said = response.headers["vclock-protected"] ?? String(credentials.token !== undefined);
+      return { response, isProtected: said === "true" };
+    }
     const refusal = await refusalOf(response, name);
     // Another server may be able to.
     if (refusal.exitCode !== ExitCode.unavailable || sources.length === 1) throw refusal;
@@ -140,7 +149,7 @@ function problemIn(text: string): { readonly detail?: string; readonly code?: st
 }
 
 async function save(
-  response: IncomingMessage,
+  { response, isProtected }: Answer,
   dir: string,
   { progress }: FetchOptions,
 ): Promise<SavedBackup> {
@@ -149,6 +158,8 @@ async function save(
   const path = join(dir, server);
   let bytes = 0;
   async function* counted(): AsyncGenerator<Uint8Array, void> {
+    // Into the store that `loadCopy` is building, so that the backup never exists without it.
+    if (isProtected) writeFileSync(join(`${path}.incomplete`, "protected"), "");
     try {
       for await (const chunk of response) {
         bytes += (chunk as Uint8Array).length;

@@ -93,3 +93,13 @@ export function dataElsewhereNote(
     `No data of ${list(without)} was found. If there is some in another folder, do not start servers there: the updates since the backup would come back.`,
   ];
 }
+
+/** What the commands for other machines cannot take care of. */
+export function otherMachinesNotes({ server, data, elsewhere }: Restored): readonly string[] {
+  if (elsewhere.length === 0) return [];
+  const links =
+    "If a data folder on another machine is a symbolic link, move its target instead, and create an empty folder there with the same owner.";
+  const access =
+    "This data was served with an access file. Start every server with one: a server with an empty folder does not insist on it.";
+  return existsSync(join(data, server, "protected")) ? [access, links] : [links];
+}

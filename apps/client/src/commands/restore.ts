@@ -11,6 +11,7 @@ import {
   dataElsewhereNote,
   nextSteps,
   nextText,
+  otherMachinesNotes,
   type Restored,
   type ServerHere,
 } from "../backup/next-steps.js";
@@ -65,7 +66,10 @@ export default class Restore extends VcCommand {
     const given = this.settings(flags);
     const start = startOf(this.ui.view.call, given, process.env);
     const settings = { ...given, servers: start.last ?? given.servers };
-    const copy = copyIn(resolve(args.folder));
+    const copy = copyIn(
+      resolve(args.folder),
+      settings.servers.map(({ name }) => name),
+    );
     const local = this.serversHere(settings, copy);
     const former = start.former?.dir ?? given.data;
     // Each server may have a folder of its own. The user may also restore a copy of the cluster, in a new folder.
@@ -84,7 +88,11 @@ export default class Restore extends VcCommand {
     this.print({
       document: { server: copy.server, path: join(data, copy.server), moved, next },
       text: "",
-      notes: [...dataElsewhereNote(restored, moved), nextText(next, restored)],
+      notes: [
+        ...dataElsewhereNote(restored, moved),
+        ...otherMachinesNotes(restored),
+        nextText(next, restored),
+      ],
       exitCode: ExitCode.done,
     });
   }

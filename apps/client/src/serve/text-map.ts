@@ -2,7 +2,14 @@
  * Small files that map texts to texts, for records that are useful but not necessary: a missing or damaged file is an empty
  * map, and a failure to write is ignored.
  */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname } from "node:path";
 
 const ENTRIES_MAX = 1_000;
@@ -16,14 +23,15 @@ export function readTextMap(path: string): Map<string, string> {
   }
 }
 
-/** Replaces the file atomically. Only its owner can read it. */
+/** Replaces the file atomically. Only its owner can read it. A symbolic link stays one. */
 export function writeTextMap(path: string, map: ReadonlyMap<string, string>): void {
-  const temporary = `${path}.${process.pid}`;
   try {
+    const target = existsSync(path) ? realpathSync(path) : path;
+    const temporary = `${target}.${process.pid}`;
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     const text = `${JSON.stringify(Object.fromEntries(map), undefined, 2)}\n`;
     writeFileSync(temporary, text, { mode: 0o600 });
-    renameSync(temporary, path);
+    renameSync(temporary, target);
   } catch {
     // For example, the disk is read-only.
   }

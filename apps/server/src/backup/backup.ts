@@ -14,6 +14,8 @@ import type { WorkerStatus } from "../site/status.js";
 export interface BackupParts {
   readonly name: string;
   readonly store: () => OpenedStore | undefined;
+  /** Whether the server has an access file. */
+  readonly isProtected: boolean;
   readonly status: () => WorkerStatus;
   readonly log: Log;
 }
@@ -31,7 +33,7 @@ export class Backup {
 
   /** @throws PageError if there is nothing to copy, or another copy is being made */
   async answer({ method }: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { name, store, status, log } = this.#parts;
+    const { name, store, isProtected, status, log } = this.#parts;
     const { site } = status();
     if (site !== undefined) {
       const message = `${name} is a worker of site ${site.name}, whose data is also in its other workers and its log`;
@@ -51,6 +53,7 @@ export class Backup {
       "cache-control": "no-store",
       "x-content-type-options": "nosniff",
       "vclock-server": name,
+      "vclock-protected": String(isProtected),
     });
     if (method === "HEAD") {
       response.end();

@@ -2,11 +2,26 @@
  * Puts a backup into the data directory of a server. Deletes nothing: what was there gets another name. If it is interrupted, it
  * can be repeated.
  */
-import { existsSync, statSync } from "node:fs";
-import { chown, cp, open, readdir, rename, rm, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { isStoreOpen, openLmdbStore, StoreDirectoryError } from "@vclock/store-lmdb";
-import { PROTECTED, RESTORED, setAside } from "../data-dir.js";
+import { existsSync, realpathSync, statSync } from "node:fs";
+import {
+  chmod,
+  chown,
+  copyFile,
+  mkdir,
+  open,
+  readdir,
+  rename,
+  rm,
+  writeFile,
+} from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import {
+  DirectoryNewerError,
+  isStoreOpen,
+  openLmdbStore,
+  StoreDirectoryError,
+} from "@vclock/store-lmdb";
+import { followLink, listSetAside, PROTECTED, RESTORED, setAside } from "../data-dir.js";
 import { DataDirectoryError, messageOf } from "../errors.js";
 
 export interface RestoreTask {
@@ -27,63 +42,118 @@ export type RestoreStep =
 const UNFINISHED = ".restoring";
 
 /**
- * Restores a backup while the servers are stopped.
+ * Restores a backup while the servers are stopped. It only reads the backup. A data directory that is a symbolic link stays one.
+ * If the backup or any of the directories was protected by an access file, all of them are afterwards.
  *
  * @param report is told of each step when it is done
- * @throws DataDirectoryError if a server runs, or the backup is damaged. Nothing was changed.
+ * @throws DataDirectoryError if a server runs, the backup is damaged, or a directory cannot be renamed. Only the reported steps
+ * have happened.
  */
 export async function restoreData(
   { source, dataDir, others }: RestoreTask,
   report: (step: RestoreStep) => void,
 ): Promise<void> {
-  const present = [dataDir, ...others].filter((directory) => existsSync(directory));
-  const used = present.find(isStoreOpen);
-  if (used !== undefined) {
-    throw new DataDirectoryError(`a server is using ${used}`, { hint: "stop the server first" });
-  }
-  const copied = dataDir + UNFINISHED;
+  const all = [dataDir, ...others];
+  for (const directory of all) checkUnused(directory, source);
+  const isProtected = (await Promise.all([source, ...all].map(wasProtected))).includes(true);
+  const markers = isProtected ? [PROTECTED] : [];
+  const place = followLink(dataDir);
+  const copied = place + UNFINISHED;
   await rm(copied, { recursive: true, force: true });
   try {
-    const wasProtected = present.some((directory) => existsSync(join(directory, PROTECTED)));
-    await copyChecked(source, copied, wasProtected ? [RESTORED, PROTECTED] : [RESTORED]);
-  } catch (cause) {
+    await copyChecked(source, copied, [RESTORED, ...markers], dataDir);
+    for (const from of all) {
+      const to = existsSync(from) ? await setAside(followLink(from), new Date()) : undefined;
+      if (to !== undefined) report({ type: "set-aside", from, to });
+      // A link needs its target, and a marker needs a store.
+      if (from !== dataDir && (isProtected || followLink(from) !== resolve(from))) {
+        await prepareStore(followLink(from), markers, to ?? dirname(from));
+      }
+    }
+    await rename(copied, place);
+  } finally {
     await rm(copied, { recursive: true, force: true });
-    const isBad = cause instanceof StoreDirectoryError;
-    const problem = isBad ? cause.problem : messageOf(cause);
-    throw new DataDirectoryError(`cannot restore ${source}: ${problem}`, {
-      cause,
-      ...(isBad ? { hint: "use another backup" } : {}),
-    });
   }
-  for (const from of present) {
-    report({ type: "set-aside", from, to: await setAside(from, new Date()) });
-  }
-  await rename(copied, dataDir);
-  await sync(dirname(dataDir));
+  await sync(dirname(place));
   report({ type: "restored", to: dataDir });
 }
 
-/** @param markers names of empty files to add */
+function checkUnused(directory: string, source: string): void {
+  if (isStoreOpen(directory)) {
+    throw new DataDirectoryError(`a server is using ${directory}`, {
+      hint: "stop the server first",
+    });
+  }
+  const place = followLink(directory);
+  if (place === resolve(directory)) return;
+  if (!existsSync(dirname(place))) {
+    throw new DataDirectoryError(`${directory} links to ${place}, whose folder does not exist`, {
+      hint: "mount its disk, or remove the link",
+    });
+  }
+  if (existsSync(source) && place === realpathSync(source)) {
+    throw new DataDirectoryError(`${directory} links to the backup`, { hint: "remove the link" });
+  }
+}
+
+/** An interrupted restore may have set the directory aside already. */
+async function wasProtected(directory: string): Promise<boolean> {
+  const latest = existsSync(directory) ? directory : (await listSetAside(directory)).at(-1);
+  return latest !== undefined && existsSync(join(latest, PROTECTED));
+}
+
+/** Copies the content of the files: neither links nor modes, with which the server would write into the backup or not at all. */
 async function copyChecked(
   source: string,
   target: string,
   markers: readonly string[],
+  dataDir: string,
 ): Promise<void> {
-  await cp(source, target, { recursive: true });
-  await (await openLmdbStore({ directory: target })).close();
-  for (const marker of markers) await writeFile(join(target, marker), "");
-  const paths = [...(await readdir(target)).map((name) => join(target, name)), target];
-  for (const path of paths) {
-    await giveToServer(path, dirname(target));
-    await sync(path);
+  try {
+    await mkdir(dirname(target), { recursive: true });
+    await mkdir(target, { mode: 0o700 });
+    for (const name of await readdir(source)) {
+      if (!statSync(join(source, name)).isFile()) continue;
+      await copyFile(join(source, name), join(target, name));
+      await chmod(join(target, name), 0o600);
+    }
+    if (!existsSync(join(target, "data.mdb"))) throw new Error("it has no data.mdb");
+    await prepareStore(target, markers, existsSync(dataDir) ? dataDir : dirname(dataDir));
+  } catch (cause) {
+    const isBad = cause instanceof StoreDirectoryError;
+    const problem = isBad ? cause.problem : messageOf(cause);
+    const hint = cause instanceof DirectoryNewerError ? cause.hint : "use another backup";
+    throw new DataDirectoryError(`cannot restore ${source}: ${problem}`, {
+      cause,
+      ...(isBad ? { hint } : {}),
+    });
   }
 }
 
-/** Root restores what a server will use that runs as another user: the owner of the folder around its data. */
-async function giveToServer(path: string, around: string): Promise<void> {
-  if (process.getuid?.() !== 0) return;
-  const { uid, gid } = statSync(around);
-  await chown(path, uid, gid);
+/**
+ * Checks the store in a directory, or creates an empty one, and makes it durable.
+ *
+ * @param markers names of empty files to add
+ * @param owned belongs to the user that the server runs as. Root gives the store to that user
+ */
+async function prepareStore(
+  directory: string,
+  markers: readonly string[],
+  owned: string,
+): Promise<void> {
+  const store = await openLmdbStore({ directory });
+  try {
+    await store.updateFormat();
+  } finally {
+    await store.close();
+  }
+  for (const marker of markers) await writeFile(join(directory, marker), "");
+  const { uid, gid } = statSync(owned);
+  const files = (await readdir(directory)).map((name) => join(directory, name));
+  for (const path of [...files, directory]) {
+    if (process.getuid?.() === 0) await chown(path, uid, gid);
+    await sync(path);
+  }
 }
 
 async function sync(path: string): Promise<void> {

@@ -10,7 +10,7 @@ import type { Store } from "@vclock/replica";
 import { inspectIdentity } from "@vclock/replica/inspect";
 import { fillStore, type PartRange, type SiteConfig, storedParts } from "@vclock/replica/site";
 import { loadCopy } from "@vclock/store-lmdb";
-import { openStore, type OpenedStore, setAside } from "../data-dir.js";
+import { followLink, openStore, type OpenedStore, setAside } from "../data-dir.js";
 import type { LoopOutput } from "../loop.js";
 import { has } from "./place.js";
 
@@ -69,8 +69,9 @@ async function fill(
     event: "loading parts",
     fields: { first, last, copies: copies.length },
   });
-  const folder = dataDir === undefined ? join(tmpdir(), `vclock-${config.run}`) : dataDir + COPIES;
-  const target = dataDir && dataDir + FILLING;
+  const place = dataDir && followLink(dataDir);
+  const folder = place === undefined ? join(tmpdir(), `vclock-${config.run}`) : place + COPIES;
+  const target = place && place + FILLING;
   const opened: OpenedStore[] = [];
   const open = async (directory: string | undefined): Promise<OpenedStore> => {
     const store = await openStore(directory);
@@ -88,15 +89,15 @@ async function fill(
     }
     const filled = await open(target);
     await fillStore(filled, sources, config);
-    if (dataDir === undefined) return opened.pop();
+    if (place === undefined) return opened.pop();
   } finally {
     for (const store of opened) await store.close();
     await rm(folder, { recursive: true, force: true });
   }
   await present.close();
-  if (stored === undefined) await rm(dataDir, { recursive: true });
-  else await setAside(dataDir, new Date());
-  await rename(dataDir + FILLING, dataDir);
+  if (stored === undefined) await rm(place, { recursive: true });
+  else await setAside(place, new Date());
+  await rename(place + FILLING, place);
   return openStore(dataDir);
 }
 
