@@ -266,6 +266,9 @@ importers:
       '@vclock/toolkit':
         specifier: workspace:^
         version: link:../../packages/toolkit
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1
@@ -436,6 +439,9 @@ importers:
       '@vclock/trace':
         specifier: workspace:^
         version: link:../../packages/trace
+      ioredis:
+        specifier: 6.0.0
+        version: 6.0.0(supports-color@8.1.1)
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1

@@ -23,7 +23,7 @@ const AGAIN_FROM_PIPE =
 export default class Import extends VcCommand {
   static override summary = "Write the keys and values of a file.";
   static override description =
-    'Reads a file of vc export, CSV with a key and a value in each row, JSON such as {"key": "color", "value": "blue"} per line, or the JSON that people have from Redis (redis-dump, RIOT, rdbtools) and etcd (etcdctl get --write-out=json). A key that exists with other values stays as it is, unless --existing says otherwise. Values that have expired since the export are left out. No update that is made during the import is lost: if it changes an imported key, both values are kept as a conflict. If the import stops, run the same command again: it writes only what is missing.';
+    'Reads a file of vc export, CSV with a key and a value in each row, JSON such as {"key": "color", "value": "blue"} per line, or the JSON of tools for Redis, etcd (etcdctl get --write-out=json), Consul (consul kv export) and Workers KV (wrangler kv bulk put). Fields that are not imported are named. A key that exists with other values stays as it is, unless --existing says otherwise. Values that have expired since the export are left out. No update that is made during the import is lost: if it changes an imported key, both values are kept as a conflict. If the import stops, run the same command again: it writes only what is missing.';
   static override examples = [
     { description: "Import an export", command: "<%= config.bin %> import keys.jsonl" },
     {
@@ -86,7 +86,7 @@ export default class Import extends VcCommand {
       const chunks = counted(source, (part) =>
         progress(`importing: ${count(importer.done, "key")}${part}`),
       );
-      await untilStopped(signal, importer.run(readRecords(chunks), signal));
+      await untilStopped(signal, importer.run(readRecords(chunks, importer.notes), signal));
       if (signal.aborted) throw interrupted();
       return importer;
     } catch (error) {

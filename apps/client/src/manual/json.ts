@@ -80,7 +80,7 @@ export const JSON_DOCUMENTS: readonly Document[] = [
   {
     of: ["import"],
     document:
-      '{"written", "unchanged", "kept", "rejected", "expiring", "expired", "conflicts", "errors": [{"line", "key", "message"}]}, all but errors are numbers of keys',
+      '{"written", "unchanged", "kept", "rejected", "expiring", "expired", "conflicts", "errors": [{"line", "key", "message"}], "notes"}, all but errors and notes are numbers of keys',
   },
   {
     of: ["restore"],

@@ -15,13 +15,14 @@ export interface ImportOptions {
 
 /** Exits with 6 if a key was rejected. */
 export function importReport(
-  { counts, conflicts, rejected }: Pick<Importer, "conflicts" | "counts" | "rejected">,
+  importer: Pick<Importer, "conflicts" | "counts" | "notes" | "rejected">,
   { file, elapsedMs }: ImportOptions,
   view: View,
 ): Report {
+  const { counts, conflicts, rejected } = importer;
   const { written, unchanged, kept, expiring, expired } = counts;
   const { err, call } = view;
-  const notes: string[] = [];
+  const notes = [...importer.notes.all];
   if (kept > 0) {
     const replace = commandLine(call, "import", [file], ["--existing", "replace"]);
     notes.push(
@@ -56,7 +57,7 @@ export function importReport(
   }
   const same = unchanged === 0 ? "" : `, ${unchanged.toLocaleString("en-US")} had the same values`;
   return {
-    document: { ...counts, conflicts, errors: rejected },
+    document: { ...counts, conflicts, errors: rejected, notes: importer.notes.all },
     text: `imported ${count(written, "key")}${same}`,
     notes,
     remarks: [err.dim(duration(elapsedMs))],

@@ -113,8 +113,13 @@ export function parseJsonValue(text: string, hint: string = QUOTE_JSON): Data {
   return fromJson(parsed) as Data;
 }
 
-/** Rejects fields that JavaScript would silently drop, and numbers that it would change. @throws UsageError */
-export function checkLossless(json: string): void {
+/**
+ * Rejects fields that JavaScript would silently drop, and numbers that it would change.
+ *
+ * @param isExport an export has a large double as JavaScript prints it, with zeros in place of its last digits
+ * @throws UsageError
+ */
+export function checkLossless(json: string, { isExport = false } = {}): void {
   const repeated = repeatedField(json);
   if (repeated !== undefined) {
     throw new UsageError(
@@ -124,6 +129,7 @@ export function checkLossless(json: string): void {
   }
   if (!/\d{16}|[eE]\+?\d{3}/.test(json)) return;
   replaceNumbers(json, (token) => {
+    if (isExport && String(Number(token)) === token) return token;
     const isWhole = /^-?\d+$/.test(token) && Number.isFinite(Number(token));
     if (isWhole && BigInt(token) !== BigInt(Number(token))) {
       throw new UsageError(

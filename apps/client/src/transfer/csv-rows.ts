@@ -21,6 +21,8 @@ const QUOTES_HINT =
 export class RowReader {
   #text = "";
   #line = 1;
+  /** An incomplete row is read again only when its length has doubled. So a long one costs linear time. */
+  #retryLength = 0;
 
   /** @param isSpaced whether spaces after a separator are not part of the next field: `a, "b"` */
   constructor(
@@ -36,6 +38,7 @@ export class RowReader {
    */
   *add(text: string, isEnd: boolean): Generator<Row, void> {
     this.#text += text;
+    if (!isEnd && this.#text.length < this.#retryLength) return;
     let at = 0;
     while (at < this.#text.length) {
       const line = this.#line;
@@ -46,6 +49,7 @@ export class RowReader {
       yield { content: row.fields, line };
     }
     this.#text = this.#text.slice(at);
+    this.#retryLength = Math.min(2 * this.#text.length, ROW_CHARACTERS_MAX);
     if (this.#text.length > ROW_CHARACTERS_MAX) {
       throw invalidLine(
         this.#line,

@@ -15,14 +15,15 @@ import {
   type SpecialFields,
   toJson,
 } from "../output/json-value.js";
+import { parseDate } from "./dates.js";
 
 const FILE_FIELDS: SpecialFields = {
   ...SPECIAL_FIELDS,
   $date: {
     takes: 'a date, such as "2026-12-31T12:00:00Z"',
     read: (content) => {
-      const date = new Date(String(content));
-      return Number.isNaN(date.getTime()) ? undefined : date;
+      const ms = parseDate(content);
+      return ms === undefined ? undefined : new Date(ms);
     },
   },
   $raw: {

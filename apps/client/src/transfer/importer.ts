@@ -3,6 +3,7 @@
  * already is not written again.
  */
 import type { CausalContext } from "@vclock/clock";
+import { checkKey } from "@vclock/protocol";
 import type { Access, Client, Storable } from "@vclock/sdk";
 
 import type { Applied } from "../errors.js";
@@ -10,6 +11,7 @@ import { Copies } from "./copies.js";
 import { fileValueOf } from "./file-value.js";
 import { type FileVersion, isSameVersion, timeLeft, toFileVersion } from "./file-version.js";
 import { KeyQueue } from "./key-queue.js";
+import { Notes } from "./notes.js";
 import { forEachParallel } from "./parallel.js";
 import type { FileRecord } from "./record.js";
 import { rejectionOf, repeated } from "./repeated.js";
@@ -21,6 +23,8 @@ const REJECTED_SHOWN_MAX = 20;
 const PART_RECORDS = 100_000;
 /** How many keys of the file are remembered, to find those that it has twice. */
 const LINES_MAX = 1_000_000;
+
+const FROM_NOW = "The file does not say when its TTLs started, so they count from this import.";
 
 /** What happens to a key that has other values than the file. */
 export const EXISTING = ["keep", "replace", "add"] as const;
@@ -45,6 +49,7 @@ export class Importer {
   readonly counts = { written: 0, unchanged: 0, kept: 0, rejected: 0, expiring: 0, expired: 0 };
   /** The first ones. */
   readonly rejected: Rejected[] = [];
+  readonly notes: Notes = new Notes();
   readonly #client: Client;
   readonly #existing: Existing;
   #reader: Promise<Access> | undefined;
@@ -108,6 +113,9 @@ export class Importer {
 
   async #import(record: FileRecord): Promise<void> {
     const { line, key } = record;
+    // Checked here, because all keys wait for the read of the first one.
+    const fault = record.fault ?? faultOf(key);
+    if (fault !== undefined) return this.#reject(record, fault);
     const first = this.#lines.get(key);
     if (first === undefined && this.#lines.size < LINES_MAX) this.#lines.set(flat(key), line);
     try {
@@ -120,6 +128,7 @@ export class Importer {
       if (outcome === "unchanged" && first !== undefined) return;
       this.counts[outcome] += 1;
       if (record.hadTtl === true) this.counts.expiring += 1;
+      if (record.isFromNow === true && outcome === "written") this.notes.add(FROM_NOW);
     } catch (error) {
       const message = rejectionOf(error);
       if (message === undefined) throw error;
@@ -145,8 +154,11 @@ export class Importer {
     const options = { consistency: "one", unmerged: true } as const;
     const { versions, context } = await reader.read(key, options);
     const present = versions.map(toFileVersion);
-    const missing = given.filter((one) => !present.some((other) => isSameVersion(one, other)));
-    const isSame = present.every((one) => given.some((other) => isSameVersion(one, other)));
+    const differMsMax = record.isFromNow === true ? Number.POSITIVE_INFINITY : undefined;
+    const isIn = (all: readonly FileVersion[], one: FileVersion): boolean =>
+      all.some((other) => isSameVersion(one, other, differMsMax));
+    const missing = given.filter((one) => !isIn(present, one));
+    const isSame = present.every((one) => isIn(given, one));
     if (missing.length === 0 && (isSame || this.#existing === "add")) return "unchanged";
     if (versions.length === 0) await this.#write(key, given, context);
     else if (isSame && this.#begun.has(key)) await this.#write(key, missing, "none");
@@ -179,6 +191,15 @@ export class Importer {
     );
     for (const written of await Promise.all(updates)) this.#copies?.add(written);
     this.#begun.delete(key);
+  }
+}
+
+function faultOf(key: string): string | undefined {
+  try {
+    checkKey(key);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
   }
 }
 

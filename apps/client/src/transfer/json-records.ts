@@ -1,15 +1,32 @@
 /**
- * Reads the JSON files that people have: of `vc export`, of Redis (redis-dump, RIOT, rdbtools), of `etcdctl get --write-out=json`, and
- * one object with keys and values.
+ * Reads JSON files: of `vc export`, one object for each key, one object with all keys, and those of other stores.
  */
 import type { Storable } from "@vclock/sdk";
 
 import { UsageError } from "../errors.js";
-import { fromBase64 } from "../output/json-value.js";
 import { checkLossless } from "../output/value.js";
+import { parseExpires } from "./dates.js";
 import { fromFileValue } from "./file-value.js";
-import { jsonDocuments } from "./json-documents.js";
-import { invalidLine, type FileRecord, type Located } from "./record.js";
+import { type JsonDocument, jsonDocuments } from "./json-documents.js";
+import type { Notes } from "./notes.js";
+import {
+  base64Value,
+  consulEntry,
+  EtcdPages,
+  isRedisType,
+  redisDumpEntries,
+  redisExpiry,
+  redisValue,
+  wranglerExpiry,
+} from "./other-stores.js";
+import {
+  atLine,
+  type Entry,
+  type Fields,
+  type FileRecord,
+  invalidLine,
+  isObject,
+} from "./record.js";
 
 /** The first line of an export. */
 export interface ExportHeader {
@@ -22,42 +39,49 @@ export interface ExportHeader {
   readonly conflicts: number;
 }
 
+const WRITE_RECORDS = 'Write one object per line:  {"key": "color", "value": "blue"}';
 const WRITE_EXPIRES =
   'Write when the value expires:  {"key": "a", "value": 1, "expires": "2027-01-31T12:00:00Z"}';
-
-type Fields = Readonly<Record<string, unknown>>;
+const splitHint = ({ isInList }: JsonDocument): string =>
+  `To import each field${isInList ? " of the first object" : ""} as a key, convert the file:  jq -c '${isInList ? ".[0] | " : ""}to_entries[]'`;
 
 /** @throws UsageError for a document that is none of these, and for an export that was cut off */
-export async function* jsonRecords(texts: AsyncIterable<string>): AsyncGenerator<FileRecord, void> {
+export async function* jsonRecords(
+  texts: AsyncIterable<string>,
+  notes: Notes,
+): AsyncGenerator<FileRecord, void> {
+  const etcd = new EtcdPages();
   let part: Part | undefined;
-  let map: Located<Fields> | undefined;
+  /** An object with all keys. It must be the only one. */
+  let map: JsonDocument | undefined;
   let records = 0;
-  for await (const { content, line, text } of jsonDocuments(texts)) {
+  for await (const document of jsonDocuments(texts)) {
+    const { content, line } = document;
     if (!isObject(content)) throw invalidLine(line, "this is not a JSON object");
-    if (map !== undefined) throw notRecords(map.line);
+    if (map !== undefined) throw notRecords(map);
     if (content["vclock"] === "export" && "version" in content) {
       checkComplete(part, records);
-      part = { line, keys: headerOf(content, line).keys, before: records };
+      part = { line, keys: keysOf(content, line), before: records };
     } else if (typeof content["key"] === "string") {
-      located(line, () => checkLossless(text));
       records += 1;
-      yield recordOf(content, content["key"], line);
-    } else if (Array.isArray(content["kvs"])) {
-      for (const pair of content["kvs"]) yield etcdRecord(pair, line);
-    } else if (isEmptyEtcd(content)) continue;
-    else {
+      const { key } = content;
+      yield { ...atLine(line, () => entryOf(key, content, document, notes)), line };
+    } else if (EtcdPages.isPage(content)) {
+      for (const pair of etcd.pairsOf(content, notes)) {
+        yield { ...atLine(line, () => etcd.entryOf(pair, notes)), line };
+      }
+    } else {
       checkNoReport(content, line);
-      if (records > 0) throw notRecords(line);
-      located(line, () => checkLossless(text));
-      map = { content, line };
+      if (records > 0) throw notRecords(document);
+      map = document;
     }
   }
   if (map !== undefined) {
-    for (const [key, value] of Object.entries(map.content)) {
-      yield { key, values: [fromFileValue(value)], line: map.line };
-    }
+    const { line } = map;
+    for (const entry of atLine(line, () => entriesOf(map, notes))) yield { ...entry, line };
   }
   checkComplete(part, records);
+  etcd.end(notes);
 }
 
 /** An export within the file, which may have several, one after the other. */
@@ -78,19 +102,21 @@ function checkComplete(part: Part | undefined, records: number): void {
   );
 }
 
-const isObject = (value: unknown): value is Fields =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
-/** What etcdctl writes if there is no key. */
-const isEmptyEtcd = (content: Fields): boolean =>
-  isObject(content["header"]) && "cluster_id" in content["header"];
+/** How many keys the header of an export announces. */
+function keysOf({ version, keys }: Fields, line: number): number {
+  if (version !== 1)
+    throw invalidLine(line, "this export is of a later version of vc", "Upgrade vc.");
+  if (typeof keys !== "number") throw invalidLine(line, 'this header has no number of "keys"');
+  return keys;
+}
 
 /** What `vc --json` prints besides keys would otherwise be read as one object with keys and values. */
 function checkNoReport({ error, servers }: Fields, line: number): void {
-  if (isObject(error) && String(error["code"]).startsWith("VC_")) {
+  const { code, message } = isObject(error) ? error : {};
+  if (typeof code === "string" && code.startsWith("VC_") && typeof message === "string") {
     throw invalidLine(
       line,
-      `this is an error of vc, not a key: ${String(error["message"])}`,
+      `this is an error of vc, not a key: ${message}`,
       "Run the command that made this file again.",
     );
   }
@@ -99,84 +125,92 @@ function checkNoReport({ error, servers }: Fields, line: number): void {
   }
 }
 
-function notRecords(line: number): UsageError {
+function notRecords(document: JsonDocument): UsageError {
+  const { line, content } = document;
+  if (isOfRdbtools(document)) {
+    const problem = "the file has several databases of Redis, whose keys may have the same names";
+    return invalidLine(line, problem, splitHint(document));
+  }
+  const hasKey = "key" in (content as Fields);
   return invalidLine(
     line,
-    'this object has no "key"',
-    'Write one object per line:  {"key": "color", "value": "blue"}',
+    hasKey ? '"key" is not a string' : 'this object has no "key"',
+    WRITE_RECORDS,
   );
 }
 
-function headerOf(content: Fields, line: number): ExportHeader {
-  if (content["version"] === 1) return content as unknown as ExportHeader;
-  throw invalidLine(line, "this export is of a later version of vc", "Upgrade vc.");
+/** rdbtools writes an object for each database. Only its line breaks show this: one before each key, and none after the last. */
+function isOfRdbtools({ text, isInList }: JsonDocument): boolean {
+  return isInList && /^\{\r?\n"/.test(text) && text.at(-2) !== "\n";
 }
 
-/** `values` and `expires`: as exported; `type` and `ttl`: from Redis. */
-function recordOf(content: Fields, key: string, line: number): FileRecord {
-  const { expires, ttl, ttlMs, versions } = content;
-  if (ttlMs !== undefined) {
-    throw invalidLine(line, '"ttlMs" does not say when the time began', WRITE_EXPIRES);
+/** Reads an object with all keys. */
+function entriesOf(document: JsonDocument, notes: Notes): readonly Entry[] {
+  const content = document.content as Fields;
+  checkLossless(document.text);
+  const ofRedis = redisDumpEntries(content, notes);
+  if (ofRedis !== undefined) return ofRedis;
+  const names = Object.keys(content);
+  if (names.some((name) => /^key$/i.test(name)) && names.some((name) => /^values?$/i.test(name))) {
+    throw new UsageError(
+      'this object looks like one key with its value, but has no string named "key"',
+      `${WRITE_RECORDS}\n${splitHint(document)}`,
+    );
   }
-  const values = located(line, () => valuesOf(content));
-  if (values.length === 0) throw invalidLine(line, `${JSON.stringify(key)} has no value`);
-  if (expires === undefined) {
-    return { key, values, line, hadTtl: Number(ttl) > 0 || haveTtl(versions) };
-  }
-  return { key, values, expiresMs: timesOf(expires, values.length, line), line };
+  return Object.entries(content).map(([key, value]) => ({ key, values: [fromFileValue(value)] }));
 }
 
-/** `vc read --json` tells the time left, but not since when. */
-function haveTtl(versions: unknown): boolean {
+/** Reads an object with one key. */
+function entryOf(key: string, content: Fields, document: JsonDocument, notes: Notes): Entry {
+  const ofConsul = document.isInList ? consulEntry(content, notes) : undefined;
+  if (ofConsul !== undefined) return ofConsul;
+  if (content["ttlMs"] !== undefined) {
+    throw new UsageError('"ttlMs" does not say when the time began', WRITE_EXPIRES);
+  }
+  const [values, ...ofValues] = valuesOf(content);
+  const [expiry, ...ofExpiry] = values.length === 0 ? [] : expiryOf(content, values.length, notes);
+  const used = new Set(["key", ...ofValues, ...ofExpiry]);
+  const unused = Object.keys(content).filter((name) => !used.has(name));
+  if (unused.length > 0 && isOfRdbtools(document)) {
+    const problem = 'this may be one key, or a database of Redis that has a key named "key"';
+    throw new UsageError(problem, splitHint(document));
+  }
+  if (values.length === 0) throw new UsageError(`${JSON.stringify(key)} has no value`);
+  checkLossless(document.text, { isExport: used.has("values") });
+  notes.unused(unused);
+  return { key, values, ...expiry };
+}
+
+/** What was read, and the fields that it is from. */
+type Read<T> = readonly [T, ...fields: string[]];
+
+function valuesOf({ values, value, type, base64 }: Fields): Read<readonly Storable[]> {
+  if (Array.isArray(values) && values.length > 0) return [values.map(fromFileValue), "values"];
+  if (value === undefined) return [[]];
+  if (base64 === true) return [[base64Value(value)], "value", "base64"];
+  if (isRedisType(type)) return [[redisValue(type, value)], "value", "type"];
+  return [[fromFileValue(value)], "value", ...(base64 === false ? ["base64"] : [])];
+}
+
+function expiryOf(content: Fields, count: number, notes: Notes): Read<Partial<Entry>> {
+  const { expires, type, ttl, db, versions } = content;
+  if (expires !== undefined) return [{ expiresMs: timesOf(expires, count, notes) }, "expires"];
+  if (count === 1) {
+    const ofWrangler = wranglerExpiry(content);
+    if (ofWrangler !== undefined) return ofWrangler;
+    if (isRedisType(type)) return [redisExpiry(ttl, db !== undefined), "ttl"];
+  }
+  // Without a type, the unit of a TTL is unknown. `vc read --json` has the remaining TTL, but not since when.
   const all: readonly unknown[] = Array.isArray(versions) ? versions : [];
-  return all.some((version) => isObject(version) && version["ttlMs"] !== undefined);
-}
-
-function valuesOf({ values, value, type }: Fields): readonly Storable[] {
-  if (Array.isArray(values) && values.length > 0) return values.map(fromFileValue);
-  if (value === undefined) return [];
-  return [typeof type === "string" ? redisValue(type, value) : fromFileValue(value)];
+  const ttls = [ttl, ...all.map((version) => isObject(version) && version["ttlMs"])];
+  return [{ hadTtl: ttls.some((each) => typeof each !== "object" && Number(each) > 0) }];
 }
 
 /** A time for each value, or null if it stays. */
-function timesOf(expires: unknown, count: number, line: number): (number | undefined)[] {
+function timesOf(expires: unknown, count: number, notes: Notes): (number | undefined)[] {
   const times: readonly unknown[] = Array.isArray(expires) ? expires : [expires];
-  const all = times.map((time) => {
-    if (time === null) return undefined;
-    return typeof time === "string" ? Date.parse(time) : Number.NaN;
-  });
-  if (all.length === count && !all.some(Number.isNaN)) return all;
-  throw invalidLine(line, '"expires" must have a date or null for each value', WRITE_EXPIRES);
-}
-
-/** Strings stay text. RIOT writes the documents of RedisJSON as text. */
-function redisValue(type: string, value: unknown): Storable {
-  const isDocument = /^(?:rejson(?:-rl)?|json)$/i.test(type) && typeof value === "string";
-  return isDocument ? (JSON.parse(value) as Storable) : (value as Storable);
-}
-
-/** Keys and values are base64. An empty value is left out. */
-function etcdRecord(pair: unknown, line: number): FileRecord {
-  const { key, value = "", lease } = isObject(pair) ? pair : {};
-  const [name, bytes] = [textOf(fromBase64(key)), fromBase64(value)];
-  if (name === undefined || bytes === undefined) {
-    throw invalidLine(line, `the key ${JSON.stringify(key)} is not UTF-8 text in base64`);
+  if (times.length === count && times.every((time) => time === null || typeof time === "string")) {
+    return times.map((time) => (time === null ? undefined : parseExpires(time, notes)));
   }
-  return { key: name, values: [textOf(bytes) ?? bytes], line, hadTtl: lease !== undefined };
-}
-
-function textOf(bytes: Uint8Array | undefined): string | undefined {
-  try {
-    return bytes && new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
-}
-
-function located<T>(line: number, read: () => T): T {
-  try {
-    return read();
-  } catch (error) {
-    throw invalidLine(line, (error as Error).message);
-  }
+  throw new UsageError('"expires" must have a date or null for each value', WRITE_EXPIRES);
 }

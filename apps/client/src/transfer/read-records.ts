@@ -1,29 +1,40 @@
 /**
- * Reads a file of keys and values in any supported format, which its first character shows.
+ * Reads a file of keys and values in any supported format, which its first characters show.
  */
 import { FileDecoder } from "@vclock/trace";
 
 import { UsageError } from "../errors.js";
 import { csvRecords } from "./csv.js";
 import { jsonRecords } from "./json-records.js";
+import { Notes } from "./notes.js";
 import type { FileRecord } from "./record.js";
 
-/** @throws UsageError naming the line that cannot be read */
+const REDIS_GUIDE = "https://github.com/vclock/vclock/blob/main/docs/guides/data.md#from-redis";
+const START_CHARACTERS_MAX = 1 << 20;
+/** A key such as `{user1}:name`, which starts a row of CSV although it has a bracket. */
+const BRACKETED_KEY = /^[{[][^\s"'{}[\],]{1,1024}[}\]]\S/;
+/** Too little to tell JSON from such a key. */
+const UNDECIDED = /^(?:[{[][^\s"'{}[\],]{0,1024}[}\]]?)?$/;
+
+/** O(length). @throws UsageError naming the line that cannot be read */
 export async function* readRecords(
   chunks: AsyncIterable<Uint8Array>,
+  notes: Notes = new Notes(),
 ): AsyncGenerator<FileRecord, void> {
   const texts = decoded(chunks);
   let start = "";
-  for (;;) {
+  let visible = "";
+  while (UNDECIDED.test(visible)) {
+    if (start.length > START_CHARACTERS_MAX)
+      throw new UsageError("The file starts with too much white space.");
     const { value, done } = await texts.next();
     if (done === true) break;
     start += value;
-    if (/\S/.test(start)) break;
+    visible = (visible + value).trimStart();
   }
-  const [first] = start.trimStart();
-  if (first === undefined) throw new UsageError("The file is empty.");
-  const all = withStart(start, texts);
-  yield* first === "{" || first === "[" ? jsonRecords(all) : csvRecords(all);
+  if (visible === "") throw new UsageError("The file is empty.");
+  const isJson = /^[{[]/.test(visible) && !BRACKETED_KEY.test(visible);
+  yield* (isJson ? jsonRecords : csvRecords)(withStart(start, texts), notes);
 }
 
 async function* withStart(
@@ -39,8 +50,10 @@ async function* decoded(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<strin
   const check = (text: string): string => {
     if (decoder.notUtf8 === undefined && !text.includes("\0")) return text;
     throw new UsageError(
-      `The file is not UTF-8 text. ${decoder.notUtf8?.message ?? ""}`.trimEnd(),
-      "If it is compressed, decompress it first. Otherwise, save it as UTF-8.",
+      `The file is not UTF-8 text. ${decoder.notUtf8?.message ?? "It has NUL bytes."}`,
+      text.startsWith("REDIS0")
+        ? `vc cannot read RDB files. To export the keys from Redis, see ${REDIS_GUIDE}`
+        : "If it is compressed, decompress it first. Otherwise, save it as UTF-8.",
       { cause: decoder.notUtf8 },
     );
   };
