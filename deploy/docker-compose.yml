@@ -5,11 +5,9 @@
 #   docker compose stop s3        # the other two continue
 #
 # vc uses these ports by default.
-x-server: &server
-  build:
-    context: ..
-    dockerfile: deploy/Dockerfile
+x-server: &server # s1 builds the image for all three.
   image: vclock
+  pull_policy: never
   environment:
     VC_CLUSTER: vclock
     VC_SERVERS: s1=s1:9990,s2=s2:9990,s3=s3:9990
@@ -26,6 +24,10 @@ x-server: &server
 services:
   s1:
     <<: *server
+    build:
+      context: ..
+      dockerfile: deploy/Dockerfile
+    pull_policy: build
     command:
       [serve, --only, s1, --bind, 0.0.0.0, --data, /var/lib/vclock, --json, --log-format, json]
     ports: ["127.0.0.1:9990:9990", "127.0.0.1:8990:8990"]

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { parse } from "yaml";
 
 import { freePorts } from "../packages/toolkit/src/ports.js";
-import { container, healthcheck, pod, read } from "./deploy-files.js";
+import { container, healthcheck, pod, read, statefulSet } from "./deploy-files.js";
 import { readJson, root } from "./lib.mjs";
 
 const names = (text: string): string[] =>
@@ -26,7 +26,7 @@ it("deploy/systemd has settings that vc has, and uses the files that it loads", 
   }
   const ids = Array.from(tls.matchAll(/^LoadCredential=(.+):/gm), ([, id]) => id);
   expect(ids).toHaveLength(2);
-  expect(Array.from(tls.matchAll(/=%d\/(\S+)/g), ([, id]) => id)).toEqual(ids);
+  expect(Array.from(tls.matchAll(/=\/run\/credentials\/%n\/(\S+)/g), ([, id]) => id)).toEqual(ids);
   const accessFile = /^VC_ACCESS_FILE=(.*)$/m.exec(env)?.[1];
   expect(read("deploy/systemd/vclock@.service")).toMatch(
     new RegExp(`^ExecStartPre=.* ${accessFile} `, "m"),
@@ -64,13 +64,15 @@ describe("a protected server", async () => {
     VC_TLS_CA: join(dir, "certs/ca.crt"),
     VC_ACCESS_FILE: join(dir, "access.json"),
   };
+  const { allowedHosts = [] } = readJson("deploy/kubernetes/vclock.json");
   const vc = join(root, "apps/client/bin/run.js");
   const run = (...words: string[]) =>
     promisify(execFile)(process.execPath, [vc, ...words], { cwd: dir, env });
   let server: ReturnType<typeof spawn>;
 
   beforeAll(async () => {
-    await run("certs", "init");
+    // As in Kubernetes, only the certificate has these names.
+    await run("certs", "init", "--allow-host", ...allowedHosts);
     // As "Prometheus and Grafana" in deploy/README.md says.
     const { stdout } = await run("access", "add", "prometheus", "--monitor");
     writeFileSync(join(dir, "prometheus.token"), stdout);
@@ -117,13 +119,27 @@ describe("a protected server", async () => {
     await expect(promisify(execFile)(process.execPath, own, { env: withoutTls })).rejects.toThrow();
   });
 
-  it("gives Prometheus its metrics", async () => {
-    const [job] = parse(read("deploy/prometheus/prometheus.yml")).scrape_configs;
+  it.each([
+    statefulSet.spec.serviceName,
+    `${statefulSet.spec.serviceName}.default.svc`,
+    `${statefulSet.spec.serviceName}.default.svc.cluster.local`,
+    `s1.${statefulSet.spec.serviceName}.default.svc.cluster.local`,
+  ])("answers as %s in Kubernetes", async (name) => {
+    const ca = readFileSync(env.VC_TLS_CA);
+    const asked = { ca, servername: name, headers: { host: name } };
+    expect(await ask("/v1/openapi.json", asked)).toMatchObject({ status: 200 });
+  });
+
+  it.each(["prometheus.yml", "kubernetes.yml"])("gives its metrics to %s", async (file) => {
+    const [job] = parse(read(`deploy/prometheus/${file}`)).scrape_configs;
     expect(job.scheme).toBe("https");
     const ca = readFileSync(join(dir, "certs", job.tls_config.ca_file));
     const token = readFileSync(join(dir, job.authorization.credentials_file), "utf8").trim();
-    const headers = { authorization: `Bearer ${token}` };
-    const { status, text } = await ask("/metrics", { ca, headers });
+    // Pods are scraped at an address that no certificate has.
+    const host = job.kubernetes_sd_configs === undefined ? "localhost" : "127.0.0.2";
+    const headers = { authorization: `Bearer ${token}`, host };
+    const servername = job.tls_config.server_name;
+    const { status, text } = await ask("/metrics", { ca, headers, servername });
     expect(status).toBe(200);
     expect(text).toContain("vclock_serving 1");
     expect(await ask("/metrics", { ca })).toMatchObject({ status: 401 });

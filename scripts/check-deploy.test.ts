@@ -11,7 +11,7 @@ import { NetworkPolicy } from "kubernetes-models/networking.k8s.io/v1/NetworkPol
 import { PodDisruptionBudget } from "kubernetes-models/policy/v1/PodDisruptionBudget";
 import { Service } from "kubernetes-models/v1/Service";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { parse } from "yaml";
+import { parse, parseAllDocuments } from "yaml";
 
 import { freePorts } from "../packages/toolkit/src/ports.js";
 import {
@@ -132,6 +132,15 @@ describe("deploy/Dockerfile", () => {
 });
 
 describe("deploy/docker-compose.yml", () => {
+  it("builds its one image once, and pulls it from no registry", () => {
+    expect(Object.values(compose.services)).toMatchObject([
+      { image: "vclock", pull_policy: "build", build: { dockerfile: "deploy/Dockerfile" } },
+      { image: "vclock", pull_policy: "never" },
+      { image: "vclock", pull_policy: "never" },
+    ]);
+    expect(compose["x-server"]).not.toHaveProperty("build");
+  });
+
   it("gives each server its name, host and disk, and publishes the default ports on loopback", () => {
     const names = Object.keys(compose.services);
     const listed = members(compose["x-server"].environment.VC_SERVERS);
@@ -157,6 +166,11 @@ describe("deploy/docker-compose.yml", () => {
 });
 
 describe("deploy/systemd", () => {
+  it("allows Node's pkey_alloc, and kills the server for no other system call", () => {
+    expect(setting("SystemCallFilter").split(" ")).toContain("@pkey");
+    expect(setting("SystemCallErrorNumber")).toBe("EPERM");
+  });
+
   it("starts the instance, in the folder that it may write, with the default cluster", () => {
     expect(execStart).toBe("/usr/local/bin/vc");
     expect(unitArguments.slice(0, 3)).toEqual(["serve", "--only", "%i"]);
@@ -180,6 +194,14 @@ describe("deploy/kubernetes", () => {
       expect(() => new models[kind](wrong).validate()).toThrow(/labels/);
     },
   );
+
+  it.each(["vclock.yaml", "site/workers.yaml"])("%s lets clients reach both ports", (file) => {
+    const all = parseAllDocuments(read(`deploy/kubernetes/${file}`)).map((one) => one.toJS());
+    expect(all.find(({ kind }) => kind === "NetworkPolicy").spec.ingress).toContainEqual({
+      from: [{ podSelector: { matchLabels: { "vclock-client": "true" } } }],
+      ports: [{ port: "vclock" }, { port: "admin" }],
+    });
+  });
 
   it("names pods as the members are named, where they are found", () => {
     const { name, namespace } = statefulSet.metadata;

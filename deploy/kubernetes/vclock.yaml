@@ -126,8 +126,8 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: vclock }
 ---
-# Servers reach each other, pods with the label vclock-client reach the servers, and the namespace `monitoring` reaches the port with
-# metrics, which also has the page.
+# Servers reach each other, pods with the label vclock-client reach both ports, and the namespace `monitoring` reaches the HTTP
+# port, which has the metrics.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -149,6 +149,7 @@ spec:
             matchLabels: { vclock-client: "true" }
       ports:
         - { port: vclock }
+        - { port: admin }
     - from:
         - namespaceSelector:
             matchLabels: { kubernetes.io/metadata.name: monitoring }

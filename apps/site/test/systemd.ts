@@ -95,7 +95,7 @@ export class Systemd {
     )) {
       copyFileSync(join(this.#dir, "etc", file), join(folder, id));
     }
-    const variables = unit.matchAll(/\b(VC_\w+)=%d\/(\S+)/g);
+    const variables = unit.matchAll(/\b(VC_\w+)=\/run\/credentials\/%n\/(\S+)/g);
     return Object.fromEntries(Array.from(variables, ([, own, id = ""]) => [own, join(folder, id)]));
   }
 

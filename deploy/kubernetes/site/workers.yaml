@@ -128,7 +128,7 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: vclock-eu }
 ---
-# Pods with the label vclock-client reach the workers, and the namespace `monitoring` reaches the port with metrics, which also has the page.
+# Pods with the label vclock-client reach both ports, and the namespace `monitoring` reaches the HTTP port, which has the metrics.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -144,6 +144,7 @@ spec:
             matchLabels: { vclock-client: "true" }
       ports:
         - { port: vclock }
+        - { port: admin }
     - from:
         - namespaceSelector:
             matchLabels: { kubernetes.io/metadata.name: monitoring }
