@@ -23,7 +23,12 @@ export type Input =
   /** The store was too full for the last batch, and nothing of it was written. */
   | { readonly type: "storeFull" }
   /** The wall clock was changed, or `nowMs` stood still: `epochMs` of the configuration has this value now. */
-  | { readonly type: "epoch"; readonly epochMs: number }
+  | {
+      readonly type: "epoch";
+      readonly epochMs: number;
+      /** How far the wall clock is ahead of the slowest member's. Values are hidden that much later. 0 if it is left out. */
+      readonly leadMs?: number | undefined;
+    }
   /** Time has passed. */
   | { readonly type: "tick" };
 

@@ -24,7 +24,7 @@ import { Requests } from "./requests/requests.js";
 import { describeStatus } from "./requests/status.js";
 import { addBoot } from "./state/boot-ids.js";
 import { bytesOfValues } from "./state/container.js";
-import { beginStep, type Core, openCore } from "./state/core.js";
+import { beginStep, type Core, openCore, setWallClock } from "./state/core.js";
 import { FullDisk } from "./state/full-disk.js";
 import { checkIdentity } from "./state/identity.js";
 import type { Batch, Store } from "./store.js";
@@ -210,9 +210,7 @@ export class Replica {
       }
       this.#batchDone();
     },
-    epoch: ({ epochMs }) => {
-      this.#core.epochMs = epochMs;
-    },
+    epoch: ({ epochMs, leadMs }) => setWallClock(this.#core, epochMs, leadMs),
     tick: () => {},
   } satisfies Handlers<Input, []>;
 

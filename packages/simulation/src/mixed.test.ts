@@ -1,6 +1,6 @@
 /** Groups of changes, counters and values that expire keep their promises under faults, and the simulator finds replicas that break them. */
 import type { Operation, PeerMessage, UpdateRequest } from "@vclock/protocol";
-import type { Batch } from "@vclock/replica";
+import { type Batch, type Input, Replica } from "@vclock/replica";
 import { describe, expect, it } from "vitest";
 import { broken, opened } from "../test/support/canaries/broken.js";
 import { tableOf } from "../test/support/canaries/store-keys.js";
@@ -51,6 +51,21 @@ function without(batch: Batch, table: ReturnType<typeof tableOf>): Batch {
   return { ...batch, puts: batch.puts.filter(([key]) => tableOf(key) !== table) };
 }
 
+/** Hides values by a clock that is so much behind its own. */
+function withLead(leadMs: number): System {
+  return {
+    dataTypes: true,
+    open: (config, store) => {
+      const replica = Replica.open(config, store);
+      const epoch = { type: "epoch", epochMs: config.epochMs ?? 0, leadMs } as const;
+      const step = replica.step.bind(replica);
+      return Object.assign(replica, {
+        step: (nowMs: number, inputs: readonly Input[]) => step(nowMs, [epoch, ...inputs]),
+      });
+    },
+  };
+}
+
 let repeated = 0;
 
 const CANARIES: readonly (readonly [rule: string, what: string, system: System])[] = [
@@ -68,6 +83,8 @@ const CANARIES: readonly (readonly [rule: string, what: string, system: System])
     "keeps values for ever",
     changingUpdates((request) => ({ ...request, ttlMs: undefined })),
   ],
+  ["P-11", "shows values until they are deleted", withLead(60_000)],
+  ["P-2", "hides values before they have expired", withLead(-1_000)],
   [
     "I-4",
     "does not write the index of values that expire",

@@ -28,6 +28,8 @@ export class Changes {
   readonly #idle = new Set<WaitingRequest>();
   /** The durable clock when the idle ones were looked at. */
   #lookedAt: VersionVector | undefined;
+  /** Whether a client has ever asked. It may ask again at any time, and must then learn of what has expired meanwhile. */
+  hasFollowers = false;
 
   constructor(core: Core, table: RequestTable) {
     this.#core = core;
@@ -45,6 +47,7 @@ export class Changes {
   /** The durable clock covers what the request knows. */
   add(waiting: WaitingRequest): void {
     waiting.wait = { type: "idleStore" };
+    this.hasFollowers = true;
     whenDone(waiting, () => {
       this.#due.delete(waiting);
       this.#idle.delete(waiting);

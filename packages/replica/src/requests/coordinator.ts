@@ -7,7 +7,7 @@ import { CausalContext, type Dot, type VersionVector } from "@vclock/clock";
 import type { Addition, Value } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
-import { applyOperation } from "../state/apply-operation.js";
+import { applyOperation, type CausalOperation } from "../state/apply-operation.js";
 import { tellConflict } from "../state/conflicts.js";
 import { type Container, dotsSeen } from "../state/container.js";
 import type { Core } from "../state/core.js";
@@ -50,8 +50,7 @@ export class Coordinator {
     given: CausalContext | undefined,
     before: Container = this.#core.state.container(key),
   ): Coordinated | Excess {
-    const { state, config, outbox } = this.#core;
-    const deps = this.#visible(state.open.clock);
+    const deps = this.#visible(this.#core.state.open.clock);
     const context = given ?? CausalContext.of(deps);
     const supersedes = dotsSeen(before, context);
     if (value === undefined && supersedes.length === 0) {
@@ -59,6 +58,26 @@ export class Coordinator {
     }
     const room = value && roomFor(this.#core, key, before, supersedes, value);
     if (room !== undefined && "code" in room) return room;
+    const done = this.#issue({ key, value, supersedes, deps }, context, before);
+    // An operation of its own: the writer's context must not cover what the writer has not seen.
+    if (room !== undefined) this.coordinate(key, room.value, room.context, done.container);
+    return done;
+  }
+
+  /** Issues a delete that supersedes nothing, so that followers get the key again. */
+  notice(key: string): void {
+    const { state } = this.#core;
+    const deps = this.#visible(state.open.clock);
+    const nothing = { key, value: undefined, supersedes: [], deps };
+    this.#issue(nothing, CausalContext.empty, state.container(key));
+  }
+
+  #issue(
+    { key, value, supersedes, deps }: Omit<CausalOperation, "dot" | "run">,
+    context: CausalContext,
+    before: Container,
+  ): Coordinated {
+    const { state, config, outbox } = this.#core;
     const { node } = state.identity;
     const dot: Dot = { node, counter: state.open.clock.get(node) + 1 };
     assert(
@@ -71,8 +90,6 @@ export class Coordinator {
     const seen = context.add(dot);
     outbox.event({ type: "coordinated", key, dot, value, supersedes, deps, context: seen });
     tellConflict(this.#core, key, before, container);
-    // An operation of its own: the writer's context must not cover what the writer has not seen.
-    if (room !== undefined) this.coordinate(key, room.value, room.context, container);
     return { dot, context: seen, container };
   }
 

@@ -2,7 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { additionOf, numbers, readAll, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
-import { inspect } from "../inspect.js";
+import { textOf } from "../../test/support/values.js";
+import { inspect, inspectContainer } from "../inspect.js";
+import { view } from "../values/view.js";
 
 const TTL_MS = 5_000;
 
@@ -10,6 +12,11 @@ function write(cluster: Cluster, server: string, key: string, ttlMs = TTL_MS): v
   const client = cluster.world.request(server, updateOf(key, "v", { ttlMs }));
   cluster.world.settle();
   cluster.answered(client, "writeReply");
+}
+
+/** The values on a server's disk: a read would hide those that have expired. */
+function stored({ world }: Cluster, server: string, key: string): string[] {
+  return view(inspectContainer(world.disk(server), key), 0).map(({ value }) => textOf(value));
 }
 
 /** In steps in which no server seems silent. */
@@ -28,7 +35,7 @@ describe("a value that expires", () => {
     expect(readAll(cluster, "s2", ["k"]).versions).toMatchObject([{ ttlMs: 500 }]);
     expect(cluster.read("s2", "k").versions).toHaveLength(1);
     pass(cluster, 1_000);
-    for (const server of cluster.world.names) expect(cluster.values(server, "k")).toEqual([]);
+    for (const server of cluster.world.names) expect(stored(cluster, server, "k")).toEqual([]);
     cluster.world.heal();
     for (const server of cluster.world.names)
       expect(inspect(cluster.world.disk(server))).toMatchObject({ cut: { keys: 0, deletes: 0 } });
@@ -43,7 +50,7 @@ describe("a value that expires", () => {
     cluster.update("s2", "other", "concurrent");
     pass(cluster, 2 * TTL_MS);
     cluster.world.heal();
-    expect(cluster.values("s1", "k")).toEqual(["for good"]);
+    expect(stored(cluster, "s1", "k")).toEqual(["for good"]);
     expect(cluster.values("s1", "other")).toEqual(["concurrent"]);
   });
 
@@ -54,9 +61,9 @@ describe("a value that expires", () => {
     world.crash("s1");
     world.start("s1", world.names, { storeWentBack: true });
     world.heal(3);
-    expect(cluster.values("s1", "k")).toEqual(["v"]);
+    expect(stored(cluster, "s1", "k")).toEqual(["v"]);
     pass(cluster, 2 * TTL_MS);
-    expect(cluster.values("s2", "k")).toEqual([]);
+    expect(stored(cluster, "s2", "k")).toEqual([]);
   });
 
   it("is deleted by another server when its own has been away for as long as it was to stay", () => {
@@ -66,10 +73,10 @@ describe("a value that expires", () => {
     pass(cluster, 50_000);
     world.crash("s1");
     pass(cluster, 50_000);
-    expect(cluster.values("s2", "k")).toEqual(["v"]);
+    expect(stored(cluster, "s2", "k")).toEqual(["v"]);
     pass(cluster, 25_000);
-    expect(cluster.values("s2", "k")).toEqual([]);
-    expect(cluster.values("s3", "k")).toEqual([]);
+    expect(stored(cluster, "s2", "k")).toEqual([]);
+    expect(stored(cluster, "s3", "k")).toEqual([]);
   });
 
   it("stays for about twice its time, however short it is, if its own server has stopped", () => {
@@ -77,9 +84,9 @@ describe("a value that expires", () => {
     write(cluster, "s1", "k");
     cluster.world.crash("s1");
     pass(cluster, TTL_MS - 500);
-    expect(cluster.values("s2", "k")).toEqual(["v"]);
+    expect(stored(cluster, "s2", "k")).toEqual(["v"]);
     pass(cluster, 2_000);
-    expect(cluster.values("s2", "k")).toEqual([]);
+    expect(stored(cluster, "s2", "k")).toEqual([]);
   });
 
   it("does not care about the clocks of other servers", () => {
@@ -90,10 +97,10 @@ describe("a value that expires", () => {
     world.heal(3);
     write(cluster, "s1", "k");
     pass(cluster, TTL_MS - 500);
-    expect(cluster.values("s2", "k")).toEqual(["v"]);
+    expect(stored(cluster, "s2", "k")).toEqual(["v"]);
     world.crash("s1");
     pass(cluster, 2_000);
-    expect(cluster.values("s2", "k")).toEqual(["v"]);
+    expect(stored(cluster, "s2", "k")).toEqual(["v"]);
   });
 
   it("does not wait for the next look when another value's time was up as it was written", () => {
@@ -126,9 +133,9 @@ describe("a value that expires", () => {
     pass(cluster, 60_000);
     write(cluster, "s1", "k", 30_000);
     pass(cluster, 25_000);
-    expect(cluster.values("s2", "k")).toEqual(["v"]);
+    expect(stored(cluster, "s2", "k")).toEqual(["v"]);
     pass(cluster, 10_000);
-    expect(cluster.values("s2", "k")).toEqual([]);
+    expect(stored(cluster, "s2", "k")).toEqual([]);
   });
 
   it("is deleted by a restarted server although another is away and no client writes", () => {
@@ -142,8 +149,8 @@ describe("a value that expires", () => {
       if (!world.isConnected("s1", "s2")) world.connect("s1", "s2");
       pass(cluster, 250);
     }
-    expect(cluster.values("s1", "k")).toEqual([]);
-    expect(cluster.values("s2", "k")).toEqual([]);
+    expect(stored(cluster, "s1", "k")).toEqual([]);
+    expect(stored(cluster, "s2", "k")).toEqual([]);
   });
 
   it("is deleted, too, if it was damaged when its time was up", () => {
@@ -157,7 +164,7 @@ describe("a value that expires", () => {
     world.start("s1");
     world.heal();
     pass(cluster, 11_000);
-    expect(cluster.values("s1", "k")).toEqual([]);
+    expect(stored(cluster, "s1", "k")).toEqual([]);
   });
 
   it("may stay for longer than any clock can tell", () => {
@@ -179,7 +186,7 @@ describe("a value that expires", () => {
     pass(cluster, TTL_MS - 500);
     add();
     pass(cluster, 1_000);
-    expect(cluster.read("s1", "n").versions).toEqual([]);
+    expect(stored(cluster, "s1", "n")).toEqual([]);
   });
 
   it("may be a counter that several servers add to: all of it goes with its first addition", () => {
@@ -193,7 +200,7 @@ describe("a value that expires", () => {
     add("s2");
     expect(readAll(cluster, "s2", ["n"]).versions).toMatchObject([{ ttlMs: 1_000 }]);
     pass(cluster, 1_500);
-    expect(cluster.read("s2", "n").versions).toEqual([]);
+    expect(stored(cluster, "s2", "n")).toEqual([]);
   });
 
   it.each(["s1", "s2"])(
@@ -217,7 +224,7 @@ describe("a value that expires", () => {
     cluster.world.settle();
     expect(numbers(cluster, "s1", "n")).toEqual([11]);
     pass(cluster, 2 * TTL_MS);
-    expect(cluster.read("s1", "n").versions).toEqual([]);
+    expect(stored(cluster, "s1", "n")).toEqual([]);
   });
 
   it("is no counter that another server has begun without a time: it stays, with all additions", () => {
@@ -244,7 +251,7 @@ describe("a value that expires", () => {
     }
     expect(numbers(cluster, "s2", "n")).toEqual([3]);
     pass(cluster, TTL_MS + 500);
-    expect(cluster.read("s2", "n").versions).toEqual([]);
+    expect(stored(cluster, "s2", "n")).toEqual([]);
   });
 
   it("is one of many that expire at once, in several batches", () => {

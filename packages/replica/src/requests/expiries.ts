@@ -1,19 +1,23 @@
 /**
- * Deletes values when their time is up: with an ordinary delete, which supersedes exactly that version.
+ * Deletes values when their time is up: with an ordinary delete, which supersedes exactly that version. Tells followers of those that
+ * have expired and cannot be deleted yet.
  *
  * @see SPEC.md R-13
  */
 import { type Dot, dotsEqual, type NodeId } from "@vclock/clock";
-import { hasValue } from "../state/container.js";
-import { type Core, wallMs } from "../state/core.js";
+import { hasDot, hasValue } from "../state/container.js";
+import { type Core, slowestWallMs, wallMs } from "../state/core.js";
 import { expiryRange, fromUtf8, expiryOfKey } from "../state/keyspace.js";
 import { expiryOfParts, partsOf } from "../values/counter.js";
 import { expiryOf } from "../values/stored-value.js";
+import { Pace } from "./pace.js";
 
-/** How many values of a node are deleted with one batch. */
-const DELETES_MAX = 1_000;
 /** How often to look for the values of servers that are away. */
 const LOOK_MS = 1_000;
+/** The same while there are followers, and how long a value's server gets to delete it before they are sent a notice. */
+const NOTICE_MS = 250;
+/** How many values of a node one look reads, if they cannot be deleted yet. */
+const LOOKED_MAX = 1_024;
 
 /** Who deletes whose values, and how. */
 export interface ExpiryRules {
@@ -27,6 +31,10 @@ export interface ExpiryRules {
   awayMs(node: NodeId, sinceMs: number): number | undefined;
   /** Deletes versions of a key. @returns whether that is new */
   delete(key: string, dots: readonly Dot[]): boolean;
+  /** Makes followers get the key of a version again. */
+  notice(key: string, dot: Dot): void;
+  /** Calls back when the deletes and notices so far are on disk. */
+  afterDurable(call: () => void): void;
   /** Says in this server's part of a counter that it stays. */
   keep(key: string): void;
 }
@@ -41,14 +49,21 @@ interface Due {
 export class Expiries {
   readonly #core: Core;
   readonly #rules: ExpiryRules;
+  readonly #hasFollowers: () => boolean;
+  readonly #pace: Pace;
+  /** For each node, the last value that followers were told of. */
+  readonly #noticed = new Map<NodeId, Due>();
+  #restUntilMs = Number.NEGATIVE_INFINITY;
   /** When to look next, by the clock that values expire by. */
   #nextMs = Number.NEGATIVE_INFINITY;
   /** For each node, the newest counter that is here, and since when there was none newer. */
   readonly #newest = new Map<NodeId, { readonly counter: number; readonly sinceMs: number }>();
   #waits = false;
 
-  constructor(core: Core, rules: ExpiryRules) {
+  constructor(core: Core, rules: ExpiryRules, hasFollowers: () => boolean) {
     this.#core = core;
+    this.#hasFollowers = hasFollowers;
+    this.#pace = new Pace(core);
     this.#rules = rules;
   }
 
@@ -61,56 +76,81 @@ export class Expiries {
   wakeAtMs(): number {
     const { nowMs, phase } = this.#core;
     if (phase !== "serving") return Number.POSITIVE_INFINITY;
-    return Math.max(nowMs, this.#nextMs - wallMs(this.#core) + nowMs);
+    return Math.max(nowMs, this.#restUntilMs, this.#nextMs - wallMs(this.#core) + nowMs);
   }
 
   /** Called while no batch is out: the store shows the durable cut. */
   onStoreIdle(): void {
-    const { state, phase } = this.#core;
+    const { state, phase, nowMs } = this.#core;
     const now = wallMs(this.#core);
     if (this.#waits && this.#rules.isReady) this.#nextMs = now;
-    const { earliestMs } = state.batch.expiries;
-    this.#nextMs = Math.min(this.#nextMs, now + LOOK_MS, earliestMs);
-    if (now < this.#nextMs || phase !== "serving") return;
+    const hasFollowers = this.#hasFollowers();
     // The store does not have the values of the open batch yet.
-    this.#nextMs = Math.min(now + LOOK_MS, earliestMs);
+    const { earliestMs } = state.batch.expiries;
+    const latestMs = Math.min(now + (hasFollowers ? NOTICE_MS : LOOK_MS), earliestMs);
+    this.#nextMs = Math.min(this.#nextMs, latestMs);
+    if (now < this.#nextMs || nowMs < this.#restUntilMs || phase !== "serving") return;
+    this.#nextMs = latestMs;
     this.#waits = false;
+    const most = this.#pace.begin();
     for (const [node, counter] of state.durable.clock) {
-      const awayMs = this.#rules.awayMs(node, this.#newestSince(node, counter));
-      if (awayMs !== undefined) this.#expireAll(this.#due(node, now), awayMs, now);
+      const sinceMs = this.#newestSince(node, counter);
+      const awayMs = this.#rules.awayMs(node, sinceMs);
+      if (awayMs !== undefined) this.#expireAll(node, awayMs, most);
+      const isSilent = awayMs !== Number.POSITIVE_INFINITY && nowMs - sinceMs >= NOTICE_MS;
+      if (isSilent && hasFollowers) this.#noticeAll(node, most);
     }
   }
 
-  #expireAll(due: readonly Due[], awayMs: number, now: number): void {
-    if (!this.#rules.isReady) {
-      this.#waits ||= due.length > 0;
-      return;
+  #expireAll(node: NodeId, awayMs: number, most: number): void {
+    const { batch } = this.#core.state;
+    const now = wallMs(this.#core);
+    let [looked, deleted] = [0, 0];
+    for (const due of this.#byTime(node)) {
+      if (due.atMs > now) this.#nextMs = Math.min(this.#nextMs, due.atMs);
+      if (due.atMs > now || looked === LOOKED_MAX || !this.#mayIssue()) break;
+      // If an update that replaced one of them is refused, it is due again.
+      if (looked++ === 0) batch.onRefused(this.#startOver);
+      if (this.#expire(due, awayMs) && ++deleted === most) break;
     }
-    // If an update that replaced one of them is refused, it is due again.
-    if (due.length > 0) this.#core.state.batch.onRefused(this.lookAgain);
-    const deleted = due.filter((each) => this.#expire(each, awayMs)).length;
-    // There may be more.
-    if (due.length === DELETES_MAX && deleted > 0) this.#nextMs = now;
+    this.#pace.deleted(deleted);
+    if (deleted === most || (looked === LOOKED_MAX && deleted > 0))
+      this.#rules.afterDurable(this.#rest);
   }
 
-  /** The values of a node whose time is up, the first ones first. */
-  #due(node: NodeId, now: number): Due[] {
-    const due: Due[] = [];
-    for (const [storeKey, key] of this.#core.store.range(expiryRange(node))) {
+  #noticeAll(node: NodeId, most: number): void {
+    const { batch } = this.#core.state;
+    const untilMs = slowestWallMs(this.#core) - NOTICE_MS;
+    // A clock was set back: values can expire before the last one again.
+    if ((this.#noticed.get(node)?.atMs ?? 0) > untilMs + NOTICE_MS) this.#noticed.delete(node);
+    let count = 0;
+    for (const due of this.#byTime(node, this.#noticed.get(node))) {
+      if (due.atMs > untilMs || !this.#mayIssue()) return;
+      if (count++ === 0) batch.onRefused(this.#startOver);
+      this.#noticed.set(node, due);
+      // Otherwise, the open batch replaces the value.
+      if (hasDot(this.#core.state.container(due.key), due.dot))
+        this.#rules.notice(due.key, due.dot);
+      if (count === most) return this.#rules.afterDurable(this.#rest);
+    }
+  }
+
+  #mayIssue(): boolean {
+    this.#waits ||= !this.#rules.isReady;
+    return this.#rules.isReady;
+  }
+
+  /** The values of a node that expire, the first ones first. */
+  *#byTime(node: NodeId, after?: Due): Generator<Due> {
+    for (const [storeKey, key] of this.#core.store.range(expiryRange(node, after))) {
       const { atMs, counter } = expiryOfKey(storeKey);
-      if (atMs > now) {
-        this.#nextMs = Math.min(this.#nextMs, atMs);
-        break;
-      }
-      if (due.length === DELETES_MAX) break;
-      due.push({ key: fromUtf8(key), dot: { node, counter }, atMs });
+      yield { key: fromUtf8(key), dot: { node, counter }, atMs };
     }
-    return due;
   }
 
   /** @returns whether the value is deleted */
   #expire({ key, dot, atMs }: Due, awayMs: number): boolean {
-    const { state } = this.#core;
+    const { state, nowMs, epochSinceMs } = this.#core;
     const container = state.container(key);
     const version = container.find((each) => dotsEqual(each.dot, dot));
     // A damaged value is being fetched.
@@ -122,6 +162,8 @@ export class Expiries {
       return false;
     }
     if (expiry.ttlMs > awayMs) return false;
+    // This clock is ahead of another, and may have been right when it gave the value its time.
+    if (atMs > slowestWallMs(this.#core) && expiry.ttlMs > nowMs - epochSinceMs) return false;
     const parts = partsOf(container);
     const isCounter = parts.some((part) => part.version === version);
     if (isCounter && expiryOfParts(parts) === undefined) {
@@ -134,9 +176,15 @@ export class Expiries {
     return this.#rules.delete(key, isCounter ? parts.map((part) => part.version.dot) : [dot]);
   }
 
-  /** There may be more to delete than at the last look. */
-  readonly lookAgain = (): void => {
+  /** A round is on disk, and more may be due. */
+  readonly #rest = (): void => {
     this.#nextMs = Number.NEGATIVE_INFINITY;
+    this.#restUntilMs = this.#core.nowMs + this.#pace.restMs();
+  };
+
+  readonly #startOver = (): void => {
+    this.#nextMs = Number.NEGATIVE_INFINITY;
+    this.#noticed.clear();
   };
 
   #newestSince(node: NodeId, counter: number): number {

@@ -3,7 +3,7 @@ import { type Container, isWhole } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { partsOf } from "../values/counter.js";
 import type { Change } from "./changes-of.js";
-import { shown } from "./shown.js";
+import { shown, unhidden } from "./shown.js";
 import { contextOf, stored } from "./stored.js";
 
 /** A change that puts one value in the place of siblings. */
@@ -17,7 +17,8 @@ export interface Fold extends Change {
  * @returns `undefined` if no rule merges them, or if one belongs to a counter, to which others may be adding
  * @see SPEC.md R-16
  */
-export function foldSiblings(core: Core, key: string, siblings: Container): Fold | undefined {
+export function foldSiblings(core: Core, key: string, container: Container): Fold | undefined {
+  const siblings = unhidden(core, container);
   if (!isWhole(siblings) || partsOf(siblings).length > 0) return undefined;
   const [merged, ...others] = shown(core, key, siblings);
   if (merged === undefined || others.length > 0) return undefined;

@@ -6,6 +6,7 @@ import { afterOperation, bytesOfValues, type Container } from "../state/containe
 import type { Core } from "../state/core.js";
 import { type Fold, foldSiblings } from "./fold-siblings.js";
 import type { Excess } from "./outcome.js";
+import { unhidden } from "./shown.js";
 
 /**
  * Whether a key can take an update beside the siblings that it does not supersede.
@@ -21,7 +22,7 @@ export function roomFor(
 ): Fold | Excess | undefined {
   const { tuning } = core;
   if (before.length === supersedes.length) return excessOf(tuning, length, 0, 0);
-  const others = afterOperation(before, supersedes, undefined);
+  const others = unhidden(core, afterOperation(before, supersedes, undefined));
   const excess = excessOf(tuning, length, others.length, bytesOfValues(others));
   const fold = excess && foldSiblings(core, key, others);
   if (fold === undefined) return excess;

@@ -1,10 +1,11 @@
 import type { KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
 import type { Core } from "../state/core.js";
 import { prefixRange, Table, textOfKey } from "../state/keyspace.js";
-import { countVersions, decodeContainer } from "../state/records.js";
+import { decodeContainer } from "../state/records.js";
 import { soundRange } from "../state/salvage.js";
+import { isOnePlainVersion } from "../state/single-version.js";
 import { countValues } from "../values/view.js";
-import { shown } from "./shown.js";
+import { shown, unhidden } from "./shown.js";
 
 /**
  * One page of keys. Called while no batch is out: the store shows the durable cut.
@@ -31,14 +32,15 @@ export function listKeys(core: Core, request: KeysRequest): KeysReply {
     looked++;
     bytes += value?.length ?? 0;
     after = key;
-    if (siblings > 1 || !conflictsOnly) keys.push({ key, siblings });
+    if (siblings > (conflictsOnly ? 1 : 0)) keys.push({ key, siblings });
   }
   return { type: "keysReply", id, keys, after: undefined, server: core.config.name };
 }
 
-/** Most keys have one version: only others are decoded. @param record `undefined` if it is damaged */
+/** Most keys have one version that cannot expire: only others are decoded. @param record `undefined` if it is damaged */
 function countSiblings(core: Core, key: string, record: Uint8Array | undefined): number {
   if (record === undefined) return countValues(core.state.container(key));
-  const versions = countVersions(record);
-  return versions <= 1 ? versions : shown(core, key, decodeContainer(record)).length;
+  if (isOnePlainVersion(record)) return 1;
+  const container = decodeContainer(record);
+  return (container.length === 1 ? unhidden(core, container) : shown(core, key, container)).length;
 }

@@ -48,6 +48,14 @@ export class MemberExpiries implements ExpiryRules {
     return true;
   }
 
+  notice(key: string): void {
+    this.#coordinator.notice(key);
+  }
+
+  afterDurable(call: () => void): void {
+    this.#core.state.batch.onDurable(call);
+  }
+
   keep(key: string): void {
     this.#coordinator.add(key, NOTHING, undefined);
   }

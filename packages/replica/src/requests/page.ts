@@ -17,13 +17,17 @@ export function pageOf(
 ): Required<Pick<ReadReply, "others" | "after">> {
   const { keysPageMax, pullBytesMax } = core.tuning;
   const others: ChangedKey[] = [];
+  let looked = 0;
   let bytes = 0;
+  let last: string | undefined;
   for (const [storeKey] of soundRange(core.store, prefixRange(Table.containers, prefix, after))) {
-    if (others.length >= Math.min(limit, keysPageMax) || bytes >= pullBytesMax)
-      return { others, after: others.at(-1)?.key };
-    const found = read(textOfKey(storeKey));
+    if (others.length >= limit || looked >= keysPageMax || bytes >= pullBytesMax)
+      return { others, after: last };
+    last = textOfKey(storeKey);
+    looked++;
+    const found = read(last);
     bytes += found.key.length + bytesOfValues(found.versions);
-    others.push(found);
+    if (found.versions.length > 0) others.push(found);
   }
   return { others, after: undefined };
 }

@@ -32,6 +32,9 @@ export abstract class RequestFlow {
     return this.table.size;
   }
 
+  /** Whether clients follow the changes here. */
+  readonly hasFollowers = (): boolean => this.#changes.hasFollowers;
+
   /** No deadline passes before this time. */
   get earliestDeadlineMs(): number {
     return this.table.earliestDeadlineMs;

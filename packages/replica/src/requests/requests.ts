@@ -56,7 +56,7 @@ export class Requests extends RequestFlow {
     const coordinator = new Coordinator(core, members, operations, visible);
     this.#writes = new Writes({ ...deps, table, coordinator });
     const rules = new MemberExpiries(core, members, deps.confirmation, coordinator);
-    this.expiries = new Expiries(core, rules);
+    this.expiries = new Expiries(core, rules, this.hasFollowers);
     this.rounds = new Rounds(core, members, (waiting, answered) => this.#read(waiting, answered));
   }
 

@@ -14,6 +14,7 @@ import {
 import type { NamesKept } from "../values/kept-names.js";
 import { type Expiry, expiring, type Part } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";
+import { unhidden } from "./shown.js";
 
 /** The last time that the index of values that expire can hold. */
 const EXPIRES_MAX_MS = Number.MAX_SAFE_INTEGER - 1;
@@ -42,14 +43,17 @@ export interface Owner {
 /**
  * Adds to a counter.
  *
- * @param before the key's container now
+ * @param container the key's container now
  */
 export function nextPart(
   core: Core,
-  before: Container,
+  container: Container,
   { add, ttlMs }: { readonly add: Addition; readonly ttlMs: number | undefined },
   { node, isMine, kept }: Owner,
 ): NextPart | Excess {
+  const before = unhidden(core, container);
+  // Added to an expired counter, the amount would vanish with it.
+  const expired = partsOf(container).filter(({ version }) => !before.includes(version));
   const parts = partsOf(before);
   const { id, amount } = add;
   const known = id === undefined ? [] : parts.flatMap(({ part }) => part.recent.get(id) ?? []);
@@ -66,7 +70,7 @@ export function nextPart(
   return {
     part,
     expiry: expiryOfCounter(core, mine, others, ttlMs),
-    context: contextOf(mine.map(({ version }) => version)),
+    context: contextOf([...expired, ...mine].map(({ version }) => version)),
   };
 }
 

@@ -1,5 +1,5 @@
 /** What clients are told of their updates and deletes. */
-import { CausalContext, type VersionVector } from "@vclock/clock";
+import { CausalContext, type Dot, type VersionVector } from "@vclock/clock";
 import {
   type KeyOutcome,
   needsFullRequest,
@@ -10,7 +10,7 @@ import {
 import { type Container, hasValue, isWhole } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import type { Coordinated } from "./outcome.js";
-import { shown } from "./shown.js";
+import { presented, unhidden } from "./shown.js";
 import { neededClock, type WriteRequest } from "./waiting-request.js";
 
 /** @param clock the durable clock, as clients see it */
@@ -21,12 +21,13 @@ export function writeReply(
   clock: VersionVector,
   { server, answered, unreachable }: Participation,
 ): WriteReply {
-  const { siblings, versions } = left(core, request, request.key, container);
+  const own = group === undefined ? dot : group.first;
+  const { siblings, versions } = left(core, request, request.key, container, own);
   // Spelt out, because spreading takes several times as long.
   const reply: WriteReply = {
     type: "writeReply",
     id: request.id,
-    dot: group === undefined ? dot : group.first,
+    dot: own,
     context,
     clock,
     siblings,
@@ -37,7 +38,7 @@ export function writeReply(
   };
   if (!needsFullRequest(request)) return reply;
   const others = (group?.others ?? []).map((each): KeyOutcome => {
-    const after = left(core, request, each.key, each.container);
+    const after = left(core, request, each.key, each.container, each.dot);
     return {
       dot: each.dot,
       context: each.context,
@@ -74,15 +75,16 @@ export function nothingDeleted(
   return { ...outcome, context: request.context ?? seen, group };
 }
 
-/** What clients see of a key after its change. */
+/** What clients see of a key after its change. @param dot of the change, which they see even if its TTL was shorter than the wait for the reply */
 function left(
   core: Core,
   request: WriteRequest,
   key: string,
   container: Container,
+  dot: Dot | undefined,
 ): Pick<KeyOutcome, "siblings" | "versions"> {
   const whole = isWhole(container) ? container : container.filter(hasValue);
-  const versions = shown(core, key, whole);
+  const versions = presented(core, key, unhidden(core, whole, dot));
   const siblings = versions.length + container.length - whole.length;
   if (!request.returnVersions) return { siblings, versions: undefined };
   const isAddition = request.type === "update" && request.add !== undefined;

@@ -9,6 +9,9 @@ import { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";
 
 export type EntryInput = Extract<LogInput, { readonly type: "entry" }>;
 
+/** Starts the id of an entry that deletes nothing, but makes followers get its key again (SPEC.md R-13). */
+export const NOTICE = "notice ";
+
 /** What a change of an entry did. */
 export interface Applied {
   readonly key: string;
@@ -26,14 +29,16 @@ export interface Applied {
  */
 export function applyEntry(
   core: SiteCore,
-  { site, sequence, entry }: EntryInput,
+  { id, site, sequence, entry }: EntryInput,
   isOwn: boolean,
 ): readonly Applied[] {
   const { state, heard } = core;
   heard.set(site, entry.deps.get(core.site.site));
   const applied: Applied[] = [];
   for (const [at, change] of entry.changes.entries()) {
-    const outcome = applyChange(core, entry.deps, change, dotOfChange(site, sequence, at), isOwn);
+    const dot = dotOfChange(site, sequence, at);
+    if (id?.startsWith(NOTICE) === true) state.rememberDelete(dot, change.key);
+    const outcome = applyChange(core, entry.deps, change, dot, isOwn);
     if (outcome !== undefined) applied.push(outcome);
   }
   state.updateCut({ clock: state.open.clock.with(site, counterAfter(sequence)) });

@@ -1,4 +1,5 @@
 /** SPEC.md S-8: who deletes a value when its time is up, and by which clock. */
+import type { VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { additionOf, updateOf } from "../../test/support/changes.js";
 import { Sites } from "../../test/support/sites.js";
@@ -42,6 +43,7 @@ describe("a value that expires", () => {
     for (const name of ["e1", "e2"]) sites.step(name, { type: "epoch", epochMs: 0 });
     live(sites, 11_000);
     expect(sites.values("e1", "k")).toEqual([]);
+    expect(expired(sites, "eu")).toBe(1);
   });
 
   it("stays if another update has replaced it", () => {
@@ -66,6 +68,23 @@ describe("a value that expires", () => {
     expect(sites.values("u1", "k")).toEqual([]);
   });
 
+  it("is hidden at another site while its own is down, and followers there learn of it", () => {
+    const sites = started();
+    sites.ask("e1", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");
+    sites.settle();
+    sites.crash("e1");
+    sites.crash("e2");
+    live(sites, TTL_MS - 1_000);
+    const changes = { type: "changes", id: 1, prefix: "", session: undefined, limit: 9 } as const;
+    const follow = (since?: VersionVector) =>
+      sites.ask("u1", { ...changes, since, waitMs: 0, timeoutMs: 1_000 }, "changesReply");
+    const { next } = follow();
+    live(sites, 2_000);
+    expect(sites.values("u1", "k")).toEqual([]);
+    expect(follow(next).changes).toEqual([{ key: "k", versions: [] }]);
+    expect(expired(sites, "us")).toBe(0);
+  });
+
   it("is one of many that go together", () => {
     const sites = started();
     for (let i = 0; i < 1_200; i++) sites.request("e1", updateOf(`k${i}`, "a", { ttlMs: TTL_MS }));
@@ -85,6 +104,7 @@ describe("a counter that expires", () => {
     sites.heal();
     live(sites, TTL_MS + 2_000);
     for (const name of ["e1", "u1"]) expect(sites.numbers(name, "n")).toEqual([]);
+    expect(sites.worker("u1").replica?.status(0).keys).toBe(0);
   });
 
   it("stays if another site has begun it without a time", () => {

@@ -9,6 +9,7 @@
 import { type Dot, formatDot, type NodeId } from "@vclock/clock";
 import type { ExpiryRules } from "../requests/expiries.js";
 import { contextOf } from "../requests/stored.js";
+import { NOTICE } from "./apply-entry.js";
 import type { SiteCore } from "./core.js";
 import type { Logs } from "./logs.js";
 import type { SiteWrites } from "./writes.js";
@@ -18,9 +19,8 @@ const HEAD_START_MS = 10_000;
 
 export class SiteExpiries implements ExpiryRules {
   readonly isReady = true;
-  /** Called when all deletes are on disk: there may be more. */
-  lookAgain: () => void = () => {};
-  /** How many deletes are not in the log yet. */
+  #waiting: (() => void) | undefined;
+  /** How many deletes and notices are not in the log yet. */
   #pending = 0;
   readonly #core: SiteCore;
   readonly #logs: Logs;
@@ -40,16 +40,28 @@ export class SiteExpiries implements ExpiryRules {
 
   delete(key: string, dots: readonly Dot[]): boolean {
     const [first] = dots;
-    if (first === undefined) return false;
+    return first !== undefined && this.#publish(`expired ${formatDot(first)}`, key, dots);
+  }
+
+  notice(key: string, dot: Dot): void {
+    this.#publish(NOTICE + formatDot(dot), key, []);
+  }
+
+  afterDurable(call: () => void): void {
+    this.#waiting = call;
+  }
+
+  #publish(id: string, key: string, dots: readonly Dot[]): boolean {
     const context = contextOf(dots.map((dot) => ({ dot })));
-    const change = { key, value: undefined, context };
-    const isNew = this.#writes.keepUp(`expired ${formatDot(first)}`, change, this.#done);
+    const isNew = this.#writes.keepUp(id, { key, value: undefined, context }, this.#done);
     if (isNew) this.#pending++;
     return isNew;
   }
 
   readonly #done = (): void => {
-    if (--this.#pending === 0) this.#core.state.batch.onDurable(this.lookAgain);
+    if (--this.#pending > 0 || this.#waiting === undefined) return;
+    this.#core.state.batch.onDurable(this.#waiting);
+    this.#waiting = undefined;
   };
 
   keep(key: string): void {

@@ -17,7 +17,7 @@ import { Expiries } from "../requests/expiries.js";
 import { RequestTable } from "../requests/request-table.js";
 import { describeStatus } from "../requests/status.js";
 import { bytesOfValues } from "../state/container.js";
-import { beginStep, openCore } from "../state/core.js";
+import { beginStep, openCore, setWallClock } from "../state/core.js";
 import { FullDisk } from "../state/full-disk.js";
 import type { Batch, Store } from "../store.js";
 import { checkSite, checkSiteConfig, clusterOfOne } from "./config.js";
@@ -91,8 +91,7 @@ export class SiteReplica {
     const status = (): ServerStatus => this.status(core.nowMs);
     this.#requests = new SiteRequests({ core, parts, table, writes, logs, status });
     const rules = new SiteExpiries(core, logs, writes);
-    this.#expiries = new Expiries(core, rules);
-    rules.lookAgain = this.#expiries.lookAgain;
+    this.#expiries = new Expiries(core, rules, this.#requests.hasFollowers);
     this.#deleteCollector = new DeleteCollector(core, members);
     this.#writtenClock = core.state.durable.clock;
   }
@@ -191,9 +190,7 @@ export class SiteReplica {
       this.#logs.rolledBack();
       this.#writes.rolledBack();
     },
-    epoch: ({ epochMs }) => {
-      this.#core.epochMs = epochMs;
-    },
+    epoch: ({ epochMs, leadMs }) => setWallClock(this.#core, epochMs, leadMs),
     tick: () => {},
   };
 

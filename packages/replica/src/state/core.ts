@@ -17,6 +17,10 @@ export interface Core {
   nowMs: number;
   /** The wall clock when `nowMs` was 0. */
   epochMs: number;
+  /** Since when the wall clock has run without a jump. */
+  epochSinceMs: number;
+  /** How far the wall clock is ahead of the slowest member's. */
+  leadMs: number;
   phase: Phase;
   /** The time of the last step. */
   steppedAtMs: number;
@@ -34,6 +38,8 @@ export function openCore(config: ReplicaConfig, store: Store): Core {
     outbox: new Outbox(events),
     nowMs: 0,
     epochMs,
+    epochSinceMs: 0,
+    leadMs: 0,
     phase: "catching-up",
     steppedAtMs: Number.NEGATIVE_INFINITY,
   };
@@ -43,13 +49,25 @@ export function beginStep(core: Core, nowMs: number): void {
   const { outbox, steppedAtMs } = core;
   assert(outbox.end === undefined, () => "a replica was used after its end");
   assert(nowMs >= steppedAtMs, () => `time went back, from ${steppedAtMs} to ${nowMs}`);
+  if (steppedAtMs === Number.NEGATIVE_INFINITY) core.epochSinceMs = nowMs;
   core.steppedAtMs = nowMs;
   core.nowMs = nowMs;
 }
 
-/** The time that values expire by. */
+export function setWallClock(core: Core, epochMs: number, leadMs = 0): void {
+  if (epochMs !== core.epochMs) core.epochSinceMs = core.nowMs;
+  core.epochMs = epochMs;
+  core.leadMs = leadMs;
+}
+
+/** The time by this server's wall clock, from which a TTL counts. */
 export function wallMs({ epochMs, nowMs }: Core): number {
   return epochMs + nowMs;
+}
+
+/** The time by the slowest member's wall clock. Values are hidden by it, so that one fast clock hides nothing early. */
+export function slowestWallMs(core: Core): number {
+  return wallMs(core) - core.leadMs;
 }
 
 /** A majority of the members. Any two majorities share a member, so a quorum read sees every quorum write. */

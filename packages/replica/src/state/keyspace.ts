@@ -104,9 +104,11 @@ export function expiryKey({ node, counter }: Dot, atMs: number): Uint8Array {
   return key;
 }
 
-/** The values of one node that expire, by time. */
-export function expiryRange(node: NodeId): Range {
-  return dotRange(Table.expiries, node, -1, Number.MAX_SAFE_INTEGER - 1);
+/** The values of one node that expire, by time. @param after the one after which to start */
+export function expiryRange(node: NodeId, after?: { dot: Dot; atMs: number }): Range {
+  const all = dotRange(Table.expiries, node, -1, Number.MAX_SAFE_INTEGER - 1);
+  if (after === undefined) return all;
+  return { ...all, from: expiryKey({ node, counter: after.dot.counter + 1 }, after.atMs) };
 }
 
 /** What a store's key of {@link expiryKey} says. */

@@ -5,6 +5,7 @@
  */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { Version } from "@vclock/protocol";
+import { mayExpire } from "../values/stored-value.js";
 import { BIN8, SHORT_INTEGER_MAX, UINT8 } from "./container-record.js";
 import { fromUtf8 } from "./keyspace.js";
 import { copyFrom } from "./shared-bytes.js";
@@ -54,6 +55,12 @@ export function singleVersion(record: Uint8Array): Version | undefined {
     dot: { node: nodeIn(record, counterAt), counter: integer(record, counterAt) },
     value: { tag: integer(record, tagAt), bytes: copyFrom(record, bytesAt) },
   };
+}
+
+/** Whether a record has one version, whose value servers do not interpret. Copies nothing. */
+export function isOnePlainVersion(record: Uint8Array): boolean {
+  const places = placesIn(record);
+  return places !== undefined && !mayExpire(integer(record, places.tagAt));
 }
 
 function integer(record: Uint8Array, at: number): number {

@@ -1,14 +1,33 @@
 /** What clients see of a container: plain values, and one number for a counter. */
 import { packValue, ValueTag, type Version } from "@vclock/protocol";
-import type { NodeId } from "@vclock/clock";
-import { compareDots } from "@vclock/clock";
+import type { Dot, NodeId } from "@vclock/clock";
+import { compareDots, dotsEqual } from "@vclock/clock";
 import { expiryOfParts, partsOf, total } from "./counter.js";
-import { interpret, isSpecial } from "./stored-value.js";
+import { type Expiry, expiryOf, interpret, isSpecial, mayExpire } from "./stored-value.js";
 
 /** The number of a counter, in a reply of the replica. Messages to clients do not carry `nodes`. */
 export interface CounterVersion extends Version {
   /** The node ids that have added to it. */
   readonly nodes: readonly NodeId[];
+}
+
+/** The versions whose time is not up, and the one that is `spared`. The parts of a counter expire together. */
+export function unexpired(
+  container: readonly Version[],
+  wallMs: number,
+  spared?: Dot,
+): readonly Version[] {
+  if (!container.some(({ value }) => mayExpire(value.tag))) return container;
+  const parts = partsOf(container);
+  const counter = parts.map(({ version }) => version);
+  const stays = (versions: readonly Version[], expiry: Expiry | undefined): boolean =>
+    expiry === undefined ||
+    expiry.atMs > wallMs ||
+    (spared !== undefined && versions.some(({ dot }) => dotsEqual(dot, spared)));
+  const counterStays = stays(counter, expiryOfParts(parts));
+  return container.filter((version) =>
+    counter.includes(version) ? counterStays : stays([version], expiryOf(version.value)),
+  );
 }
 
 /** @param wallMs the time by the clock that values expire by */
@@ -20,17 +39,22 @@ export function view(container: readonly Version[], wallMs: number): readonly Ve
     if (found === undefined) return [version];
     if (found.type === "part") return [];
     const { value, expiry } = found;
-    return [{ dot: version.dot, value, ttlMs: Math.max(0, expiry.atMs - wallMs) }];
+    return [{ dot: version.dot, value, ttlMs: remainingMs(expiry, wallMs) }];
   });
   const last = parts.at(-1);
   if (last === undefined) return values;
   const value = { tag: ValueTag.msgpack, bytes: packValue(total(parts)) };
   const { dot } = last.version;
   const expiry = expiryOfParts(parts);
-  const ttlMs = expiry && Math.max(0, expiry.atMs - wallMs);
+  const ttlMs = expiry && remainingMs(expiry, wallMs);
   const nodes = parts.map(({ version }) => version.dot.node);
   const counter: CounterVersion = { dot, value, nodes, ...(ttlMs === undefined ? {} : { ttlMs }) };
   return [...values, counter].sort((a, b) => compareDots(a.dot, b.dot));
+}
+
+/** Never more than the whole TTL, even by a clock that is behind the coordinator's. */
+function remainingMs({ atMs, ttlMs }: Expiry, wallMs: number): number {
+  return Math.max(0, Math.min(ttlMs, atMs - wallMs));
 }
 
 /** How many values clients see: several are a conflict. */

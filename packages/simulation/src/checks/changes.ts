@@ -7,7 +7,7 @@ import { Violation } from "../violation.js";
 import { checkSeen } from "./counter.js";
 import type { Knowledge } from "./knowledge.js";
 import { checkClock, checkSession } from "./replies.js";
-import { list, listCarried } from "./shows.js";
+import { checkHidden, list, listCarried, withoutHidden } from "./shows.js";
 
 /** @returns whether the client can continue from there: false if the server has another disk since it answered */
 export function checkChanges(
@@ -22,7 +22,11 @@ export function checkChanges(
   const by = `${server}, followed by ${follower.name},`;
   checkSession(since, cut, by);
   checkSession(session, cut, by);
-  for (const { key, versions } of changes) checkSeen(knowledge, by, key, versions, cut);
+  const wallMs = knowledge.wallMsOf(server);
+  for (const { key, versions } of changes) {
+    checkSeen(knowledge, by, key, versions, cut, wallMs);
+    if (server === instance.name) checkHidden(knowledge.model, by, versions, wallMs);
+  }
   if (!cut.dominates(next) || (since !== undefined && !next.dominates(since))) {
     throw new Violation(
       "P-10",
@@ -35,15 +39,18 @@ export function checkChanges(
 
 /** A client that got all changes up to a cut has exactly its versions. */
 function checkCopy(
-  { keys, model }: Knowledge,
+  { keys, model, cluster }: Knowledge,
   { copy, hasGap }: Follower,
   by: string,
   cut: VersionVector,
 ): void {
+  // Any server may have sent a key.
+  const aheadMs = [...cluster.instances.values()].map(({ wallAheadMs }) => wallAheadMs);
+  const wallMs = cluster.wallMs + Math.max(...aheadMs);
   for (const key of keys) {
     if (key === COUNTER) continue;
-    const live = model.live(key, cut);
     const versions = copy.get(key) ?? [];
+    const live = withoutHidden(model.live(key, cut), versions, wallMs);
     const [demanded, has] = [list(live), listCarried(versions)];
     if (has === demanded) continue;
     // After a warning about forgotten deletes, the copy can have too many versions, but not too few.

@@ -1,6 +1,7 @@
 /** Checks an operation when its coordinator gives it a dot (R-1). */
 import { CausalContext, compareDots, type Dot, formatDot } from "@vclock/clock";
 import type { ReplicaEvent } from "@vclock/replica";
+import { interpret } from "@vclock/replica/inspect";
 import { textOf } from "../cluster/describe.js";
 import type { Instance } from "../cluster/instance.js";
 import { COUNTER, LEASE } from "../cluster/requests.js";
@@ -9,6 +10,7 @@ import { Violation } from "../violation.js";
 import { additionsIn, noteLate } from "./counter.js";
 import { checkExpired } from "./expiry.js";
 import type { Knowledge } from "./knowledge.js";
+import { hasExpired } from "./shows.js";
 
 type Coordinated = Extract<ReplicaEvent, { type: "coordinated" }>;
 
@@ -41,10 +43,13 @@ export function checkCoordinated(
     return { key, dot, value, context, deps, additions };
   }
   if (key === LEASE && value === undefined) checkExpired(knowledge, at, supersedes);
-  if (value === undefined && supersedes.length === 0)
+  const wallMs = knowledge.wallMsOf(instance.label);
+  const isNotice = model.live(key, deps).some((version) => hasExpired(version, wallMs));
+  if (value === undefined && supersedes.length === 0 && !isNotice)
     throw new Violation("R-1", `${at} to a delete of ${key} that deletes nothing`);
   if (value !== undefined) checkOrigin(knowledge, event, value, at);
-  return { key, dot, value, context, deps };
+  const expiresAtMs = event.value && interpret(event.value)?.expiry?.atMs;
+  return { key, dot, value, context, deps, expiresAtMs };
 }
 
 /** An update is the one that a client requested, happens once, and has the context that the client had seen. */

@@ -57,9 +57,10 @@ export function checkSeen(
   key: string,
   versions: readonly Version[],
   cut: VersionVector,
+  wallMs?: number,
 ): void {
   const { model, additions, cluster } = knowledge;
-  if (key !== COUNTER) return checkShown(model, by, key, versions, cut);
+  if (key !== COUNTER) return checkShown(model, by, key, versions, cut, wallMs);
   const counted = new Set(model.operations(key, cut).flatMap((each) => each.additions ?? []));
   const sum = [...counted].reduce((all, id) => all + (additions.get(id) ?? 0), 0);
   const live = model.live(key, cut);

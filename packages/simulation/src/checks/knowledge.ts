@@ -63,6 +63,11 @@ export class Knowledge {
     );
   }
 
+  /** What the wall clock of a server shows. */
+  wallMsOf(server: string): number {
+    return this.cluster.wallMs + (this.cluster.instances.get(server)?.wallAheadMs ?? 0);
+  }
+
   /** Former ids that are on a server's disk, but not in the clock. */
   omitted({ clock: onDisk }: Instance, clock: VersionVector): VersionVector {
     const { everFormer } = this.cluster.disks;

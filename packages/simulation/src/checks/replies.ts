@@ -15,6 +15,7 @@ import { type Change, changesOf, COUNTER } from "../cluster/requests.js";
 import { Violation } from "../violation.js";
 import { checkCounted, checkSeen } from "./counter.js";
 import type { Knowledge } from "./knowledge.js";
+import { checkHidden, withoutHidden } from "./shows.js";
 
 export function checkReply(
   knowledge: Knowledge,
@@ -33,8 +34,12 @@ function checkRead(knowledge: Knowledge, instance: Instance, asked: Asked, reply
   const cut = checkClock(knowledge, instance, reply);
   if (cut === undefined) return;
   const by = `${reply.server}, asked by ${asked.session},`;
-  for (const shown of [{ key, versions: reply.versions }, ...(reply.others ?? [])])
-    checkSeen(knowledge, by, shown.key, shown.versions, cut);
+  const wallMs = knowledge.wallMsOf(reply.server);
+  for (const shown of [{ key, versions: reply.versions }, ...(reply.others ?? [])]) {
+    checkSeen(knowledge, by, shown.key, shown.versions, cut, wallMs);
+    // A forwarded reply was made some time ago.
+    if (reply.server === instance.name) checkHidden(knowledge.model, by, shown.versions, wallMs);
+  }
   checkSession(session, cut, by);
   if (consistency === "one" || knowledge.cluster.disks.levelsAreWeak) return;
   const before = knowledge.acknowledgedBefore.get(asked.handle) ?? VersionVector.empty;
@@ -142,10 +147,12 @@ function checkWrite(
         `${by} with the context ${context.toString()}, but it is ${seen.toString()}`,
       );
     if (!cut.covers(dot)) throw new Violation("P-4", `${by} with a clock that lacks it`);
-    if (siblings !== (isAddition ? 1 : live.length))
+    const wallMs = knowledge.wallMsOf(server);
+    const unhidden = withoutHidden(live, [{ dot }, ...(versions ?? [])], wallMs);
+    if (siblings !== (isAddition ? 1 : unhidden.length))
       throw new Violation("P-2", `${by} and counts ${siblings} siblings`);
     if (isAddition && request.type === "update") checkCounted(knowledge, by, request, after);
-    if (at === 0 && versions !== undefined) checkSeen(knowledge, by, key, versions, after);
+    if (at === 0 && versions !== undefined) checkSeen(knowledge, by, key, versions, after, wallMs);
     const answering = knowledge.cluster.instances.get(server) ?? instance;
     checkSurvives(knowledge, answering, dot, request.consistency, by);
   }

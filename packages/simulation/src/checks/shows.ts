@@ -8,15 +8,21 @@ import { Violation } from "../violation.js";
 /** Without a value if the receiver of a transfer has it. */
 type Carried = Pick<Version, "dot"> & { readonly value: Value | undefined };
 
-/** Checks that `versions`, in the order of their dots, are exactly those of the cut. @throws Violation that says what is wrong */
+/**
+ * Checks that `versions`, in the order of their dots, are exactly those of the cut.
+ *
+ * @param wallMs versions that have expired by then may be missing
+ * @throws Violation that says what is wrong
+ */
 export function checkShown(
   model: CausalModel,
   label: string,
   key: string,
   versions: readonly Version[],
   cut: VersionVector,
+  wallMs: number = Number.NEGATIVE_INFINITY,
 ): void {
-  const expected = model.live(key, cut);
+  const expected = withoutHidden(model.live(key, cut), versions, wallMs);
   if (isSame(versions, expected)) return;
   const shows = `${label} shows ${listCarried(versions)} for ${key}, but the cut ${cut.toString()} has ${list(expected)}`;
   for (const { dot, value } of versions) {
@@ -31,6 +37,33 @@ export function checkShown(
     !expected.some((other) => dotsEqual(dot, other.dot));
   if (versions.some(isExtra)) throw new Violation("P-3", `${shows}: a superseded version is back`);
   throw new Violation("P-2", `${shows}: an update is lost`);
+}
+
+/** The live versions, without those that have expired and are not shown. */
+export function withoutHidden(
+  live: readonly KnownOperation[],
+  shown: readonly Pick<Version, "dot">[],
+  wallMs: number,
+): KnownOperation[] {
+  return live.filter(
+    (each) => !hasExpired(each, wallMs) || shown.some(({ dot }) => dotsEqual(dot, each.dot)),
+  );
+}
+
+export function hasExpired(operation: KnownOperation | undefined, wallMs: number): boolean {
+  return operation?.expiresAtMs !== undefined && operation.expiresAtMs <= wallMs;
+}
+
+/** Checks that no version is shown after it has expired. @throws Violation */
+export function checkHidden(
+  model: CausalModel,
+  label: string,
+  versions: readonly Version[],
+  wallMs: number,
+): void {
+  const late = versions.find(({ dot }) => hasExpired(model.get(dot), wallMs));
+  if (late === undefined) return;
+  throw new Violation("P-11", `${label} shows ${listCarried([late])}, which has expired`);
 }
 
 /** Checks that a container in a transfer is that of the cut. @throws Violation */

@@ -26,6 +26,8 @@ export interface KnownOperation {
   readonly context: CausalContext;
   /** What its coordinator had applied before it. */
   readonly deps: VersionVector;
+  /** When its value expires, by the wall clock of its coordinator. */
+  readonly expiresAtMs?: number | undefined;
   /** The additions that a part of a counter names. */
   readonly additions?: readonly string[] | undefined;
 }

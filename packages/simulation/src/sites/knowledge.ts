@@ -63,6 +63,7 @@ export class SiteKnowledge {
         context: seen.add(dot),
         deps: entry.deps,
         additions: additionsOf(change),
+        expiresAtMs: change.value && interpret(change.value)?.expiry?.atMs,
       });
     }
   }

@@ -3,12 +3,13 @@ import { type CausalContext, type Dot, formatDot, VersionVector } from "@vclock/
 import type { ClientReply, KeyOutcome, ReadReply, Version, WriteReply } from "@vclock/protocol";
 import { sequenceOf } from "@vclock/replica/site";
 import { checkSession } from "../checks/replies.js";
-import { checkShown, listCarried } from "../checks/shows.js";
+import { checkHidden, checkShown, listCarried } from "../checks/shows.js";
 import { textOf } from "../cluster/describe.js";
 import { type Asked, type Change, changesOf, COUNTER } from "../cluster/requests.js";
 import { Violation } from "../violation.js";
 import { SiteKnowledge } from "./knowledge.js";
-import type { SiteWatch } from "./sites.js";
+import { LAG_MS } from "./log.js";
+import { EPOCH_MS, type SiteWatch } from "./sites.js";
 import type { Worker } from "./worker.js";
 
 export class SiteSafety extends SiteKnowledge implements SiteWatch {
@@ -36,7 +37,9 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
 
   /** What a cut must show of a key. @throws Violation */
   checkSeen(by: string, key: string, versions: readonly Version[], cut: VersionVector): void {
-    if (key !== COUNTER) return checkShown(this.model, by, key, versions, cut);
+    const wallMs = EPOCH_MS + this.sites.nowMs;
+    checkHidden(this.model, by, versions, wallMs - LAG_MS);
+    if (key !== COUNTER) return checkShown(this.model, by, key, versions, cut, wallMs);
     const [version, ...others] = versions;
     const sum = this.sum(cut);
     const isNothing = this.model.operations(key, cut).length === 0;

@@ -41,7 +41,7 @@ export interface SitesOptions {
 }
 
 /** The wall clock when a run begins. */
-const EPOCH_MS = 1_700_000_000_000;
+export const EPOCH_MS = 1_700_000_000_000;
 
 export class SimulatedSites {
   readonly setup: Setup;
