@@ -134,3 +134,19 @@ tests:
             exp_annotations:
               summary: at least 4 keys have been in conflict for an hour
               description: No data is lost. vc keys --conflicts lists the keys, and vc resolve KEY resolves one.
+
+  - name: clocks that differ
+    interval: 1m
+    input_series:
+      - series: 'vclock_clock_skew_seconds{job="vclock", instance="s1", peer="s2"}'
+        values: "-3x10"
+      - series: 'vclock_clock_skew_seconds{job="vclock", instance="s1", peer="s3"}'
+        values: "0.5x10"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: VclockClockSkew
+        exp_alerts:
+          - exp_labels: { severity: warning, job: vclock, instance: s1, peer: s2 }
+            exp_annotations:
+              summary: the clocks of s1 and s2 differ by 3 s
+              description: Values with a TTL can expire at the wrong time. Check NTP on both machines.

@@ -79,6 +79,14 @@ groups:
           summary: "{{ $labels.instance }} pauses repeatedly"
           description: Each pause takes more than a second. The machine swaps, is suspended, or has too little CPU.
 
+      - alert: VclockClockSkew
+        expr: abs(vclock_clock_skew_seconds) > 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "the clocks of {{ $labels.instance }} and {{ $labels.peer }} differ by {{ $value }} s"
+          description: Values with a TTL can expire at the wrong time. Check NTP on both machines.
+
       - alert: VclockConnectionsRefused
         expr: sum by (job, instance, reason) (rate(vclock_connections_refused_total{reason!="stopping"}[5m])) > 0.2
         for: 10m

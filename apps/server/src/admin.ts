@@ -13,14 +13,15 @@ import { PageError } from "./http/page-error.js";
 import { PROBLEM_TYPE, problemOf } from "./v1/problem.js";
 import { answerUnreadable } from "./unreadable.js";
 import { FrontDoor, type FrontDoorOptions } from "./trust/front-door.js";
+import type { ClockDocument } from "./wall-clocks.js";
 
 export interface AdminParts extends Pick<FrontDoorOptions, "trust">, BackupParts {
   readonly name: string;
   readonly registry: Registry;
   readonly log: Log;
   readonly status: () => ServerStatus;
-  /** Why the server is unhealthy, or `undefined` if it is healthy. */
-  readonly illness: () => string | undefined;
+  /** How long the disk has been writing the current batch. `undefined` once the server has stopped. */
+  readonly writingMs: () => number | undefined;
   readonly isStopping: () => boolean;
   readonly page: Page;
   readonly complaints: Complaints;
@@ -35,6 +36,8 @@ interface Answer {
 
 /** Load balancers check these with any `Host`, or with none. They show no data. */
 const HEALTH_PATHS: ReadonlySet<string> = new Set(["/healthz", "/readyz"]);
+/** A batch that takes longer than this makes the server unhealthy. A slow disk may need a while for a large one. */
+const WRITE_ILL_MS = 60_000;
 const CONNECTIONS_MAX = 1_024;
 /** Connections that have sent nothing yet. */
 const STRANGERS_MAX = 64;
@@ -72,6 +75,7 @@ export class Admin {
     this.#pages = {
       "/healthz": () => this.#health(),
       "/readyz": () => this.#readiness(),
+      "/clock": () => json(200, { name: parts.name, timeMs: Date.now() } satisfies ClockDocument),
       "/status": () => json(200, parts.page.status()),
       "/metrics": async () => ({
         code: 200,
@@ -187,8 +191,10 @@ export class Admin {
 
   /** Any answer shows that the event loop is running. */
   #health(): Answer {
-    const illness = this.#parts.illness();
-    return illness === undefined ? text(200, "ok") : text(503, illness);
+    const writingMs = this.#parts.writingMs();
+    if (writingMs === undefined) return text(503, "stopped");
+    if (writingMs < WRITE_ILL_MS) return text(200, "ok");
+    return text(503, `a write to the disk has taken ${Math.round(writingMs / 1_000)} s so far`);
   }
 
   #readiness(): Answer {

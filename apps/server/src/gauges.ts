@@ -8,6 +8,8 @@ export interface Readings {
   /** What the replica says of itself, or `undefined` while there is none. */
   readonly status: () => ServerStatus | undefined;
   readonly clients: () => number;
+  /** By peer, how far its wall clock is ahead of this server's. */
+  readonly skewsMs?: () => Record<string, number>;
   /** Only for a worker of a site. */
   readonly site?: (() => SiteDocument | undefined) | undefined;
   readonly loopDelay: LoopDelay;
@@ -65,7 +67,7 @@ type Add = (
 /** Adds the gauges to a server's metrics. */
 export function registerGauges(
   registry: Registry,
-  { status: read, clients, site, loopDelay }: Readings,
+  { status: read, clients, site, skewsMs, loopDelay }: Readings,
 ): void {
   const add: Add = (name, help, labelNames, collect) =>
     void new Gauge({
@@ -89,6 +91,11 @@ export function registerGauges(
       for (const peer of status()?.peers ?? []) gauge.set({ peer: peer.name }, figure(peer));
     });
   }
+  const skewHelp = "How far the peer's wall clock is ahead of this server's.";
+  add("clock_skew_seconds", skewHelp, ["peer"], (gauge) => {
+    gauge.reset();
+    for (const [peer, ms] of Object.entries(skewsMs?.() ?? {})) gauge.set({ peer }, ms / 1_000);
+  });
   if (site !== undefined) addSite(add, site);
   add("connections", "Clients connected.", [], (gauge) => gauge.set(clients()));
   const delayHelp = "Delay of the event loop since the last reading.";

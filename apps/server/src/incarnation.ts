@@ -1,7 +1,7 @@
 import type { NodeId } from "@vclock/clock";
 import type { KeyParts } from "@vclock/protocol";
 import type { OpenedStore } from "./data-dir.js";
-import type { Front, Loop, LoopOutput } from "./loop.js";
+import type { Front, Loop, LoopOutput, WallTime } from "./loop.js";
 import type { Metrics } from "./metrics.js";
 import type { SiteWorkers } from "./site/roll-call.js";
 import type { SiteDocument } from "./site/status.js";
@@ -21,6 +21,8 @@ export interface Life {
   start(): void;
   /** What a worker says of its site. */
   describeSite?(): SiteDocument;
+  /** How far the clock of a worker's log is ahead of this machine's. */
+  skewsMs?(): Record<string, number>;
   /** What the workers of its site say of themselves. */
   askWorkers?(): Promise<SiteWorkers>;
   /** Hands over what a worker does for others. Called before a planned stop. */
@@ -32,6 +34,7 @@ export interface Life {
 /** What an incarnation uses, and where its effects go. */
 export interface Edge {
   readonly now: () => number;
+  readonly wall: () => WallTime;
   readonly metrics: Metrics;
   readonly output: LoopOutput;
   /** Whether the process does nothing but run this server. */

@@ -63,7 +63,6 @@ export function lifeOn(store: OpenedStore, settings: Settings, edge: Edge, fresh
     tuning,
     storeWentBack: store.lostBatch !== undefined || isRestored(dataDir),
     events: traceEvents > 0,
-    epochMs: epochOf(edge.now()),
     mergeRules,
   };
   const replica = Replica.open(config, store);
@@ -82,9 +81,4 @@ export function lifeOn(store: OpenedStore, settings: Settings, edge: Edge, fresh
       await store.close();
     },
   };
-}
-
-/** The wall clock when a server's own clock was 0. */
-export function epochOf(nowMs: number): number {
-  return Date.now() - nowMs;
 }

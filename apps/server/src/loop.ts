@@ -29,7 +29,14 @@ export interface Front {
 }
 
 /** What a loop tells its replica. */
-type LoopInput = Extract<Input, { readonly type: "tick" | "durable" | "storeFull" }>;
+type LoopInput = Extract<Input, { readonly type: "tick" | "durable" | "storeFull" | "epoch" }>;
+
+/** A reading of the clock that values expire by. */
+export interface WallTime {
+  readonly timeMs: number;
+  /** How far it is ahead of the slowest member's. */
+  readonly leadMs: number;
+}
 
 /** What the loop needs of a replica that takes the inputs `I`. */
 export interface Steppable<I = Input> {
@@ -58,6 +65,8 @@ export interface LoopParts<I = Input> {
   readonly replica: Steppable<I>;
   readonly store: Store;
   readonly now: () => number;
+  /** Read for each step and each read, since it can jump at any time. `undefined`: not known yet. */
+  readonly wall?: () => WallTime | undefined;
   readonly metrics: Metrics;
   readonly output: LoopOutput;
   /** Called for each batch. Throws if the store's folder was deleted. */
@@ -68,6 +77,9 @@ export interface LoopParts<I = Input> {
 
 /** The longest sleep, in milliseconds: what a Node timer can hold. */
 const SLEEP_MAX_MS = 2 ** 31 - 1;
+
+/** The replica is not told of smaller changes of the wall clock: two clocks cannot be read at the same instant. */
+const WALL_GRAIN_MS = 20;
 
 /** The puts of a batch with one update: its container, its entry in the index, the clock, and an expiry. */
 const LONE_PUTS_MAX = 4;
@@ -86,6 +98,10 @@ export class Loop<I extends { readonly type: string } = Input> {
   #requests = 0;
   /** Whether the last batch was a lone update. Under load, some are, but seldom two in a row. */
   #wasLone = true;
+  #epochMs = Number.NEGATIVE_INFINITY;
+  #leadMs = 0;
+  /** Whether the replica does not know these two yet. */
+  #isWallNew = false;
 
   constructor(parts: LoopParts<I>) {
     this.#parts = parts;
@@ -124,7 +140,8 @@ export class Loop<I extends { readonly type: string } = Input> {
     if (this.#halted) return undefined;
     this.#requests++;
     try {
-      return this.#parts.replica.readNow(this.#parts.now(), request);
+      const nowMs = this.#readClocks();
+      return this.#isWallNew ? undefined : this.#parts.replica.readNow(nowMs, request);
     } catch (error) {
       this.#fail(error);
       return undefined;
@@ -151,12 +168,29 @@ export class Loop<I extends { readonly type: string } = Input> {
     const inputs = this.#inputs;
     this.#inputs = [];
     try {
-      this.#carryOut(this.#parts.replica.step(this.#parts.now(), inputs));
+      const nowMs = this.#readClocks();
+      if (this.#isWallNew)
+        inputs.unshift({ type: "epoch", epochMs: this.#epochMs, leadMs: this.#leadMs });
+      this.#isWallNew = false;
+      this.#carryOut(this.#parts.replica.step(nowMs, inputs));
       this.#parts.metrics.step(inputs.length);
     } catch (error) {
       this.#fail(error);
     }
   };
+
+  /** Notes for the next step if the wall clock has changed. @returns the time of the server's own clock */
+  #readClocks(): number {
+    const nowMs = this.#parts.now();
+    const wall = this.#parts.wall?.();
+    if (wall === undefined) return nowMs;
+    const hasJumped = Math.abs(wall.timeMs - nowMs - this.#epochMs) > WALL_GRAIN_MS;
+    if (!hasJumped && Math.abs(wall.leadMs - this.#leadMs) <= WALL_GRAIN_MS) return nowMs;
+    if (hasJumped) this.#epochMs = wall.timeMs - nowMs;
+    this.#leadMs = wall.leadMs;
+    this.#isWallNew = true;
+    return nowMs;
+  }
 
   #carryOut(effects: Effects): void {
     const { output } = this.#parts;

@@ -212,7 +212,7 @@ export function pageAddress(member: Member): string {
   return formatAddress(member.host, adminPortOf(member));
 }
 
-function adminPortOf({ adminPort, port }: Member): number {
+export function adminPortOf({ adminPort, port }: Member): number {
   return adminPort ?? Math.max(0, port - ADMIN_PORT_BELOW);
 }
 

@@ -12,7 +12,7 @@ import { setAside } from "./data-dir.js";
 import { messageOf, ServerError } from "./errors.js";
 import type { Self } from "./handshake.js";
 import type { Edge, Life } from "./incarnation.js";
-import { beginLife, epochOf, lifeOn } from "./life.js";
+import { beginLife, lifeOn } from "./life.js";
 import { Listener } from "./listener.js";
 import type { Log } from "./log.js";
 import type { LoopOutput } from "./loop.js";
@@ -27,6 +27,7 @@ import { SteadyClock } from "./steady-clock.js";
 import { tracerFor, type EventTracer } from "./tracer.js";
 import { TraceAnswers } from "./tracer-answers.js";
 import { Trust } from "./trust/trust.js";
+import { WallClocks } from "./wall-clocks.js";
 
 /** How long a stopping server continues to acknowledge its peers' updates. */
 const PEERS_MS = 500;
@@ -34,8 +35,6 @@ const PEERS_MS = 500;
 const GOODBYE_MS = 500;
 /** Closing the store takes longer only after many updates. */
 const CLOSE_MS = 1_000;
-/** A batch that takes longer than this makes the server unhealthy. A slow disk may need a while for a large one. */
-const WRITE_ILL_MS = 60_000;
 
 export class Server {
   readonly closed: Promise<ClosedReason>;
@@ -44,6 +43,7 @@ export class Server {
   readonly #settings: Settings;
   readonly #log: Log;
   readonly #clock: SteadyClock;
+  readonly #wallClocks: WallClocks;
   readonly #metrics: Metrics;
   readonly #clients: Clients;
   readonly #peers: Peers;
@@ -74,19 +74,21 @@ export class Server {
     this.#clock = new SteadyClock((gapMs) => {
       this.#metrics.stall();
       log.warn({ event: "stall", gapMs }, `process paused for ${gapMs} ms; timeouts extended`);
-      put({ type: "epoch", epochMs: epochOf(this.#clock.now()) });
     });
     const now = () => this.#clock.now();
     const put = (input: Input) => this.#life?.front.put(input);
     const { name, limits, tuning, members } = settings;
     const site = () => this.#life?.describeSite?.();
+    const skewsMs = () => this.#life?.skewsMs?.() ?? this.#wallClocks.skewsMs();
     this.#metrics = new Metrics({
+      skewsMs,
       status: () => this.#currentStatus(),
       clients: () => this.#clients.count,
       site: settings.site && site,
       processMetrics: ownsProcess,
     });
-    this.#edge = { now, metrics: this.#metrics, output: this.#output(), ownsProcess };
+    const wall = () => this.#wallClocks.read();
+    this.#edge = { now, wall, metrics: this.#metrics, output: this.#output(), ownsProcess };
     this.#tracer = tracerFor(settings);
     const complaints = new Complaints(log, this.#metrics, now);
     const shared = { limits, log, complaints, metrics: this.#metrics, put, now };
@@ -104,7 +106,9 @@ export class Server {
       traces,
     });
     const workers = () => this.#life?.askWorkers?.();
-    this.#page = new Page({ ...shared, settings, access, trust, status, site, workers, traces });
+    const described = { status, site, skewsMs, workers };
+    this.#page = new Page({ ...shared, ...described, settings, access, trust, traces });
+    this.#wallClocks = new WallClocks(settings, trust, log);
     this.#peers = new Peers({
       ...shared,
       self,
@@ -133,7 +137,7 @@ export class Server {
         registry: this.#metrics.registry,
         log,
         status,
-        illness: () => this.#illness(),
+        writingMs: () => (this.#over ? undefined : (this.#life?.loop.writingMs ?? 0)),
         isStopping: () => this.#stopping !== undefined,
         page: this.#page,
         store: () => this.#life?.store,
@@ -159,6 +163,7 @@ export class Server {
 
   async #start(): Promise<void> {
     try {
+      await this.#wallClocks.start(() => this.#currentStatus()?.peers ?? []);
       this.#life = await beginLife(this.#settings, this.#edge);
       this.port = await this.#listener.listen(this.#settings.listen);
       if (this.#settings.admin !== undefined) {
@@ -252,6 +257,7 @@ export class Server {
     this.#access.close();
     this.#trust.close();
     this.#clock.stop();
+    this.#wallClocks.stop();
     this.#metrics.close();
     this.#close(reason);
     this.#servingWaiters.stopped(stoppedError(this.name, reason));
@@ -374,13 +380,6 @@ export class Server {
 
   #announce({ node }: Life): void {
     announce(this.#log, this.#settings, { node, port: this.port, adminPort: this.adminPort });
-  }
-
-  #illness(): string | undefined {
-    const writingMs = this.#life?.loop.writingMs ?? 0;
-    if (this.#over) return "stopped";
-    if (writingMs < WRITE_ILL_MS) return undefined;
-    return `a write to the disk has taken ${Math.round(writingMs / 1_000)} s so far`;
   }
 
   #currentStatus(): ServerStatus | undefined {

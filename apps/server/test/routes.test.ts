@@ -71,6 +71,7 @@ const USERS_ONLY = ROLES.filter((role) => role !== "stranger");
 const ALLOWED: Readonly<Record<string, readonly Role[]>> = {
   "GET /healthz": ALL,
   "GET /readyz": ALL,
+  "GET /clock": ALL,
   "GET /status": ["monitor", "administrator"],
   "GET /metrics": ["monitor", "administrator"],
   "GET /api/me": USERS_ONLY,
@@ -319,7 +320,8 @@ describe("requests to other members", () => {
       { page: `https://127.0.0.1:${adminPort}/`, status: { name: "s2" } },
       { status: { phase: "serving" } },
     ]);
-    expect(asked.map(({ authorization }) => authorization)).toEqual([undefined]);
+    // s2 asks for the clock as it starts, and s1 for the status.
+    expect(asked.map(({ authorization }) => authorization)).toEqual([undefined, undefined]);
   });
 });
 

@@ -90,6 +90,7 @@ describe.skipIf(!hasNats)(`workers of a site${skipped}`, () => {
     }
     expect(await metric(worker, "vclock_log_position", { site: "eu" })).toBe(position);
     expect(await metric(worker, "vclock_log_lag", { site: "eu" })).toBe(0);
+    expect(await metric(worker, "vclock_clock_skew_seconds", { peer: "nats" })).toBeCloseTo(0, -1);
     expect((await get(worker, "/readyz")).status).toBe(200);
   });
 

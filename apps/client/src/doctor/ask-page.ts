@@ -34,6 +34,8 @@ export interface PageAnswer {
   readonly protection: ServerProtection | undefined;
   readonly mergeRules: ServerMergeRules | undefined;
   readonly members?: MemberAddresses | undefined;
+  /** By peer, how far its wall clock is ahead of this server's. A server of an earlier release does not say. */
+  readonly clockSkewMs?: Readonly<Record<string, number>> | undefined;
   /** Only workers have a site. */
   readonly site?: WorkerSite | undefined;
 }
@@ -77,8 +79,8 @@ async function ask(
 function statusIn(text: string): Omit<PageAnswer, "statusCode" | "apartMs"> {
   try {
     const status = JSON.parse(text) as Partial<PageAnswer>;
-    const { node, protection, mergeRules, members, site } = status;
-    return { node, protection, mergeRules, members, site };
+    const { node, protection, mergeRules, members, site, clockSkewMs } = status;
+    return { node, protection, mergeRules, members, site, clockSkewMs };
   } catch {
     return { node: undefined, protection: undefined, mergeRules: undefined };
   }

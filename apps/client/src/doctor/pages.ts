@@ -1,7 +1,7 @@
 /**
  * Checks of the servers' admin ports and, by way of their answers, of their wall clocks.
  */
-import { duration } from "@vclock/toolkit/text";
+import { duration, escapeInLine, list } from "@vclock/toolkit/text";
 import type { WorkerSite } from "@vclock/toolkit/workers";
 
 import { formatAddress, type ServerAddress } from "../cluster/address.js";
@@ -18,6 +18,7 @@ import { SET_CLOCK } from "./machine.js";
 
 /** HTTP tells the time in seconds. */
 const APART_MS_MAX = 2_000;
+const SKEW_MS_MAX = 1_000;
 
 /** Where the page of a server should be. */
 export interface PageAddress {
@@ -76,7 +77,7 @@ async function checkPage(
     const hint = "Give the right ports with --admin-ports, or none to skip this check.";
     return only(finding("page", "warning", `is not the server whose page is at ${url}.`, hint));
   }
-  const { apartMs, protection, mergeRules, members, site } = answer;
+  const { apartMs, protection, mergeRules, members, site, clockSkewMs = {} } = answer;
   const which = apartMs > 0 ? "ahead of" : "behind";
   const apart = `has a clock at least ${duration(Math.abs(apartMs))} ${which} this machine's.`;
   const findings = [
@@ -84,6 +85,17 @@ async function checkPage(
     Math.abs(apartMs) <= APART_MS_MAX
       ? finding("server-clock", "ok", "has the same time as this machine")
       : finding("server-clock", "warning", apart, SET_CLOCK),
+    ...skewWarning(name, clockSkewMs),
   ];
   return { name, findings, protection, mergeRules, members, site };
+}
+
+/** A server measures the other members, and a worker its NATS server. */
+function skewWarning(server: string, skewsMs: Readonly<Record<string, number>>): Finding[] {
+  const apart = Object.entries(skewsMs)
+    .filter(([, ms]) => Math.abs(ms) > SKEW_MS_MAX)
+    .map(([peer, ms]) => `${duration(Math.abs(ms))} ${ms > 0 ? "behind" : "ahead of"} ${peer}`);
+  if (apart.length === 0) return [];
+  const text = `has a clock ${escapeInLine(list(apart))}. Values with a TTL can expire at the wrong time.`;
+  return [findingsOf("servers", server)("clock-skew", "warning", text, SET_CLOCK)];
 }

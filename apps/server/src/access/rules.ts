@@ -30,6 +30,7 @@ export const REQUEST_NEEDS: Readonly<Record<ClientRequest["type"], Need>> = {
 export const ROUTE_NEEDS: Readonly<Record<string, Need>> = {
   "GET /healthz": "nothing",
   "GET /readyz": "nothing",
+  "GET /clock": "nothing",
   "GET /status": "monitor",
   "GET /metrics": "monitor",
   "GET /api/me": "user",

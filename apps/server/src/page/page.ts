@@ -34,6 +34,7 @@ export interface PageParts {
   readonly status: () => ServerStatus;
   /** `undefined` if this server is no worker of a site. */
   readonly site: () => SiteDocument | undefined;
+  readonly skewsMs: () => Record<string, number>;
   readonly workers: MembersParts["workers"];
   readonly put: (input: Input) => void;
   readonly traces: TraceAnswers;
@@ -96,7 +97,13 @@ export class Page {
     });
     this.status = () => {
       const protection = protectionOf(settings, access);
-      return { ...ownStatus(), protection, mergeRules, members: addresses };
+      return {
+        ...ownStatus(),
+        protection,
+        mergeRules,
+        members: addresses,
+        clockSkewMs: parts.skewsMs(),
+      };
     };
     const { valueBytesMax } = tuning;
     this.#valueBytesMax = valueBytesMax;

@@ -43,8 +43,6 @@ export class Router implements Front {
         loop.put(input);
         break;
       case "epoch":
-        // The clock of the site's log counts, not that of this machine.
-        break;
       case "peerUp":
       case "peerDown":
       case "message":

@@ -8,7 +8,7 @@ import { type PartRange, type SiteConfig, type SiteInput, SiteReplica } from "@v
 import { checkFolder, type OpenedStore } from "../data-dir.js";
 import { SiteFailedError } from "../errors.js";
 import type { Edge, Life } from "../incarnation.js";
-import { Loop } from "../loop.js";
+import { Loop, type WallTime } from "../loop.js";
 import { pageAddress, type Settings } from "../options.js";
 import { siteFailure } from "./connect.js";
 import type { WorkerData } from "./data.js";
@@ -46,6 +46,8 @@ export class Worker implements Life {
   readonly #rollCall: RollCall;
   #serving: Serving | undefined;
   #isOver = false;
+  /** The clock of the site's log, less the monotonic one, which continues while the process is paused. */
+  #logOffsetMs: number | undefined;
 
   /** @throws InvalidConfigError, StoreError if the store will not do */
   constructor(parts: WorkerParts) {
@@ -65,6 +67,7 @@ export class Worker implements Life {
     };
     const loop = new Loop<SiteInput>({
       ...edge,
+      wall: () => this.#logTime(),
       replica: this.#replica,
       store,
       output: { ...edge.output, reply },
@@ -98,10 +101,24 @@ export class Worker implements Life {
       range: config.parts,
       clock: this.loop.status().clock,
       now: edge.now,
-      put: (input: SiteInput) => this.loop.put(input),
+      put: (input: SiteInput) => {
+        if (input.type !== "epoch") this.loop.put(input);
+        else this.#logOffsetMs = input.epochMs + edge.now() - performance.now();
+      },
       failed: (error: unknown) => this.#failed(error),
     };
     site.open(options).then((log) => this.#replica.attach(log), options.failed);
+  }
+
+  /** Values expire by the clock of the site's log, not by that of this machine. */
+  #logTime(): WallTime | undefined {
+    if (this.#logOffsetMs === undefined) return undefined;
+    return { timeMs: Math.floor(this.#logOffsetMs + performance.now()), leadMs: 0 };
+  }
+
+  skewsMs(): Record<string, number> {
+    const log = this.#logTime();
+    return log === undefined ? {} : { nats: log.timeMs - Date.now() };
   }
 
   async #noteBack(): Promise<void> {
