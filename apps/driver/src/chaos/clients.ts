@@ -25,6 +25,7 @@ export function keyNames({ keys }: LoadPlan): readonly string[] {
 
 export interface ClientsSetup {
   readonly load: LoadPlan;
+  readonly ttlMs?: number | undefined;
   /** A proxy in front of each server. */
   readonly proxies: readonly TcpLink[];
   readonly random: Random;
@@ -41,7 +42,7 @@ export class Clients {
   }
 
   /** Connects all clients. The servers must be running. */
-  static async connect({ load, proxies, random, record }: ClientsSetup): Promise<Clients> {
+  static async connect({ load, ttlMs, proxies, random, record }: ClientsSetup): Promise<Clients> {
     const connections: Client[] = [];
     const clients: LoadClient[] = [];
     for (let index = 0; index < load.clients; index += 1) {
@@ -59,6 +60,7 @@ export class Clients {
           servers: proxies.length,
           keys: keyNames(load),
           everyMs: (1_000 * load.clients) / load.rate,
+          ttlMs,
           random: random.fork(),
           record,
         }),

@@ -17,6 +17,10 @@ import type {
   PauseFault,
 } from "./schedule.js";
 
+/** Servers measure each other's clocks every second. */
+const IN_STEP_MS = 2_000;
+const LOOK_MS = 100;
+
 const kill: FaultHandler<KillFault> = ({ kind, server, downMs }, context) =>
   alone([server], context, async () => {
     await (kind === "kill" ? context.servers.kill(server) : context.servers.stop(server));
@@ -91,8 +95,16 @@ const fillDisk: FaultHandler<FillDiskFault> = async ({ server, forMs }, context)
 const jumpClock: FaultHandler<JumpClockFault> = async ({ server, seconds, forMs }, context) => {
   const { clocks } = context;
   if (clocks === undefined) return "there are no clocks to set";
-  clocks.set(serverName(server), seconds);
-  return undoAfter(forMs, context, () => clocks.set(serverName(server), 0));
+  // A server that starts meanwhile might reach only the wrong clock.
+  return alone(context.servers.cluster.all, context, async () => {
+    for (let waitedMs = 0; !(await clocks.isInStep(server)); waitedMs += LOOK_MS) {
+      if (waitedMs >= IN_STEP_MS || context.ending.aborted)
+        return "the server had not measured the other clocks";
+      await context.sleep(LOOK_MS);
+    }
+    clocks.set(serverName(server), seconds);
+    return undoAfter(forMs, context, () => clocks.set(serverName(server), 0));
+  });
 };
 
 const HANDLERS: { readonly [K in Fault["kind"]]: FaultHandler<Extract<Fault, { kind: K }>> } = {

@@ -53,7 +53,7 @@ const FAULT_KINDS: Readonly<Record<FaultKind, KindDescription>> = {
   join: { does: "one server stops, loses its data, and joins again under load", serversMin: 2 },
   "fill-disk": { does: "the disk of one server is full", needs: "tmpfs" },
   "jump-clock": {
-    does: "the wall clock of one server jumps, and jumps back",
+    does: "the wall clock of one server jumps and jumps back, while values have a TTL",
     needs: "libfaketime",
   },
   intruder: {

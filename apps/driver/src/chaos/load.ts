@@ -31,6 +31,8 @@ export interface LoadSetup {
   readonly keys: readonly string[];
   /** The time from one request to the next, if the answer comes in time. */
   readonly everyMs: number;
+  /** Of all values that it writes. */
+  readonly ttlMs?: number | undefined;
   readonly random: Random;
   readonly record: (operation: HistoryOperation) => void;
 }
@@ -124,10 +126,11 @@ export class LoadClient {
     context: ContextOption | undefined,
   ): Promise<void> {
     const request = this.#request(key, consistency);
+    const { ttlMs } = this.#setup;
     this.#values += 1;
     const value = `${this.#setup.name}-${this.#values}`;
     const written = await this.#ask(
-      (access) => access.update(key, value, { consistency, context, timeoutMs: TIMEOUT_MS }),
+      (access) => access.update(key, value, { consistency, context, timeoutMs: TIMEOUT_MS, ttlMs }),
       (answer, error) => this.#record(writeOperation(request, value, context, answer, error)),
     );
     if (written !== undefined) this.#saw(key, written.context);

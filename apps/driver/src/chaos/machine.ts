@@ -6,11 +6,13 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
+import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Reaper } from "../cluster/reaper.js";
 import { serverName } from "../scenario/types.js";
 import { reason } from "../errors.js";
@@ -19,6 +21,7 @@ import { describeKind, type FaultKind, type Need } from "./kinds.js";
 /** Enough for a few keys and the data that servers set aside, and quickly filled. */
 const DISK_BYTES = 64 << 20;
 const SET_ASIDE_MAX = 2;
+const STATUS_MS = 1_000;
 const LIBRARY = "libfaketimeMT.so.1";
 /** The path of a libfaketime that is not installed as a package. */
 const LIBRARY_VARIABLE = "VC_LIBFAKETIME";
@@ -169,11 +172,14 @@ export function pruneSetAside(dataDir: string): void {
 
 /** The wall clock of each server. */
 export class WallClocks {
+  /** Where the servers ask each other for the time. */
+  readonly adminPorts: readonly number[];
   readonly #dir: string;
   readonly #library: string;
 
   /** @throws Error where there is no libfaketime */
-  constructor(dir: string) {
+  constructor(dir: string, adminPorts: readonly number[]) {
+    this.adminPorts = adminPorts;
     const library = libfaketime();
     if (library === undefined) throw new Error("libfaketime is not installed");
     this.#library = library;
@@ -194,7 +200,20 @@ export class WallClocks {
   }
 
   set(name: string, seconds: number): void {
-    writeFileSync(this.#file(name), `${seconds < 0 ? "-" : "+"}${Math.abs(seconds)}\n`);
+    // The server reads the file at any moment.
+    const next = `${this.#file(name)}.next`;
+    writeFileSync(next, `${seconds < 0 ? "-" : "+"}${Math.abs(seconds)}\n`);
+    renameSync(next, this.#file(name));
+  }
+
+  /** Whether a server has measured the clocks of all others, and found them right. Only then can it tell that its own is wrong. */
+  async isInStep(position: number): Promise<boolean> {
+    const url = `http://${LOOPBACK}:${this.adminPorts[position]}/status`;
+    const status = await fetch(url, { signal: AbortSignal.timeout(STATUS_MS) })
+      .then((response) => response.json() as Promise<{ clockSkewMs?: Record<string, number> }>)
+      .catch(() => undefined);
+    const right = Object.values(status?.clockSkewMs ?? {}).filter((ms) => Math.abs(ms) < 1_000);
+    return right.length === this.adminPorts.length - 1;
   }
 
   #file(name: string): string {

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { isClean, type Verdict } from "@vclock/checker";
 import { Random } from "@vclock/simulation";
+import { freePorts } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { checkMultiValue } from "../check/multi-value.js";
 import { Source } from "../check/source.js";
@@ -51,6 +52,8 @@ const PROGRESS_MS = 200;
 const STOPPED_MS_MIN = 20_000;
 const STEP_MS = 50;
 const BACKOFF_MS_MAX = 300;
+/** While clocks jump, values get a TTL that outlasts the run by this much. The checker reports one that expires as lost. */
+const TTL_SPARE_MS = 30 * 60_000;
 /** Makes the random numbers of the load independent of those of the faults. */
 const LOAD_SALT = 0x6c6f6164n;
 
@@ -143,13 +146,14 @@ class ChaosRun {
     const has = (kind: FaultKind): boolean =>
       this.#unavailable[kind] === undefined && faults.some((fault) => fault.kind === kind);
     const disks = has("fill-disk") ? new SmallDisks(dir, servers, this.#reaper) : undefined;
-    const clocks = has("jump-clock") ? new WallClocks(dir) : undefined;
+    const clocks = has("jump-clock") ? new WallClocks(dir, await freePorts(servers)) : undefined;
     this.#disks = disks;
     const secretFile = join(dir, "cluster-secret");
     writeFileSync(secretFile, randomBytes(32).toString("hex"), { mode: 0o600 });
     const setup = {
       clusterSecretFile: secretFile,
       servers,
+      adminPorts: clocks?.adminPorts,
       tuning,
       dir,
       frames: { random: new Random(seed), tally: this.#tally },
@@ -205,6 +209,11 @@ class ChaosRun {
     await Promise.all(servers.cluster.all.map((position) => servers.start(position)));
     const clients = await Clients.connect({
       load: this.#schedule.load,
+      // Fewer than three servers cannot tell whose clock is wrong.
+      ttlMs:
+        context.clocks && this.#schedule.servers >= 3
+          ? this.#schedule.durationMs + TTL_SPARE_MS
+          : undefined,
       proxies: this.#proxies,
       random: new Random(this.#schedule.seed ^ LOAD_SALT),
       record: (operation) => {

@@ -19,6 +19,8 @@ export interface ClusterSetup {
   readonly servers: number;
   /** Free ports by default. */
   readonly ports?: readonly number[] | undefined;
+  /** Without them, servers have no HTTP ports, and do not compare their clocks. */
+  readonly adminPorts?: readonly number[] | undefined;
   readonly tuning: Readonly<Record<string, number>>;
   /** The folder for data and logs; a temporary one by default. */
   readonly dir?: string;
@@ -291,7 +293,7 @@ export class Cluster {
   }
 
   #optionsOf({ name, position, dataDir }: Member): ServerOptions {
-    const { ports, tuning, limits = {}, clusterSecretFile } = this.#setup;
+    const { ports, adminPorts, tuning, limits = {}, clusterSecretFile } = this.#setup;
     return {
       cluster: NAME,
       name,
@@ -299,9 +301,10 @@ export class Cluster {
         name: peer.name,
         host: LOOPBACK,
         port: this.network.port(position, peer.position),
+        ...(adminPorts && { adminPort: adminPorts[peer.position] ?? 0 }),
       })),
       listen: { host: LOOPBACK, port: ports?.[position] ?? 0 },
-      admin: null,
+      ...(adminPorts === undefined && { admin: null }),
       dataDir,
       logLevel: "info",
       logFormat: "pretty",
