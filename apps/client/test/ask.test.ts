@@ -69,6 +69,20 @@ it("updates a key at the chosen server, as JSON if it is JSON", async () => {
   expect(await client.read("ask:n")).toMatchObject({ value: 6 });
 });
 
+it("keeps the TTL of a value that it updates", async () => {
+  await client.update("ask:session", "ann", { ttlMs: 3_600_000 });
+  const text = await ask(
+    ["Which server", ENTER],
+    ["What do you want to do?", `${DOWN}${ENTER}`],
+    ["Which key?", `ask:session${ENTER}`],
+    ["New value:", `bob${ENTER}`],
+    ["What do you want to do?", ESCAPE],
+  );
+  expect(text).toContain("vc update ask:session bob --keep-ttl\n");
+  const ttlMs = expect.closeTo(3_600_000, -6);
+  expect(await client.read("ask:session")).toMatchObject({ value: "bob", ttlMs });
+});
+
 it("an error leads back to the first question", async () => {
   const text = await ask(
     ["Which server", ENTER],

@@ -81,6 +81,19 @@ it("vc update --ttl writes a value that expires, and vc read --json tells when",
   expect(ttlMs).toBeLessThanOrEqual(1_800_000);
 });
 
+it.each([
+  ["vc update --keep-ttl", (key: string) => cluster.vc("update", key, "new", "--keep-ttl")],
+  ["vc resolve --value", (key: string) => cluster.vc("resolve", key, "--value", "new")],
+  ["the shell", (key: string) => cluster.spawn(["shell"], `update --keep-ttl ${key} new\n`)],
+])("%s keeps the longest TTL of the values that it replaces", async (name, replace) => {
+  const key = `kept:${name.replaceAll(" ", "")}`;
+  for (const ttl of ["2h", "1h"])
+    await cluster.vc("update", key, ttl, "--ttl", ttl, "--context", "none");
+  expect(await replace(key)).toMatchObject({ code: 0 });
+  const { document } = await cluster.json("read", key);
+  expect(document.versions).toMatchObject([{ value: "new", ttlMs: expect.closeTo(7_200_000, -6) }]);
+});
+
 it("the shell has the same", async () => {
   const input =
     "add shelf 2 --ttl 1h\nadd --ttl=1h shelf -1\nupdate note --ttl 1h two words\nread note\n";

@@ -11,6 +11,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { OwnCluster } from "./support/cluster.js";
 import { button, edit, says, TestPage } from "./support/page.js";
 
+const HOUR = 3_600_000;
+
 describe.skipIf(chromiumPath === undefined)(`values that change on the page${skipped}`, () => {
   let cluster: OwnCluster;
   /** Uses s1, as the page does. */
@@ -92,6 +94,25 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     shared.wrong.splice(0);
   });
 
+  it("does not count an increment again if 300 others arrive before its retry", async () => {
+    await other.update("busy", 0);
+    const page = await shared.look("keys/busy");
+    const add = (_: unknown, at: number) => here.counter("busy").add(1, { id: `order no. ${at}` });
+    await page.route(
+      "**/v1/counters/**",
+      async (route) => {
+        await route.fetch();
+        await Promise.all(Array.from({ length: 300 }, add));
+        await route.abort();
+      },
+      { times: 1 },
+    );
+    await button(page, "Add 1").click();
+    await page.getByText("The update may have been applied").waitFor();
+    expect(await here.counter("busy").value()).toBe(301);
+    shared.wrong.splice(0);
+  });
+
   it("counts down without requests until a value has expired", async () => {
     await other.update("lease", "mine", { ttlMs: 8_000 });
     const page = await shared.look("keys/lease");
@@ -111,15 +132,70 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     await page.unroute(requests);
   });
 
-  it("says that a value written in place of one that expires does not", async () => {
-    await other.update("session", "a", { ttlMs: 1_799_000 });
+  /** Each value of a key, with its TTL in whole hours. */
+  const hours = async (key: string) =>
+    (await here.read(key)).versions.map((version) => [
+      version.type === "value" && version.value,
+      version.ttlMs && Math.round(version.ttlMs / HOUR),
+    ]);
+  const ttl = (page: Page) => page.getByLabel("TTL", { exact: true });
+
+  it("keeps the TTL of a value that is edited, unless the user changes or removes it", async () => {
+    await other.update("session", "a", { ttlMs: 5 * HOUR });
     const page = await shared.look("keys/session");
-    await page.getByText("expires in 29 minutes").waitFor();
+    const write = async (value: string, hoursLeft: number | undefined) => {
+      await button(page, "Write").click();
+      await button(page, "Edit").waitFor();
+      expect(await hours("session")).toEqual([[value, hoursLeft]]);
+    };
     await (await edit(page)).fill("b");
-    await page.getByText("The value that you write does not.").waitFor();
+    expect(await axe(page)).toEqual([]);
+    await write("b", 5);
+    await edit(page);
+    await page.getByLabel("Keep the TTL: expires in 4 hours").uncheck();
+    await ttl(page).fill("soon");
     await button(page, "Write").click();
-    await says(page.locator(".note.good"), "Written.");
-    expect(await page.getByText("expires").count()).toBe(0);
+    await says(page.getByRole("alert"), "The TTL must be a number");
+    await ttl(page).fill("120");
+    await write("b", 2);
+    await edit(page);
+    await page.getByLabel("Keep the TTL").uncheck();
+    await write("b", undefined);
+    await button(page, "Undo").click();
+    await expect.poll(() => hours("session")).toEqual([["b", 2]]);
+  });
+
+  it("keeps the TTLs of siblings that are kept, brought back or merged", async () => {
+    for (const n of [1, 3])
+      await here.update("tokens", `t${n}`, { ttlMs: n * HOUR, context: "none" });
+    const page = await shared.look("keys/tokens");
+    await button(page, "Keep this one").first().click();
+    await expect.poll(() => hours("tokens")).toEqual([["t1", 1]]);
+    await button(page, "Undo").click();
+    await expect
+      .poll(() => hours("tokens"))
+      .toEqual([
+        ["t1", 1],
+        ["t3", 3],
+      ]);
+    await button(page, "Redo").waitFor();
+    await button(page, "Merge by hand").click();
+    await page.getByLabel("Merged value", { exact: true }).fill("both");
+    await button(page, "Write the merged value").click();
+    await expect.poll(() => hours("tokens")).toEqual([["both", 3]]);
+  });
+
+  it("writes a new key with a TTL, also through another server", async () => {
+    const page = await shared.look("keys");
+    await page.getByLabel("Key", { exact: true }).fill("invitation");
+    await page.getByLabel("Value", { exact: true }).fill("ann");
+    await ttl(page).fill("2");
+    await page.getByLabel("Unit of the TTL").selectOption("days");
+    await page.getByText("Write options").click();
+    await page.getByLabel("Send to").selectOption("s2");
+    expect(await axe(page)).toEqual([]);
+    await button(page, "Write").click();
+    await expect.poll(() => hours("invitation")).toEqual([["ann", 48]]);
   });
 
   it("says so when a value expires that is edited", async () => {
@@ -128,7 +204,9 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     await (await edit(page)).fill("b");
     await says(page.getByRole("alert"), "It has no value now.");
     await says(page.locator(".card header .badge"), "absent");
-    expect(await page.getByText("The current value expires.").count()).toBe(0);
+    await button(page, "Write anyway").click();
+    await page.getByText("The value has expired, so its TTL cannot be kept.").waitFor();
+    expect(await hours("short")).toEqual([]);
     await button(page, "Discard my text").click();
   });
 

@@ -33,7 +33,40 @@ it("a value expires, and tells how long it stays", async () => {
   }
 });
 
+it("an update keeps the TTL on request, also in a batch", async () => {
+  const server = await alone();
+  const put = { method: "PUT", key: "k", value: "in a batch", keepTtl: true };
+  await ask(server, "/v1/keys/k?ttlMs=3600000", TEXT, "PUT", "first");
+  await ask(server, "/v1/keys/k?keepTtl=true", TEXT, "PUT", "second");
+  await batch(server, { operations: [put] });
+  const operations = [
+    { method: "DELETE", key: "other" },
+    { ...put, value: "last" },
+  ];
+  await batch(server, { operations, atomic: true });
+  const { body, headers } = await ask(server, "/v1/keys/k");
+  expect([body, Number(headers["vclock-ttl"])]).toEqual(["last", expect.closeTo(3_600_000, -6)]);
+  const invalid = [
+    ask(server, "/v1/keys/k?keepTtl=yes", TEXT, "PUT", "v"),
+    ask(server, "/v1/keys/k?ttlMs=3162000000000", TEXT, "PUT", "v"),
+    batch(server, { operations: [{ ...put, keepTtl: "true" }] }),
+    batch(server, { operations: [{ method: "DELETE", key: "k", keepTtl: true }] }),
+  ];
+  for (const { status } of await Promise.all(invalid)) expect(status).toBe(400);
+});
+
 describe("a counter", () => {
+  it("counts a retry once, or reports an unknown outcome", async () => {
+    const server = await alone({ tuning: { newAdditionsMax: 4 } });
+    const once = { "idempotency-key": "a click of the user" };
+    for (const _ of [1, 2]) expect((await add(server, "?retry=true", once)).body.value).toBe(1);
+    for (let i = 0; i < 6; i++) await add(server, "", { "idempotency-key": `order no. ${i}` });
+    const retried = await add(server, "?retry=true", { "idempotency-key": "order no. 0" });
+    expect(retried).toMatchObject({ status: 400, body: { applied: "unknown" } });
+    expect((await add(server, "?retry=true")).body).toMatchObject({ status: 400, applied: "no" });
+    expect((await ask(server, "/v1/keys/hits")).body).toBe(7);
+  });
+
   it("adds up what all servers got, and counts repetitions once", async () => {
     const servers = await three();
     const once = { "idempotency-key": "a click of the user" };

@@ -67,6 +67,7 @@ export {
   type ScanLimits,
 } from "./limits.js";
 export { decodeLogEntry, encodeLogEntry, type LogChange, type LogEntry } from "./log-entry.js";
+export * from "./marked-values.js";
 export { pack, unpack, type Plain } from "./msgpack.js";
 export { ContainerReader, packedContainers, type PackedContainers } from "./packed-containers.js";
 export { packValue } from "./pack-value.js";

@@ -20,6 +20,7 @@ import {
   TTL_MS_MAX,
   TRACE_EVENTS_MAX,
 } from "./limits.js";
+import { valueKeepingTtl } from "./marked-values.js";
 import { entriesOf, MessageSet } from "./message-set.js";
 import { record, type MessageTable } from "./record.js";
 import { count, value, type FullSpec, shortName } from "./schema-shared.js";
@@ -214,5 +215,8 @@ export function needsFullRequest(request: ClientRequest): boolean {
   if ("others" in request && request.others !== undefined) return true;
   if (request.type === "read") return (request.unmerged ?? request.page) !== undefined;
   if (request.type === "changes") return request.unmerged !== undefined;
-  return request.type === "update" && (request.ttlMs ?? request.add) !== undefined;
+  if (request.type !== "update") return false;
+  return (
+    (request.ttlMs ?? request.add) !== undefined || valueKeepingTtl(request.value) !== undefined
+  );
 }

@@ -143,7 +143,7 @@ export class RoutedAccess implements Access {
       const access = new KeyRequests<T>(this, key, options);
       return typeof value === "function"
         ? this.#compute(access, value as UpdateFunction<T>, options)
-        : access.update(value, contextOf(options.context), access.ttlMs);
+        : access.update(value, contextOf(options.context), access.ttlMs, access.keepsTtl);
     } catch (error) {
       return Promise.reject(error);
     }

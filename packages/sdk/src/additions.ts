@@ -1,11 +1,12 @@
 /**
- * Additions to counters. Servers count an addition once, however often it is sent. So it is sent again until its outcome is known.
+ * Increments of counters. One whose outcome is unknown is sent again, marked as a retry. A server rejects a retry if it may have forgotten the
+ * id, and the outcome then stays unknown.
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId } from "@vclock/clock";
-import { type Value, ValueTag, type WriteReply } from "@vclock/protocol";
-import type { Budget } from "./budget.js";
-import { TimeoutError, VclockError } from "./errors.js";
+import { RETRY_VALUE, type Value, ValueTag, type WriteReply } from "@vclock/protocol";
+import { aborted, type Budget } from "./budget.js";
+import { TimeoutError, UnavailableError, VclockError } from "./errors.js";
 import { pause } from "./on-abort.js";
 import type { Plan } from "./pending.js";
 import type { WriteFields } from "./plans.js";
@@ -19,6 +20,11 @@ const PAUSE_MS = 20;
 const PAUSE_MS_MAX = 320;
 /** Servers take no value from an addition. */
 const NOTHING: Value = { tag: ValueTag.bytes, bytes: new Uint8Array() };
+
+export const UNKNOWN = {
+  applied: "unknown",
+  hint: "The addition may have been applied. Read the counter before you add again.",
+} as const;
 
 export interface Outgoing {
   readonly amount: number;
@@ -45,21 +51,35 @@ export class Additions {
     const { key } = fields;
     const id = given ?? randomBytes(12).toString("base64url");
     const nodes: NodeId[] = [];
+    /** Requests that were sent, and not rejected: each may be applied. */
+    let open = 0;
     const plan: Plan<WriteReply> = {
       reply: "writeReply",
       key,
       writes: true,
       isRepeatable: true,
       needsAll: fields.consistency === "all",
+      sent: () => {
+        open += 1;
+      },
+      failed: ({ applied }) => {
+        if (applied === "no") open -= 1;
+      },
       request: (number, timeoutMs, { hello: { node } }) => {
         nodes.push(node);
         const last = this.#settled.get(key);
         const settled = last?.node === node ? last.id : undefined;
         const add = { amount, id, settled };
-        return { type: "update", id: number, timeoutMs, value: NOTHING, ttlMs, add, ...fields };
+        const value = open > 0 ? RETRY_VALUE : NOTHING;
+        return { type: "update", id: number, timeoutMs, value, ttlMs, add, ...fields };
       },
     };
-    const reply = await persist(route, plan, budget);
+    const reply = await persist(route, plan, budget).catch((error: unknown) => {
+      if (open === 0 || !(error instanceof VclockError) || error.applied === "unknown") throw error;
+      // The error is true of the last request, but another one may be applied.
+      if (budget.signal?.aborted === true) throw aborted(budget.signal, UNKNOWN);
+      throw new UnavailableError(error.message, { ...UNKNOWN, server: error.server, cause: error });
+    });
     const [node] = nodes;
     if (given === undefined && nodes.length === 1 && node !== undefined)
       this.#settle(key, { id, node });

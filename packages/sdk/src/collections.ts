@@ -19,7 +19,7 @@ export type MembersOptions = RequestOptions & Pick<EntriesOptions, "consistency"
 export interface AddOptions extends MemberOptions {
   /**
    * Names the addition, with 8 to 64 characters that no other addition has. It counts once, although your program calls `add` with it again:
-   * after an error, or after a restart. By default, each call is a new addition.
+   * after an error, or after a restart. A counter remembers its last 256 ids. By default, each call is a new addition.
    */
   readonly id?: string | undefined;
 }
@@ -49,8 +49,8 @@ export interface Added extends Written<number> {
 export interface Counter {
   readonly key: string;
   /**
-   * Adds a whole number, by default 1. A negative one subtracts. The client sends an addition again until it knows the outcome; it still
-   * counts once. Additions of one client that are made while another is under way are sent together.
+   * Adds a whole number, by default 1. A negative one subtracts. If a reply is lost, the client retries. The retry counts once, or the call
+   * fails with `applied: "unknown"` because the servers cannot tell whether they have counted it. Additions of one client that are made while another is under way are sent together.
    *
    * With `ttlMs`, the first addition decides when the counter expires.
    *
@@ -63,7 +63,8 @@ export interface Counter {
 }
 
 /**
- * A set of texts. The member `m` of `client.set("cart:42")` is the key `cart:42/m`.
+ * A set of texts. The member `m` of `client.set("cart:42")` is the key `cart:42/m`. So the set `cart` also has the member `m` of the
+ * set `cart/42`, as `42/m`.
  *
  * @example
  * const cart = client.set("cart:42");
@@ -82,7 +83,8 @@ export interface StoredSet extends AsyncIterable<string> {
 }
 
 /**
- * A map from texts to values. The value of `name` in `client.map("cart:42")` is that of the key `cart:42/name`.
+ * A map from texts to values. The value of `name` in `client.map("cart:42")` is that of the key `cart:42/name`. So the map `cart` also has the
+ * entry `name` of the map `cart/42`, as `42/name`.
  *
  * @example
  * const cart = client.map<number>("cart:42");
@@ -95,6 +97,12 @@ export interface StoredMap<T = Data> extends AsyncIterable<readonly [name: strin
   /** Does the same as `client.get`. */
   get(name: string, options?: GetOptions<T>): Promise<T | undefined>;
   set(name: string, value: T & Storable, options?: MemberOptions): Promise<void>;
+  /** With `keepTtl`, as in `client.update`. */
+  set(
+    name: string,
+    value: T & Storable,
+    options?: MemberOptions & Pick<WriteOptions, "keepTtl">,
+  ): Promise<void>;
   /** @returns whether it had a value */
   delete(name: string, options?: MemberOptions): Promise<boolean>;
   has(name: string, options?: MembersOptions): Promise<boolean>;

@@ -31,7 +31,7 @@ import {
   type VclockError,
 } from "./errors.js";
 import { InFlight } from "./in-flight.js";
-import { outdated } from "./outdated.js";
+import { outdated, outdatedReply } from "./outdated.js";
 import { Pending, type Plan, type Recovery } from "./pending.js";
 import { Queue } from "./queue.js";
 import { countRequest, sendSoon } from "./sending.js";
@@ -200,6 +200,7 @@ export class Connection {
       }
       const frame = encodeClientRequest(request);
       pending.id = id;
+      pending.plan.sent?.();
       return frame;
     } catch (cause) {
       pending.reject(
@@ -262,7 +263,8 @@ export class Connection {
       return;
     }
     if (reply.type === "errorReply") {
-      pending.reject(errorOfReply(reply, pending.plan.writes, pending.plan.key));
+      const { writes, key } = pending.plan;
+      pending.reject(outdatedReply(reply) ?? errorOfReply(reply, writes, key));
     } else if (reply.type === pending.plan.reply) {
       pending.resolve(reply);
     } else {

@@ -1,6 +1,6 @@
 /** Counters. Additions that are made while one is under way wait for it, and are then sent as one. */
 import type { WriteReply } from "@vclock/protocol";
-import type { Additions } from "./additions.js";
+import { type Additions, UNKNOWN } from "./additions.js";
 import { aborted, Budget, timedOut } from "./budget.js";
 import type { AddOptions, Added, Counter, MembersOptions } from "./collections.js";
 import { InvalidOptionError, UnresolvableError } from "./errors.js";
@@ -11,11 +11,6 @@ import { written } from "./results.js";
 import { decodeVersion } from "./value-codec.js";
 import { valueOf } from "./value-of.js";
 import { throwToCaller } from "./throw-to-caller.js";
-
-const UNKNOWN = {
-  applied: "unknown",
-  hint: "The addition may have been applied. Read the counter before you add again.",
-} as const;
 
 interface Addition {
   readonly amount: number;

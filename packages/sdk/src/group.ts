@@ -5,8 +5,10 @@
 import {
   encodeClientRequest,
   FRAME_HEADER_BYTES,
+  keepingTtl,
   type KeyChange,
   requestFrameBytesMax,
+  valueKeepingTtl,
   type WriteReply,
 } from "@vclock/protocol";
 import type { Budget } from "./budget.js";
@@ -15,7 +17,7 @@ import { KeyRequests, type Requester } from "./key-requests.js";
 import { checkChanges, checkKeys, writeAll } from "./many.js";
 import { remove, type KeyUpdate, type UpdateManyOptions, type WriteOptions } from "./options.js";
 import type { Plan } from "./pending.js";
-import { checkOptions, contextOf, ttlOf, writePlan } from "./plans.js";
+import { checkOptions, contextOf, keepTtlOf, ttlOf, writePlan } from "./plans.js";
 import { raw } from "./raw-value.js";
 import { deleteResult, written } from "./results.js";
 import type { DeleteResult, Written } from "./write-result.js";
@@ -46,9 +48,10 @@ export async function changeMany<T>(
   }
   return writeAll<Result<T>>(changes, ({ key, value, context, ttlMs }) => {
     const one = accesses.get(key) as KeyRequests<T>;
-    return value === undefined
-      ? one.delete(context)
-      : one.update(raw(value.tag, value.bytes), context, ttlMs);
+    if (value === undefined) return one.delete(context);
+    const kept = valueKeepingTtl(value);
+    const { tag, bytes } = kept ?? value;
+    return one.update(raw(tag, bytes), context, ttlMs, kept !== undefined);
   });
 }
 
@@ -57,10 +60,15 @@ async function changeOf(
   [key, value, own = {}]: KeyUpdate,
   options: WriteOptions,
 ): Promise<KeyChange> {
-  const { context = options.context, ttlMs = options.ttlMs } = checkOptions(own);
+  const {
+    context = options.context,
+    ttlMs = options.ttlMs,
+    keepTtl = options.keepTtl,
+  } = checkOptions(own);
   const change = { key, context: contextOf(context), ttlMs: ttlOf(ttlMs) };
   if (value === remove) return { ...change, value: undefined, ttlMs: undefined };
-  return { ...change, value: await shared.settings.codec.encode(key, value) };
+  const encoded = await shared.settings.codec.encode(key, value);
+  return { ...change, value: keepTtlOf(keepTtl) ? keepingTtl(encoded) : encoded };
 }
 
 /** @returns `undefined` if this is not possible, and nothing was changed */

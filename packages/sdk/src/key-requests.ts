@@ -1,10 +1,16 @@
 /** The requests for one key that belong to one call: its options are checked, and its time is running. */
 import type { CausalContext } from "@vclock/clock";
-import type { Consistency, Value, Version as WireVersion, WriteReply } from "@vclock/protocol";
+import {
+  type Consistency,
+  keepingTtl,
+  type Value,
+  type Version as WireVersion,
+  type WriteReply,
+} from "@vclock/protocol";
 import { Budget } from "./budget.js";
 import { throwToCaller } from "./throw-to-caller.js";
 import type { ReadOptions, RequestOptions, Storable, WriteOptions } from "./options.js";
-import { keyOf, readPlan, ttlOf, writePlan, type WriteFields } from "./plans.js";
+import { keepTtlOf, keyOf, readPlan, ttlOf, writePlan, type WriteFields } from "./plans.js";
 import type { KeyAccess } from "./read-modify-write.js";
 import type { ReadResult, Version } from "./read-result.js";
 import { deleteResult, readResult, written } from "./results.js";
@@ -15,7 +21,7 @@ import { checkRequestOptions } from "./unknown-options.js";
 import type { DeleteResult, Written } from "./write-result.js";
 
 export type KeyOptions = RequestOptions &
-  Pick<WriteOptions, "consistency" | "returnVersions" | "ttlMs"> &
+  Pick<WriteOptions, "consistency" | "returnVersions" | "ttlMs" | "keepTtl"> &
   Pick<ReadOptions, "unmerged">;
 
 /** Where the requests come from. */
@@ -30,6 +36,7 @@ export class KeyRequests<T> implements KeyAccess<T> {
   readonly key: string;
   readonly budget: Budget;
   readonly ttlMs: number | undefined;
+  readonly keepsTtl: boolean;
   readonly #requester: Requester;
   readonly #consistency: Consistency;
   readonly #returnVersions: boolean;
@@ -46,6 +53,7 @@ export class KeyRequests<T> implements KeyAccess<T> {
     this.#returnVersions = options.returnVersions ?? false;
     this.#unmerged = options.unmerged;
     this.ttlMs = ttlOf(options.ttlMs);
+    this.keepsTtl = keepTtlOf(options.keepTtl);
   }
 
   read(): Promise<ReadResult<T>> {
@@ -65,11 +73,12 @@ export class KeyRequests<T> implements KeyAccess<T> {
     value: Storable,
     context: CausalContext | undefined,
     ttlMs: number | undefined,
+    keepsTtl = false,
   ): Promise<Written<T>> {
     const encoded = this.#requester.shared.settings.codec.encode(this.key, value);
     return encoded instanceof Promise
-      ? encoded.then((ready) => this.#write(context, ready, written<T>, ttlMs))
-      : this.#write(context, encoded, written<T>, ttlMs);
+      ? encoded.then((ready) => this.#write(context, ready, written<T>, ttlMs, keepsTtl))
+      : this.#write(context, encoded, written<T>, ttlMs, keepsTtl);
   }
 
   delete(context: CausalContext | undefined): Promise<DeleteResult<T>> {
@@ -93,9 +102,11 @@ export class KeyRequests<T> implements KeyAccess<T> {
     value: Value | undefined,
     resultOf: (key: string, reply: WriteReply, versions: readonly Version<T>[] | undefined) => R,
     ttlMs?: number,
+    keepsTtl = false,
   ): Promise<R> {
     const { route, state } = this.#requester;
-    const asked = route.call(writePlan(this.fields(context), value, ttlMs), this.budget);
+    const sent = keepsTtl && value !== undefined ? keepingTtl(value) : value;
+    const asked = route.call(writePlan(this.fields(context), sent, ttlMs), this.budget);
     const guarded = context === undefined ? state?.guard(asked) : undefined;
     return (guarded ?? asked).then((reply) => {
       state?.saw(reply.clock);

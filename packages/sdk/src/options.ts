@@ -63,6 +63,11 @@ export interface WriteOptions extends RequestOptions {
   readonly returnVersions?: boolean | undefined;
   /** Deletes the value after this time, unless it was replaced; for updates only. By default, it stays. */
   readonly ttlMs?: number | undefined;
+  /**
+   * The value expires when the key's present value would have; if there are siblings, when the last of them would have. `ttlMs` then applies only
+   * if the key has no value. For updates only. Default false.
+   */
+  readonly keepTtl?: boolean | undefined;
 }
 
 export interface UpdateOptions<T = Data> extends RequestOptions {
@@ -74,6 +79,8 @@ export interface UpdateOptions<T = Data> extends RequestOptions {
   readonly returnVersions?: boolean | undefined;
   /** Deletes the value after this time, unless it was replaced. By default, it stays, also if the value before it had a time. */
   readonly ttlMs?: number | undefined;
+  /** The value expires when the value that was read would have. `ttlMs` then applies only if the key was absent. Default false. */
+  readonly keepTtl?: boolean | undefined;
 }
 
 export interface KeysOptions extends RequestOptions {
@@ -110,6 +117,7 @@ export type KeyUpdate = readonly [
 export interface KeyUpdateOptions {
   readonly context?: ContextOption | undefined;
   readonly ttlMs?: number | undefined;
+  readonly keepTtl?: boolean | undefined;
 }
 
 /** Options of `updateMany`. */

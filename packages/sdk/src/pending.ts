@@ -17,6 +17,10 @@ export interface Plan<R extends ClientReply = ClientReply> {
   readonly needsAll: boolean;
   /** Whether it changes data only once, although it is sent again, also to other servers. */
   readonly isRepeatable?: boolean;
+  /** Called for each message that is sent: a route may send several. */
+  sent?(): void;
+  /** Called when one of these ends with an error. */
+  failed?(error: VclockError): void;
   /** Creates the message just before it is sent. `timeoutMs` is the time left. */
   request(id: number, timeoutMs: number, to: Recipient): ClientRequest;
 }
@@ -82,6 +86,7 @@ export class Pending {
 
   reject(failure: VclockError): void {
     if (!this.#settle()) return;
+    if (this.id > 0) this.plan.failed?.(failure);
     if (this.#recover === undefined) this.#reject(failure);
     // Not at once: the connection may be about to end its other requests.
     else this.#resolve(Promise.resolve(failure).then(this.#recover));

@@ -202,6 +202,12 @@ export function ttlOf(ttlMs: number | undefined): number | undefined {
 }
 
 /** @throws {InvalidOptionError} */
+export function keepTtlOf(keepTtl: boolean = false): boolean {
+  if (typeof keepTtl === "boolean") return keepTtl;
+  throw new InvalidOptionError(`keepTtl must be true or false, not ${String(keepTtl)}`);
+}
+
+/** @throws {InvalidOptionError} */
 export function pageSizeOf(pageSize: number = PAGE_KEYS): number {
   if (pageSize <= PAGE_KEYS_MAX) return checkCount(pageSize, "pageSize");
   throw new InvalidOptionError(

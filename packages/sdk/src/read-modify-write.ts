@@ -9,7 +9,7 @@ import type { CausalContext } from "@vclock/clock";
 import type { Budget } from "./budget.js";
 import { mergeSiblings } from "./merge-siblings.js";
 import { remove, unchanged, type Resolver, type Storable, type UpdateFunction } from "./options.js";
-import type { ConflictRead, ReadResult, Sibling, ValueRead } from "./read-result.js";
+import type { ConflictRead, ReadResult, ValueRead, Version } from "./read-result.js";
 import { maySucceedElsewhere } from "./server-error.js";
 import type { DeleteResult, Updated, UpdateResult, Written } from "./write-result.js";
 
@@ -19,12 +19,15 @@ export interface KeyAccess<T> {
   readonly budget: Budget;
   /** How long the values of the call stay; `undefined`: until they are replaced. */
   readonly ttlMs?: number | undefined;
+  /** Whether the values of the call keep the key's TTL. */
+  readonly keepsTtl?: boolean;
   read(): Promise<ReadResult<T>>;
   /** @param context `undefined`: everything that the server holds when the write arrives */
   update(
     value: Storable,
     context: CausalContext | undefined,
     ttlMs: number | undefined,
+    keepsTtl?: boolean,
   ): Promise<Written<T>>;
   delete(context: CausalContext | undefined): Promise<DeleteResult<T>>;
 }
@@ -51,8 +54,9 @@ export async function readResolved<T>(
     const read = await access.read();
     if (read.type !== "conflict" || attempts === attemptsMax) return read;
     attempts += 1;
+    const readMs = performance.now();
     const value = await mergeSiblings(resolver, read.siblings, access.key);
-    const ttlMs = longest(read.siblings);
+    const ttlMs = ttlLeft(read, readMs);
     const write = await access.update(value as Storable, read.context, ttlMs);
     rivals = write.siblings;
     return write.conflict
@@ -69,10 +73,14 @@ export async function readModifyWrite<T>(
 ): Promise<UpdateResult<T>> {
   return persist(access.budget, attemptsMax, async () => {
     const before = await current(access, resolver);
+    const readMs = performance.now();
     const next = await compute(before);
     if (next === unchanged) return { type: "unchanged", key: access.key, before };
     if (next === remove) return { ...(await access.delete(before.context)), before };
-    const write = await access.update(next as Storable, before.context, access.ttlMs);
+    const { keepsTtl = false } = access;
+    // If the value expires before the write arrives, the server has no TTL to keep.
+    const ttlMs = keepsTtl && before.type !== "absent" ? ttlLeft(before, readMs) : access.ttlMs;
+    const write = await access.update(next as Storable, before.context, ttlMs, keepsTtl);
     const updated: Updated<T> = { ...write, value: next as T, before };
     if (!write.conflict || resolver === undefined) return updated;
     return afterwards(access, resolver, attemptsMax, updated);
@@ -86,8 +94,10 @@ async function current<T>(
   const read = await access.read();
   if (read.type !== "conflict" || resolver === undefined) return read;
   const { siblings, ...rest } = read;
+  const ttlMs = longest(siblings);
   return {
     ...rest,
+    ...(ttlMs === undefined ? {} : { ttlMs }),
     type: "value",
     value: await mergeSiblings(resolver, siblings, access.key),
     resolvedFrom: siblings,
@@ -115,14 +125,17 @@ async function afterwards<T>(
   return { ...updated, ...now, dot, value, siblings: 1, conflict: false };
 }
 
-/** A merged value stays as long as the last of its siblings. */
-function longest<T>(siblings: readonly Sibling<T>[]): number | undefined {
-  let longestMs = 1;
-  for (const { ttlMs } of siblings) {
-    if (ttlMs === undefined) return undefined;
-    longestMs = Math.max(longestMs, ttlMs);
-  }
-  return longestMs;
+/** The TTL of the value that expires last; `undefined` if one of them has none. */
+function longest<T>(versions: readonly Version<T>[]): number | undefined {
+  const times = versions.flatMap(({ ttlMs }) => ttlMs ?? []);
+  return times.length < versions.length ? undefined : Math.max(0, ...times);
+}
+
+/** What is left of it now. @param readMs when the read ended, by `performance.now()` */
+function ttlLeft<T>({ versions }: ReadResult<T>, readMs: number): number | undefined {
+  const ttlMs = longest(versions);
+  if (ttlMs === undefined) return undefined;
+  return Math.max(1, Math.ceil(ttlMs - (performance.now() - readMs)));
 }
 
 function resolvedBy<T>(

@@ -42,6 +42,7 @@ const OF_REQUESTS: Names<AllRequestOptions> = {
   timeoutMs: true,
   signal: true,
   ttlMs: true,
+  keepTtl: true,
   resolver: true,
   resolve: true,
   unmerged: true,

@@ -28,6 +28,7 @@ describe.each([0, 2] as const)(
 
     it.each<[string, (client: Client) => Promise<unknown>]>([
       ["values that expire", (client) => client.update("k", 1, { ttlMs: 1000 })],
+      ["keepTtl", (client) => client.update("k", 1, { keepTtl: true })],
       ["counters", (client) => client.counter("k").add()],
       ["reads of several keys at once", (client) => client.readMany(["a", "b"])],
       [

@@ -12,6 +12,7 @@ import { toCliError } from "../failure.js";
 import { askForChoice, type Terminal } from "../operations/ask.js";
 import { listKeys } from "../operations/list-keys.js";
 import { isForJson, resolveKey, typedValue } from "../operations/resolve.js";
+import { ttlLeft } from "../operations/ttl.js";
 import { commandLine, withFlag } from "../output/call.js";
 import { readReport } from "../output/read-report.js";
 import type { Report } from "../output/report.js";
@@ -134,19 +135,26 @@ export class Conversation {
     }
   }
 
-  /** Shows the present value, and replaces exactly that. */
+  /** Shows the present value, and replaces exactly that. Keeps its TTL. */
   async #update(read: ReadResult, present: Report): Promise<void> {
     const { key, versions, context } = read;
+    const readMs = performance.now();
     if (versions.length > 0) this.#ui.report({ ...present, notes: [], remarks: [] });
     const isJson = versions.length > 0 && isForJson(versions);
     const parse = (text: string): Data => (isJson ? typedValue(text, versions) : text);
     const typed = await this.#askForText(isJson ? "New value, as JSON:" : "New value:", parse);
     const startedAt = performance.now();
-    const written = await this.#access.update(key, parse(typed), { context, returnVersions: true });
+    const ttlMs = ttlLeft(versions, readMs);
+    const written = await this.#access.update(key, parse(typed), {
+      context,
+      ttlMs,
+      returnVersions: true,
+    });
     const answer = { elapsedMs: performance.now() - startedAt, withoutContext: true };
     const report = writeReport("updated", written, answer, this.#view);
     this.#ui.report(written.conflict ? withoutCommand(report) : report);
-    this.#sayCommand("update", [key, typed], isJson ? ["--parse"] : []);
+    const flags = [...(isJson ? ["--parse"] : []), ...(ttlMs === undefined ? [] : ["--keep-ttl"])];
+    this.#sayCommand("update", [key, typed], flags);
     if (written.conflict) await this.#offerToResolve(key);
   }
 

@@ -41,7 +41,7 @@ export default class Add extends VcCommand {
       helpGroup: "REQUEST",
       helpValue: "TEXT",
       description:
-        "name of the addition, with 8 to 64 characters: it counts once, although you add it again",
+        "name of the addition, with 8 to 64 characters: it counts once, if you repeat it within the counter's next 256 ids",
     }),
     ...failOnConflictFlag,
   };
@@ -54,7 +54,7 @@ export default class Add extends VcCommand {
     this.key = key;
     if (flags.id !== undefined) {
       const again = commandLine(this.ui.view.call, "add", [key, args.amount ?? "1"]);
-      this.ifUnknown = `Run the same command again, with the same id. The addition counts once:  ${again}`;
+      this.ifUnknown = `Run the same command again, with the same id. It counts once, unless the counter has had 256 other ids since:  ${again}`;
     }
     const amount = amountOf(args.amount);
     const time = ttlOption(flags.ttl);

@@ -33,7 +33,7 @@ interface ChoiceFlags {
 export default class Resolve extends VcCommand {
   static override summary = "Resolve a conflict: keep one value, or write a new one.";
   static override description =
-    "Shows the conflicting values, asks which one to keep, and replaces exactly the values that it showed. With --keep, --value or --delete it does not ask, and replaces all values that the key has at that moment, or with --context only those that you have seen. If the servers merge the values by a rule, it writes the merged value without a question. A key without a conflict does not change.";
+    "Shows the conflicting values, asks which one to keep, and replaces exactly the values that it showed. With --keep, --value or --delete it does not ask, and replaces all values that the key has at that moment, or with --context only those that you have seen. If the servers merge the values by a rule, it writes the merged value without a question. A kept value keeps its TTL, and a new one expires with the last of those that it replaces. A key without a conflict does not change.";
   static override examples = [
     { description: "See the values and choose", command: "<%= config.bin %> resolve color" },
     { description: "Keep the second value", command: "<%= config.bin %> resolve color --keep 2" },

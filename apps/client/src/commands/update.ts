@@ -26,6 +26,10 @@ export default class Update extends VcCommand {
       command: "<%= config.bin %> update session:17 ann --ttl 30m",
     },
     {
+      description: "Change that value, and keep its TTL",
+      command: "<%= config.bin %> update session:17 bob --keep-ttl",
+    },
+    {
       description: "Write as if you had not seen the existing value: this causes a conflict",
       command: "<%= config.bin %> update color red --context none",
     },
@@ -46,6 +50,10 @@ export default class Update extends VcCommand {
     ...clientFlags,
     ...contextFlag,
     ...ttlFlag,
+    "keep-ttl": Flags.boolean({
+      helpGroup: "REQUEST",
+      description: "keep the key's TTL; --ttl then applies only if the key has no value",
+    }),
     parse: Flags.boolean({ helpGroup: "REQUEST", description: "parse VALUE as JSON" }),
     ...failOnConflictFlag,
   };
@@ -55,7 +63,11 @@ export default class Update extends VcCommand {
     const { args, flags } = await this.parse(Update);
     this.key = args.key;
     const settings = this.settings(flags);
-    const options = { ...(await contextOption(flags.context)), ...ttlOption(flags.ttl) };
+    const options = {
+      ...(await contextOption(flags.context)),
+      ...ttlOption(flags.ttl),
+      keepTtl: flags["keep-ttl"],
+    };
     const value = await valueFrom(args.value, flags.parse, standardInput);
     const { result, elapsedMs } = await this.request(
       settings,

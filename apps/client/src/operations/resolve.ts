@@ -17,6 +17,7 @@ import { UsageError } from "../errors.js";
 import { dotText } from "../output/report.js";
 import { kindOf, parseJsonValue } from "../output/value.js";
 import { mergedFrom } from "./read-key.js";
+import { ttlLeft } from "./ttl.js";
 
 export const SEE_VALUES = "To see the values:  `vc read KEY`";
 const SEE_MERGED_VALUES = "To see the values:  `vc read KEY --versions`";
@@ -93,10 +94,7 @@ export async function resolveKey(
   }
   const chosen = choice.type === "keep" ? choice.version : undefined;
   const value = choice.type === "keep" ? await storable(choice.version) : choice.value;
-  // It continues to expire at the same time, however long the user took to choose.
-  const chosenMs = performance.now() - readMs;
-  const ttlMs =
-    chosen?.ttlMs === undefined ? undefined : Math.max(1, Math.round(chosen.ttlMs - chosenMs));
+  const ttlMs = ttlLeft(chosen === undefined ? versions : [chosen], readMs);
   const isMerge = chosen !== undefined && chosen === merged;
   // The merged value has only what the first read saw.
   const covered = isMerge && seen === undefined ? { ...write, context: shown.context } : write;

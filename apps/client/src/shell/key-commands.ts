@@ -84,9 +84,9 @@ export const read: ShellCommand = {
 export const update: ShellCommand = {
   name: "update",
   aliases: ["set", "put"],
-  usage: "update [--parse] [--ttl TIME] KEY VALUE…",
+  usage: "update [--parse] [--ttl TIME] [--keep-ttl] KEY VALUE…",
   summary: "write a value; it replaces what you have seen of the key",
-  flags: ["--parse", "--ttl="],
+  flags: ["--parse", "--ttl=", "--keep-ttl"],
   takesKey: true,
   isWrite: true,
   async run(session, words, signal, flags) {
@@ -95,7 +95,8 @@ export const update: ShellCommand = {
       words.length > 1 ? words.slice(1).join(" ") : await session.word(words, 1, "value", update);
     const data = flags.has("--parse") ? parseJsonValue(text) : text;
     const time = ttlOption(valueOfFlag(flags, "--ttl"));
-    const options = { ...seen(session, key), ...time, returnVersions: true, signal };
+    const keepTtl = flags.has("--keep-ttl");
+    const options = { ...seen(session, key), ...time, keepTtl, returnVersions: true, signal };
     const startedAt = performance.now();
     const result = await session.access.update(key, data, options);
     remember(session, "write", result);

@@ -205,11 +205,24 @@ export interface Writing extends Asking {
   readonly context: string;
 }
 
-export function update(writing: Writing & { readonly value: RawValue }): Promise<Written> {
-  if (writing.server !== undefined) return post("/api/update", writing);
-  const { tag, base64 } = writing.value;
+export interface Ttl {
+  readonly ttlMs: number;
+  /** Keeps the key's TTL: `ttlMs` then applies only if the key has no value. */
+  readonly keepTtl?: boolean;
+}
+
+export function update({
+  value: { tag, base64 },
+  ttl,
+  ...writing
+}: Writing & { readonly value: RawValue; readonly ttl?: Ttl | undefined }): Promise<Written> {
+  if (writing.server !== undefined) {
+    const value = { tag, base64 };
+    const content = ttl === undefined ? { value } : { expiring: { value, ...ttl } };
+    return post("/api/update", { ...writing, ...content });
+  }
   const type = tag === 1 ? "application/vnd.msgpack" : `application/octet-stream; tag=${tag}`;
-  return write(writing, { method: "PUT", type, value: base64 });
+  return write(writing, { method: "PUT", type, value: base64, ...ttl });
 }
 
 export function remove(writing: Writing): Promise<Written> {
@@ -217,14 +230,15 @@ export function remove(writing: Writing): Promise<Written> {
   return write(writing, { method: "DELETE" });
 }
 
-/** Adds to a counter. If the answer is lost, asks again: with the same id, the addition counts once. */
+/** Adds to a counter. If the answer is lost, retries: that counts once, or fails with an unknown outcome. */
 export async function add(key: string, amount: number): Promise<Written> {
   const id = crypto.getRandomValues(new Uint32Array(4)).join("-");
   const path = `/v1/counters/${encodeURIComponent(key)}?amount=${amount}`;
-  const send = () => post<Written>(path, null, { "idempotency-key": id });
-  return send().catch((error: unknown) => {
-    if (error instanceof ApiError && error.reason === "unreachable") return send();
-    throw error;
+  const send = (to: string) => post<Written>(to, null, { "idempotency-key": id });
+  return send(path).catch((error: unknown) => {
+    if (!(error instanceof ApiError) || error.reason !== "unreachable") throw error;
+    // Whatever rejects the retry, the first request may have been applied.
+    return send(`${path}&retry=true`).catch(() => Promise.reject(error));
   });
 }
 

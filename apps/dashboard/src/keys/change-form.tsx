@@ -4,6 +4,8 @@ import { NOTHING_SEEN, update } from "../api/client.js";
 import { DraftError, draftOf, EMPTY, valueOf } from "../values/draft.js";
 import { ChangedNote } from "./changed-note.js";
 import { useFocusInto } from "./focus.js";
+import { ttlOf } from "./ttl.js";
+import { TtlField } from "./ttl-field.js";
 import type { EditedKey } from "./use-key.js";
 import { ValueField } from "./value-field.js";
 import { defaultOptions, WriteOptions } from "./write-options.js";
@@ -19,12 +21,15 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
     act(
       ({ key, context, merged }) => {
         const isSame = draft.text === start?.text && draft.type === start.type;
+        const ttl = ttlOf(editing.ttl, editing.expiresAtMs);
+        const isTtlSame =
+          editing.expiresAtMs === undefined ? ttl === undefined : editing.ttl.isKept;
         // A merged value replaces the values that it was merged from.
-        if (isSame && !isBlind && !isLatest && merged === undefined)
+        if (isSame && isTtlSame && !isBlind && !isLatest && merged === undefined)
           throw new DraftError("Nothing to write: the value is unchanged.");
         // What was not edited is written as it is, byte for byte.
         const value = isSame && current !== undefined ? current : valueOf(draft);
-        return update({ key, value, context: isBlind ? NOTHING_SEEN : context, ...asking });
+        return update({ key, value, ttl, context: isBlind ? NOTHING_SEEN : context, ...asking });
       },
       "Written.",
       { draft: editing.draft, isLatest },
@@ -64,6 +69,14 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         change={(draft) => {
           task.clear();
           editing.hold({ draft });
+        }}
+      />
+      <TtlField
+        choice={editing.ttl}
+        expiresAtMs={editing.expiresAtMs}
+        change={(ttl) => {
+          task.clear();
+          editing.hold({ ttl });
         }}
       />
       <WriteOptions cluster={cluster} options={options} change={setOptions} />

@@ -8,6 +8,7 @@ import type { Draft } from "../values/draft.js";
 import type { Picks } from "../values/merge.js";
 import { composeDraft, mergeOwn, type Merging, NOTHING_PICKED } from "./merging.js";
 import { dotsOf, hasChanged } from "./model.js";
+import { KEPT, lastExpiry, type TtlChoice } from "./ttl.js";
 import { useTyped } from "./typed.js";
 
 interface Held {
@@ -17,6 +18,7 @@ interface Held {
   readonly picks: Picks | undefined;
   readonly isContinued: boolean;
   readonly merging: Merging | undefined;
+  readonly ttl: TtlChoice;
 }
 
 export interface Editing {
@@ -26,6 +28,9 @@ export interface Editing {
   readonly news: Reading | undefined;
   /** The text that the reader typed, or composed of several values. */
   readonly draft: Draft | undefined;
+  readonly ttl: TtlChoice;
+  /** When the key expires, by its latest state that has a value. */
+  readonly expiresAtMs: number | undefined;
   /** Whether the form is open that changes the value, or merges several. */
   readonly isOpen: boolean;
   /** What the reader picked for a merge. */
@@ -37,7 +42,7 @@ export interface Editing {
   /** False for a moment after the display has changed: a click is then still meant for the display before. */
   readonly isSettled: boolean;
   /** Begins to edit, or continues. */
-  readonly hold: (change?: Partial<Pick<Held, "draft" | "isOpen" | "picks">>) => void;
+  readonly hold: (change?: Partial<Pick<Held, "draft" | "isOpen" | "picks" | "ttl">>) => void;
   /** Continues with the latest state, and merges the typed text with it. @throws DraftError if the text is not valid */
   readonly load: () => void;
   /** Ends: drops the typed text, and shows the latest state. */
@@ -65,6 +70,8 @@ export function useEditing(place: string, latest: Reading | undefined): Editing 
     reading,
     news: isOvertaken ? latest : undefined,
     draft: held?.draft,
+    ttl: held?.ttl ?? KEPT,
+    expiresAtMs: lastExpiry((latest?.versions.length ? latest : reading)?.versions ?? []),
     isOpen: held?.isOpen === true,
     picks: held?.picks,
     isContinued: held?.isContinued === true,
@@ -73,7 +80,7 @@ export function useEditing(place: string, latest: Reading | undefined): Editing 
     hold(change) {
       if (reading === undefined) return;
       const closed = { draft: undefined, isOpen: false, picks: undefined };
-      const begun = { ...closed, isContinued: false, merging: undefined };
+      const begun = { ...closed, isContinued: false, merging: undefined, ttl: KEPT };
       changeHeld((held) => ({ reading, ...begun, ...held, ...change }));
     },
     load() {
@@ -112,5 +119,6 @@ function continueWith(
     picks: undefined,
     isContinued: true,
     merging: next,
+    ttl: held.ttl,
   };
 }

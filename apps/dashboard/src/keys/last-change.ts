@@ -6,6 +6,13 @@ import { useEffect, useState } from "preact/hooks";
 import { currentSession, onSession } from "../api/session.js";
 import type { RawValue, Version } from "../api/types.js";
 
+/** A value that can be brought back, until it would have expired. */
+export type Former = RawValue & Pick<Version, "expiresAtMs">;
+
+export function former({ value, expiresAtMs }: Version): Former {
+  return { ...value, expiresAtMs };
+}
+
 export interface LastChange {
   /** What was done, as a sentence; empty if the answer of the server was lost. */
   readonly text: string;
@@ -14,7 +21,7 @@ export interface LastChange {
   /** What was written; nothing for a deletion. */
   readonly written: readonly Version[];
   /** What was there before. */
-  readonly replaced: readonly RawValue[];
+  readonly replaced: readonly Former[];
   /** Whether bringing all of that back undoes the change: no other client wrote as well. */
   readonly isUndoable: boolean;
   /** Whether the change undid another one. */

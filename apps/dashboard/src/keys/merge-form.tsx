@@ -9,6 +9,8 @@ import { ChangedNote } from "./changed-note.js";
 import { useFocusInto } from "./focus.js";
 import { MergeChoices } from "./merge-choices.js";
 import { composeDraft, mergingOf, NOTHING_PICKED } from "./merging.js";
+import { ttlOf } from "./ttl.js";
+import { TtlField } from "./ttl-field.js";
 import type { EditedKey } from "./use-key.js";
 import { ValueField } from "./value-field.js";
 
@@ -33,7 +35,8 @@ export function MergeForm({
   const draft = typed ?? (merging === undefined ? EMPTY : composed);
   const write = (isLatest: boolean) => {
     if (draft === undefined) return;
-    const replace = ({ key, context }: Reading) => update({ key, context, value: valueOf(draft) });
+    const replace = ({ key, context }: Reading) =>
+      update({ key, context, value: valueOf(draft), ttl: ttlOf(editing.ttl, editing.expiresAtMs) });
     act(replace, "Merged.", { draft: typed, isLatest });
   };
   const submit = (event: Event) => {
@@ -71,6 +74,14 @@ export function MergeForm({
           }}
         />
       )}
+      <TtlField
+        choice={editing.ttl}
+        expiresAtMs={editing.expiresAtMs}
+        change={(ttl) => {
+          task.clear();
+          editing.hold({ ttl });
+        }}
+      />
       <ChangedNote edited={edited} replace={draft && (() => write(true))} />
       <div class="row">
         <button type="submit" class="button main" disabled={task.isBusy || draft === undefined}>

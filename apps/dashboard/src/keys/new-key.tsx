@@ -8,6 +8,8 @@ import { useTask } from "../ui/task.js";
 import { useMe, whyNotWrite } from "../user/me.js";
 import { type Draft, EMPTY, valueOf } from "../values/draft.js";
 import { quote } from "../values/show.js";
+import { KEPT, type TtlChoice, ttlOf } from "./ttl.js";
+import { TtlField } from "./ttl-field.js";
 import { useTyped } from "./typed.js";
 import { ValueField } from "./value-field.js";
 import { defaultOptions, WriteOptions } from "./write-options.js";
@@ -15,16 +17,18 @@ import { defaultOptions, WriteOptions } from "./write-options.js";
 interface NewEntry {
   readonly key: string;
   readonly draft: Draft;
+  readonly ttl: TtlChoice;
 }
 
 /** @param start of the key, until the reader types another one */
 export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) {
   const [typed, changeTyped] = useTyped<NewEntry>("new");
-  const { key, draft } = typed ?? { key: start, draft: EMPTY };
+  const { key, draft, ttl } = typed ?? { key: start, draft: EMPTY, ttl: KEPT };
   const change = (change: Partial<NewEntry>) => {
-    const next = { key, draft, ...change };
+    const next = { key, draft, ttl, ...change };
     const { text, type } = next.draft;
-    const isEmpty = next.key === start && text === EMPTY.text && type === EMPTY.type;
+    const isEmpty =
+      next.key === start && text === EMPTY.text && type === EMPTY.type && next.ttl === KEPT;
     changeTyped(() => (isEmpty ? undefined : next));
   };
   const [options, setOptions] = useState(() => defaultOptions(cluster));
@@ -36,7 +40,7 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
   const submit = (event: Event) => {
     event.preventDefault();
     task.run(async () => {
-      const value = valueOf(draft);
+      const content = { value: valueOf(draft), ttl: ttlOf(ttl, undefined) };
       // Where this cannot be found out, the write below still replaces nothing.
       const found = isThere ? undefined : await readKey(key).catch(() => undefined);
       if (found !== undefined && found.versions.length > 0) {
@@ -44,7 +48,7 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
         return;
       }
       const { server, consistency } = options;
-      await update({ key, value, context: NOTHING_SEEN, server, consistency });
+      await update({ key, ...content, context: NOTHING_SEEN, server, consistency });
       changeTyped((now) => (now === typed ? undefined : now));
       globalThis.location.hash = keyLink(key);
     });
@@ -66,6 +70,13 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
         change={(draft) => {
           task.clear();
           change({ draft });
+        }}
+      />
+      <TtlField
+        choice={ttl}
+        change={(ttl) => {
+          task.clear();
+          change({ ttl });
         }}
       />
       <WriteOptions cluster={cluster} options={options} change={setOptions} />

@@ -16,6 +16,7 @@ import { Letter, letterOf } from "./letter.js";
 import { MergeForm } from "./merge-form.js";
 import { dotsOf } from "./model.js";
 import { ToldNote } from "./told-note.js";
+import { ttlLeft } from "./ttl.js";
 import type { EditedKey } from "./use-key.js";
 import { ValueText } from "./value-text.js";
 import { ValueTools } from "./value-tools.js";
@@ -29,7 +30,7 @@ export function Siblings({
   form?: ComponentChildren;
 }) {
   const { cluster, editing, task, whyNot, act } = edited;
-  const { reading, news = reading, isSettled, isOpen } = editing;
+  const { reading, isSettled, isOpen } = editing;
   const documents = useMemo(
     () => reading && documentsOf(reading.versions.map(({ value }) => value)),
     [dotsOf(reading)],
@@ -72,7 +73,8 @@ export function Siblings({
                   disabled={isBusy}
                   onClick={() =>
                     act(
-                      ({ key, context }) => update({ key, context, value: version.value }),
+                      ({ key, context }) =>
+                        update({ key, context, value: version.value, ttl: ttlLeft(version) }),
                       `Kept ${quote([version])}.`,
                     )
                   }
@@ -95,9 +97,6 @@ export function Siblings({
           ))}
         </div>
       )}
-      {(isFormOpen || isMerge) && news?.versions.some(({ expiresAtMs }) => expiresAtMs) ? (
-        <p class="note">The current value expires. The value that you write does not.</p>
-      ) : null}
       {(isFormOpen || isMergeOpen) && versions.some(({ countedBy }) => countedBy) ? (
         <p class="note">Setting a counter replaces only what this server has seen.</p>
       ) : null}

@@ -6,8 +6,9 @@ import { type Task, useTask } from "../ui/task.js";
 import { useMe, whyNotWrite } from "../user/me.js";
 import { type Draft, valueOf } from "../values/draft.js";
 import { type Editing, useEditing } from "./editing.js";
-import { type LastChange, useLastChange } from "./last-change.js";
+import { former, type Former, type LastChange, useLastChange } from "./last-change.js";
 import { bytesOf, dotsOf, standingOf } from "./model.js";
+import { hasExpired, ttlLeft } from "./ttl.js";
 import { useReading } from "./use-reading.js";
 
 /** What came of the last change. */
@@ -73,32 +74,36 @@ export function useKey(
     task.run(async () => {
       const dots: (string | null)[] = [];
       // With one context for all, each comes back beside the others.
-      for (const value of replaced) dots.push((await update({ key, value, context })).dot);
+      const writes = replaced.map((value) => ({ key, value, context, ttl: ttlLeft(value) }));
+      for (const write of writes) dots.push((await update(write)).dot);
       const after = await settle();
       const restored = after?.versions.filter(({ dot }) => dots.includes(dot)) ?? [];
       setLast({
         text: isUndo ? "Your change is there again." : "Undone.",
         dots: dotsOf(after),
         written: restored,
-        replaced: written.map(({ value }) => value),
+        replaced: written.map(former),
         isUndoable: written.length > 0 && restored.length === after?.versions.length,
         isUndo: !isUndo,
         context: after?.context ?? NOTHING_SEEN,
       });
     });
-  const bringBack = (value: RawValue) =>
+  const bringBack = (value: Former) =>
     task.run(async () => {
-      await update({ key, value, context: NOTHING_SEEN });
+      await update({ key, value, context: NOTHING_SEEN, ttl: ttlLeft(value) });
       await settle();
     });
   const tell = (last: LastChange, reading: Reading): Told | undefined => {
     const { text, replaced, written, isUndo } = last;
     const isOvertaken = last.dots !== dotsOf(reading);
-    const isUndoable = !isOvertaken && last.isUndoable;
+    const isUndoable = !isOvertaken && last.isUndoable && !replaced.some(hasExpired);
     const gone = written.filter((version) => standingOf(version, { reading }) === "superseded");
     const lost = isUndoable
       ? []
-      : missingIn(reading, [...gone.map(({ value }) => value), ...replaced]);
+      : missingIn(
+          reading,
+          [...gone.map(former), ...replaced].filter((value) => !hasExpired(value)),
+        );
     if (lost.length === 0 && (isOvertaken || text === "")) return undefined;
     const beside = reading.versions.length === 0 ? "" : " beside the present one, as a conflict";
     const offer = `You can bring it back${beside}.`;
@@ -133,7 +138,7 @@ export function useKey(
       task.run(async () => {
         // If the key changes often, even the state in the notice is already an earlier one.
         const seen = (isLatest ? (await refresh()).reading : undefined) ?? shown;
-        const replaced = seen.versions.map(({ value }) => value);
+        const replaced = seen.versions.map(former);
         const { context, dot } = await write(seen).catch((error: unknown) => {
           if (error instanceof ApiError && error.applied === "unknown") {
             const unknown = { text: "", written: [], isUndoable: false, isUndo: false };
@@ -189,7 +194,7 @@ function hasText({ versions }: Reading, draft: Draft | undefined): boolean {
 }
 
 /** Those of the values that a key does not have, each once. */
-function missingIn({ versions }: Reading, values: readonly RawValue[]): readonly RawValue[] {
+function missingIn({ versions }: Reading, values: readonly Former[]): readonly Former[] {
   const missing = new Map(values.map((value) => [bytesOf(value), value]));
   for (const { value } of versions) missing.delete(bytesOf(value));
   return [...missing.values()].slice(0, LOST_MAX);

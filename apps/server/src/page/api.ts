@@ -1,13 +1,14 @@
 /** What the page asks and has done, as JSON: of this server, or handed on to another member's page with `server`. */
 import { CausalContext, formatDot, type VersionVector } from "@vclock/clock";
-import type {
-  KeyEntry,
-  Participation,
-  TraceReply,
-  TraceRequest,
-  TracedEvent,
-  Version,
-  WriteReply,
+import {
+  keepingTtl,
+  type KeyEntry,
+  type Participation,
+  type TraceReply,
+  type TraceRequest,
+  type TracedEvent,
+  type Version,
+  type WriteReply,
 } from "@vclock/protocol";
 import { type CounterVersion, type MergeRules, mergeSiblings, nameOfNode } from "@vclock/replica";
 import type { Asker } from "../access/access.js";
@@ -26,6 +27,7 @@ import {
 } from "../http/input.js";
 import { PageError } from "../http/page-error.js";
 import type { TraceAnswers } from "../tracer-answers.js";
+import { checkTtl } from "../v1/parameters.js";
 import type { LocalClient } from "./local-client.js";
 import type { Members } from "./members.js";
 import type { Neighbours } from "./neighbours.js";
@@ -193,12 +195,15 @@ export class Api {
     };
   }
 
+  /** A value with a TTL is inside `expiring`, so that a member of an earlier release rejects it, and does not drop the TTL. */
   async #update(user: User, body: Fields): Promise<unknown> {
-    const value = valueOf(body);
+    const content = (body["expiring"] ?? body) as Fields;
+    const value = valueOf(content);
     const reply = await this.#parts.client.ask(user, {
       type: "update",
       ...this.#write(body),
-      value,
+      value: content["keepTtl"] === true ? keepingTtl(value) : value,
+      ttlMs: checkTtl(content["ttlMs"]),
       returnVersions: false,
     });
     return writeDocument(reply);

@@ -1,6 +1,6 @@
 /** `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless they are to be atomic. */
 import { VersionVector } from "@vclock/clock";
-import { checkKey } from "@vclock/protocol";
+import { checkKey, keepingTtl } from "@vclock/protocol";
 import type { User } from "../access/user.js";
 import { messageOf } from "../errors.js";
 import { bodyBytesOf, readBytes } from "../http/input.js";
@@ -28,6 +28,7 @@ const MEMBERS: ReadonlySet<string> = new Set([
   "type",
   "context",
   "ttlMs",
+  "keepTtl",
 ]);
 
 export async function runBatch(parts: ApiParts, call: Call): Promise<void> {
@@ -141,9 +142,11 @@ function operationOf(given: Readonly<Record<string, unknown>>): Operation {
   if (unknown !== undefined)
     throw PageError.badRequest(`unknown member ${JSON.stringify(unknown)}`);
   const key = checkKey(given["key"]);
-  const { method, type, value } = given;
-  if (method !== "PUT" && given["ttlMs"] !== undefined)
-    throw PageError.badRequest("only a PUT can have ttlMs");
+  const { method, type, value, keepTtl = false } = given;
+  const ofPut = ["ttlMs", "keepTtl"].find((name) => given[name] !== undefined);
+  if (method !== "PUT" && ofPut !== undefined)
+    throw PageError.badRequest(`only a PUT can have ${ofPut}`);
+  if (typeof keepTtl !== "boolean") throw PageError.badRequest("keepTtl is neither true nor false");
   if (method === "GET") return { method, key };
   const context = tokenOf("context", given["context"]);
   if (method === "DELETE") return { method, key, context };
@@ -151,7 +154,8 @@ function operationOf(given: Readonly<Record<string, unknown>>): Operation {
     const extracted = extract(type, value);
     const text = typeof value === "string" ? value : writeJson(value);
     if (isProblem(Buffer.from(text))) throw PageError.badRequest(NOT_A_VALUE);
-    return { method, key, context, value: extracted, ttlMs: checkTtl(given["ttlMs"]) };
+    const sent = keepTtl ? keepingTtl(extracted) : extracted;
+    return { method, key, context, value: sent, ttlMs: checkTtl(given["ttlMs"]) };
   }
   throw PageError.badRequest("method is not GET, PUT or DELETE");
 }

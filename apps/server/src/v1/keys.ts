@@ -1,6 +1,12 @@
 /** `/v1/keys/{key}`: reads, updates and deletes one key. */
 import type { IncomingHttpHeaders } from "node:http";
-import { checkKey, type ReadReply, type WriteReply } from "@vclock/protocol";
+import {
+  checkKey,
+  keepingTtl,
+  type ReadReply,
+  RETRY_VALUE,
+  type WriteReply,
+} from "@vclock/protocol";
 import { messageOf } from "../errors.js";
 import { bodyBytesOf, type Fields, optionalText, readBytes } from "../http/input.js";
 import { PageError } from "../http/page-error.js";
@@ -48,7 +54,8 @@ export class Keys {
     const { asker, request, query } = call;
     const write = this.#write(call);
     const body = await this.#body(call);
-    const value = valueOf(request.headers["content-type"], body);
+    const given = valueOf(request.headers["content-type"], body);
+    const value = flag(query, "keepTtl") ? keepingTtl(given) : given;
     const ttlMs = checkTtl(query["ttlMs"]);
     const asked = { type: "update", ...write, ...termsOf(query, request), value, ttlMs } as const;
     this.#answer(call, await this.#parts.client.ask(asker.user, asked));
@@ -64,12 +71,15 @@ export class Keys {
     if (Number(request.headers["content-length"] ?? 0) > 0 || request.headers["transfer-encoding"])
       throw PageError.badRequest("Send what to add in the path: ?amount=5");
     const add = { amount: amountOf(query), id: additionId(request.headers), settled: undefined };
+    const isRetry = flag(query, "retry");
+    if (isRetry && add.id === undefined)
+      throw PageError.badRequest("retry needs the Idempotency-Key of the first request");
     const ttlMs = checkTtl(query["ttlMs"]);
     const reply = await this.#parts.client.ask(asker.user, {
       type: "update",
       ...write,
       ...termsOf(query, request),
-      value: NO_VALUE,
+      value: isRetry ? RETRY_VALUE : NO_VALUE,
       ttlMs,
       add,
       returnVersions: true,
@@ -137,7 +147,7 @@ function amountOf(query: Fields): number {
   throw PageError.badRequest("amount is not a whole number, or too large");
 }
 
-/** With an id, an addition counts once, however often it is sent. */
+/** With an id, an increment counts once as long as the counter remembers the id. */
 function additionId(headers: IncomingHttpHeaders): string | undefined {
   const id = headers["idempotency-key"];
   if (id === undefined || (typeof id === "string" && /^[ -~]{8,64}$/.test(id))) return id;

@@ -77,8 +77,9 @@ const SCHEMAS: Schema = {
         type: text,
         context: text,
         ttlMs: { type: "integer", minimum: 1, description: "For a PUT." },
+        keepTtl: { type: "boolean", description: "For a PUT." },
       },
-      ["value", "type", "context", "ttlMs"],
+      ["value", "type", "context", "ttlMs", "keepTtl"],
     ),
     additionalProperties: false,
   },
@@ -158,6 +159,11 @@ const QUERY: Readonly<Record<string, readonly [schema: Schema, description: stri
   unmerged: [flag, "Show conflicting values that a merge rule would merge."],
   amount: [{ type: "integer", default: 1 }, "What to add. Negative to subtract."],
   ttlMs: [{ type: "integer", minimum: 1 }, "After this time, the value is deleted."],
+  keepTtl: [flag, "Keep the key's TTL. ttlMs then applies only if the key has no value."],
+  retry: [
+    flag,
+    "This Idempotency-Key was sent before. The increment counts once, or the request fails because the server cannot tell whether it was counted.",
+  ],
   prefix: [text, "Only keys that begin with this."],
   after: [text, "The member after of the previous page."],
   limit: [

@@ -1,7 +1,7 @@
 /** Reads what a request asks for, beside its key and its value: query parameters and headers. */
 import type { IncomingMessage } from "node:http";
 import { CausalContext, type VersionVector } from "@vclock/clock";
-import type { Consistency } from "@vclock/protocol";
+import { type Consistency, TTL_MS_MAX } from "@vclock/protocol";
 import { consistencyOf, contextOf, type Fields, optionalText } from "../http/input.js";
 import { PageError } from "../http/page-error.js";
 
@@ -96,9 +96,6 @@ export function flag(fields: Fields, name: string): boolean {
   if (text === "true" || text === "false") return text === "true";
   throw PageError.badRequest(`${name} is neither true nor false`);
 }
-
-/** A hundred years. */
-const TTL_MS_MAX = 100 * 366 * 24 * 3_600_000;
 
 /** How long a value stays. @throws PageError */
 export function checkTtl(given: unknown): number | undefined {

@@ -16,9 +16,9 @@ const TERMS = ["consistency", "timeoutMs"];
 /** By the names that the table of rules has. A test compares both with the OpenAPI document. */
 export const PARAMETERS: Readonly<Record<RouteName, readonly string[]>> = {
   "GET /v1/keys/{key}": [...TERMS, "unmerged"],
-  "PUT /v1/keys/{key}": [...TERMS, "ttlMs"],
+  "PUT /v1/keys/{key}": [...TERMS, "ttlMs", "keepTtl"],
   "DELETE /v1/keys/{key}": TERMS,
-  "POST /v1/counters/{key}": [...TERMS, "amount", "ttlMs"],
+  "POST /v1/counters/{key}": [...TERMS, "amount", "ttlMs", "retry"],
   "GET /v1/keys": ["prefix", "after", "limit", "conflicts", "values", "delimiters"],
   "POST /v1/batch": TERMS,
   "GET /v1/changes": ["prefix", "since", "once", "unmerged"],

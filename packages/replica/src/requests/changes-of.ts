@@ -1,10 +1,10 @@
 /** What an update or a delete asks for, as changes of keys. */
 import type { CausalContext } from "@vclock/clock";
-import type { Value } from "@vclock/protocol";
+import { isRetryValue, type Value, valueKeepingTtl } from "@vclock/protocol";
 import type { Core } from "../state/core.js";
 import { isSpecial } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";
-import { stored } from "./stored.js";
+import { storedUpdate } from "./stored.js";
 import type { WriteRequest } from "./waiting-request.js";
 
 /** A change of one key. */
@@ -21,8 +21,9 @@ export const DELETION = { value: undefined, ttlMs: undefined, add: undefined };
 export function faultOf(request: WriteRequest): Excess | undefined {
   const { key, others } = request;
   const { value, add } = request.type === "update" ? request : DELETION;
-  if (isReserved(value) || others?.some((other) => isReserved(other.value)) === true)
-    return { code: "bad-request", message: "servers keep values of this form for themselves" };
+  const isOwnReserved = !isRetry(request) && isReserved(value);
+  if (isOwnReserved || others?.some((other) => isReserved(other.value)) === true)
+    return { code: "bad-request", message: "values of this form are reserved for servers" };
   if (others === undefined || add !== undefined) return undefined;
   const keys = new Set([key, ...others.map((other) => other.key)]);
   return keys.size > others.length
@@ -36,11 +37,22 @@ export function changesOf(core: Core, request: WriteRequest): readonly Change[] 
   const { value, ttlMs } = request.type === "update" ? request : DELETION;
   return [{ key, value, context, ttlMs }, ...others].map((change) => ({
     key: change.key,
-    value: change.value && stored(core, change.value, change.ttlMs),
+    value: change.value && storedUpdate(core, change.key, change.value, change.ttlMs),
     context: change.context,
   }));
 }
 
+/** Whether a request is an increment that may have been applied before. */
+export function isRetry(request: WriteRequest): boolean {
+  return request.type === "update" && request.add?.id !== undefined && isRetryValue(request.value);
+}
+
+/** Whether a request keeps the TTL of one of its keys. */
+export function keepsTtl(request: WriteRequest): boolean {
+  const own = request.type === "update" ? request : DELETION;
+  return [own, ...(request.others ?? [])].some(({ value }) => value && valueKeepingTtl(value));
+}
+
 function isReserved(value: Value | undefined): boolean {
-  return value !== undefined && isSpecial(value);
+  return value !== undefined && isSpecial(valueKeepingTtl(value) ?? value);
 }

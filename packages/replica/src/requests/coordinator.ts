@@ -4,7 +4,7 @@
  * @see SPEC.md R-1
  */
 import { CausalContext, type Dot, type VersionVector } from "@vclock/clock";
-import type { Addition, Value } from "@vclock/protocol";
+import type { Value } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
 import { applyOperation, type CausalOperation } from "../state/apply-operation.js";
@@ -17,7 +17,7 @@ import { partValue } from "../values/stored-value.js";
 import type { Change } from "./changes-of.js";
 import { roomFor } from "./limits.js";
 import type { Coordinated, Excess } from "./outcome.js";
-import { contextOf, nextPart, type Owner } from "./stored.js";
+import { contextOf, type Increment, nextPart, type Owner } from "./stored.js";
 
 export class Coordinator {
   readonly #core: Core;
@@ -121,9 +121,9 @@ export class Coordinator {
   }
 
   /** Adds to a counter. */
-  add(key: string, addition: Addition, ttlMs: number | undefined): Coordinated | Excess {
+  add(key: string, increment: Increment): Coordinated | Excess {
     const before = this.#core.state.container(key);
-    const next = nextPart(this.#core, before, { add: addition, ttlMs }, this.#owner(before));
+    const next = nextPart(this.#core, before, increment, this.#owner(before));
     if ("code" in next) return next;
     const outcome = this.coordinate(key, partValue(next.part, next.expiry), next.context, before);
     // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.

@@ -57,6 +57,6 @@ export class MemberExpiries implements ExpiryRules {
   }
 
   keep(key: string): void {
-    this.#coordinator.add(key, NOTHING, undefined);
+    this.#coordinator.add(key, { add: NOTHING, ttlMs: undefined, isRetry: false });
   }
 }

@@ -24,6 +24,8 @@ export interface Group {
 export interface Excess {
   readonly code: "too-many-siblings" | "too-large" | "bad-request";
   readonly message: string;
+  /** Of a retry: an earlier request may have been applied. */
+  readonly applied?: "unknown";
 }
 
 /** Why a request is answered with an error. `applied` says whether anything was changed. */

@@ -1,8 +1,9 @@
 /** What clients write, as it is stored: values that expire, and a server's part of a counter. */
 import { CausalContext, type NodeId, VersionVector } from "@vclock/clock";
-import type { Addition, Value, Version } from "@vclock/protocol";
+import { type Addition, type Value, valueKeepingTtl, type Version } from "@vclock/protocol";
 import type { Container } from "../state/container.js";
 import { type Core, wallMs } from "../state/core.js";
+import { readable } from "../state/salvage.js";
 import {
   afterAddition,
   beginningOf,
@@ -11,8 +12,8 @@ import {
   partsOf,
   type StoredPart,
 } from "../values/counter.js";
-import type { NamesKept } from "../values/kept-names.js";
-import { type Expiry, expiring, type Part } from "../values/stored-value.js";
+import { mayHaveForgotten, type NamesKept } from "../values/kept-names.js";
+import { type Expiry, expiring, expiryOf, type Part } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";
 import { unhidden } from "./shown.js";
 
@@ -22,6 +23,49 @@ const EXPIRES_MAX_MS = Number.MAX_SAFE_INTEGER - 1;
 /** A client's value as it is stored. */
 export function stored(core: Core, value: Value, ttlMs: number | undefined): Value {
   return ttlMs === undefined ? value : expiring(value, expiryAfter(core, ttlMs));
+}
+
+/**
+ * The value of a client's update as it is stored. One that keeps the TTL expires with the last of the key's values, and after `ttlMs` if the key
+ * has none. Values that the update does not supersede count, too: a concurrent update may have replaced those that the writer has seen.
+ *
+ * @throws StoreReadError
+ */
+export function storedUpdate(
+  core: Core,
+  key: string,
+  sent: Value,
+  ttlMs: number | undefined,
+): Value {
+  const value = valueKeepingTtl(sent);
+  if (value === undefined) return stored(core, sent, ttlMs);
+  const live = unhidden(core, readable(core.state.container(key)));
+  if (live.length === 0) return stored(core, value, ttlMs);
+  const expiry = lastExpiry(core, live);
+  return expiry === undefined ? value : expiring(value, expiry);
+}
+
+/** When the last of these versions expires, by this server's clock. `undefined` if one of them has no TTL. */
+function lastExpiry({ state, leadMs }: Core, versions: readonly Version[]): Expiry | undefined {
+  const parts = partsOf(versions);
+  let last: Expiry | undefined;
+  for (const version of versions) {
+    const isPart = parts.some((part) => part.version === version);
+    const expiry = isPart ? expiryOfParts(parts) : expiryOf(version.value);
+    if (expiry === undefined) return undefined;
+    // This server will delete the value, and its clock may be ahead of the one that set the time.
+    const atMs = expiry.atMs + (version.dot.node === state.identity.node ? 0 : leadMs);
+    if (last === undefined || atMs > last.atMs) last = { ...expiry, atMs };
+  }
+  return last;
+}
+
+/** A client's increment. */
+export interface Increment {
+  readonly add: Addition;
+  readonly ttlMs: number | undefined;
+  /** Whether it may have been applied before. */
+  readonly isRetry: boolean;
 }
 
 /** The next part of a counter. */
@@ -48,7 +92,7 @@ export interface Owner {
 export function nextPart(
   core: Core,
   container: Container,
-  { add, ttlMs }: { readonly add: Addition; readonly ttlMs: number | undefined },
+  { add, ttlMs, isRetry }: Increment,
   { node, isMine, kept }: Owner,
 ): NextPart | Excess {
   const before = unhidden(core, container);
@@ -59,12 +103,17 @@ export function nextPart(
   const known = id === undefined ? [] : parts.flatMap(({ part }) => part.recent.get(id) ?? []);
   if (known.some((earlier) => earlier !== amount))
     return { code: "bad-request", message: `${id} names another addition, of ${known[0]}` };
+  const isNewRetry = isRetry && known.length === 0;
+  if (isNewRetry && parts.some(({ part }) => mayHaveForgotten(part.recent, kept))) {
+    const message = `cannot tell whether ${id} was counted: the counter has had more than ${kept.newest} increments with ids`;
+    return { code: "bad-request", message, applied: "unknown" };
+  }
   const beginning = beginningOf(before);
   if (before.length > 0 && parts.length === 0 && beginning === undefined)
     return { code: "bad-request", message: `the key has ${whatElse(before)}` };
   const mine = beginning === undefined ? parts.filter(isMine) : [beginning];
   const others = parts.filter((part) => !isMine(part));
-  const part = afterAddition(mine, others, add, node, kept);
+  const part = afterAddition(mine, others, add, node, kept, isNewRetry);
   if (!isExact(part, others, node))
     return { code: "too-large", message: "a counter cannot go beyond 2^53 - 1" };
   return {

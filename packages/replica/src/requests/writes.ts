@@ -10,12 +10,12 @@ import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import type { FullDisk } from "../state/full-disk.js";
 import { Acknowledgements } from "./acknowledgements.js";
-import { changesOf, DELETION, faultOf } from "./changes-of.js";
+import { changesOf, DELETION, faultOf, isRetry } from "./changes-of.js";
 import type { Coordinator } from "./coordinator.js";
 import { acknowledgedBy, storeFull, stuck } from "./failures.js";
 import type { Coordinated, Excess } from "./outcome.js";
 import type { RequestTable } from "./request-table.js";
-import { stored } from "./stored.js";
+import { storedUpdate } from "./stored.js";
 import type { WaitingRequest, WriteRequest } from "./waiting-request.js";
 import { nothingDeleted, writeReply } from "./write-reply.js";
 
@@ -54,7 +54,7 @@ export class Writes {
     }
     const outcome = this.#coordinate(request);
     if ("code" in outcome) {
-      table.fail(waiting, { ...outcome, applied: "no" });
+      table.fail(waiting, { applied: "no", ...outcome });
     } else if (outcome.dot === undefined) {
       this.#answerNothingDeleted(waiting, request, outcome);
     } else {
@@ -74,9 +74,9 @@ export class Writes {
     const { value, ttlMs, add } = request.type === "update" ? request : DELETION;
     const fault = faultOf(request);
     if (fault !== undefined) return fault;
-    if (add !== undefined) return coordinator.add(key, add, ttlMs);
+    if (add !== undefined) return coordinator.add(key, { add, ttlMs, isRetry: isRetry(request) });
     if (others === undefined)
-      return coordinator.coordinate(key, value && stored(core, value, ttlMs), context);
+      return coordinator.coordinate(key, value && storedUpdate(core, key, value, ttlMs), context);
     return coordinator.coordinateAll(changesOf(core, request));
   }
 

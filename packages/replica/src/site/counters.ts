@@ -7,10 +7,10 @@
  * @see SPEC.md S-7
  */
 import { type Dot, formatDot } from "@vclock/clock";
-import type { Addition, LogChange } from "@vclock/protocol";
+import type { LogChange } from "@vclock/protocol";
 import { foldSiblings } from "../requests/fold-siblings.js";
 import type { Excess } from "../requests/outcome.js";
-import { contextOf, nextPart } from "../requests/stored.js";
+import { contextOf, type Increment, nextPart } from "../requests/stored.js";
 import type { Container } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { expiryOfParts, partsOf, type StoredPart } from "../values/counter.js";
@@ -34,16 +34,16 @@ export function additionTo(
   core: Core,
   key: string,
   before: Container,
-  add: Addition,
-  ttlMs: number | undefined,
+  increment: Increment,
 ): LogChange | Excess {
   const { node } = core.state.identity;
   const kept = { newest: core.tuning.newAdditionsMax, afterMark: 0, before: 0, seen: new Map() };
-  const next = nextPart(core, before, { add, ttlMs }, { node, isMine: () => false, kept });
+  const next = nextPart(core, before, increment, { node, isMine: () => false, kept });
   if ("code" in next) return next;
   const { part, expiry, context } = next;
   const recent = new Map(part.recent);
-  if (add.settled !== undefined) recent.set(SETTLED + add.settled, 0);
+  const { settled } = increment.add;
+  if (settled !== undefined && recent.size > 0) recent.set(SETTLED + settled, 0);
   return { key, value: partValue({ sum: part.sum, recent }, expiry), context };
 }
 

@@ -7,7 +7,7 @@ import { CausalContext, type Dot, formatDot } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type LogChange, type UpdateRequest } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
-import { changesOf, faultOf } from "../requests/changes-of.js";
+import { changesOf, faultOf, isRetry, keepsTtl } from "../requests/changes-of.js";
 import { storeFull } from "../requests/failures.js";
 import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../requests/outcome.js";
@@ -70,8 +70,8 @@ export class SiteWrites implements Publisher {
   /**
    * Carries out an update or delete.
    *
-   * @param isFresh whether a delete that finds nothing here can be answered
-   * @returns false if the site's log may have something to delete
+   * @param isFresh whether this worker has what the site's log had when the request arrived
+   * @returns false if the outcome depends on that: for a retry, a kept TTL, and a delete that finds nothing here
    */
   write(waiting: WaitingRequest, request: WriteRequest, isFresh: boolean): boolean {
     const { config, nowMs } = this.#core;
@@ -79,9 +79,10 @@ export class SiteWrites implements Publisher {
       this.#table.fail(waiting, storeFull(config.name));
       return true;
     }
+    if (!isFresh && (isRetry(request) || keepsTtl(request))) return false;
     const plan = this.#plan(request);
     if ("code" in plan) {
-      this.#table.fail(waiting, { ...plan, applied: "no" });
+      this.#table.fail(waiting, { applied: "no", ...plan });
     } else if (plan.finds) {
       const id = `${config.run} ${++this.#lastId}`;
       this.#published.set(id, waiting);
@@ -195,7 +196,8 @@ export class SiteWrites implements Publisher {
     const { key } = request;
     if (request.type === "update" && request.add !== undefined) {
       const before = state.container(key);
-      const change = additionTo(this.#core, key, before, request.add, request.ttlMs);
+      const increment = { add: request.add, ttlMs: request.ttlMs, isRetry: isRetry(request) };
+      const change = additionTo(this.#core, key, before, increment);
       return "code" in change ? change : { changes: [change], containers: [before], finds: true };
     }
     const changes = changesOf(this.#core, request);

@@ -6,7 +6,7 @@
  */
 import { formatDot, type NodeId } from "@vclock/clock";
 import type { Addition, Value, Version } from "@vclock/protocol";
-import { isMark, type NamesKept, withoutOld } from "./kept-names.js";
+import { isMark, type NamesKept, RETRIED, withoutOld } from "./kept-names.js";
 import { type Expiry, interpret, type Part, unpacked } from "./stored-value.js";
 
 /** A server's part as it is stored. */
@@ -81,6 +81,7 @@ export function total(parts: readonly Pick<StoredPart, "name" | "part">[]): numb
  * @param others the parts of the other servers
  * @param node this server's id
  * @param kept which additions the part names
+ * @param isRetry whether an earlier request for this increment may still arrive
  */
 export function afterAddition(
   mine: readonly StoredPart[],
@@ -88,12 +89,12 @@ export function afterAddition(
   { amount, id, settled }: Addition,
   node: NodeId,
   kept: NamesKept,
+  isRetry = false,
 ): Part {
   let sum = total(mine);
   const recent = recentOf(mine, node);
   // What it takes over has a name: another server may take over the same number, or an old disk bring back a former id.
   for (const { name, part } of mine) if (name !== node) recent.set(name, unnamed(part));
-  if (settled !== undefined) recent.delete(settled);
   for (const { version, part } of others) {
     // One of the two servers takes it out again, always the same: ids begin with the server's name.
     if (version.dot.node > node) continue;
@@ -107,6 +108,9 @@ export function afterAddition(
   const isKnown =
     id !== undefined && (recent.has(id) || others.some(({ part }) => part.recent.has(id)));
   if (!isKnown) sum += amount;
+  // Only in exchange for a new name: a part that was full must stay full.
+  if (!isKnown && settled !== undefined) recent.delete(settled);
+  if (!isKnown && isRetry) recent.set(RETRIED + id, 0);
   if (!isKnown && id !== undefined) recent.set(id, amount);
   // What another part names, too, counts once as long as both do.
   const isElsewhere = (name: string): boolean => others.some(({ part }) => part.recent.has(name));

@@ -25,6 +25,20 @@ export function isMark(name: string): boolean {
   return name.startsWith(MARK);
 }
 
+/**
+ * Before the id of an increment that a retry has counted. The first request may still arrive at any time, so both names stay. A part
+ * that {@link mayHaveForgotten} takes no further ones, which limits their number.
+ */
+export const RETRIED = "retried\t";
+
+/** Whether a part may have counted an increment that it does not name. Marks appear when it first has too many names. */
+export function mayHaveForgotten(
+  names: ReadonlyMap<string, number>,
+  { newest }: NamesKept,
+): boolean {
+  return names.size >= newest || [...names.keys()].some(isMark);
+}
+
 /** @param isNeeded whether a name stays in any case */
 export function withoutOld(
   names: ReadonlyMap<string, number>,
@@ -46,10 +60,12 @@ export function withoutOld(
   }
   let excess = names.size - marks.length - newest;
   let left = kept.size > 0 ? afterMark : 0;
+  const stays = (name: string): boolean =>
+    name.startsWith(RETRIED) || names.has(RETRIED + name) || isNeeded(name);
   for (const [name, amount] of names) {
     if (name === all.at(-1)) for (const mark of next) kept.set(mark, 0);
     if (staying.has(name)) left = afterMark;
-    else if (isMark(name) || (excess-- > 0 && left-- <= 0 && !isNeeded(name))) continue;
+    else if (isMark(name) || (excess-- > 0 && left-- <= 0 && !stays(name))) continue;
     kept.set(name, amount);
   }
   return kept;

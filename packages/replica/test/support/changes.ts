@@ -1,6 +1,12 @@
 /** Requests with the fields of later releases, as tests make them. */
 import type { CausalContext } from "@vclock/clock";
-import { type ClientRequest, type ReadReply, unpackValue } from "@vclock/protocol";
+import {
+  type ClientRequest,
+  keepingTtl,
+  type ReadReply,
+  RETRY_VALUE,
+  unpackValue,
+} from "@vclock/protocol";
 import type { Cluster } from "./cluster.js";
 import { valueOf } from "./values.js";
 
@@ -33,6 +39,16 @@ export function additionOf(key: string, amount: number, options: AddOptions = {}
   const id = options.id ?? `addition ${++lastId}`;
   const add = { amount, id, settled: options.settled };
   return updateOf(key, "", { add, ttlMs: options.ttlMs });
+}
+
+/** An increment of 1,000 that may have been applied before. */
+export function retryOf(key: string, id: string): Update {
+  return { ...additionOf(key, 1_000, { id }), value: RETRY_VALUE };
+}
+
+/** An update that keeps the key's TTL. */
+export function keepingOf(key: string, value: string, more: Partial<Update> = {}): Update {
+  return updateOf(key, "", { value: keepingTtl(valueOf(value)), ...more });
 }
 
 /** Changes of several keys; `undefined` deletes. */

@@ -1,0 +1,37 @@
+/**
+ * Values that qualify an update: "keep the key's TTL", and "this increment is a retry". They have the form that servers reserve for the values that
+ * they store. So a server that does not know them answers `bad-request`: it neither ignores them nor closes the connection.
+ */
+import type { Value } from "./value.js";
+
+const TAG = 255;
+const MARK = [0xac, 0x6e, 0x8a, 0xaa, 0x1f, 0x00, 0x23, 0x3f];
+/** In stored values, a msgpack array follows the mark. */
+const RETRY = [...MARK, 1];
+const KEEP_TTL = [...MARK, 2];
+
+/** The value of an increment that may have been applied before. It counts once, or the server rejects it. */
+export const RETRY_VALUE: Value = { tag: TAG, bytes: Uint8Array.from(RETRY) };
+
+/** Whether a value is {@link RETRY_VALUE}. */
+export function isRetryValue(value: Value): boolean {
+  return startsWith(value, RETRY);
+}
+
+/** Wraps the value of an update that keeps the key's TTL. The update's `ttlMs` then applies only if the key has no value. */
+export function keepingTtl({ tag, bytes }: Value): Value {
+  const wrapped = new Uint8Array(KEEP_TTL.length + 1 + bytes.length);
+  wrapped.set([...KEEP_TTL, tag]);
+  wrapped.set(bytes, KEEP_TTL.length + 1);
+  return { tag: TAG, bytes: wrapped };
+}
+
+/** The value that {@link keepingTtl} wrapped, without a copy; `undefined` for any other. */
+export function valueKeepingTtl(value: Value): Value | undefined {
+  const tag = startsWith(value, KEEP_TTL) ? value.bytes[KEEP_TTL.length] : undefined;
+  return tag === undefined ? undefined : { tag, bytes: value.bytes.subarray(KEEP_TTL.length + 1) };
+}
+
+function startsWith({ tag, bytes }: Value, start: readonly number[]): boolean {
+  return tag === TAG && start.every((byte, at) => byte === bytes[at]);
+}
