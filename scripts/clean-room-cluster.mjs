@@ -34,9 +34,10 @@ async function within(msMax, what, condition) {
  * Starts three servers with `npx vc serve`, writes and reads a value, and stops them.
  *
  * @param {string} cwd
- * @param {(servers: string[], env: NodeJS.ProcessEnv) => Promise<void>} [program] also uses the servers
+ * @param {"Ctrl-C" | "SIGTERM"} stop
+ * @param {(servers: string[], env: NodeJS.ProcessEnv) => Promise<void>} program also uses the servers
  */
-export async function tryCluster(cwd, program) {
+export async function tryCluster(cwd, stop, program) {
   const ports = await freePorts(6);
   const [clients, admin] = [ports.slice(0, 3), ports.slice(3)];
   const env = { ...plainEnv(), VC_SERVERS: clients.map((port) => `localhost:${port}`).join(",") };
@@ -72,10 +73,10 @@ export async function tryCluster(cwd, program) {
       const { values } = JSON.parse(await vc("read", "color", "--json"));
       expect("what was written is read", values, ["blue"]);
     });
-    await program?.(env.VC_SERVERS.split(","), env);
+    await program(env.VC_SERVERS.split(","), env);
     // A terminal signals all processes, and others only npx.
-    await step(program === undefined ? "SIGTERM" : "Ctrl-C", async () => {
-      if (program === undefined) serving.kill("SIGTERM");
+    await step(stop, async () => {
+      if (stop === "SIGTERM") serving.kill("SIGTERM");
       else signal("SIGINT");
       const timer = setTimeout(() => signal("SIGKILL"), stopMsMax);
       await ended;

@@ -1,11 +1,22 @@
 // Installs `vc` and the SDK where no registry has them: from the files of `npm run pack`, and from a git repository.
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import { tryCluster } from "./clean-room-cluster.mjs";
-import { expect, must, quiet, run, step } from "./clean-room-steps.mjs";
+import { expect, must, quiet, run, step, typeTools } from "./clean-room-steps.mjs";
 import { copyRepository, plainEnv, root } from "./lib.mjs";
+
+/** Each adapter fails for a bad option, before it connects. */
+const adapted = `
+import { KeyvVclock } from "@vclock/keyv";
+import { InvalidOptionError } from "@vclock/sdk";
+import vclockDriver from "@vclock/unstorage";
+
+const calls = [new KeyvVclock({ servers: [] }).has("k"), vclockDriver({ servers: [] }).hasItem("k")];
+const results = await Promise.allSettled(calls);
+console.log(JSON.stringify(results.map(({ reason }) => reason instanceof InvalidOptionError)));
+`;
 
 /** Makes an empty project. */
 function project(cwd) {
@@ -14,7 +25,7 @@ function project(cwd) {
   return cwd;
 }
 
-/** A global `vc` with its manual page, and the SDK in a project. */
+/** A global `vc` with its manual page, and the SDK with its adapters in a project. */
 export async function tryFiles(dir) {
   const [cwd, packed, prefix] = [project(dir), join(dir, "packed"), join(dir, "global")];
   const pack = [join(root, "scripts/pack.mjs"), "--out", packed];
@@ -42,9 +53,33 @@ export async function tryFiles(dir) {
   const program = 'import { connect } from "@vclock/sdk"; console.log(typeof connect);';
   const out = await run(process.execPath, ["--input-type=module", "--eval", program], { cwd });
   expect("what the SDK exports", out.trim(), "function");
+  const adapters = ["install", file("keyv"), file("unstorage"), ...quiet];
+  await must("npm install of the adapters' files", "npm", adapters, { cwd });
+  await step("the adapters use the project's SDK", async () => {
+    const said = await run(process.execPath, ["--input-type=module", "--eval", adapted], { cwd });
+    expect("whether their errors are the SDK's", JSON.parse(said), [true, true]);
+  });
 }
 
-/** `vc` in a project, from a git repository. */
+/** Compiles and runs the first program of the README, with these servers in place of its own. */
+async function tryReadme(cwd, servers) {
+  const [, example = ""] =
+    /^```ts\n(.*?)^```/ms.exec(readFileSync(join(root, "README.md"), "utf8")) ?? [];
+  const program = example.replace(/servers: \[.*?\]/, `servers: ${JSON.stringify(servers)}`);
+  expect("whether the example lists its servers", program !== example, true);
+  writeFileSync(join(cwd, "readme.ts"), program);
+  await run("npx", ["tsc", "--strict", "--module", "nodenext", "--types", "node", "readme.ts"], {
+    cwd,
+  });
+  await run(process.execPath, ["readme.js"], { cwd });
+  expect(
+    "what its second run reads",
+    await run(process.execPath, ["readme.js"], { cwd }),
+    "cake\n",
+  );
+}
+
+/** `vc` and the SDK in a project, from a git repository. */
 export async function tryGit(dir) {
   const [cwd, repository] = [project(join(dir, "project")), join(dir, "vclock")];
   mkdirSync(repository);
@@ -52,6 +87,11 @@ export async function tryGit(dir) {
   const url = `git+${pathToFileURL(repository).href}`;
   // Only npm 12 asks for this, and older versions do not know it as a flag.
   const env = { ...plainEnv(), npm_config_allow_git: "root" };
-  await must("npm install from git", "npm", ["install", url, ...quiet], { cwd, env });
-  await tryCluster(cwd);
+  await must("npm install from git", "npm", ["install", url, ...typeTools(), ...quiet], {
+    cwd,
+    env,
+  });
+  await tryCluster(cwd, "SIGTERM", (servers) =>
+    step("the README's program", () => tryReadme(cwd, servers)),
+  );
 }

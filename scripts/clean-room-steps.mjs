@@ -1,10 +1,16 @@
 // Steps of the clean room: runs commands, and prints how long each step took.
 import { spawn } from "node:child_process";
 
-import { plainEnv } from "./lib.mjs";
+import { plainEnv, readJson } from "./lib.mjs";
 
 /** For `npm install`. */
 export const quiet = ["--prefer-offline", "--no-audit", "--no-fund", "--loglevel=error"];
+
+/** For `npm install`: the compiler and Node's types, in the versions of this repository. */
+export const typeTools = () =>
+  ["typescript", "@types/node"].map(
+    (name) => `${name}@${readJson("node_modules", name, "package.json").version}`,
+  );
 
 /** Runs a program to its end. @returns {Promise<string>} its standard output; rejects with its whole output when it fails */
 export function run(name, args, { cwd, env = plainEnv() }) {

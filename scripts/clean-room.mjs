@@ -1,6 +1,6 @@
 // Tries the packages as a new user does: installs the packed tarballs into an empty folder with npm, type-checks and runs a
 // program as an ES module and from CommonJS, starts three servers with `npx vc`, writes, reads and stops them, and installs `vc`
-// globally. Then installs `vc` from files of `npm run pack`, and from git. `node scripts/clean-room.mjs --node 22,24,26` does the
+// globally. Then installs from files of `npm run pack`, and from git. `node scripts/clean-room.mjs --node 22,24,26` does the
 // same on the newest releases of these versions of Node.
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,7 +11,7 @@ import { ensureBuilt } from "./build.mjs";
 import { tryCluster } from "./clean-room-cluster.mjs";
 import { consumerFiles } from "./clean-room-consumer.mjs";
 import { tryFiles, tryGit } from "./clean-room-sources.mjs";
-import { expect, ms, must, quiet, run, step } from "./clean-room-steps.mjs";
+import { expect, ms, must, quiet, run, step, typeTools } from "./clean-room-steps.mjs";
 import { publicPackages, readJson, root, toolEnv } from "./lib.mjs";
 import { serveTarballs } from "./registry.mjs";
 
@@ -78,15 +78,13 @@ async function tryHere(tarballs) {
   for (const [name, text] of Object.entries(consumerFiles(packages))) {
     writeFileSync(join(cwd, name), text);
   }
-  const versionOf = (name) => `${name}@${readJson("node_modules", name, "package.json").version}`;
-  const tools = ["typescript", "@types/node"].map(versionOf);
-  const install = ["install", ...tarballs, ...tools, ...quiet];
+  const install = ["install", ...tarballs, ...typeTools(), ...quiet];
   await must("npm install of all tarballs", "npm", install, { cwd });
   const program = async () => {
     await must("tsc, nodenext", "npx", ["tsc", "-p", "nodenext.json"], { cwd });
     await must("tsc, bundler", "npx", ["tsc", "-p", "bundler.json"], { cwd });
     await tryProgram(cwd);
-    await tryCluster(cwd, (servers, env) =>
+    await tryCluster(cwd, "Ctrl-C", (servers, env) =>
       step("the program, with its own client", async () => {
         const out = await run(process.execPath, ["out/program.js", ...servers], { cwd, env });
         expect("what it wrote and read", JSON.parse(out).read, "concurrent");

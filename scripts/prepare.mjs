@@ -1,6 +1,6 @@
 // Makes the package that `npm install git+https://…` installs: builds `vc`, and writes it into dist/vc with all it needs of this
-// repository. npm runs this in a clone of its own as `prepare`, pnpm as `prepack`.
-import { mkdtempSync, rmSync } from "node:fs";
+// repository, and an entry point for its SDK. npm runs this in a clone of its own as `prepare`, pnpm as `prepack`.
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
@@ -29,5 +29,8 @@ if (isForPackage) {
   const temporary = mkdtempSync(join(tmpdir(), "vclock-pack-"));
   rmSync(join(root, "dist/vc"), { recursive: true, force: true });
   writeStandalone("@vclock/cli", join(root, "dist/vc"), temporary);
+  // The target of an export cannot be in node_modules.
+  for (const file of ["sdk.js", "sdk.d.ts"])
+    writeFileSync(join(root, "dist/vc", file), 'export * from "@vclock/sdk";\n');
   rmSync(temporary, { recursive: true });
 }

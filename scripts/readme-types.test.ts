@@ -39,7 +39,9 @@ it("compile with the settings of tsc --init", () => {
   let count = 0;
   for (const file of documents) {
     for (const { line, code } of readmeBlocks(readFileSync(join(root, file), "utf8"))) {
-      writeFileSync(join(dir, `${file.replaceAll("/", "_")}.${line}.ts`), code);
+      // Only an installation from git has this name. The clean room tries it.
+      const program = code.replace('from "vclock/sdk"', 'from "@vclock/sdk"');
+      writeFileSync(join(dir, `${file.replaceAll("/", "_")}.${line}.ts`), program);
       count += 1;
     }
   }

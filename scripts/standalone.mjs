@@ -1,5 +1,5 @@
 // Packs a published package so that it installs by itself, from a file or from git: the packages of this repository that it needs are
-// in its node_modules. On npm, they are packages of their own.
+// in its node_modules. On npm, they are packages of their own. The adapters are the exception: they use the SDK of the project.
 import {
   cpSync,
   existsSync,
@@ -12,6 +12,9 @@ import {
 import { join } from "node:path";
 
 import { publicPackages, root, runTool } from "./lib.mjs";
+
+/** A program shares clients and errors with these, and npm never merges a bundled copy of the SDK with the program's. */
+const adapters = new Set(["@vclock/keyv", "@vclock/unstorage"]);
 
 /**
  * A package and those of this repository that it needs, directly or not.
@@ -66,6 +69,11 @@ export function writeStandalone(name, target, cache) {
   const [self, ...others] = closureOf(name);
   if (self === undefined) throw new Error(`There is no published package ${name}`);
   const manifest = copyPacked(self, target, cache);
+  if (adapters.has(name)) {
+    const { dependencies, devDependencies: _, peerDependencies, ...rest } = manifest;
+    writeManifest(target, { ...rest, peerDependencies: { ...peerDependencies, ...dependencies } });
+    return manifest.version;
+  }
   const bundled = others.map((other) => {
     const folder = join(target, "node_modules", other.manifest.name);
     const packed = copyPacked(other, folder, cache);

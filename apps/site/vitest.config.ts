@@ -33,6 +33,8 @@ const guideServers = {
 
 export default {
   ...config,
+  // The name of the SDK in an installation from git.
+  resolve: { ...config.resolve, alias: { "vclock/sdk": "@vclock/sdk" } },
   // For `globalSetup`, which vitest runs in an environment of its own.
   environments: { __vitest__: { resolve: config.ssr?.resolve ?? {} } },
   plugins: [...(config.plugins ?? []), guideServers],
