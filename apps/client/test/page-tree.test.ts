@@ -137,6 +137,9 @@ describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => 
       text: "pizza",
       data: { at: new Date(0), id: 2n ** 60n, list: [1, null] },
       special: { $date: "no date" },
+      // In JSON, both have the same digits.
+      double: { atNanos: 1.712_345_678_901e18 },
+      bigint: { atNanos: 1_712_345_678_901_000_000n },
       bytes: Uint8Array.of(0, 255),
     };
     for (const [name, value] of Object.entries(values)) {

@@ -5,9 +5,10 @@
  */
 import { shellWord } from "@vclock/toolkit/text";
 import { readKey, readLines } from "../api/client.js";
-import { lineOf, parseChange } from "./file-line.js";
+import { type Change, isAmbiguous, lineOf, parseChange } from "./file-line.js";
 
 const LENGTH_MAX = 200_000_000;
+const TOO_FAST = "The keys changed too fast. Try again.";
 
 /** The keys do not fit into the page, changed too fast, or did not all arrive. */
 export class ExportError extends Error {}
@@ -44,9 +45,9 @@ export async function exportKeys(
   )) {
     const change = parseChange(text);
     if (change.type === "progress") token = change.token;
-    if (change.type === "gap") throw new ExportError("The keys changed too fast. Try again.");
+    if (change.type === "gap") throw new ExportError(TOO_FAST);
     if (change.type !== "changed") continue;
-    const line = lineOf(change);
+    const line = lineOf(await exact(change));
     length += (line.text?.length ?? 0) - (lines.get(line.key)?.length ?? 0);
     if (length > LENGTH_MAX) throw new ExportError("There is too much data for the page.");
     if (line.text === undefined) lines.delete(line.key);
@@ -61,4 +62,17 @@ export async function exportKeys(
   const header = { vclock: "export", version: 1, prefix, token };
   const counts = { keys: lines.size, conflicts: conflicts.size };
   return [`${JSON.stringify({ ...header, ...counts })}\n`, ...sorted.map(([, text]) => text)];
+}
+
+/** Replaces values that JSON does not show exactly with their stored bytes. */
+async function exact(change: Change): Promise<Change> {
+  if (!change.versions.some(({ value }) => isAmbiguous(value))) return change;
+  const stored = await readKey(change.key, { consistency: "one", isUnmerged: true });
+  const versions = change.versions.map((version) => {
+    const bytes = stored.versions.find(({ dot }) => dot === version.dot)?.value;
+    if (bytes === undefined) throw new ExportError(TOO_FAST);
+    const type = `application/octet-stream; tag=${bytes.tag}`;
+    return Object.assign({}, version, { type, value: bytes.base64 });
+  });
+  return { ...change, versions };
 }

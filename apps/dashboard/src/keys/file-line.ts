@@ -13,6 +13,7 @@ export interface Change {
   readonly token: string;
   readonly key: string;
   readonly versions: readonly {
+    readonly dot: string;
     readonly type: string;
     readonly value: unknown;
     /** How long it stays. Left out if it does not expire. */
@@ -48,6 +49,12 @@ export function parseChange(line: string): Change {
 
 function isRounded(token: string): boolean {
   return /^-?\d{16,}$/.test(token) && String(Number(token)) !== token;
+}
+
+/** Whether a value has a number that may be a double or a 64-bit integer: JSON has the same digits for both. */
+export function isAmbiguous(value: unknown): boolean {
+  if (typeof value === "number") return Math.abs(value) >= 2 ** 53 && Math.abs(value) < 2 ** 64;
+  return typeof value === "object" && value !== null && Object.values(value).some(isAmbiguous);
 }
 
 export function lineOf({ key, versions }: Change): Line {
