@@ -63,7 +63,10 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
   "quote-at-start.tsv": { code: 2, stderr: /line 1: after the quotes of "Fresh"/ },
   "rdbtools-keys-named-key-and-value.json": { code: 2, stderr: /has a key named "key"/ },
   "rdbtools-two-databases.json": { code: 2, stderr: /several databases of Redis/ },
-  "riot-json-long-id.json": { code: 2, stderr: /line 2: .*9007199254740993 would be rounded/ },
+  "riot-json-long-id.json": {
+    code: 2,
+    stderr: /line 2: .*9007199254740993 would be rounded.*\n.*change its "type"/,
+  },
   "title-with-two-cells.csv": { code: 2, stderr: /line 2: this looks like a header/ },
   "wrangler-bulk.json": {
     values: { logo: PNG, session: "abc" },

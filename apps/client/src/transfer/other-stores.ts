@@ -43,7 +43,12 @@ export function redisValue(type: string, value: unknown): Storable {
   if (/^(?:hash|zset|stream)$/i.test(type)) return value as Storable;
   if (!REDIS_JSON.test(type) || typeof value !== "string") return fromFileValue(value);
   const document = parseDocument(value);
-  checkLossless(value);
+  try {
+    checkLossless(value);
+  } catch (error) {
+    const hint = 'To import the document as a string, change its "type" to "string".';
+    throw new UsageError((error as Error).message, hint, { cause: error });
+  }
   return document as Storable;
 }
 
