@@ -16,6 +16,9 @@ const MIB = 2 ** 20;
 /** The store reserves room in pages. */
 const SCALE = await pageScale();
 
+/** For a disk that has room for that reserve, but not for all that a child keeps, which does not grow with the pages. */
+const TIGHT_SCALE = (1 + SCALE) / 2;
+
 /** Small enough for small disks. */
 const SEGMENT_BYTES = `${64 * 1024}`;
 
@@ -47,7 +50,7 @@ describe("without room", { timeout: 60_000 }, () => {
     "refuses batches when a file may not grow, and goes on when it may",
     async () => {
       const directory = freshDirectory();
-      const command = `ulimit -S -f ${2048 * SCALE}; exec "$@"`;
+      const command = `ulimit -S -f ${2048 * TIGHT_SCALE}; exec "$@"`;
       const child = new Child("sh", [
         "-c",
         command,
@@ -75,7 +78,7 @@ describe("without room", { timeout: 60_000 }, () => {
       "-t",
       "tmpfs",
       "-o",
-      `size=${1200 * SCALE}k`,
+      `size=${1200 * TIGHT_SCALE}k`,
       "tmpfs",
       disk,
     ]);

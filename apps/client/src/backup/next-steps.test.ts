@@ -1,7 +1,17 @@
-import { describe, expect, it } from "vitest";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { describe, expect, it, onTestFinished } from "vitest";
 
 import { callOf, DEFAULT_CALL, withFlag } from "../output/call.js";
-import { dataElsewhereNote, nextSteps, nextText, type Restored } from "./next-steps.js";
+import {
+  dataElsewhereNote,
+  nextSteps,
+  nextText,
+  otherMachinesNotes,
+  type Restored,
+} from "./next-steps.js";
 
 const [s1, s2, s3] = [1, 2, 3].map((n) => ({ name: `s${n}`, host: `10.0.0.${n}`, port: 9990 }));
 const data = "/var/lib/vclock";
@@ -76,6 +86,17 @@ describe("after vc restore", () => {
       on: "a",
       commands: ["VC_SERVERS=a=10.0.0.1:1,b=10.0.0.2:1 vc serve --only a --data /var/lib/vclock"],
     });
+  });
+
+  it("the user learns about links and the access file on other machines", () => {
+    const folder = mkdtempSync(join(tmpdir(), "vc-test-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const restored = { server: "s1", data: folder, here: all.slice(0, 1), elsewhere: all.slice(1) };
+    expect(otherMachinesNotes(restored)).toEqual([expect.stringContaining("symbolic link")]);
+    mkdirSync(join(folder, "s1"));
+    writeFileSync(join(folder, "s1/protected"), "");
+    expect(otherMachinesNotes(restored)).toContainEqual(expect.stringContaining("access file"));
+    expect(otherMachinesNotes({ ...restored, here: all, elsewhere: [] })).toEqual([]);
   });
 
   it("the user learns that data of other servers may still exist", () => {

@@ -11,6 +11,7 @@ import { formatOf, TABLE_FORMATS, VALUE_FORMATS } from "./format.js";
 import { Table, textKey } from "./keyspace.js";
 
 const plain: Value = { tag: 0, bytes: Uint8Array.of(7) };
+const large: Value = { tag: 0, bytes: new Uint8Array(5_000) };
 const expiry = { atMs: 100, ttlMs: 10 };
 
 /** A sample of each kind, its number, and the bytes that every release with that number reads. */
@@ -47,12 +48,13 @@ it.each(Object.entries(SAMPLES))("a stored %s has its bytes and its number", (ty
   expect(storedValue.interpret(value)?.type).toBe(type);
   expect(Buffer.from(value.bytes).toString("hex")).toBe(hex);
   for (const table of [Table.containers, Table.stage])
-    for (const record of [containerOf(value), containerOf(plain, value, plain)])
+    for (const record of [containerOf(value), containerOf(plain, value, large)])
       expect(formatOf(textKey(table, "key"), record)).toBe(format);
 });
 
 it("clients' values, and bytes that are no container, have format 1", () => {
   const key = textKey(Table.containers, "key");
+  expect(formatOf(key, containerOf(large))).toBe(1);
   fc.assert(
     fc.property(fc.constantFrom(0, 1, 255), fc.uint8Array(), (tag, bytes) => {
       expect(formatOf(key, containerOf({ tag, bytes }))).toBe(1);

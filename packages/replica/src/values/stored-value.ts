@@ -78,9 +78,12 @@ function read(value: Value): Interpreted | undefined {
   return { type: "part", expiry, part: { sum: number, recent } };
 }
 
-/** Whether an encoded container can have a value that servers interpret. Much faster than decoding it. */
+/** To search a longer container takes more time than to decode it. */
+const SEARCH_BYTES_MAX = 1_024;
+
+/** Whether an encoded container can have a value that servers interpret. */
 export function mayInterpret(record: Uint8Array): boolean {
-  return record.includes(TAG);
+  return record.length > SEARCH_BYTES_MAX || record.includes(TAG);
 }
 
 /** Whether values with this tag can expire. */
