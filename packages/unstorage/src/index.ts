@@ -5,7 +5,6 @@
  */
 import {
   connect,
-  InvalidOptionError,
   remove,
   type Client,
   type ClientOptions,
@@ -17,7 +16,7 @@ import type { Driver } from "unstorage";
 
 /** The options of `connect`, and where the items are. */
 export interface VclockDriverOptions extends ClientOptions {
-  /** Comes before all keys, with a colon. Without it, the driver has all keys of the cluster, and `clear` fails. */
+  /** Comes before all keys, with a colon. By default, the driver has all keys of the cluster, and `clear` deletes them. */
   readonly base?: string | undefined;
   /** After so many seconds, the servers delete an item that was written without a `ttl` of its own. By default, it stays. */
   readonly ttl?: number | undefined;
@@ -93,14 +92,6 @@ export default function vclockDriver(
     removeItem: async (key) => void (await (await open()).delete(prefix + key)),
     getKeys,
     clear: async (base) => {
-      if (below(base) === "") {
-        throw new InvalidOptionError(
-          "Without a base, clear would delete every key of the cluster",
-          {
-            hint: "Give the driver a `base`, or remove the items one by one.",
-          },
-        );
-      }
       const client = await open();
       const deletes: [string, typeof remove][] = [];
       for await (const { key } of client.keys(below(base))) {

@@ -81,11 +81,11 @@ it("takes a base for a whole segment, and clears more keys than fit in a request
   expect(await storage.getKeys()).toEqual(["bc"]);
 });
 
-it("refuses to clear the whole cluster", async () => {
+it("without a base, clears every key of the cluster", async () => {
   await client.update("of another program", 1);
   const whole = createStorage({ driver: vclockDriver({ client }) });
-  await expect(whole.clear()).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
-  expect(await client.get("of another program")).toBe(1);
+  await whole.clear();
+  expect(await client.get("of another program")).toBeUndefined();
 });
 
 it("reads and writes several items", async () => {
