@@ -93,7 +93,7 @@ export class Replica {
     this.#operations = operations;
     const sources = new PullSources(core, members, this.#damage);
     this.#sources = sources;
-    this.#transfer = new Transfer({ core, retiredIds, operations, sources });
+    this.#transfer = new Transfer({ core, members, retiredIds, operations, sources });
     this.#pullAnswers = new PullAnswers(core);
     const status = (): ServerStatus => this.status(core.nowMs);
     const parts = { core, members, retiredIds, confirmation, fullDisk, operations };
@@ -319,6 +319,8 @@ export class Replica {
     this.#requests.onStoreIdle();
     return this.#fullDisk.nextBatch(() => {
       if (!this.#transfer.onStoreIdle()) this.#deleteCollector.onStoreIdle();
+      // The transfer may have begun to drop versions.
+      this.#updatePhase();
       this.#requests.expiries.onStoreIdle();
     });
   }
@@ -333,6 +335,9 @@ export class Replica {
       this.#confirmation.wakeAtMs(),
       state.batchIsOut || this.#fullDisk.isResting ? never : this.#requests.expiries.wakeAtMs(),
       (this.#requests.waitsForIdleStore || this.#pullAnswers.wantsIdleStore) && !state.batchIsOut
+        ? nowMs
+        : never,
+      this.#transfer.wantsIdleStore && !state.batchIsOut && !this.#fullDisk.isResting
         ? nowMs
         : never,
       this.#requests.rounds.wakeAtMs(),

@@ -24,6 +24,8 @@ const EXPECTED = [
   "crash, batch torn",
   "crash while a stage is applied",
   "disk full",
+  "small disk",
+  "making room to catch up: other servers answer meanwhile",
   "disk lost",
   "old disk restored",
   "disk cloned",

@@ -15,6 +15,11 @@ export interface SimulationOptions {
    * 300, or none if `actions` is given or the system does not declare `dataTypes`.
    */
   readonly mixedActions?: number;
+  /**
+   * Whether one server has a small disk, which clients fill and empty in turns. Default: for the real replica with every tenth seed, unless
+   * `actions` is given.
+   */
+  readonly smallDisk?: boolean;
   /** Whether to simulate sites, whose workers have logs between them, instead of a cluster of servers. */
   readonly sites?: boolean;
   /** Whether to keep a trace, which costs more than the simulation itself. */

@@ -8,6 +8,7 @@
  */
 import { checkAgreement, checkQuiescence } from "./checks/quiescence.js";
 import { Safety } from "./checks/safety.js";
+import { checkSmallDisks } from "./checks/small-disk.js";
 import { SimulatedCluster } from "./cluster/cluster.js";
 import { heal, outlast, settle } from "./cluster/heal.js";
 import { perform } from "./cluster/perform.js";
@@ -18,6 +19,7 @@ import type { SimulationOptions, SimulationResult } from "./result.js";
 import type { Schedule } from "./schedule/action.js";
 import { Generator } from "./schedule/generator.js";
 import { keysOf } from "./schedule/names.js";
+import { smallDiskActions, smallDiskSetup } from "./schedule/small-disk.js";
 import { drawSwarm } from "./schedule/swarm.js";
 import { hasDataTypes, REPLICA } from "./system.js";
 import { replaySites, simulateSites } from "./sites/run.js";
@@ -42,6 +44,14 @@ export function simulate(seed: bigint, options: SimulationOptions = {}): Simulat
   if (sites) return simulateSites(seed, { plain, mixed: mixedActions }, options);
   const random = new Random(seed);
   const swarm = drawSwarm(random);
+  const isUsual = options.actions === undefined && system.open === REPLICA.open;
+  if (options.smallDisk ?? (isUsual && seed % 10n === 9n)) {
+    const setup = smallDiskSetup(swarm.setup);
+    return run({ seed, setup }, options, (cluster) => {
+      const next = smallDiskActions(random, { ...swarm, setup }, cluster);
+      return (index) => (index < plain + mixedActions ? next(index, index >= plain) : undefined);
+    });
+  }
   return run({ seed, setup: swarm.setup }, options, (cluster) => {
     const generator = new Generator(random, swarm, cluster);
     return (index) => (index < plain + mixedActions ? generator.next(index >= plain) : undefined);
@@ -71,7 +81,10 @@ function run(
       return source(cluster);
     },
     perform: (action) => perform(cluster, action),
-    heal: () => heal(cluster),
+    heal: () => {
+      checkSmallDisks(cluster);
+      return heal(cluster);
+    },
     finish: () => {
       outlast(cluster, LEASE);
       readFinally(cluster);

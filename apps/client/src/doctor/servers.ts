@@ -57,7 +57,9 @@ function checkUp(server: ServerAddress, { status, site }: Up): Finding[] {
         "store",
         "problem",
         "has a full disk and rejects updates.",
-        "Free space on that disk. The server then accepts updates again, without a restart.",
+        isWorker(status)
+          ? "Free space on that disk. The server then accepts updates again, without a restart."
+          : "Free space on that disk, or delete keys. The server then catches up and accepts updates again, without a restart. If it does not, its log says why.",
       ),
     );
   }
@@ -115,7 +117,9 @@ function phase(server: ServerAddress, status: Up["status"], site: Up["site"]): F
     transfer === undefined
       ? isWorker(status)
         ? "It reads the logs of the site first."
-        : "It waits until enough other servers are up."
+        : phase === "applying"
+          ? "It installs what it has received, or makes room for it on a full disk."
+          : "It waits until enough other servers are up."
       : `Received from ${transfer.source} so far: ${count(transfer.keysReceived, "key")}, ${byteCount(transfer.bytesReceived)}.`;
   return finding("server", "warning", `at ${at} is ${phase} and not ready yet.`, progress);
 }

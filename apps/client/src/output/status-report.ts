@@ -215,6 +215,12 @@ function notes(
         `${name} is catching up from ${source}: ${count(keysReceived, "key")}, ${byteCount(bytesReceived)} so far.`,
       );
     }
+    if (status.storeFull) {
+      const advice = commandLine(call, "doctor");
+      notes.push(
+        `${err.yellow(`The disk of ${name} is full.`)} To see what to do:  ${err.bold(advice)}`,
+      );
+    }
     const actual = isWorker(status) ? status.name : serverOfNode(status.node);
     if (status.node !== "" && actual !== name) {
       notes.push(err.yellow(`The server at the address of ${name} is ${actual}.`));

@@ -17,6 +17,8 @@ import type { MergeRule, MergeRules } from "../values/merge-rules.js";
 
 /** The layout of the records in the table `meta`. A newer one is rejected. `format.ts` numbers the kinds of data. */
 export const FORMAT = 1;
+/** The format of a cut with an awaited clock. A release that ignored that clock would serve incomplete containers. */
+const AWAITING_FORMAT = 2;
 
 /** The part of a replica's state that changes with every operation. */
 export interface Cut {
@@ -33,6 +35,8 @@ export interface Cut {
   readonly merged: number;
   /** The rules that `merged` is counted by. */
   readonly mergeRules: MergeRules;
+  /** The awaited clock: until `clock` covers it, the containers may lack versions that are superseded at it. */
+  readonly awaited?: VersionVector | undefined;
 }
 
 export const EMPTY_CUT: Cut = {
@@ -126,7 +130,7 @@ function carried(plain: Plain | undefined): CarriedVersion[] {
 
 export function encodeCut(cut: Cut): Uint8Array {
   return pack([
-    FORMAT,
+    cut.awaited === undefined ? FORMAT : AWAITING_FORMAT,
     flat(cut.clock),
     flat(cut.runs),
     flat(cut.floor),
@@ -135,16 +139,17 @@ export function encodeCut(cut: Cut): Uint8Array {
     cut.deletes,
     cut.merged,
     flat(Object.entries(cut.mergeRules)),
+    ...(cut.awaited === undefined ? [] : [flat(cut.awaited)]),
   ]);
 }
 
 export function decodeCut(bytes: Uint8Array): Cut {
   // Earlier releases have no merge rules.
-  const [format, clock, runs, floor, keys, conflicts, deletes, merged = 0, rules = []] = list(
-    read(bytes),
-  );
-  checkFormat(format);
+  const [format, clock, runs, floor, keys, conflicts, deletes, merged = 0, rules = [], awaited] =
+    list(read(bytes));
+  if (format !== AWAITING_FORMAT) checkFormat(format);
   return {
+    ...(format === AWAITING_FORMAT && { awaited: clockFromPlain(awaited) }),
     clock: clockFromPlain(clock),
     runs: new Map(pairs(runs).map(([node, run]) => [id(node), text(run)])),
     floor: clockFromPlain(floor),

@@ -229,6 +229,8 @@ export class State {
       runs: mergeBoots(this.open, clock, runs),
       floor: this.open.floor.merge(floor),
     });
+    const { awaited } = this.open;
+    if (awaited !== undefined && joined.dominates(awaited)) this.updateCut({ awaited: undefined });
   }
 
   /** Remembers a delete, until {@link forgetDelete}. */

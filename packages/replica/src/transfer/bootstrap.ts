@@ -148,14 +148,14 @@ function packed(containers: readonly CarriedContainer[]): PackedContainers {
 }
 
 /** Removes a part of what an abandoned bootstrap transfer left. Called while no batch is out. @returns whether that was all. */
-export function clearBootstrap({ state, store, tuning }: Core): boolean {
+export function clearBootstrap({ state, store }: Core, keysMax: number): boolean {
   if (store.get(MARK_KEY) === undefined) return true;
   // What is still to be written is not in the store yet, where this looks.
   if (state.isChanged) return false;
   const keys: Uint8Array[] = [];
   for (const table of [Table.containers, Table.versions, Table.deletes, Table.expiries]) {
     for (const [storeKey] of store.range(tableRange(table))) {
-      if (keys.length >= tuning.applyKeysMax) break;
+      if (keys.length >= keysMax) break;
       keys.push(Uint8Array.from(storeKey));
     }
   }

@@ -40,7 +40,7 @@ export class PullSources {
     if (!hasServed && !durable.clock.dominates(open.clock)) return undefined;
     const source = hasServed ? this.#leader() : this.#unconsulted();
     if (source !== undefined) return [source, durable.clock];
-    return hasServed ? this.#damage.source() : undefined;
+    return hasServed && open.awaited === undefined ? this.#damage.source() : undefined;
   }
 
   /** When `next` may find a source that it does not find yet. */
@@ -85,8 +85,8 @@ export class PullSources {
   #leader(): Member | undefined {
     const { nowMs, tuning, state } = this.#core;
     return this.#members.others.find((member) => {
-      const { lead, pullNotBeforeMs } = member;
-      if (lead === undefined || nowMs < pullNotBeforeMs) return false;
+      const { lead } = member;
+      if (lead === undefined || !this.#mayAsk(member)) return false;
       if (nowMs - lead.sinceMs < tuning.graceMs || !this.#members.isServing(member)) return false;
       return !state.open.clock.dominates(lead.clock);
     });
@@ -95,6 +95,13 @@ export class PullSources {
   #unconsulted(): Member | undefined {
     return this.#members
       .serving()
-      .find((member) => !this.#isConsulted(member) && this.#core.nowMs >= member.pullNotBeforeMs);
+      .find((member) => !this.#isConsulted(member) && this.#mayAsk(member));
+  }
+
+  #mayAsk(member: Member): boolean {
+    const { nowMs, state } = this.#core;
+    const { awaited } = state.open;
+    if (awaited !== undefined && !this.#members.has(member).dominates(awaited)) return false;
+    return nowMs >= member.pullNotBeforeMs;
   }
 }

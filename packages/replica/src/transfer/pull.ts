@@ -82,6 +82,11 @@ export class Pull {
     };
   }
 
+  /** Where the next reply begins, until that reply is {@link kept}. */
+  get cursor(): PullCursor | undefined {
+    return this.#cursor;
+  }
+
   /** When the question that is out is repeated or given up. */
   get wakeAtMs(): number | undefined {
     return this.#question?.untilMs;

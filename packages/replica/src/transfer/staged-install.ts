@@ -34,11 +34,11 @@ interface Incoming {
  *
  * @returns whether that was the last part
  */
-export function installPart(core: Core, staging: StagingArea): boolean {
+export function installPart(core: Core, staging: StagingArea, keysMax: number): boolean {
   const mark = staging.mark();
   assert(mark !== undefined, () => "no staging area is whole");
   const { state } = core;
-  const incoming = nextKeys(core, mark);
+  const incoming = nextKeys(core, mark, keysMax);
   for (const { key, versions } of incoming) {
     tellConflict(core, key, ...state.mergeContainer(key, versions, mark.source.clock));
     staging.removeContainer(key);
@@ -48,19 +48,22 @@ export function installPart(core: Core, staging: StagingArea): boolean {
     staging.setMark({ ...mark, doneUntil: last.key });
     return false;
   }
-  if (rememberDeletes(core, staging)) return false;
+  if (rememberDeletes(core, staging, keysMax)) return false;
   state.join(mark.source);
   staging.setMark(undefined);
   return true;
 }
 
 /** The next keys in order: those staged and, when the source listed every key, those that are only here. */
-function nextKeys(core: Core, { source, doneUntil }: InstallMark): Incoming[] {
-  const { store } = core;
-  const staged = take(core, store.range(tableRange(Table.stage)), decodeCarried);
+function nextKeys(
+  { store }: Core,
+  { source, doneUntil }: InstallMark,
+  keysMax: number,
+): Incoming[] {
+  const staged = take(keysMax, store.range(tableRange(Table.stage)), decodeCarried);
   if (!source.everyKey) return staged.found;
   const here = soundRange(store, rangeAfter(Table.containers, doneUntil));
-  const local = take(core, here, () => []);
+  const local = take(keysMax, here, () => []);
   const stagedKeys = new Set(staged.found.map(({ key }) => key));
   const absent = local.found.filter(({ key }) => !stagedKeys.has(key));
   const order = (a: Incoming, b: Incoming): number =>
@@ -76,13 +79,13 @@ function nextKeys(core: Core, { source, doneUntil }: InstallMark): Incoming[] {
 }
 
 function take<Value>(
-  core: Core,
+  keysMax: number,
   pairs: Iterable<readonly [storeKey: Uint8Array, value: Value]>,
   versions: (value: Value) => CarriedVersion[],
 ): { found: Incoming[]; cutAfter: Incoming | undefined } {
   const found: Incoming[] = [];
   for (const [storeKey, value] of pairs) {
-    if (found.length >= core.tuning.applyKeysMax) return { found, cutAfter: found.at(-1) };
+    if (found.length >= keysMax) return { found, cutAfter: found.at(-1) };
     found.push({
       storeKey: Uint8Array.from(storeKey),
       key: textOfKey(storeKey),
@@ -93,11 +96,10 @@ function take<Value>(
 }
 
 /** @returns whether there were any. */
-function rememberDeletes(core: Core, staging: StagingArea): boolean {
-  const { store, state, tuning } = core;
+function rememberDeletes({ store, state }: Core, staging: StagingArea, keysMax: number): boolean {
   const staged: { dot: Dot; key: string }[] = [];
   for (const [storeKey, value] of store.range(tableRange(Table.stageDeletes))) {
-    if (staged.length >= tuning.applyKeysMax) break;
+    if (staged.length >= keysMax) break;
     const dot = { node: nodeOfDotKey(storeKey), counter: counterOfDotKey(storeKey) };
     staged.push({ dot, key: fromUtf8(value) });
   }

@@ -55,11 +55,16 @@ export class StagingArea {
     this.#core.state.putRaw(deleteName(dot), dotKey(Table.stageDeletes, dot), undefined);
   }
 
+  /** Whether the key is staged on disk. */
+  has(key: string): boolean {
+    return this.#core.store.get(textKey(Table.stage, key)) !== undefined;
+  }
+
   /** Removes a part of what is left in it. Called while no batch is out. @returns whether there is nothing. */
-  clear(): boolean {
+  clear(keysMax: number): boolean {
     // What is still to be written is not in the store yet, where this looks.
     if (this.#core.state.batch.raw.hasNamed) return false;
-    const keys = this.#firstKeys(this.#core.tuning.applyKeysMax);
+    const keys = this.#firstKeys(keysMax);
     for (const storeKey of keys) {
       if (storeKey[0] === Table.stage) this.removeContainer(textOfKey(storeKey));
       else this.removeDelete({ node: nodeOfDotKey(storeKey), counter: counterOfDotKey(storeKey) });

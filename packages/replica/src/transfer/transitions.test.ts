@@ -14,7 +14,7 @@ const inCode = Object.entries(TRANSITIONS).flatMap(([from, events]) =>
 );
 
 it("are the transitions of the table", () => {
-  const [head = [], , ...rows] = tableAfter("A transfer has six states.");
+  const [head = [], , ...rows] = tableAfter("A transfer has eight states.");
   const inTable = rows.flatMap(([from, ...cells]) =>
     cells.flatMap((cell, i) => names(cell).map((to) => `${from} ${head[i + 1]} ${to}`)),
   );

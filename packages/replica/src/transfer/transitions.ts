@@ -8,6 +8,8 @@ export type TransferState =
   | "pulling"
   | "staging"
   | "bootstrapping"
+  | "comparing"
+  | "dropping"
   | "installing"
   | "cleaning";
 
@@ -24,7 +26,7 @@ type Next = readonly TransferState[];
 
 export const TRANSITIONS: Record<TransferState, Record<TransferEvent, Next>> = {
   idle: {
-    begin: ["pulling"],
+    begin: ["pulling", "comparing"],
     part: [],
     whole: [],
     abandon: [],
@@ -59,11 +61,29 @@ export const TRANSITIONS: Record<TransferState, Record<TransferEvent, Next>> = {
     installed: [],
     cleaned: [],
   },
+  comparing: {
+    begin: [],
+    part: ["comparing"],
+    whole: ["dropping", "installing"],
+    abandon: ["cleaning"],
+    storeFull: ["comparing", "cleaning"],
+    installed: [],
+    cleaned: [],
+  },
+  dropping: {
+    begin: [],
+    part: [],
+    whole: [],
+    abandon: ["idle"],
+    storeFull: ["dropping", "cleaning"],
+    installed: [],
+    cleaned: ["idle"],
+  },
   installing: {
     begin: [],
     part: [],
     whole: [],
-    abandon: [],
+    abandon: ["cleaning"],
     storeFull: ["installing", "cleaning"],
     installed: ["idle"],
     cleaned: [],
@@ -73,7 +93,7 @@ export const TRANSITIONS: Record<TransferState, Record<TransferEvent, Next>> = {
     part: [],
     whole: [],
     abandon: [],
-    storeFull: ["cleaning"],
+    storeFull: ["cleaning", "installing"],
     installed: [],
     cleaned: ["idle"],
   },

@@ -37,8 +37,24 @@ export function checkContent(
       `${label} has ${formatDot(open.dot)} at ${clock.toString()}, but not what it depends on, ${open.deps.toString()}`,
     );
   }
+  if (cut.awaited !== undefined) return checkNothingLiveDropped(model, keys, label, held);
   for (const key of keys) checkShown(model, label, key, held.containers.get(key) ?? [], clock);
   checkDeletes(model, label, held);
+}
+
+/** A server that makes room may lack only those versions of its cut that are superseded at the awaited clock. */
+function checkNothingLiveDropped(
+  model: CausalModel,
+  keys: Iterable<string>,
+  label: string,
+  { containers, cut: { clock, awaited = clock } }: Inspection,
+): void {
+  for (const key of keys) {
+    const here = new Set(containers.get(key)?.map(({ dot }) => formatDot(dot)));
+    for (const { dot } of model.live(key, awaited.merge(clock)))
+      if (clock.covers(dot) && !here.has(formatDot(dot)))
+        throw new Violation("R-4", `${label} dropped ${formatDot(dot)}, which is not superseded`);
+  }
 }
 
 function checkIndex(

@@ -19,6 +19,7 @@ import { checkGroups } from "./groups.js";
 import { Knowledge } from "./knowledge.js";
 import { checkMessage } from "./messages.js";
 import { checkReply } from "./replies.js";
+import { checkAwaited } from "./small-disk.js";
 
 export class Safety extends Knowledge implements Watch {
   /** Per node, the newest dot acknowledged at `quorum` or `all`. */
@@ -127,6 +128,7 @@ export class Safety extends Knowledge implements Watch {
     this.everDurable.set(name, (this.everDurable.get(name) ?? VersionVector.empty).merge(clock));
     checkDisk(this, instance);
     checkGroups(this, instance);
+    checkAwaited(this, instance);
     this.#duties.durable(instance);
   }
 

@@ -18,6 +18,7 @@ import { keysOf, serversOf } from "../schedule/names.js";
 import type { System } from "../system.js";
 import type { TraceEntry } from "../trace.js";
 import { guard, Violation } from "../violation.js";
+import { hasRoom } from "./capacity.js";
 import { Clients } from "./clients.js";
 import { describeEvent, describeMessage, describeReply, describeRequest } from "./describe.js";
 import { DiskHistory } from "./disk-history.js";
@@ -148,6 +149,7 @@ export class SimulatedCluster {
 
   replaceDisk(instance: Instance, disk: SimulatedDisk): void {
     instance.disk = disk;
+    instance.capacityBytes = undefined;
     instance.renewed = undefined;
     this.#watch?.diskReplaced(instance);
   }
@@ -190,7 +192,7 @@ export class SimulatedCluster {
   crash(label: string, batch: "lost" | "kept" | "torn", kept: readonly RequestInput[] = []): void {
     const instance = this.instances.get(label);
     if (instance === undefined || !instance.isRunning) return;
-    if (instance.batch !== undefined && batch === "kept") {
+    if (instance.batch !== undefined && batch === "kept" && hasRoom(instance, instance.batch)) {
       instance.disk.commit(instance.batch);
       this.#watch?.durable(instance);
     } else if (instance.batch !== undefined && batch === "torn") instance.disk.tear(instance.batch);
@@ -250,11 +252,15 @@ export class SimulatedCluster {
     this.input(instance, { type: "message", peer: nameOfLabel(from), message });
   }
 
-  /** The batch of a server becomes durable. */
+  /** The batch of a server becomes durable, if its disk has room. */
   commit(label: string): boolean {
     const instance = this.instances.get(label);
     const batch = instance?.batch;
     if (instance === undefined || batch === undefined) return false;
+    if (!hasRoom(instance, batch)) {
+      this.refuse(instance);
+      return true;
+    }
     instance.disk.commit(batch);
     instance.batch = undefined;
     this.#note("durable", instance, () => `${batch.puts.length + batch.deletes.length} pairs`);

@@ -16,6 +16,8 @@ export class Instance {
   process: Process | undefined;
   /** On its way to the disk. */
   batch: Batch | undefined;
+  /** The room of its disk; see `capacity.ts`. */
+  capacityBytes: number | undefined;
   /** The boot id. */
   run = "";
   wakeAtMs = 0;

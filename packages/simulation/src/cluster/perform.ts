@@ -1,5 +1,6 @@
 /** Carries out the actions of a schedule. An action that is impossible in the present state does nothing. */
 import type { Action, ActionType, ClientAction, SiteAction } from "../schedule/action.js";
+import { dataBytes } from "./capacity.js";
 import type { SimulatedCluster } from "./cluster.js";
 import { describeRequest } from "./describe.js";
 import { canLoseDisk, cloneDisk, restoreDisk, spendLoss } from "./disk-faults.js";
@@ -57,6 +58,11 @@ const HANDLERS: Handlers = {
     if (instance?.batch === undefined) return;
     cluster.journal.fault("disk full", instance);
     cluster.refuse(instance);
+  },
+  limit: (cluster, { bytes }, instance) => {
+    if (instance === undefined) return;
+    cluster.journal.fault("small disk", instance, `${bytes} bytes free`);
+    instance.capacityBytes = dataBytes(instance.disk) + bytes;
   },
   pass: (cluster, { ms }) => cluster.pass(ms),
   jump: (cluster, { ms }, instance) => {

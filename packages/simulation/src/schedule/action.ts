@@ -78,6 +78,8 @@ export type Action =
   | { readonly type: "commit"; readonly server: string }
   /** The disk has no room for the batch. */
   | { readonly type: "refuse"; readonly server: string }
+  /** From now on, the disk has room for only so many bytes more than it holds. */
+  | { readonly type: "limit"; readonly server: string; readonly bytes: number }
   /** Time passes. */
   | { readonly type: "pass"; readonly ms: number }
   /** One server's clock jumps ahead, as after a suspended machine wakes. */

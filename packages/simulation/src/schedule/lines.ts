@@ -50,6 +50,7 @@ const LAYOUTS = {
   lose: { ...LINK, at: AT },
   commit: { server: SERVER },
   refuse: { server: SERVER },
+  limit: { server: SERVER, bytes: place(wholeNumber("bytes, a whole number")) },
   pass: { ms: MS },
   jump: { server: SERVER, ms: MS },
   connect: PAIR,

@@ -21,6 +21,7 @@ const GROUPS: readonly (readonly ActionType[])[] = [
   ["trim"],
   ["repeat"],
   ["refuse"],
+  ["limit"],
   ["jump"],
   ["crash"],
   ["start"],

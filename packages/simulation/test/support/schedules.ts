@@ -50,6 +50,7 @@ const PARTS = {
   lose: { ...link, at },
   commit: { server },
   refuse: { server },
+  limit: { server, bytes: fc.nat() },
   pass: { ms },
   jump: { server, ms },
   connect: pair,
