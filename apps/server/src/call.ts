@@ -14,7 +14,7 @@ import { helloOf, judgeAnswer, type PeerIdentity, type Self } from "./handshake.
 import type { Limits } from "./limits.js";
 import { formatAddress, type Member } from "./options.js";
 import { Announcement } from "./trust/announcement.js";
-import { plainReason } from "./trust/tls.js";
+import { plainReason } from "./trust/certificate-fault.js";
 import type { Trust, Trusted } from "./trust/trust.js";
 
 export interface Dialled {

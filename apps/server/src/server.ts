@@ -163,6 +163,7 @@ export class Server {
 
   async #start(): Promise<void> {
     try {
+      await this.#trust.certificates?.verify();
       await this.#wallClocks.start(() => this.#currentStatus()?.peers ?? []);
       this.#life = await beginLife(this.#settings, this.#edge);
       this.port = await this.#listener.listen(this.#settings.listen);

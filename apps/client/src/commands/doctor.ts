@@ -7,7 +7,7 @@ import type { ServerAddress } from "../cluster/address.js";
 import { isOnThisMachine } from "../cluster/locality.js";
 import type { Settings } from "../cluster/settings.js";
 import { VcCommand } from "../command.js";
-import { checkShownCertificates } from "../doctor/certificates.js";
+import { checkServerCertificates, checkShownCertificates } from "../doctor/certificates.js";
 import { checkCluster } from "../doctor/cluster.js";
 import { checkConfiguration, checkFormerNames } from "../doctor/configuration.js";
 import { checkDataFolder } from "../doctor/data-folder.js";
@@ -122,6 +122,7 @@ export default class Doctor extends VcCommand {
         ...(security.tls === undefined
           ? []
           : await checkShownCertificates(servers, nowMs, security.tls)),
+        ...(await checkServerCertificates(security, servers, isSite)),
         ...shown.flatMap((page) => page.findings),
         ...(isSite
           ? checkSites(state, listed, { ...this.ui.view.call, workers })

@@ -1,15 +1,17 @@
 /**
- * When certificates expire: those in files, and those that servers show.
+ * Checks certificates: when they expire, in files and as servers show them, and whether servers can connect with them.
  */
-import type { X509Certificate } from "node:crypto";
+import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import { connect } from "node:tls";
 
 import { count } from "@vclock/toolkit/text";
 
 import type { ServerAddress } from "../cluster/address.js";
+import { readTls, type TlsContents } from "../cluster/credentials.js";
 import { AFTER_RENEWAL, howToRenew } from "../cluster/new-certificates.js";
-import type { TlsSettings } from "../cluster/security.js";
+import { fileOf, type Security, type TlsSettings } from "../cluster/security.js";
+import { ConfigError } from "../errors.js";
 import { findingsOf, type Finding } from "./finding.js";
 
 const DAY_MS = 86_400_000;
@@ -35,6 +37,47 @@ export function checkExpiry(
   if (days >= SOON_DAYS) return finding("certificate", "ok", `${who} is valid until ${day}`);
   const message = `${who} expires on ${day}, in ${count(days, "day")}.`;
   return finding("certificate", "warning", message, renew);
+}
+
+/** Checks the servers' files on this machine as a server does when it starts. Workers of a site do not connect to each other. */
+export async function checkServerCertificates(
+  security: Security,
+  servers: readonly ServerAddress[],
+  isSite: boolean,
+): Promise<Finding[]> {
+  const { tls, clusterSecretFile, allowUnprotected } = security;
+  if (tls?.cert === undefined) return [];
+  const findings: Finding[] = [];
+  for (const { name } of servers) {
+    const path = fileOf(tls.cert, name);
+    let pems: TlsContents;
+    try {
+      pems = readTls(tls, name);
+    } catch (error) {
+      // The files of other servers are on their machines.
+      if (error instanceof ConfigError) continue;
+      throw error;
+    }
+    const { cert = "", key = "", ca } = pems;
+    // Without {name} in its path, the certificate may be that of a client or of another server.
+    const isOwn = new X509Certificate(cert).checkHost(name, { subject: "always" }) !== undefined;
+    if (path === fileOf(tls.cert) && !isOwn) continue;
+    const { certificateFault } = await import("@vclock/server/tls");
+    const members = isSite ? [name] : servers.map((each) => each.name);
+    const provesName = clusterSecretFile === undefined && !isSite;
+    const use = { name, members, provesName, allowUnprotected };
+    const fault = await certificateFault({ cert, key, ...(ca !== undefined && { ca }) }, use);
+    if (fault !== undefined)
+      findings.push(
+        findingsOf("servers", name)(
+          "certificate",
+          fault.isFatal ? "problem" : "warning",
+          `cannot use ${path} for every connection.`,
+          `${fault.message}.`,
+        ),
+      );
+  }
+  return findings;
 }
 
 /** Looks at the certificate that each server shows, also if an unknown authority has signed it. */

@@ -11,6 +11,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { howToRenew } from "../cluster/new-certificates.js";
 import { resolveSettings, type ClusterFlags } from "../cluster/settings.js";
 import type { ServerProtection } from "./ask-page.js";
+import { checkServerCertificates } from "./certificates.js";
 import type { Finding } from "./finding.js";
 import { checkProtection } from "./protection.js";
 import { checkSecurityFiles } from "./security-files.js";
@@ -29,6 +30,9 @@ beforeAll(async () => {
   });
   write("s1.crt", cert);
   write("s1.key", key);
+  const client = await issueCertificate(authority, { name: "s2", role: "client", days: 100 });
+  write("s2.crt", client.cert);
+  write("s2.key", client.key);
 });
 afterAll(() => rmSync(dir, { recursive: true }));
 
@@ -65,6 +69,18 @@ it("certificates: warns 30 days before they expire", async () => {
   expect(await complaints(flags, { inDays: 101 })).toEqual([
     expect.stringMatching(/^problem: s1\.crt expired on /),
   ]);
+});
+
+it("certificates: tests those of servers as a server does, and leaves a client's alone", async () => {
+  const servers = ["s1", "s2", "s3"].map((name) => ({ name, host: "localhost", port: 1 }));
+  const check = (file: string, listed = servers): Promise<Finding[]> => {
+    const flags = { "tls-cert": `${file}.crt`, "tls-key": `${file}.key`, "tls-ca": "ca.crt" };
+    return checkServerCertificates(resolveSettings(flags, {}, dir).security, listed, false);
+  };
+  expect(await check("{name}")).toMatchObject([
+    { verdict: "problem", server: "s2", hint: expect.stringContaining("serverAuth") },
+  ]);
+  expect(await check("s2", servers.slice(0, 1))).toEqual([]);
 });
 
 it.skipIf(process.platform === "win32")("files with secrets that all users can read", async () => {

@@ -11,7 +11,8 @@ import { messageOf } from "../errors.js";
 import type { Log } from "../log.js";
 import type { Address } from "../options.js";
 import { listenAt } from "./listen-at.js";
-import { plainReason, type Certificates } from "./tls.js";
+import { plainReason } from "./certificate-fault.js";
+import type { Certificates } from "./tls.js";
 import type { Trust } from "./trust.js";
 
 export interface FrontDoorOptions {

@@ -3,6 +3,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { isIP, type Socket } from "node:net";
 import {
   checkServerIdentity,
+  createSecureContext,
   TLSSocket,
   type ConnectionOptions,
   type PeerCertificate,
@@ -12,40 +13,41 @@ import { decodeFile } from "@vclock/trace";
 import { messageOf } from "../errors.js";
 import type { Log } from "../log.js";
 import type { Member, TlsFiles } from "../options.js";
+import {
+  certificateFault,
+  type CertificateUse,
+  isForMember,
+  OLDEST,
+  plainReason,
+  type TlsPems,
+} from "./certificate-fault.js";
 import { WatchedFiles } from "./watched-files.js";
 
-/** All in PEM format. */
-interface Pems {
-  readonly cert: string;
-  readonly key: string;
-  /** The authorities that may have signed others' certificates. Without it, those that Node knows. */
-  readonly ca?: string;
-}
-
-const OLDEST = { minVersion: "TLSv1.2" } as const;
-/** The purpose "server" in a certificate. */
-const SERVER_PURPOSE = "1.3.6.1.5.5.7.3.1";
-
 export class Certificates {
-  readonly #files: WatchedFiles<Pems>;
+  readonly #files: WatchedFiles<TlsPems>;
   /** Parsing takes longer than answering a request. */
   #parsed: { readonly pem: string; readonly own: X509Certificate } | undefined;
 
-  /**
-   * @param provenName set if other servers recognise this one by its certificate, which then must be for this name
-   * @throws InvalidOptionsError if a file is missing or invalid
-   */
-  constructor({ cert, key, ca }: TlsFiles, log: Log, provenName?: string) {
+  /** @throws InvalidOptionsError if a file is missing or invalid */
+  constructor({ cert, key, ca }: TlsFiles, log: Log, use: CertificateUse) {
     this.#files = new WatchedFiles({
       what: "the TLS certificates",
       paths: [cert, key, ...(ca === undefined ? [] : [ca])],
-      parse: (contents) => {
-        const pems = pemsOf(contents);
-        if (provenName !== undefined) checkProof(pems, provenName);
-        return pems;
+      parse: pemsOf,
+      verify: async (pems) => {
+        const fault = await certificateFault(pems, use);
+        if (fault === undefined) return;
+        if (fault.isFatal) throw new Error(fault.message);
+        const { message: reason } = fault;
+        log.warn({ event: "certificate-fault", reason }, `TLS connections may fail: ${reason}`);
       },
       log,
     });
+  }
+
+  /** Logs why others may reject the certificate. @throws InvalidOptionsError if they certainly do */
+  verify(): Promise<void> {
+    return this.#files.verify();
   }
 
   /** For `tls.createServer`. Clients may show a certificate; see {@link certificateName}. */
@@ -115,55 +117,16 @@ export function ipOf({ remoteAddress = "" }: Socket): string {
   return remoteAddress.replace(/^::ffff:(?=\d+\.)/i, "");
 }
 
-/** The words in an error of OpenSSL, which also names functions and files. */
-export function plainReason(message: string): string {
-  return /:SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? message;
-}
-
-/** A client's certificate is no server's, even if a client has the name of a member. */
-function isForMember(certificate: X509Certificate, member: string): boolean {
-  // Node calls the extended usage `keyUsage`. Certificates without it are for all purposes.
-  const purposes = certificate.keyUsage as readonly string[] | undefined;
-  if (purposes !== undefined && !purposes.includes(SERVER_PURPOSE)) return false;
-  return certificate.checkHost(member, { subject: "always", wildcards: false }) !== undefined;
-}
-
-/** Other servers would reject a certificate that fails here. */
-function checkProof({ cert, ca }: Pems, name: string): void {
-  const own = new X509Certificate(cert);
-  if (!isForMember(own, name)) {
-    const names = own.subjectAltName ?? own.subject;
-    throw new Error(`tls.cert is not a certificate for the server ${name}, but for ${names}`);
-  }
-  if (ca !== undefined && !isSignedBy(certificatesIn(ca), certificatesIn(cert))) {
-    throw new Error("tls.cert is not signed by an authority in tls.ca");
-  }
-}
-
-/** @param chain a certificate, followed by those between it and its authority */
-function isSignedBy(
-  authorities: readonly X509Certificate[],
-  chain: readonly X509Certificate[],
-): boolean {
-  const links = chain.findIndex((each, i) => i > 0 && !isIssuer(each, chain[i - 1]));
-  const connected = links < 0 ? chain : chain.slice(0, links);
-  return connected.some((each) => authorities.some((authority) => isIssuer(authority, each)));
-}
-
-function isIssuer(issuer: X509Certificate, issued: X509Certificate | undefined): boolean {
-  return issued !== undefined && issued.checkIssued(issuer) && issued.verify(issuer.publicKey);
-}
-
-function certificatesIn(pem: string): readonly X509Certificate[] {
-  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return blocks.map((block) => new X509Certificate(block));
-}
-
-function pemsOf(contents: readonly Buffer[]): Pems {
+function pemsOf(contents: readonly Buffer[]): TlsPems {
   const [cert = "", key = "", ca] = contents.map((content) => decodeFile(content));
   const own = read("tls.cert", "certificate", () => new X509Certificate(cert));
   const secret = read("tls.key", "private key without a password", () => createPrivateKey(key));
   if (!own.checkPrivateKey(secret)) throw new Error("tls.key is not the key of tls.cert");
+  try {
+    createSecureContext({ cert, key });
+  } catch (cause) {
+    throw new Error(`TLS cannot use tls.cert: ${plainReason(messageOf(cause))}`, { cause });
+  }
   if (ca === undefined) return { cert, key };
   read("tls.ca", "certificate", () => new X509Certificate(ca));
   return { cert, key, ca };

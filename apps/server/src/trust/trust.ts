@@ -29,16 +29,21 @@ export class Trust {
   constructor(
     {
       name,
+      members,
       tls,
       clusterSecretFile,
       allowUnprotected,
       site,
-    }: Pick<Settings, "name" | "tls" | "clusterSecretFile" | "allowUnprotected" | "site">,
+    }: Pick<
+      Settings,
+      "name" | "members" | "tls" | "clusterSecretFile" | "allowUnprotected" | "site"
+    >,
     log: Log,
   ) {
     // Workers of a site have no connections to each other, so all may have the same certificate.
-    const provenName = clusterSecretFile === undefined && site === undefined ? name : undefined;
-    this.certificates = tls && new Certificates(tls, log, provenName);
+    const provesName = clusterSecretFile === undefined && site === undefined;
+    const use = { name, members: members.map((each) => each.name), provesName, allowUnprotected };
+    this.certificates = tls && new Certificates(tls, log, use);
     this.secrets =
       clusterSecretFile === undefined ? undefined : new ClusterSecrets(clusterSecretFile, log);
     this.allowsUnprotected = allowUnprotected;

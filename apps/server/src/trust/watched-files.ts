@@ -16,6 +16,8 @@ export interface WatchedOptions<T> {
   readonly paths: readonly string[];
   /** Makes a value of the files' contents, in the order of `paths`. Throws if they are invalid. */
   readonly parse: (contents: readonly Buffer[]) => T;
+  /** A further check that takes a few turns of the event loop. Rejects if the value must not be used. */
+  readonly verify?: (value: T) => Promise<void>;
   readonly log: Log;
 }
 
@@ -35,7 +37,7 @@ export class WatchedFiles<T> {
       this.#contents = this.#read();
       this.#value = options.parse(this.#contents);
     } catch (error) {
-      throw new InvalidOptionsError(`${options.what}: ${messageOf(error)}`, { cause: error });
+      throw this.#invalid(error);
     }
     this.#timer = setInterval(() => this.look(), LOOK_MS);
     this.#timer.unref();
@@ -51,33 +53,60 @@ export class WatchedFiles<T> {
     this.#listeners.push(listener);
   }
 
+  /** Verifies the contents that the constructor has read. @throws InvalidOptionsError */
+  async verify(): Promise<void> {
+    try {
+      await this.#options.verify?.(this.#value);
+    } catch (error) {
+      throw this.#invalid(error);
+    }
+  }
+
   /** Reads the files now. Keeps the value that it has if they are missing or invalid: a mistake must open no door. */
   look(): void {
-    const { what, parse, log } = this.#options;
+    const { parse, verify } = this.#options;
+    let take: () => void;
     try {
       const contents = this.#read();
-      const isSame = contents.every((content, i) => this.#contents[i]?.equals(content));
-      if (isSame && this.#problem === undefined) return;
-      this.#value = parse(contents);
-      this.#contents = contents;
-      this.#problem = undefined;
-      if (isSame) return;
+      if (contents.every((content, i) => this.#contents[i]?.equals(content))) {
+        this.#problem = undefined;
+        return;
+      }
+      const value = parse(contents);
+      take = () => this.#take(contents, value);
+      if (verify !== undefined) return void verify(value).then(take, this.#complain);
     } catch (error) {
-      const problem = messageOf(error);
-      if (problem === this.#problem) return;
-      this.#problem = problem;
-      log.error(
-        { event: "file-not-reloaded", what, reason: problem },
-        `cannot reload ${what}, and continues with what it had: ${problem}`,
-      );
-      return;
+      return this.#complain(error);
     }
-    log.info({ event: "file-reloaded", what }, `reloaded ${what}`);
-    for (const listener of this.#listeners) listener(this.#value);
+    take();
   }
 
   close(): void {
     clearInterval(this.#timer);
+  }
+
+  #take(contents: readonly Buffer[], value: T): void {
+    const { what, log } = this.#options;
+    this.#value = value;
+    this.#contents = contents;
+    this.#problem = undefined;
+    log.info({ event: "file-reloaded", what }, `reloaded ${what}`);
+    for (const listener of this.#listeners) listener(value);
+  }
+
+  readonly #complain = (error: unknown): void => {
+    const { what, log } = this.#options;
+    const problem = messageOf(error);
+    if (problem === this.#problem) return;
+    this.#problem = problem;
+    log.error(
+      { event: "file-not-reloaded", what, reason: problem },
+      `cannot reload ${what}, and continues with what it had: ${problem}`,
+    );
+  };
+
+  #invalid(cause: unknown): InvalidOptionsError {
+    return new InvalidOptionsError(`${this.#options.what}: ${messageOf(cause)}`, { cause });
   }
 
   #read(): readonly Buffer[] {
