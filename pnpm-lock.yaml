@@ -682,6 +682,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@vclock/toolkit':
+        specifier: workspace:*
+        version: link:../toolkit
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -781,6 +784,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@vclock/toolkit':
+        specifier: workspace:*
+        version: link:../toolkit
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -862,6 +868,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@vclock/toolkit':
+        specifier: workspace:*
+        version: link:../toolkit
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2

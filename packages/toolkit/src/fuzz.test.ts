@@ -10,7 +10,7 @@ describe("fuzz", () => {
 
   it("names the input and the seed of another error", async () => {
     await expect(fuzz(decodeURIComponent, { samples: ["%20"] })).rejects.toThrow(
-      /^URIError.* for "%", length 1 \(VC_TEST_SEED=/,
+      /^URIError.* for "%null", length 5 \(VC_TEST_SEED=/,
     );
   });
 

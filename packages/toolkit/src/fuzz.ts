@@ -16,7 +16,7 @@ export interface FuzzOptions {
   readonly fragments?: readonly string[];
   /** The errors that the parser may throw. */
   readonly errors?: readonly (abstract new (...parameters: never[]) => Error)[];
-  /** How many pumps, and how many changed samples. Default: 300, and ten times as many with `LONG`. */
+  /** How many pumps, and how many changed samples. Default: 300. */
   readonly rounds?: number;
 }
 
@@ -28,6 +28,18 @@ export interface Pump {
 }
 
 const AWKWARD = [...Array.from('\0\t\n\r "\\,-.09:=[]{}%\u00ff'), "\ud800", "__proto__", "1e999"];
+/** Each takes the place of every word and number of a sample: they keep JSON valid, but change its shape. */
+const MISFITS = [
+  "null",
+  "[]",
+  '{"toString":0}',
+  '"__proto__"',
+  '""',
+  "-1",
+  "1e999",
+  "9".repeat(400),
+  "[".repeat(20_000) + "]".repeat(20_000),
+];
 /** One long input is compared with this many short ones. It costs a linear parser as much, and a quadratic one 32 times as much. */
 const PIECES = 32;
 const GROWTH_MAX = 6;
@@ -42,8 +54,7 @@ const CERTAIN_MS = 1_500;
 
 /** `VC_TEST_SEED` repeats a run. @throws Error with the input and the seed */
 export async function fuzz(parse: Parse, options: FuzzOptions): Promise<void> {
-  const { samples, fragments = [], errors = [] } = options;
-  const rounds = (options.rounds ?? 300) * (process.env["LONG"] === undefined ? 1 : 10);
+  const { samples, fragments = [], errors = [], rounds = 300 } = options;
   const seed = process.env["VC_TEST_SEED"] ?? String(Math.floor(Math.random() * 2 ** 31));
   let draws = 0;
   const below = (end: number): number =>
@@ -62,6 +73,10 @@ export async function fuzz(parse: Parse, options: FuzzOptions): Promise<void> {
   const pumps: Pump[] = [];
   for (const sample of samples) {
     await parse(sample);
+    for (const { 0: word, index } of sample.matchAll(/"[^"]{0,80}"|\w+/g)) {
+      const [before, after] = [sample.slice(0, index), sample.slice(index + word.length)];
+      for (const misfit of MISFITS) await guarded(before + misfit + after);
+    }
     for (let at = 0; at <= sample.length; at += 1) {
       const [before, after] = [sample.slice(0, at), sample.slice(at)];
       await guarded(before);
@@ -87,9 +102,14 @@ export async function fuzz(parse: Parse, options: FuzzOptions): Promise<void> {
   }
 }
 
-/** Whether the cost per byte stays the same for long inputs. Compares CPU times with each other, so neither load nor a slow machine matters. */
-export async function isLinear(parse: Parse, pump: Pump): Promise<boolean> {
+/**
+ * Whether the cost per byte stays the same for long inputs. Compares CPU times with each other, so neither load nor a slow machine matters.
+ *
+ * @param lengthMin for a slow parser, whose linear part would hide a quadratic one in shorter inputs
+ */
+export async function isLinear(parse: Parse, pump: Pump, lengthMin = 0): Promise<boolean> {
   for (const { length, cheapMs } of STEPS) {
+    if (length < lengthMin && length !== STEPS.at(-1)?.length) continue;
     const long = await cpuMs(parse, pumped(pump, length), 1);
     if (long < cheapMs) return true;
     if (long < GROWTH_MAX * (await cpuMs(parse, pumped(pump, length / PIECES), PIECES)))

@@ -155,13 +155,12 @@ function parseServers(servers: unknown, path: string): readonly ServerAddress[] 
   return servers.map((entry: unknown, i) => {
     const source = `${path}: servers[${i}]`;
     if (isString(entry)) return parseAddress(entry, i + 1, source);
-    const { name, host, port } = isRecord(entry) ? entry : {};
-    const portNumber = parsePort(String(port));
-    if (!isString(host) || host === "" || portNumber === undefined) {
+    const { name = `s${i + 1}`, host, port } = isRecord(entry) ? entry : {};
+    const portNumber = isWord(port) ? parsePort(String(port)) : undefined;
+    if (!isString(host) || host === "" || portNumber === undefined || !isWord(name)) {
       throw new ConfigError(`${source}: not "host:port" or {"name"?, "host", "port"}`);
     }
-    const ownName = name === undefined ? `s${i + 1}` : isString(name) ? name : JSON.stringify(name);
-    return { name: checkName(ownName, source), host, port: portNumber };
+    return { name: checkName(String(name), source), host, port: portNumber };
   });
 }
 
@@ -183,6 +182,10 @@ function isString(value: unknown): value is string {
 
 function isStrings(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.every(isString);
+}
+
+function isWord(value: unknown): value is string | number | boolean | null {
+  return typeof value !== "object" || value === null;
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

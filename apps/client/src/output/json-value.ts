@@ -67,8 +67,22 @@ export function rawToJson({ tag, bytes }: Pick<RawValue, "tag" | "bytes">): unkn
  * @throws UsageError if a special field has invalid content
  */
 export function fromJson(json: unknown, special: SpecialFields = SPECIAL_FIELDS): Storable {
+  checkDepth(json, 0);
+  return partFromJson(json, special);
+}
+
+/** Far more than the SDK stores, and far less than overflows the stack. */
+const DEPTH_MAX = 500;
+
+function checkDepth(json: unknown, depth: number): void {
+  if (typeof json !== "object" || json === null) return;
+  if (depth === DEPTH_MAX) throw new UsageError("The value is nested too deeply.");
+  for (const part of Object.values(json)) checkDepth(part, depth + 1);
+}
+
+function partFromJson(json: unknown, special: SpecialFields): Storable {
   if (typeof json !== "object" || json === null) return json as Storable;
-  if (Array.isArray(json)) return json.map((item) => fromJson(item, special));
+  if (Array.isArray(json)) return json.map((item) => partFromJson(item, special));
   const [[name, content] = ["", undefined], ...others] = Object.entries(json);
   const field = others.length === 0 && Object.hasOwn(special, name) ? special[name] : undefined;
   if (field === undefined) return fieldsFromJson(json, special);
@@ -80,7 +94,10 @@ export function fromJson(json: unknown, special: SpecialFields = SPECIAL_FIELDS)
 
 /** An object that stands for itself. */
 export function fieldsFromJson(object: object, special: SpecialFields): Storable {
-  const fields = Object.entries(object).map(([name, field]) => [name, fromJson(field, special)]);
+  const fields = Object.entries(object).map(([name, field]) => [
+    name,
+    partFromJson(field, special),
+  ]);
   return Object.fromEntries(fields) as Storable;
 }
 

@@ -53,7 +53,8 @@ export function readYaml<T>(
   read: Read<T>,
 ): { readonly value: T } | { readonly problems: readonly Problem[] } {
   const lines = new LineCounter();
-  const document = parseDocument(yaml, { lineCounter: lines, version: "1.2" });
+  // The library's own search for repeated keys takes quadratic time.
+  const document = parseDocument(yaml, { lineCounter: lines, version: "1.2", uniqueKeys: false });
   const source: Source = { file, document, lines, problems: [] };
   for (const error of document.errors) {
     const [message = ""] = error.message.split("\n");
@@ -61,6 +62,14 @@ export function readYaml<T>(
   }
   visit(document, {
     Alias: (_, node) => record(source, node.range?.[0] ?? 0, "aliases are not supported"),
+    Map: (_, { items: pairs }) => {
+      const names = new Set<unknown>();
+      for (const { key } of pairs) {
+        if (!isScalar(key)) continue;
+        if (names.has(key.value)) record(source, key.range?.[0] ?? 0, "Map keys must be unique");
+        names.add(key.value);
+      }
+    },
   });
   const root = { source, node: document.contents as Node | null, offset: 0 };
   const value = source.problems.length === 0 ? recording(source, () => read(root)) : undefined;

@@ -110,7 +110,8 @@ const LIMIT: Rule = {
 const RULES: Readonly<Record<keyof UserEntry, Rule>> = {
   tokens: {
     allowed: 'a list of hashes, such as ["sha256:…"]. To create a token, run vc access add',
-    isValid: (value) => isListOf(value, (item) => /^sha256:[\w-]{43}$/.test(String(item))),
+    isValid: (value) =>
+      isListOf(value, (item) => typeof item === "string" && /^sha256:[\w-]{43}$/.test(item)),
   },
   read: PREFIXES,
   write: PREFIXES,

@@ -142,11 +142,19 @@ function skipSpaces(text: string, start: number): number {
   return at;
 }
 
+/** `JSON.parse` reads any depth, but `JSON.stringify` overflows the stack. */
+const DEPTH_MAX = 500;
+
+function isTooDeep(value: unknown, depth: number): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return depth === DEPTH_MAX || Object.values(value).some((part) => isTooDeep(part, depth + 1));
+}
+
 /** The object in a JSON text, `undefined` when there is none. */
 export function parseJsonObject(text: string): object | undefined {
   try {
     const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : undefined;
+    return isObject(value) && (text.length < DEPTH_MAX || !isTooDeep(value, 0)) ? value : undefined;
   } catch {
     return undefined;
   }

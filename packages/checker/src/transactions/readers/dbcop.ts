@@ -90,7 +90,10 @@ function partsOf(event: unknown, line: number): Parts {
     const { write: isWrite, variable: key, value, success = true } = event;
     if (typeof isWrite === "boolean") return { isWrite, key, value, isDone: success === true };
   }
-  throw new TransactionSyntaxError(line, `not an event: ${JSON.stringify(event).slice(0, 80)}`);
+  throw new TransactionSyntaxError(
+    line,
+    `not an event: ${JSON.stringify(checkedValue(event, line)).slice(0, 80)}`,
+  );
 }
 
 const TOKEN = /\s*(?:(\[)|(\]!?)|(\w+)(?::=(\d{1,40})|==(\d{1,40}|\?))(?=[\s\]]|$))/y;

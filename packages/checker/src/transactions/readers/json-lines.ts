@@ -74,7 +74,9 @@ function operationOf(
   const fail = (detail: string): TransactionSyntaxError => new TransactionSyntaxError(line, detail);
   const operation = KINDS.get(fields["operation"]);
   if (operation === undefined)
-    throw fail(`operation: ${JSON.stringify(fields["operation"])} is neither read nor write`);
+    throw fail(
+      `operation: ${JSON.stringify(checkedValue(fields["operation"], line))} is neither read nor write`,
+    );
   const value = fields["value"] === undefined ? undefined : checkedValue(fields["value"], line);
   const version = fields["version"] ?? undefined;
   if (version !== undefined && typeof version !== "string" && typeof version !== "number")
@@ -89,6 +91,6 @@ function outcomeOf(outcome: unknown, line: number): Outcome {
   if (outcome === "ok" || outcome === "failed" || outcome === "unknown") return outcome;
   throw new TransactionSyntaxError(
     line,
-    `outcome: ${JSON.stringify(outcome)} is not ok, failed or unknown`,
+    `outcome: ${JSON.stringify(checkedValue(outcome, line))} is not ok, failed or unknown`,
   );
 }

@@ -1,0 +1,32 @@
+import { CausalContext, VersionVector } from "@vclock/clock";
+import { fuzz } from "@vclock/toolkit/fuzz";
+import { it } from "vitest";
+import { AccessFileError, hashOf, parseAccess } from "./access/access-list.js";
+import { PageError } from "./http/page-error.js";
+import { acceptedContentOf, extract, valueOf } from "./v1/content.js";
+import { queryOf, tokenOf } from "./v1/parameters.js";
+import { routeOf } from "./v1/routes.js";
+
+const body = Buffer.from('"a"');
+const value = valueOf("application/json", body);
+const token = CausalContext.of(VersionVector.of({ a: 1 })).toToken();
+
+it.each<[string, (text: string) => unknown, ...string[]]>([
+  ["a path", (path) => routeOf("GET", path), "/v1/keys/a%2Fb/%C3%A4"],
+  ["a query", (url) => queryOf(url, ["prefix", "limit"]), "/v1/keys?prefix=a%2F+&limit=1"],
+  ["Content-Type", (type) => valueOf(type, body), 'text/a; charset="utf-8"', "a/b; tag=2"],
+  ["Accept", (accept) => acceptedContentOf(value, accept), "text/*;q=0.5, */*"],
+  ["Vclock-Context", (text) => tokenOf("Vclock-Context", text), token],
+  ["base64", (text) => extract("application/octet-stream", text), "YWJjZA=="],
+])("%s survives fuzzing", async (_, parse, ...samples) => {
+  await fuzz(parse, { samples, fragments: [";p{n}=1"], errors: [PageError], rounds: 100 });
+});
+
+it("an access file survives fuzzing", async () => {
+  const ci = { tokens: [hashOf("a")], write: ["a/"], monitor: true, connections: 2 };
+  await fuzz((text) => parseAccess(Buffer.from(text, "latin1")), {
+    samples: [JSON.stringify({ users: { ci } })],
+    fragments: ['"u{n}":{},'],
+    errors: [AccessFileError],
+  });
+});
