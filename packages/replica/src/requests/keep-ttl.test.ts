@@ -35,6 +35,8 @@ it("neither hastens nor delays the expiry at a server whose clock is fast", () =
   const cluster = new Cluster(2);
   const { world } = cluster;
   world.step("s2", [{ type: "epoch", epochMs: 3_600_000, leadMs: 3_600_000 }]);
+  // Right after a jump of its clock, a server deletes nothing early in any case.
+  world.heal(40);
   write(cluster, "s1", updateOf("k", "v", { ttlMs: 5_000 }));
   for (let i = 0; i < 49; i++) {
     write(cluster, "s2", keepingOf("k", `v${i}`));
