@@ -9,6 +9,9 @@ import type { Core } from "../state/core.js";
 import { counterOfDotKey, dotRange, fromUtf8, Table } from "../state/keyspace.js";
 import type { Members } from "./members.js";
 
+/** How many deletes one batch forgets while they are within their limit. Requests wait for that batch. */
+const FORGOTTEN_MAX = 256;
+
 export class DeleteCollector {
   readonly #core: Core;
   readonly #members: Members;
@@ -24,17 +27,21 @@ export class DeleteCollector {
   onStoreIdle(): void {
     const { state, tuning } = this.#core;
     if (state.open.deletes === 0 || state.open.deletes !== state.durable.deletes) return;
+    const excess = state.durable.deletes - tuning.rememberedDeletesMax;
     const everyone = this.#members.everyoneHas();
     if (!this.#doneUntil.dominates(everyone)) {
-      const deletes = this.#remembered(everyone, tuning.applyKeysMax, this.#doneUntil);
-      for (const { dot, key } of deletes) state.forgetDelete(dot, key);
-      if (deletes.length < tuning.applyKeysMax) this.#doneUntil = everyone;
+      const most = Math.min(tuning.applyKeysMax, FORGOTTEN_MAX + Math.max(0, excess));
+      const deletes = this.#remembered(everyone, most, this.#doneUntil);
+      for (const { dot, key } of deletes) {
+        state.forgetDelete(dot, key);
+        this.#doneUntil = this.#doneUntil.with(dot.node, dot.counter);
+      }
+      if (deletes.length < most) this.#doneUntil = everyone;
       if (deletes.length > 0) {
         state.batch.onRefused(this.#startOver);
         return;
       }
     }
-    const excess = state.durable.deletes - tuning.rememberedDeletesMax;
     if (excess > 0) this.#forgetOldest(Math.min(excess, tuning.applyKeysMax));
   }
 

@@ -1,10 +1,11 @@
 /** SPEC.md R-13: values that have expired and are not deleted yet, wrong clocks, and backlogs of deletes. */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { type ChangesRequest, packValue, unpackValue, ValueTag } from "@vclock/protocol";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { additionOf, numbers, readAll, readOf, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
 import { inspectContainer } from "../inspect.js";
+import { Table } from "../state/keyspace.js";
 
 const TTL_MS = 10_000;
 const HOUR_MS = 3_600_000;
@@ -201,6 +202,34 @@ describe("a backlog of deletes", () => {
     expect(cluster.status("s1").keys).toBe(COUNT - 64 + 1);
     pass(cluster, 250);
     expect(cluster.status("s1").keys).toBe(1);
+  });
+
+  it("does not read the index from its start for each round", () => {
+    const cluster = backlog();
+    const range = vi.spyOn(cluster.world.disk("s1"), "range");
+    cluster.world.settle();
+    const starts = range.mock.calls.filter(([{ from }]) => from[0] === Table.expiries);
+    expect(starts.length).toBeGreaterThan(5);
+    expect(new Set(starts.map(([{ from }]) => from.join())).size).toBe(starts.length);
+  });
+
+  it("is forgotten in small batches when a member returns", () => {
+    const cluster = new Cluster(2);
+    const { world } = cluster;
+    for (let i = 0; i < COUNT; i++) world.request("s1", updateOf(`k${i}`, "v", { ttlMs: 1_000 }));
+    world.settle();
+    cluster.isolate("s2");
+    pass(cluster, 1_000);
+    expect(cluster.status("s1").rememberedDeletes).toBe(COUNT);
+    const commit = world.commit.bind(world);
+    const sizes: number[] = [];
+    vi.spyOn(world, "commit").mockImplementation((name, inputs) => {
+      if (name === "s1") sizes.push(world.batch(name)?.deletes.length ?? 0);
+      commit(name, inputs);
+    });
+    world.heal(3);
+    expect(cluster.status("s1").rememberedDeletes).toBe(0);
+    expect(Math.max(...sizes)).toBe(256);
   });
 
   it("goes as fast as clients add keys", () => {

@@ -53,6 +53,10 @@ export class Expiries {
   readonly #pace: Pace;
   /** For each node, the last value that followers were told of. */
   readonly #noticed = new Map<NodeId, Due>();
+  /** For each node, the value up to which all are deleted. A store is slow to skip what it has just removed, so a look starts there. */
+  readonly #cleared = new Map<NodeId, Due>();
+  /** When to look from the start again: a worker's delete may not have reached the log. */
+  #rescanAtMs = Number.NEGATIVE_INFINITY;
   #restUntilMs = Number.NEGATIVE_INFINITY;
   /** When to look next, by the clock that values expire by. */
   #nextMs = Number.NEGATIVE_INFINITY;
@@ -87,11 +91,17 @@ export class Expiries {
     const hasFollowers = this.#hasFollowers();
     // The store does not have the values of the open batch yet.
     const { earliestMs } = state.batch.expiries;
+    for (const [node, { atMs }] of this.#cleared)
+      if (earliestMs <= atMs) this.#cleared.delete(node);
     const latestMs = Math.min(now + (hasFollowers ? NOTICE_MS : LOOK_MS), earliestMs);
     this.#nextMs = Math.min(this.#nextMs, latestMs);
     if (now < this.#nextMs || nowMs < this.#restUntilMs || phase !== "serving") return;
     this.#nextMs = latestMs;
     this.#waits = false;
+    if (nowMs >= this.#rescanAtMs) {
+      this.#cleared.clear();
+      this.#rescanAtMs = nowMs + LOOK_MS;
+    }
     const most = this.#pace.begin();
     for (const [node, counter] of state.durable.clock) {
       const sinceMs = this.#newestSince(node, counter);
@@ -106,12 +116,15 @@ export class Expiries {
     const { batch } = this.#core.state;
     const now = wallMs(this.#core);
     let [looked, deleted] = [0, 0];
-    for (const due of this.#byTime(node)) {
+    for (const due of this.#byTime(node, this.#cleared.get(node))) {
       if (due.atMs > now) this.#nextMs = Math.min(this.#nextMs, due.atMs);
       if (due.atMs > now || looked === LOOKED_MAX || !this.#mayIssue()) break;
       // If an update that replaced one of them is refused, it is due again.
       if (looked++ === 0) batch.onRefused(this.#startOver);
-      if (this.#expire(due, awayMs) && ++deleted === most) break;
+      if (!this.#expire(due, awayMs)) continue;
+      if (++deleted === looked && due.atMs < batch.expiries.earliestMs)
+        this.#cleared.set(node, due);
+      if (deleted === most) break;
     }
     this.#pace.deleted(deleted);
     if (deleted === most || (looked === LOOKED_MAX && deleted > 0))
@@ -184,6 +197,7 @@ export class Expiries {
 
   readonly #startOver = (): void => {
     this.#nextMs = Number.NEGATIVE_INFINITY;
+    this.#cleared.clear();
     this.#noticed.clear();
   };
 
