@@ -38,13 +38,13 @@ const loud = { logLevel: ExtractorLogLevel.Error };
 const silent = { logLevel: ExtractorLogLevel.None };
 
 /**
- * The entry points of a package that have types.
+ * The entry points of a package that have types, apart from `./internal…`, which only our own packages use.
  *
  * @returns name (`index` for `.`) and declarations, below the package, of each
  */
 export function entriesOf({ exports }) {
   return Object.entries(exports).flatMap(([path, entry]) =>
-    entry.types === undefined
+    entry.types === undefined || path.startsWith("./internal")
       ? []
       : [{ name: path === "." ? "index" : path.slice(2).replaceAll("/", "."), types: entry.types }],
   );

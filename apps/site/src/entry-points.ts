@@ -35,7 +35,7 @@ export function entryPoints(): EntryPoint[] {
     return Object.entries(manifest.exports)
       .flatMap(([path, target]) => {
         const source = typeof target === "string" ? undefined : target["@vclock/source"];
-        return source === undefined ? [] : [{ path, source }];
+        return source === undefined || path.startsWith("./internal") ? [] : [{ path, source }];
       })
       .sort((a, b) => rank(a.path) - rank(b.path))
       .map(({ path, source }) => ({

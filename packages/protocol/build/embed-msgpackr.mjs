@@ -11,9 +11,11 @@ const folder = dirname(dirname(createRequire(import.meta.url).resolve("msgpackr"
 const { version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
 const licence = readFileSync(join(folder, "LICENSE"), "utf8").trim();
 
-for (const name of readdirSync(dist).filter((file) => file.endsWith(".js"))) {
+for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
+  if (!name.endsWith(".js")) continue;
   const text = readFileSync(join(dist, name), "utf8");
-  const embedded = text.replace(/^(import .* from )"msgpackr";$/m, '$1"./msgpackr.js";');
+  const path = dirname(name) === "." ? "./msgpackr.js" : "../msgpackr.js";
+  const embedded = text.replace(/^(import .* from )"msgpackr";$/m, `$1"${path}";`);
   if (embedded !== text) writeFileSync(join(dist, name), embedded);
 }
 

@@ -67,14 +67,13 @@ export {
   type ScanLimits,
 } from "./limits.js";
 export { decodeLogEntry, encodeLogEntry, type LogChange, type LogEntry } from "./log-entry.js";
-export * from "./marked-values.js";
 export { pack, unpack, type Plain } from "./msgpack.js";
 export { ContainerReader, packedContainers, type PackedContainers } from "./packed-containers.js";
 export { packValue } from "./pack-value.js";
 export { hashOf, partOf } from "./part-of.js";
 export * from "./peer-messages.js";
 export { packedPulled, unpackContainer } from "./pulled-frame.js";
-export { repeatedField, replaceNumbers } from "./json-text.js";
+export { repeatedField } from "./json-text.js";
 export { scanStructure } from "./scan.js";
 export { needsFullRequest } from "./schema-client.js";
 export * from "./traced-event.js";

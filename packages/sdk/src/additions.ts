@@ -4,7 +4,8 @@
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId } from "@vclock/clock";
-import { RETRY_VALUE, type Value, ValueTag, type WriteReply } from "@vclock/protocol";
+import { type Value, ValueTag, type WriteReply } from "@vclock/protocol";
+import { RETRY_VALUE } from "@vclock/protocol/internal";
 import { aborted, type Budget } from "./budget.js";
 import { TimeoutError, UnavailableError, VclockError } from "./errors.js";
 import { pause } from "./on-abort.js";

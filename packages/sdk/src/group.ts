@@ -5,12 +5,11 @@
 import {
   encodeClientRequest,
   FRAME_HEADER_BYTES,
-  keepingTtl,
   type KeyChange,
   requestFrameBytesMax,
-  valueKeepingTtl,
   type WriteReply,
 } from "@vclock/protocol";
+import { keepingTtl, valueKeepingTtl } from "@vclock/protocol/internal";
 import type { Budget } from "./budget.js";
 import { BadRequestError, OutdatedServerError, TooLargeError } from "./errors.js";
 import { KeyRequests, type Requester } from "./key-requests.js";

@@ -1,12 +1,7 @@
 /** The requests for one key that belong to one call: its options are checked, and its time is running. */
 import type { CausalContext } from "@vclock/clock";
-import {
-  type Consistency,
-  keepingTtl,
-  type Value,
-  type Version as WireVersion,
-  type WriteReply,
-} from "@vclock/protocol";
+import type { Consistency, Value, Version as WireVersion, WriteReply } from "@vclock/protocol";
+import { keepingTtl } from "@vclock/protocol/internal";
 import { Budget } from "./budget.js";
 import { throwToCaller } from "./throw-to-caller.js";
 import type { ReadOptions, RequestOptions, Storable, WriteOptions } from "./options.js";

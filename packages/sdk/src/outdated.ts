@@ -1,4 +1,5 @@
-import { type ClientRequest, type ErrorReply, valueKeepingTtl } from "@vclock/protocol";
+import type { ClientRequest, ErrorReply } from "@vclock/protocol";
+import { valueKeepingTtl } from "@vclock/protocol/internal";
 import { OutdatedServerError } from "./errors.js";
 
 /** The error of a request that the server's release does not know. */

@@ -62,7 +62,7 @@ export async function checkServerCertificates(
     // Without {name} in its path, the certificate may be that of a client or of another server.
     const isOwn = new X509Certificate(cert).checkHost(name, { subject: "always" }) !== undefined;
     if (path === fileOf(tls.cert) && !isOwn) continue;
-    const { certificateFault } = await import("@vclock/server/tls");
+    const { certificateFault } = await import("@vclock/server/internal/tls");
     const members = isSite ? [name] : servers.map((each) => each.name);
     const provesName = clusterSecretFile === undefined && !isSite;
     const use = { name, members, provesName, allowUnprotected };

@@ -1,7 +1,8 @@
 /**
  * Values as text for people, and as people give them.
  */
-import { repeatedField, replaceNumbers } from "@vclock/protocol";
+import { repeatedField } from "@vclock/protocol";
+import { replaceNumbers } from "@vclock/protocol/internal";
 import type { Data, Version } from "@vclock/sdk";
 import { byteCount, escapeControls, escapeInLine, shorten } from "@vclock/toolkit/text";
 

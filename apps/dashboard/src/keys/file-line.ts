@@ -1,5 +1,5 @@
 /** Lines of a file that `vc import` reads, made of the lines of `/v1/changes`. */
-import { replaceNumbers } from "@vclock/protocol";
+import { replaceNumbers } from "@vclock/protocol/internal";
 
 export interface Line {
   readonly key: string;

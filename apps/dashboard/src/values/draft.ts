@@ -1,5 +1,6 @@
 /** Values as a person edits them: as a text that becomes a value of the same type again. */
-import { repeatedField, replaceNumbers } from "@vclock/protocol";
+import { repeatedField } from "@vclock/protocol";
+import { replaceNumbers } from "@vclock/protocol/internal";
 import type { RawValue } from "../api/types.js";
 import { fromBase64, fromHex, toBase64, toHex, toPlainText } from "./bytes.js";
 import { type Data, encode, type Json } from "./msgpack.js";

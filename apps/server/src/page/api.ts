@@ -1,15 +1,15 @@
 /** What the page asks and has done, as JSON: of this server, or handed on to another member's page with `server`. */
 import { CausalContext, formatDot, type VersionVector } from "@vclock/clock";
-import {
-  keepingTtl,
-  type KeyEntry,
-  type Participation,
-  type TraceReply,
-  type TraceRequest,
-  type TracedEvent,
-  type Version,
-  type WriteReply,
+import type {
+  KeyEntry,
+  Participation,
+  TraceReply,
+  TraceRequest,
+  TracedEvent,
+  Version,
+  WriteReply,
 } from "@vclock/protocol";
+import { keepingTtl } from "@vclock/protocol/internal";
 import { type CounterVersion, type MergeRules, mergeSiblings, nameOfNode } from "@vclock/replica";
 import type { Asker } from "../access/access.js";
 import { isAllowed } from "../access/rules.js";

@@ -1,6 +1,7 @@
 /** `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless they are to be atomic. */
 import { VersionVector } from "@vclock/clock";
-import { checkKey, keepingTtl } from "@vclock/protocol";
+import { checkKey } from "@vclock/protocol";
+import { keepingTtl } from "@vclock/protocol/internal";
 import type { User } from "../access/user.js";
 import { messageOf } from "../errors.js";
 import { bodyBytesOf, readBytes } from "../http/input.js";

@@ -1,6 +1,7 @@
 /** JSON that keeps integers of 64 bits, which `JSON.parse` would round and `JSON.stringify` rejects. */
 import { randomUUID } from "node:crypto";
-import { repeatedField, replaceNumbers, utf8Length } from "@vclock/protocol";
+import { repeatedField, utf8Length } from "@vclock/protocol";
+import { replaceNumbers } from "@vclock/protocol/internal";
 import { PageError } from "../http/page-error.js";
 
 /** What may be a number that `JSON.parse` rounds. */

@@ -1,12 +1,7 @@
 /** `/v1/keys/{key}`: reads, updates and deletes one key. */
 import type { IncomingHttpHeaders } from "node:http";
-import {
-  checkKey,
-  keepingTtl,
-  type ReadReply,
-  RETRY_VALUE,
-  type WriteReply,
-} from "@vclock/protocol";
+import { checkKey, type ReadReply, type WriteReply } from "@vclock/protocol";
+import { keepingTtl, RETRY_VALUE } from "@vclock/protocol/internal";
 import { messageOf } from "../errors.js";
 import { bodyBytesOf, type Fields, optionalText, readBytes } from "../http/input.js";
 import { PageError } from "../http/page-error.js";

@@ -1,6 +1,7 @@
 /** What an update or a delete asks for, as changes of keys. */
 import type { CausalContext } from "@vclock/clock";
-import { isRetryValue, type Value, valueKeepingTtl } from "@vclock/protocol";
+import type { Value } from "@vclock/protocol";
+import { isRetryValue, valueKeepingTtl } from "@vclock/protocol/internal";
 import type { Core } from "../state/core.js";
 import { isSpecial } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";

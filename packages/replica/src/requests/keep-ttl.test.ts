@@ -1,6 +1,7 @@
 /** SPEC.md R-13: updates that keep the key's TTL. */
 import { CausalContext } from "@vclock/clock";
-import { type ClientRequest, keepingTtl, RETRY_VALUE } from "@vclock/protocol";
+import type { ClientRequest } from "@vclock/protocol";
+import { keepingTtl, RETRY_VALUE } from "@vclock/protocol/internal";
 import { expect, it } from "vitest";
 import { additionOf, keepingOf, readAll, readOf, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";

@@ -1,6 +1,7 @@
 /** What clients write, as it is stored: values that expire, and a server's part of a counter. */
 import { CausalContext, type NodeId, VersionVector } from "@vclock/clock";
-import { type Addition, type Value, valueKeepingTtl, type Version } from "@vclock/protocol";
+import type { Addition, Value, Version } from "@vclock/protocol";
+import { valueKeepingTtl } from "@vclock/protocol/internal";
 import type { Container } from "../state/container.js";
 import { type Core, wallMs } from "../state/core.js";
 import { readable } from "../state/salvage.js";

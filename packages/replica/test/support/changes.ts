@@ -1,12 +1,7 @@
 /** Requests with the fields of later releases, as tests make them. */
 import type { CausalContext } from "@vclock/clock";
-import {
-  type ClientRequest,
-  keepingTtl,
-  type ReadReply,
-  RETRY_VALUE,
-  unpackValue,
-} from "@vclock/protocol";
+import { type ClientRequest, type ReadReply, unpackValue } from "@vclock/protocol";
+import { keepingTtl, RETRY_VALUE } from "@vclock/protocol/internal";
 import type { Cluster } from "./cluster.js";
 import { valueOf } from "./values.js";
 
