@@ -69,7 +69,7 @@ const commands: Record<string, string[]> = {
 
 /** vc waits so long for a server that it has told to stop. */
 const stopWithinMs = constant("apps/client/src/serve/supervise.ts", "STOP_WITHIN_MS");
-const port = constant("apps/client/src/cluster/address.ts", "port");
+const port = constant("apps/client/src/settings/address.ts", "port");
 const adminPort = port - constant("apps/client/src/serve/plan.ts", "ADMIN_PORT_BELOW");
 
 describe("what starts a server", () => {
@@ -92,7 +92,7 @@ describe("what starts a server", () => {
   });
 
   it("leaves descriptors for as many connections as a server takes", () => {
-    const limits = "apps/server/src/limits.ts";
+    const limits = "apps/server/src/config/limits.ts";
     const wanted = constant(limits, "clientsMax") + constant(limits, "strangersMax") + 64;
     expect(wanted).toBeGreaterThan(64);
     expect(Number(setting("LimitNOFILE"))).toBeGreaterThan(wanted);
@@ -145,7 +145,7 @@ describe("deploy/docker-compose.yml", () => {
     const names = Object.keys(compose.services);
     const listed = members(compose["x-server"].environment.VC_SERVERS);
     expect(listed.map(({ name }) => name)).toEqual(names);
-    const source = read("apps/client/src/cluster/address.ts");
+    const source = read("apps/client/src/settings/address.ts");
     const ports = [...source.matchAll(/host: "localhost", port: (\d+)/g)].map(([, own]) =>
       Number(own),
     );

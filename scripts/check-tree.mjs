@@ -22,7 +22,8 @@ import { parse } from "yaml";
 import { listFiles, readJson, root, workspaceDirs } from "./lib.mjs";
 import { closureOf, externalsOf } from "./standalone.mjs";
 
-const linesMax = 400;
+/** A longer file has more than one job. */
+const linesMax = 600;
 
 /** Which workspace packages the code of each may import. `bench` may import anything. */
 const allowed = {

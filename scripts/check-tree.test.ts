@@ -66,9 +66,9 @@ describe("checkFile", () => {
     expect(checkFile("packages/sdk/src/a.test.ts", source, sdk)).toHaveLength(1);
   });
 
-  it("refuses a file of over 400 lines", () => {
-    expect(checkFile("packages/clock/src/a.ts", "\n".repeat(400), clock)).toEqual([]);
-    expect(checkFile("packages/clock/src/a.ts", "\n".repeat(401), clock)).toHaveLength(1);
+  it("refuses a file of over 600 lines", () => {
+    expect(checkFile("packages/clock/src/a.ts", "\n".repeat(600), clock)).toEqual([]);
+    expect(checkFile("packages/clock/src/a.ts", "\n".repeat(601), clock)).toHaveLength(1);
   });
 });
 

@@ -124,7 +124,11 @@ const { output } = await bundle.write({
     includeDependenciesRecursively: false,
     groups: [
       { name: "seldom", test: isSeldom },
-      { name: "output", test: /[\\/]client[\\/]src[\\/](?:output|cluster)[\\/]/, minShareCount: 2 },
+      {
+        name: "output",
+        test: /[\\/]client[\\/]src[\\/](?:cli|settings|values|keys[\\/]reports)[\\/][^\\/]+$/,
+        minShareCount: 2,
+      },
     ],
   },
 });

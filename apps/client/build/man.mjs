@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { manualPage } from "../dist/manual/page.js";
+import { manualPage } from "../dist/help/page.js";
 
 const dir = join(import.meta.dirname, "..");
 const read = (file) => JSON.parse(readFileSync(join(dir, file), "utf8"));

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { fuzz } from "@vclock/toolkit/fuzz";
 import { it, onTestFinished } from "vitest";
 
-import { parseAddress } from "./cluster/address.js";
-import { resolveSettings } from "./cluster/settings.js";
-import { CliError } from "./errors.js";
-import { DEFAULT_CALL, withCommands } from "./output/call.js";
-import { parseJsonValue } from "./output/value.js";
+import { parseAddress } from "./settings/address.js";
+import { resolveSettings } from "./settings/settings.js";
+import { CliError } from "./cli/errors.js";
+import { DEFAULT_CALL, withCommands } from "./cli/suggestions.js";
+import { parseJsonValue } from "./values/value.js";
 import { parseDuration } from "./trace/times.js";
 
 const errors = [CliError];

@@ -30,7 +30,7 @@ import Trace from "./commands/trace.js";
 import Update from "./commands/update.js";
 import Watch from "./commands/watch.js";
 
-export { commandNotFound } from "./command-not-found.js";
+export { commandNotFound } from "./help/command-not-found.js";
 
 /** Every command, by name. */
 export const COMMANDS: Readonly<Record<string, Command.Class>> = {

@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import type { VcCommandClass } from "./command.js";
-import { failIfOutputFails } from "./output/ui.js";
+import type { VcCommandClass } from "./cli/command.js";
+import { failIfOutputFails } from "./cli/ui.js";
 
 type Load = () => Promise<{ readonly default: VcCommandClass }>;
 
@@ -79,7 +79,7 @@ export async function start(argv: readonly string[], root: string): Promise<void
   }
   if (way.type === "servers") {
     failIfOutputFails();
-    const { serverNames } = await import("./completion/server-names.js");
+    const { serverNames } = await import("./help/completion/server-names.js");
     process.stdout.write(serverNames(process.env, process.cwd()));
     return;
   }
@@ -95,7 +95,7 @@ export async function start(argv: readonly string[], root: string): Promise<void
   }
   const [{ default: Command }, { BareConfig }] = await Promise.all([
     way.load(),
-    import("./bare-config.js"),
+    import("./cli/bare-config.js"),
   ]);
   Command.id = way.name;
   await Command.start(way.args, new BareConfig(root, name, version, userAgent));

@@ -7,8 +7,8 @@ import type { Client } from "@vclock/sdk";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
 import { Conversation } from "../src/ask/conversation.js";
-import { resolveSettings } from "../src/cluster/settings.js";
-import { Ui } from "../src/output/ui.js";
+import { resolveSettings } from "../src/settings/settings.js";
+import { Ui } from "../src/cli/ui.js";
 import { type Commands, sharedCluster } from "./support/cluster.js";
 import { type Step, terminalOf } from "./support/terminal.js";
 

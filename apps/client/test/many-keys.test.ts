@@ -7,8 +7,8 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
-import { resolveSettings } from "../src/cluster/settings.js";
-import { listToDelete, deleteKeys } from "../src/operations/delete-keys.js";
+import { resolveSettings } from "../src/settings/settings.js";
+import { listToDelete, deleteKeys } from "../src/keys/delete-keys.js";
 import { type Commands, sharedCluster } from "./support/cluster.js";
 
 const dir = mkdtempSync(join(tmpdir(), "vc-keys-"));

@@ -8,9 +8,9 @@ import { join } from "node:path";
 import { hashOf, newToken } from "@vclock/server/access";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
-import { readCredentials } from "../src/cluster/credentials.js";
-import { httpGet } from "../src/cluster/http.js";
-import { resolveSettings } from "../src/cluster/settings.js";
+import { readCredentials } from "../src/settings/credentials.js";
+import { httpGet } from "../src/settings/http.js";
+import { resolveSettings } from "../src/settings/settings.js";
 import { runCommand } from "./support/in-process.js";
 import {
   BIN,

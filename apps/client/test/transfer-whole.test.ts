@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { UnavailableError } from "@vclock/sdk";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 
-import { Importer } from "../src/transfer/importer.js";
-import type { FileRecord } from "../src/transfer/record.js";
+import { Importer } from "../src/import/importer.js";
+import type { FileRecord } from "../src/import/formats/record.js";
 import { startAlone } from "./support/alone.js";
 import { type Commands, sharedCluster } from "./support/cluster.js";
 

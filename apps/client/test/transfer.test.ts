@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { type Client, type KeyEntry, raw } from "@vclock/sdk";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 
-import { Importer } from "../src/transfer/importer.js";
-import type { FileRecord } from "../src/transfer/record.js";
+import { Importer } from "../src/import/importer.js";
+import type { FileRecord } from "../src/import/formats/record.js";
 import { type Commands, sharedCluster } from "./support/cluster.js";
 import { finished, startVc, until } from "./support/processes.js";
 

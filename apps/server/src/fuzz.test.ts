@@ -2,10 +2,10 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { fuzz } from "@vclock/toolkit/fuzz";
 import { it } from "vitest";
 import { AccessFileError, hashOf, parseAccess } from "./access/access-list.js";
-import { PageError } from "./http/page-error.js";
-import { acceptedContentOf, extract, valueOf } from "./v1/content.js";
-import { queryOf, tokenOf } from "./v1/parameters.js";
-import { routeOf } from "./v1/routes.js";
+import { PageError } from "./http/http-error.js";
+import { acceptedContentOf, extract, valueOf } from "./http/v1/content.js";
+import { queryOf, tokenOf } from "./http/v1/parameters.js";
+import { routeOf } from "./http/v1/routes.js";
 
 const body = Buffer.from('"a"');
 const value = valueOf("application/json", body);

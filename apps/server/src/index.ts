@@ -15,16 +15,16 @@ export {
   SiteFailedError,
   TooManyLivesError,
 } from "./errors.js";
-export { DEFAULT_LIMITS, type Limits } from "./limits.js";
-export { LOG_LEVELS, type Log, type LogFormat, type LogLevel } from "./log.js";
+export { DEFAULT_LIMITS, type Limits } from "./config/limits.js";
+export { LOG_LEVELS, type Log, type LogFormat, type LogLevel } from "./telemetry/log.js";
 export type { MergeRule, MergeRules } from "@vclock/replica";
-export type { Address, Member, ServerOptions } from "./options.js";
-export type { SiteSettings } from "./site/options.js";
-export type { ClosedReason } from "./closed-reason.js";
+export type { Address, Member, ServerOptions } from "./config/options.js";
+export type { SiteSettings } from "./config/site-options.js";
+export type { ClosedReason } from "./incarnation/closed-reason.js";
 export { startServer, startTestServer, type RunningServer } from "./start-server.js";
 export type {
   PlaygroundAction,
   PlaygroundReply,
   PlaygroundRequest,
   PlaygroundState,
-} from "./page/playground.js";
+} from "./http/page/playground.js";

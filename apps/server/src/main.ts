@@ -8,9 +8,9 @@
 import { readFileSync } from "node:fs";
 import { decodeFile } from "@vclock/trace";
 import { InvalidOptionsError, messageOf, ServerError } from "./errors.js";
-import { openLog, type OpenLog } from "./log.js";
-import { checkOptions, type ServerOptions, type Settings } from "./options.js";
-import type { ClosedReason } from "./closed-reason.js";
+import { openLog, type OpenLog } from "./telemetry/log.js";
+import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
+import type { ClosedReason } from "./incarnation/closed-reason.js";
 import { Server } from "./server.js";
 
 const FAILED = 1;

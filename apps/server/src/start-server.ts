@@ -1,8 +1,13 @@
 import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
-import { openLog, type Log } from "./log.js";
-import { checkOptions, formatAddress, type ServerOptions, type Settings } from "./options.js";
-import type { ClosedReason } from "./closed-reason.js";
+import { openLog, type Log } from "./telemetry/log.js";
+import {
+  checkOptions,
+  formatAddress,
+  type ServerOptions,
+  type Settings,
+} from "./config/options.js";
+import type { ClosedReason } from "./incarnation/closed-reason.js";
 import { Server } from "./server.js";
 
 const LOOPBACK = "127.0.0.1";

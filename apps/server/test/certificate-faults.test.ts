@@ -4,7 +4,7 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { ServerOptions, TlsFiles } from "../src/options.js";
+import type { ServerOptions, TlsFiles } from "../src/config/options.js";
 import { TestClient } from "./support/client.js";
 import { localMembers, startMember, TestCluster } from "./support/cluster.js";
 import { collectLog } from "./support/log-lines.js";

@@ -5,7 +5,7 @@ import { connect as connectTls, type ConnectionOptions, type TLSSocket } from "n
 import { writeFile } from "node:fs/promises";
 import { decodeHelloReply, encodeHello, PROTOCOL_VERSION } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
-import type { ServerOptions } from "../src/options.js";
+import type { ServerOptions } from "../src/config/options.js";
 import type { RunningServer } from "../src/start-server.js";
 import { replace, TestAuthority } from "./support/certificates.js";
 import { defaults, TestClient } from "./support/client.js";

@@ -5,7 +5,7 @@ import { request as requestSecurely } from "node:https";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { describe, expect, it } from "vitest";
-import { checkOptions } from "../src/options.js";
+import { checkOptions } from "../src/config/options.js";
 import { TestAuthority } from "./support/certificates.js";
 import { alone, ask, OURS, post, value } from "./support/http.js";
 import { waitFor } from "./support/wait-for.js";

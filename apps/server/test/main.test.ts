@@ -3,7 +3,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Listening } from "@vclock/toolkit/server-process";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { ServerOptions } from "../src/options.js";
+import type { ServerOptions } from "../src/config/options.js";
 import { defaults, TestClient } from "./support/client.js";
 import { freshDir, localMembers } from "./support/cluster.js";
 import { parseMetrics } from "./support/metrics.js";

@@ -1,6 +1,6 @@
 import { encodeHello, type Refusal } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
-import type { ServerOptions } from "../src/options.js";
+import type { ServerOptions } from "../src/config/options.js";
 import type { RunningServer } from "../src/start-server.js";
 import { TestClient } from "./support/client.js";
 import { localMembers, startMember, TestCluster } from "./support/cluster.js";

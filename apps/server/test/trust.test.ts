@@ -14,7 +14,7 @@ import {
   type ServerCredentials,
 } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
-import type { TlsFiles } from "../src/options.js";
+import type { TlsFiles } from "../src/config/options.js";
 import type { RunningServer } from "../src/start-server.js";
 import { proofOf } from "../src/trust/cluster-secrets.js";
 import { TestAuthority } from "./support/certificates.js";

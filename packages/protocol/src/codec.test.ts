@@ -20,10 +20,10 @@ import {
   UnsupportedVersionError,
 } from "./errors.js";
 import { FrameDecoder } from "./frame.js";
-import type { Hello } from "./hello.js";
+import type { Hello } from "./messages/hello.js";
 import { PEER_FRAME_BYTES_MAX } from "./limits.js";
-import { pack, type Plain } from "./msgpack.js";
-import type { PeerFrame } from "./peer-messages.js";
+import { pack, type Plain } from "./msgpack/msgpack.js";
+import type { PeerFrame } from "./messages/peer-messages.js";
 import {
   hellos,
   peerMessages,

@@ -11,16 +11,16 @@
  * decodeClientRequest(frame.subarray(FRAME_HEADER_BYTES)) //=> { type: "status", id: 1 }
  */
 import type { VectorClock } from "@vclock/clock";
-import type { ClientReply, ClientRequest, ErrorReply } from "./client-messages.js";
+import type { ClientReply, ClientRequest, ErrorReply } from "./messages/client-messages.js";
 import {
   CREDENTIALS_VERSION,
   FULL_CREDENTIALS_VERSION,
   type Challenge,
   type Credentials,
   type Proof,
-} from "./credentials.js";
+} from "./messages/credentials.js";
 import { UnsupportedVersionError } from "./errors.js";
-import { PROTOCOL_VERSION, type Hello, type Refusal, type ServerHello } from "./hello.js";
+import { PROTOCOL_VERSION, type Hello, type Refusal, type ServerHello } from "./messages/hello.js";
 import {
   HELLO_FRAME_BYTES_MAX,
   HELLO_SCAN,
@@ -30,23 +30,23 @@ import {
   SERVER_SCAN,
   type ScanLimits,
 } from "./limits.js";
-import type { MessageSet } from "./message-set.js";
-import { packFrame, unpackScanned } from "./msgpack.js";
-import type { PeerFrame, PeerMessage, Traced } from "./peer-messages.js";
-import { decodePulled, encodeFramed } from "./pulled-frame.js";
-import { readShort, SHORT_BYTES_MAX, SHORT_PEER_BYTES_MAX } from "./read-short.js";
-import { scanMessage } from "./scan.js";
-import { CLIENT_REQUESTS } from "./schema-client.js";
-import { REPLIES_AND_DENIALS, type Denial } from "./schema-replies.js";
-import { CREDENTIALS, PROOFS } from "./schema-credentials.js";
+import type { MessageSet } from "./schema/message-set.js";
+import { packFrame, unpackScanned } from "./msgpack/msgpack.js";
+import type { PeerFrame, PeerMessage, Traced } from "./messages/peer-messages.js";
+import { decodePulled, encodeFramed } from "./containers/pulled-frame.js";
+import { readShort, SHORT_BYTES_MAX, SHORT_PEER_BYTES_MAX } from "./msgpack/read-short.js";
+import { scanMessage } from "./msgpack/scan.js";
+import { CLIENT_REQUESTS } from "./schema/requests.js";
+import { REPLIES_AND_DENIALS, type Denial } from "./schema/replies.js";
+import { CREDENTIALS, PROOFS } from "./schema/credentials.js";
 import {
   GREETINGS,
   HELLO_REPLIES,
   HELLO_VERSION_INDEX,
   HELLOS,
   REFUSAL_CODE,
-} from "./schema-hello.js";
-import { PEER_FRAMES } from "./schema-peer.js";
+} from "./schema/hello.js";
+import { PEER_FRAMES } from "./schema/peer.js";
 
 /**
  * Bodies of at least this size are checked against their message's shape before they are decoded. Shorter ones cost little,

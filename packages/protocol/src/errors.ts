@@ -6,9 +6,9 @@
  * faulty, hostile, or not a vclock program.
  */
 import { KEY_BYTES_MAX, PROSE_BYTES_MAX } from "./limits.js";
-import type { Refusal } from "./hello.js";
+import type { Refusal } from "./messages/hello.js";
 import { show } from "./show.js";
-import { cutToBytes } from "./utf8.js";
+import { cutToBytes } from "./msgpack/utf8.js";
 
 /** The base of this package's errors. */
 export abstract class ProtocolError extends Error {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { FrameTooLargeError } from "./errors.js";
 import { FrameDecoder } from "./frame.js";
 import { HELLO_FRAME_BYTES_MAX, requestFrameBytesMax } from "./limits.js";
-import { packFrame } from "./msgpack.js";
+import { packFrame } from "./msgpack/msgpack.js";
 
 function frameOf(body: Uint8Array): Uint8Array {
   const frame = new Uint8Array(4 + body.length);

@@ -11,8 +11,8 @@ import {
 } from "./codec.js";
 import { ProtocolError } from "./errors.js";
 import { FrameDecoder } from "./frame.js";
-import { packValue } from "./pack-value.js";
-import { unpackValue } from "./unpack-value.js";
+import { packValue } from "./values/pack-value.js";
+import { unpackValue } from "./values/unpack-value.js";
 
 const errors = [ProtocolError];
 const golden = readFileSync(new URL("../testdata/golden.json", import.meta.url), "utf8");

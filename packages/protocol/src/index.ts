@@ -5,7 +5,7 @@
  *
  * @packageDocumentation
  */
-export * from "./client-messages.js";
+export * from "./messages/client-messages.js";
 export {
   decodeClientReply,
   decodeClientRequest,
@@ -21,7 +21,7 @@ export {
   encodeHello,
   encodePeerMessage,
 } from "./codec.js";
-export * from "./credentials.js";
+export * from "./messages/credentials.js";
 export {
   ForbiddenTypeError,
   FrameTooLargeError,
@@ -40,10 +40,10 @@ export {
   UnsafeIntegerError,
   UnsupportedVersionError,
 } from "./errors.js";
-export { ContainerWriter } from "./container-writer.js";
+export { ContainerWriter } from "./containers/container-writer.js";
 export { FrameDecoder } from "./frame.js";
-export * from "./hello.js";
-export { checkHello, type HelloExpectation } from "./hello-check.js";
+export * from "./messages/hello.js";
+export { checkHello, type HelloExpectation } from "./messages/hello-check.js";
 export { checkKey } from "./key.js";
 export {
   ENTRY_CHANGES_MAX,
@@ -66,20 +66,29 @@ export {
   VALUE_BYTES_MAX,
   type ScanLimits,
 } from "./limits.js";
-export { decodeLogEntry, encodeLogEntry, type LogChange, type LogEntry } from "./log-entry.js";
-export { pack, unpack, type Plain } from "./msgpack.js";
-export { ContainerReader, packedContainers, type PackedContainers } from "./packed-containers.js";
-export { packValue } from "./pack-value.js";
+export {
+  decodeLogEntry,
+  encodeLogEntry,
+  type LogChange,
+  type LogEntry,
+} from "./messages/log-entry.js";
+export { pack, unpack, type Plain } from "./msgpack/msgpack.js";
+export {
+  ContainerReader,
+  packedContainers,
+  type PackedContainers,
+} from "./containers/packed-containers.js";
+export { packValue } from "./values/pack-value.js";
 export { hashOf, partOf } from "./part-of.js";
-export * from "./peer-messages.js";
-export { packedPulled, unpackContainer } from "./pulled-frame.js";
-export { repeatedField } from "./json-text.js";
-export { scanStructure } from "./scan.js";
-export { needsFullRequest } from "./schema-client.js";
-export * from "./traced-event.js";
-export { unpackValue } from "./unpack-value.js";
-export { utf8Length } from "./utf8.js";
-export * from "./value.js";
+export * from "./messages/peer-messages.js";
+export { packedPulled, unpackContainer } from "./containers/pulled-frame.js";
+export { repeatedField } from "./values/json-text.js";
+export { scanStructure } from "./msgpack/scan.js";
+export { needsFullRequest } from "./schema/requests.js";
+export * from "./messages/traced-event.js";
+export { unpackValue } from "./values/unpack-value.js";
+export { utf8Length } from "./msgpack/utf8.js";
+export * from "./values/value.js";
 export {
   decodeWorkerReply,
   decodeWorkerRequest,
@@ -87,4 +96,4 @@ export {
   encodeWorkerRequest,
   type WorkerReply,
   type WorkerRequest,
-} from "./worker-messages.js";
+} from "./messages/worker-messages.js";

@@ -1,3 +1,3 @@
 /** What the other packages of vclock share, but users do not need. It can change in any minor release. */
-export { replaceNumbers } from "./json-text.js";
-export * from "./marked-values.js";
+export { replaceNumbers } from "./values/json-text.js";
+export * from "./values/marked-values.js";

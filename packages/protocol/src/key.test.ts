@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { InvalidKeyError } from "./errors.js";
 import { unicode } from "../test/support/arbitraries.js";
 import { checkKey } from "./key.js";
-import { cutToBytes, utf8Fault, utf8Length } from "./utf8.js";
+import { cutToBytes, utf8Fault, utf8Length } from "./msgpack/utf8.js";
 
 const anyText = unicode();
 const anyUnits = fc.array(fc.nat(0xffff)).map((units) => String.fromCharCode(...units));

@@ -28,7 +28,7 @@ export type {
   RequestInput,
 } from "./io.js";
 export { MemoryStore } from "./memory-store.js";
-export { Replica } from "./replica.js";
+export { Replica } from "./cluster/replica.js";
 export {
   MERGE_RULES,
   type MergeRule,

@@ -3,7 +3,7 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { StoreDamagedError } from "./errors.js";
 import { inspect, inspectContainer, inspectCut, inspectIdentity } from "./inspect.js";
-import { Table, textKey } from "./state/keyspace.js";
+import { Table, textKey } from "./state/layout/keyspace.js";
 import { Cluster } from "../test/support/cluster.js";
 import { TestDisk } from "../test/support/test-disk.js";
 import { textOf } from "../test/support/values.js";

@@ -22,18 +22,18 @@ import {
   tableRange,
   textKey,
   textOfKey,
-} from "./state/keyspace.js";
+} from "./state/layout/keyspace.js";
 import {
   type Cut,
   decodeContainer,
   decodeCut,
   decodeIdentity,
   type Identity,
-} from "./state/records.js";
+} from "./state/layout/records.js";
 import type { Store } from "./store.js";
 
-export { FORMAT_MAX, formatOf } from "./state/format.js";
-export type { Cut, Identity, OwnRun } from "./state/records.js";
+export { FORMAT_MAX, formatOf } from "./state/layout/format.js";
+export type { Cut, Identity, OwnRun } from "./state/layout/records.js";
 export { type Expiry, interpret, type Interpreted, type Part } from "./values/stored-value.js";
 
 /** An entry of the index. */

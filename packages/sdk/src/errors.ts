@@ -3,7 +3,7 @@
  * it have been?
  */
 import type { Dot } from "@vclock/clock";
-import type { ConflictRead } from "./read-result.js";
+import type { ConflictRead } from "./keys/read-result.js";
 
 /** The properties of an error. */
 export interface ErrorDetails {

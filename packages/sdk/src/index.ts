@@ -33,8 +33,8 @@ export {
   type UpdateManyOptions,
   type UpdateOptions,
   type WriteOptions,
-} from "./options.js";
-export type { Change, Changes, ChangesOptions, Gap, KeyChange } from "./change.js";
+} from "./options/options.js";
+export type { Change, Changes, ChangesOptions, Gap, KeyChange } from "./streams/change.js";
 export type {
   Added,
   AddOptions,
@@ -43,16 +43,16 @@ export type {
   MembersOptions,
   StoredMap,
   StoredSet,
-} from "./collections.js";
+} from "./collections/collections.js";
 export type {
   ServerEvent,
   ServerInfo,
   TraceAllOptions,
   TraceItem,
   TraceOptions,
-} from "./server-info.js";
-export { maximum, mergeObjects, union } from "./resolvers.js";
-export { raw, RawValue } from "./raw-value.js";
+} from "./routing/server-info.js";
+export { maximum, mergeObjects, union } from "./values/resolvers.js";
+export { raw, RawValue } from "./values/raw-value.js";
 export type {
   AbsentRead,
   ConflictRead,
@@ -65,7 +65,7 @@ export type {
   UndecodableRead,
   ValueRead,
   Version,
-} from "./read-result.js";
+} from "./keys/read-result.js";
 export type {
   DeleteResult,
   Removed,
@@ -74,8 +74,8 @@ export type {
   UpdateResult,
   WriteBase,
   Written,
-} from "./write-result.js";
-export type { SchemaIssue, SchemaOf, SchemaResult, StandardSchema } from "./schema.js";
+} from "./keys/write-result.js";
+export type { SchemaIssue, SchemaOf, SchemaResult, StandardSchema } from "./values/schema.js";
 export * from "./errors.js";
 export type {
   Consistency,
@@ -88,4 +88,4 @@ export type {
   TransferStatus,
   Value,
 } from "@vclock/protocol";
-export { decodeVersion } from "./value-codec.js";
+export { decodeVersion } from "./values/value-codec.js";

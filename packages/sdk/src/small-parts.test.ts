@@ -1,9 +1,9 @@
 import { getEventListeners } from "node:events";
 import { describe, expect, it } from "vitest";
-import { Budget } from "./budget.js";
-import { Feed } from "./feed.js";
-import { pause } from "./on-abort.js";
-import { Queue } from "./queue.js";
+import { Budget } from "./time/deadline.js";
+import { Feed } from "./streams/events.js";
+import { pause } from "./time/on-abort.js";
+import { Queue } from "./connection/queue.js";
 import { eventually } from "../test/support/eventually.js";
 
 describe("Queue", () => {

@@ -4,7 +4,7 @@ import { inspect } from "node:util";
 import { freePorts } from "@vclock/toolkit/ports";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { connect } from "../src/connect.js";
-import { optionsOf } from "../src/environment.js";
+import { optionsOf } from "../src/options/environment.js";
 import { AbortedError } from "../src/errors.js";
 import { errorOf, startFake, startFakes, startReal, writeTemporary } from "./support/setup.js";
 

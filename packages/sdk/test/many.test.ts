@@ -4,7 +4,7 @@ import { nodeId } from "@vclock/clock";
 import type { ErrorCode, ReadReply } from "@vclock/protocol";
 import { afterAll, describe, expect, it } from "vitest";
 import { ConflictError, PartlyAppliedError, raw, union, type Client } from "../src/index.js";
-import { encodeValue } from "../src/value-codec.js";
+import { encodeValue } from "../src/values/value-codec.js";
 import { answer, answerTo, errorTo, type Behaviour } from "./support/fake-server.js";
 import {
   errorOf,

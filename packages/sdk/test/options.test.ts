@@ -1,6 +1,6 @@
 import { CausalContext, dot, nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
-import { parseAddress } from "../src/address.js";
+import { parseAddress } from "../src/connection/address.js";
 import type { Session } from "../src/client.js";
 import { connect } from "../src/connect.js";
 import { errorOf, listOf, startClient, startFake, startFakes } from "./support/setup.js";

@@ -6,8 +6,8 @@ import { readFileSync } from "node:fs";
 import { AccessFileError, parseAccess, type AccessDocument } from "@vclock/server/access";
 import { shellWord } from "@vclock/toolkit/text";
 
-import { pickFrom, type ClusterFlags } from "../cluster/layers.js";
-import { ConfigError, UsageError } from "../errors.js";
+import { pickFrom, type ClusterFlags } from "../settings/layers.js";
+import { ConfigError, UsageError } from "../cli/errors.js";
 import { NextFile } from "../files/next-file.js";
 
 /** The path of the access file, as given. @throws UsageError if no setting names one */

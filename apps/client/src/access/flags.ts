@@ -1,6 +1,6 @@
 import * as Args from "@oclif/core/args";
 
-import { clusterFlags, jsonFlag, protectionFlags } from "../flags.js";
+import { clusterFlags, jsonFlag, protectionFlags } from "../cli/flags.js";
 
 /** The flags of every command for access. */
 export const accessFlags = {

@@ -10,9 +10,9 @@ import {
 } from "@vclock/server/access";
 import { columns, count, list, shellWord, type Cell } from "@vclock/toolkit/text";
 
-import { ExitCode } from "../errors.js";
-import type { Report } from "../output/report.js";
-import type { View } from "../output/style.js";
+import { ExitCode } from "../cli/errors.js";
+import type { Report } from "../cli/report.js";
+import type { View } from "../cli/style.js";
 
 /** The permissions of a user that the file has. */
 export function userOf(document: AccessDocument, name: string): User {

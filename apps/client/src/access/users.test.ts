@@ -1,7 +1,7 @@
 import { AccessList, hashOf, parseAccess, type AccessDocument } from "@vclock/server/access";
 import { describe, expect, it } from "vitest";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { permissionsOf, userOf } from "./report.js";
 import { addUser, removeOtherTokens, removePermissions, removeUser } from "./users.js";
 

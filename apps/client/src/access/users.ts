@@ -14,8 +14,8 @@ import {
 } from "@vclock/server/access";
 import { closest } from "@vclock/toolkit/similar";
 
-import { UsageError } from "../errors.js";
-import { hasToken } from "../tokens.js";
+import { UsageError } from "../cli/errors.js";
+import { hasToken } from "../keys/tokens.js";
 
 export type Permission = "read" | "write" | "list" | "watch" | "administer" | "monitor";
 

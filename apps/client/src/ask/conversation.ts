@@ -5,20 +5,20 @@
 import type { Access, Client, Data, ReadResult } from "@vclock/sdk";
 import { count } from "@vclock/toolkit/text";
 
-import { formatAddress } from "../cluster/address.js";
-import type { Settings } from "../cluster/settings.js";
-import type { CliError } from "../errors.js";
-import { toCliError } from "../failure.js";
-import { askForChoice, type Terminal } from "../operations/ask.js";
-import { listKeys } from "../operations/list-keys.js";
-import { isForJson, resolveKey, typedValue } from "../operations/resolve.js";
-import { ttlLeft } from "../operations/ttl.js";
-import { commandLine, withFlag } from "../output/call.js";
-import { readReport } from "../output/read-report.js";
-import type { Report } from "../output/report.js";
-import type { View } from "../output/style.js";
-import type { Ui } from "../output/ui.js";
-import { deleteReport, resolvedReport, writeReport } from "../output/write-report.js";
+import { formatAddress } from "../settings/address.js";
+import type { Settings } from "../settings/settings.js";
+import type { CliError } from "../cli/errors.js";
+import { toCliError } from "../cli/failure.js";
+import { askForChoice, type Terminal } from "../keys/ask-which.js";
+import { listKeys } from "../keys/list-keys.js";
+import { isForJson, resolveKey, typedValue } from "../keys/resolve.js";
+import { ttlLeft } from "../keys/ttl.js";
+import { commandLine, withFlag } from "../cli/suggestions.js";
+import { readReport } from "../keys/reports/read-report.js";
+import type { Report } from "../cli/report.js";
+import type { View } from "../cli/style.js";
+import type { Ui } from "../cli/ui.js";
+import { deleteReport, resolvedReport, writeReport } from "../keys/reports/write-report.js";
 
 const ANY = "any";
 

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 
 import { list, shellWord } from "@vclock/toolkit/text";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 
 export interface ServerCopy {
   /** The name of the server. */

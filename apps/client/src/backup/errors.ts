@@ -1,5 +1,5 @@
 /** The errors of `vc backup` and `vc restore`. */
-import { CliError, ExitCode } from "../errors.js";
+import { CliError, ExitCode } from "../cli/errors.js";
 
 /** A backup could not be made or restored. Nothing that was there has changed, unless the message says so. */
 export class BackupError extends CliError {

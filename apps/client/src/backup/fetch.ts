@@ -5,10 +5,10 @@ import type { IncomingMessage } from "node:http";
 import { mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { checkName, formatAddress, type ServerAddress } from "../cluster/address.js";
-import type { Credentials } from "../cluster/credentials.js";
-import { httpGet } from "../cluster/http.js";
-import { type CliError, ExitCode, RequestFailedError, UsageError } from "../errors.js";
+import { checkName, formatAddress, type ServerAddress } from "../settings/address.js";
+import type { Credentials } from "../settings/credentials.js";
+import { httpGet } from "../settings/http.js";
+import { type CliError, ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
 import { BackupError, toBackupError } from "./errors.js";
 
 const PATH = "/v1/backup";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { describe, expect, it, onTestFinished } from "vitest";
 
-import { callOf, DEFAULT_CALL, withFlag } from "../output/call.js";
+import { callOf, DEFAULT_CALL, withFlag } from "../cli/suggestions.js";
 import {
   dataElsewhereNote,
   nextSteps,

@@ -4,8 +4,8 @@ import { join } from "node:path";
 
 import { list, shellWord } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { clusterVariables, commandLine, withFlag, type Call } from "../output/call.js";
+import type { ServerAddress } from "../settings/address.js";
+import { clusterVariables, commandLine, withFlag, type Call } from "../cli/suggestions.js";
 
 /** Made by the instructions for systemd. */
 const UNIT = "/etc/systemd/system/vclock@.service";

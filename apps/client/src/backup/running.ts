@@ -1,7 +1,7 @@
 /** Finds out which servers run, without asking them anything: they may be protected. */
 import { connect } from "node:net";
 
-import type { ServerAddress } from "../cluster/address.js";
+import type { ServerAddress } from "../settings/address.js";
 
 export interface Running {
   /** They accept connections. */

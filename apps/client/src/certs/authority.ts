@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { Issued } from "@vclock/toolkit/certificates";
 import { shellWord } from "@vclock/toolkit/text";
 
-import { ConfigError } from "../errors.js";
+import { ConfigError } from "../cli/errors.js";
 
 const AUTHORITY = "ca";
 export const DAY_MS = 86_400_000;

@@ -7,8 +7,8 @@ import { join } from "node:path";
 
 import type { Issued, Subject } from "@vclock/toolkit/certificates";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { ConfigError } from "../errors.js";
+import type { ServerAddress } from "../settings/address.js";
+import { ConfigError } from "../cli/errors.js";
 import { NextFile } from "../files/next-file.js";
 import { authorityIn, DAY_MS, hostsOf, pairIn, readAuthority } from "./authority.js";
 

@@ -5,12 +5,12 @@ import { dirname, join, relative, resolve } from "node:path";
 
 import { columns, list, type Cell } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import { AFTER_RENEWAL } from "../cluster/new-certificates.js";
-import { ExitCode } from "../errors.js";
-import type { Report } from "../output/report.js";
-import type { View } from "../output/style.js";
+import type { ServerAddress } from "../settings/address.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import { AFTER_RENEWAL } from "../settings/new-certificates.js";
+import { ExitCode } from "../cli/errors.js";
+import type { Report } from "../cli/report.js";
+import type { View } from "../cli/style.js";
 import { dayOf } from "./authority.js";
 import type { Certificates } from "./make.js";
 

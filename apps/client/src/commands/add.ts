@@ -2,13 +2,13 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
-import { VcCommand } from "../command.js";
-import { MAY_COUNT_TWICE } from "../failure.js";
-import { clientFlags, failOnConflictFlag, keyArg, ttlFlag } from "../flags.js";
-import { amountOf, flagsFirst } from "../operations/amount.js";
-import { ttlOption } from "../operations/ttl.js";
-import { commandLine } from "../output/call.js";
-import { addReport } from "../output/write-report.js";
+import { VcCommand } from "../cli/command.js";
+import { MAY_COUNT_TWICE } from "../cli/failure.js";
+import { clientFlags, failOnConflictFlag, keyArg, ttlFlag } from "../cli/flags.js";
+import { amountOf, flagsFirst } from "../keys/amount.js";
+import { ttlOption } from "../keys/ttl.js";
+import { commandLine } from "../cli/suggestions.js";
+import { addReport } from "../keys/reports/write-report.js";
 
 /** `vc add KEY [AMOUNT]` */
 export default class Add extends VcCommand {

@@ -1,8 +1,8 @@
-import { openClient } from "../cluster/connect.js";
-import { VcCommand } from "../command.js";
-import { UsageError } from "../errors.js";
-import { clientFlags } from "../flags.js";
-import { withProgress } from "../output/progress.js";
+import { openClient } from "../settings/connect.js";
+import { VcCommand } from "../cli/command.js";
+import { UsageError } from "../cli/errors.js";
+import { clientFlags } from "../cli/flags.js";
+import { withProgress } from "../cli/progress.js";
 
 const { json: _, ...flags } = clientFlags;
 

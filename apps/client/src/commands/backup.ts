@@ -6,16 +6,16 @@ import { byteCount, duration } from "@vclock/toolkit/text";
 
 import { fetchBackup, type SavedBackup } from "../backup/fetch.js";
 import { findRunning } from "../backup/running.js";
-import { connectTimeoutMs } from "../cluster/connect.js";
-import { readCredentials } from "../cluster/credentials.js";
-import { howToStart } from "../cluster/security-hint.js";
-import type { Settings } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
-import { ExitCode, RequestFailedError, UsageError } from "../errors.js";
-import { FIND_CAUSE } from "../failure.js";
-import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../flags.js";
-import { commandLine } from "../output/call.js";
-import { startProgress } from "../output/progress.js";
+import { connectTimeoutMs } from "../settings/connect.js";
+import { readCredentials } from "../settings/credentials.js";
+import { howToStart } from "../settings/security-hint.js";
+import type { Settings } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
+import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
+import { FIND_CAUSE } from "../cli/failure.js";
+import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../cli/flags.js";
+import { commandLine } from "../cli/suggestions.js";
+import { startProgress } from "../cli/progress.js";
 import { adminPortsOf } from "../serve/plan.js";
 
 /** `vc backup` */

@@ -1,10 +1,10 @@
 import * as Args from "@oclif/core/args";
 
-import { VcCommand } from "../command.js";
-import { completionScript, SET_UP, SHELLS, type Shell } from "../completion/scripts.js";
-import { wordsOf } from "../completion/words.js";
-import { ExitCode } from "../errors.js";
-import { jsonFlag } from "../flags.js";
+import { VcCommand } from "../cli/command.js";
+import { completionScript, SET_UP, SHELLS, type Shell } from "../help/completion/scripts.js";
+import { wordsOf } from "../help/completion/words.js";
+import { ExitCode } from "../cli/errors.js";
+import { jsonFlag } from "../cli/flags.js";
 
 /** `vc completion` */
 export default class Completion extends VcCommand {

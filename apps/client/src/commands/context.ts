@@ -1,9 +1,9 @@
 import * as Args from "@oclif/core/args";
 
-import { VcCommand } from "../command.js";
-import { jsonFlag } from "../flags.js";
-import { readToken } from "../operations/context-option.js";
-import { contextReport } from "../output/context-report.js";
+import { VcCommand } from "../cli/command.js";
+import { jsonFlag } from "../cli/flags.js";
+import { readToken } from "../keys/context-option.js";
+import { contextReport } from "../keys/reports/context-report.js";
 
 /** `vc context TOKEN` */
 export default class Context extends VcCommand {

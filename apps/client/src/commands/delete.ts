@@ -1,15 +1,15 @@
 import * as Flags from "@oclif/core/flags";
 import { count, escapeInLine, list } from "@vclock/toolkit/text";
 
-import type { ClusterFlags } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
-import { ExitCode, interrupted, UsageError } from "../errors.js";
-import { clientFlags, contextFlag, failOnConflictFlag, hasPrefix, keyArg } from "../flags.js";
-import { contextOption } from "../operations/context-option.js";
-import { deleteKeys, type KeysToDelete, listToDelete } from "../operations/delete-keys.js";
-import { commandLine } from "../output/call.js";
-import { showKey } from "../output/siblings.js";
-import { deleteReport } from "../output/write-report.js";
+import type { ClusterFlags } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
+import { ExitCode, interrupted, UsageError } from "../cli/errors.js";
+import { clientFlags, contextFlag, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
+import { contextOption } from "../keys/context-option.js";
+import { deleteKeys, type KeysToDelete, listToDelete } from "../keys/delete-keys.js";
+import { commandLine } from "../cli/suggestions.js";
+import { showKey } from "../keys/reports/siblings.js";
+import { deleteReport } from "../keys/reports/write-report.js";
 
 /** The keys that a question names. */
 const KEYS_NAMED = 3;

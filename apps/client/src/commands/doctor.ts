@@ -3,10 +3,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import * as Flags from "@oclif/core/flags";
 import { list, shellWord } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import type { Settings } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
+import type { ServerAddress } from "../settings/address.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import type { Settings } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
 import { checkServerCertificates, checkShownCertificates } from "../doctor/certificates.js";
 import { checkCluster } from "../doctor/cluster.js";
 import { checkConfiguration, checkFormerNames } from "../doctor/configuration.js";
@@ -18,21 +18,27 @@ import { checkPages } from "../doctor/pages.js";
 import { checkProtection, isProtected } from "../doctor/protection.js";
 import { checkSecurityFiles } from "../doctor/security-files.js";
 import { checkServers } from "../doctor/servers.js";
-import { clusterFlags, jsonFlag, protectionFlags, requestFlags, signInFlags } from "../flags.js";
-import { isSdkError } from "../failure.js";
+import {
+  clusterFlags,
+  jsonFlag,
+  protectionFlags,
+  requestFlags,
+  signInFlags,
+} from "../cli/flags.js";
+import { isSdkError } from "../cli/failure.js";
 import {
   clusterState,
   statesAlone,
   unreachableState,
   type ClusterState,
-} from "../operations/status.js";
-import { doctorReport } from "../output/doctor-report.js";
-import type { View } from "../output/style.js";
-import { dataElsewhere } from "../serve/former-data.js";
-import { formerFlags, wordsOf, type Flag } from "../serve/former-flags.js";
-import { workerStarts } from "../serve/former-workers.js";
+} from "../status/status.js";
+import { doctorReport } from "../doctor/report.js";
+import type { View } from "../cli/style.js";
+import { dataElsewhere } from "../settings/local-servers/former-data.js";
+import { formerFlags, wordsOf, type Flag } from "../settings/local-servers/former-flags.js";
+import { workerStarts } from "../settings/local-servers/former-workers.js";
 import { adminPortsOf } from "../serve/plan.js";
-import { startOf } from "../serve/start-call.js";
+import { startOf } from "../settings/local-servers/start-call.js";
 import { checkSites } from "../site/check-site.js";
 import { describeWorkers, onlyWorkers, serversIn, workersIn } from "../site/workers.js";
 

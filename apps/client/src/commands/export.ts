@@ -1,11 +1,11 @@
 import * as Args from "@oclif/core/args";
 import { count } from "@vclock/toolkit/text";
 
-import { VcCommand } from "../command.js";
-import { interrupted } from "../errors.js";
-import { clientFlags } from "../flags.js";
-import { commandLine } from "../output/call.js";
-import { harmless } from "../output/harmless.js";
+import { VcCommand } from "../cli/command.js";
+import { interrupted } from "../cli/errors.js";
+import { clientFlags } from "../cli/flags.js";
+import { commandLine } from "../cli/suggestions.js";
+import { harmless } from "../cli/harmless.js";
 
 const CHUNK_BYTES = 65_536;
 
@@ -42,7 +42,7 @@ export default class Export extends VcCommand {
       this.settings(flags),
       "exporting",
       async ({ client, signal, quiet, progress }) => {
-        const { Snapshot } = await import("../transfer/snapshot.js");
+        const { Snapshot } = await import("../export/snapshot.js");
         const snapshot = await Snapshot.take(client, prefix, {
           signal,
           progress: (keys) => progress(`exporting: ${count(keys, "key")}`),

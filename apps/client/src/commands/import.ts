@@ -4,14 +4,14 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
-import { VcCommand, type RequestScope } from "../command.js";
-import { ExitCode, FileError, interrupted, RequestFailedError } from "../errors.js";
-import { sentence, toCliError } from "../failure.js";
-import { clientFlags } from "../flags.js";
-import { standardInput } from "../operations/standard-input.js";
-import { importReport } from "../output/import-report.js";
-import type { Existing, Importer } from "../transfer/importer.js";
-import { untilStopped } from "../transfer/parallel.js";
+import { VcCommand, type RequestScope } from "../cli/command.js";
+import { ExitCode, FileError, interrupted, RequestFailedError } from "../cli/errors.js";
+import { sentence, toCliError } from "../cli/failure.js";
+import { clientFlags } from "../cli/flags.js";
+import { standardInput } from "../keys/standard-input.js";
+import { importReport } from "../import/report.js";
+import type { Existing, Importer } from "../import/importer.js";
+import { untilStopped } from "../import/parallel.js";
 
 const CHUNK_BYTES = 1 << 18;
 const AGAIN = "To continue, run the same command again: it writes only what is missing.";
@@ -73,8 +73,8 @@ export default class Import extends VcCommand {
     { client, signal, progress }: RequestScope,
   ): Promise<Importer> {
     const [{ Importer }, { readRecords }] = await Promise.all([
-      import("../transfer/importer.js"),
-      import("../transfer/read-records.js"),
+      import("../import/importer.js"),
+      import("../import/formats/read-records.js"),
     ]);
     const importer = new Importer(client, existing);
     try {

@@ -2,10 +2,10 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
-import { VcCommand } from "../command.js";
-import { clientFlags, failOnConflictFlag } from "../flags.js";
-import { listKeys } from "../operations/list-keys.js";
-import { conflictExit } from "../output/report.js";
+import { VcCommand } from "../cli/command.js";
+import { clientFlags, failOnConflictFlag } from "../cli/flags.js";
+import { listKeys } from "../keys/list-keys.js";
+import { conflictExit } from "../cli/report.js";
 
 /** `vc keys [PREFIX]` */
 export default class Keys extends VcCommand {

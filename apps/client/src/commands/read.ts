@@ -1,13 +1,19 @@
 import * as Flags from "@oclif/core/flags";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
-import type { ClusterFlags } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
-import { clientFlags, failOnConflictFlag, hasPrefix, keyArg, readContextFlag } from "../flags.js";
-import { contextOption } from "../operations/context-option.js";
-import { readKey } from "../operations/read-key.js";
-import { readReport } from "../output/read-report.js";
-import { conflictExit, type Report } from "../output/report.js";
+import type { ClusterFlags } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
+import {
+  clientFlags,
+  failOnConflictFlag,
+  hasPrefix,
+  keyArg,
+  readContextFlag,
+} from "../cli/flags.js";
+import { contextOption } from "../keys/context-option.js";
+import { readKey } from "../keys/read-key.js";
+import { readReport } from "../keys/reports/read-report.js";
+import { conflictExit, type Report } from "../cli/report.js";
 
 /** `vc read KEY` */
 export default class Read extends VcCommand {
@@ -109,7 +115,7 @@ export default class Read extends VcCommand {
     flags: ClusterFlags & { readonly quiet: boolean; readonly "fail-on-conflict": boolean },
   ): Promise<void> {
     const { ui } = this;
-    const { printKeys, readKeys } = await import("../operations/read-keys.js");
+    const { printKeys, readKeys } = await import("../keys/read-keys.js");
     const { result: found } = await this.request(
       this.settings(flags),
       "reading keys",

@@ -1,11 +1,11 @@
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
-import { VcCommand } from "../command.js";
-import { UsageError } from "../errors.js";
-import { clientFlags, failOnConflictFlag, keyArg } from "../flags.js";
-import { askForChoice } from "../operations/ask.js";
-import { contextOption } from "../operations/context-option.js";
+import { VcCommand } from "../cli/command.js";
+import { UsageError } from "../cli/errors.js";
+import { clientFlags, failOnConflictFlag, keyArg } from "../cli/flags.js";
+import { askForChoice } from "../keys/ask-which.js";
+import { contextOption } from "../keys/context-option.js";
 import {
   isForJson,
   resolveKey,
@@ -13,14 +13,14 @@ import {
   siblingNamed,
   type Choice,
   type Conflict,
-} from "../operations/resolve.js";
-import { standardInput } from "../operations/standard-input.js";
-import { valueFrom } from "../operations/value-input.js";
-import { commandLine } from "../output/call.js";
-import { dotText } from "../output/report.js";
-import { siblingList } from "../output/siblings.js";
-import { PLAIN_VIEW } from "../output/style.js";
-import { resolvedReport, unresolvedReport } from "../output/write-report.js";
+} from "../keys/resolve.js";
+import { standardInput } from "../keys/standard-input.js";
+import { valueFrom } from "../keys/value-input.js";
+import { commandLine } from "../cli/suggestions.js";
+import { dotText } from "../cli/report.js";
+import { siblingList } from "../keys/reports/siblings.js";
+import { PLAIN_VIEW } from "../cli/style.js";
+import { resolvedReport, unresolvedReport } from "../keys/reports/write-report.js";
 
 interface ChoiceFlags {
   readonly keep?: string | undefined;

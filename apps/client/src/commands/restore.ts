@@ -16,16 +16,16 @@ import {
   type ServerHere,
 } from "../backup/next-steps.js";
 import { findRunning } from "../backup/running.js";
-import type { ServerAddress } from "../cluster/address.js";
-import { connectTimeoutMs } from "../cluster/connect.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import type { Settings } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
-import { ExitCode, UsageError } from "../errors.js";
-import { clusterFlags, jsonFlag } from "../flags.js";
-import { withProgress } from "../output/progress.js";
-import { rememberData } from "../serve/former-data.js";
-import { dataOf, startOf } from "../serve/start-call.js";
+import type { ServerAddress } from "../settings/address.js";
+import { connectTimeoutMs } from "../settings/connect.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import type { Settings } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
+import { ExitCode, UsageError } from "../cli/errors.js";
+import { clusterFlags, jsonFlag } from "../cli/flags.js";
+import { withProgress } from "../cli/progress.js";
+import { rememberData } from "../settings/local-servers/former-data.js";
+import { dataOf, startOf } from "../settings/local-servers/start-call.js";
 
 interface Moved {
   readonly from: string;

@@ -5,20 +5,29 @@ import * as Flags from "@oclif/core/flags";
 import type { PlaygroundRequest } from "@vclock/server";
 import { list } from "@vclock/toolkit/text";
 
-import { findConfigFile } from "../cluster/config-file.js";
-import type { ClusterFlags, Settings } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
-import { ConfigError, ServeError } from "../errors.js";
-import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../flags.js";
+import { findConfigFile } from "../settings/config-file.js";
+import type { ClusterFlags, Settings } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
+import { ConfigError, ServeError } from "../cli/errors.js";
+import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../cli/flags.js";
 import { NATS, NATS_CREDS, SITE, WITH_NATS } from "../site/flags.js";
 import { checkNotRunning } from "../serve/already-running.js";
-import { callOf, inAnyFolder, variablesElsewhere } from "../output/call.js";
+import { callOf, inAnyFolder, variablesElsewhere } from "../cli/suggestions.js";
 import { askForData, formerDataNote } from "../serve/ask-for-data.js";
-import { dataElsewhere, formerData, hasData, rememberData } from "../serve/former-data.js";
+import {
+  dataElsewhere,
+  formerData,
+  hasData,
+  rememberData,
+} from "../settings/local-servers/former-data.js";
 import { withFreePorts } from "../serve/free-ports.js";
-import { formerFlags, rememberFlags, wordsOf } from "../serve/former-flags.js";
+import { formerFlags, rememberFlags, wordsOf } from "../settings/local-servers/former-flags.js";
 import { checkNames, rememberNames } from "../serve/former-names.js";
-import { checkNoWorkers, rememberWorkers, type ServeCall } from "../serve/former-workers.js";
+import {
+  checkNoWorkers,
+  rememberWorkers,
+  type ServeCall,
+} from "../settings/local-servers/former-workers.js";
 import { warningLine } from "../serve/log-line.js";
 import { checkPlayground, Playground } from "../serve/playground.js";
 import { planServers, type ServerPlan } from "../serve/plan.js";

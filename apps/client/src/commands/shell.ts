@@ -3,15 +3,15 @@ import { callbackify } from "node:util";
 
 import type { Client } from "@vclock/sdk";
 
-import { formatAddress } from "../cluster/address.js";
-import { openClient } from "../cluster/connect.js";
-import { mayLackWrite } from "../cluster/security.js";
-import type { Settings } from "../cluster/settings.js";
-import { VcCommand } from "../command.js";
-import { clientFlags } from "../flags.js";
-import { standardInput } from "../operations/standard-input.js";
-import { withProgress } from "../output/progress.js";
-import { Ui } from "../output/ui.js";
+import { formatAddress } from "../settings/address.js";
+import { openClient } from "../settings/connect.js";
+import { mayLackWrite } from "../settings/security.js";
+import type { Settings } from "../settings/settings.js";
+import { VcCommand } from "../cli/command.js";
+import { clientFlags } from "../cli/flags.js";
+import { standardInput } from "../keys/standard-input.js";
+import { withProgress } from "../cli/progress.js";
+import { Ui } from "../cli/ui.js";
 import { SHELL_COMMANDS } from "../shell/commands.js";
 import { complete } from "../shell/complete.js";
 import { appendHistory, historyPath, loadHistory } from "../shell/history.js";

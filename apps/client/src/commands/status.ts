@@ -1,8 +1,8 @@
-import { VcCommand } from "../command.js";
-import { clientFlags } from "../flags.js";
-import { clusterState, unreachableState, type ClusterState } from "../operations/status.js";
-import { statusReport } from "../output/status-report.js";
-import type { Settings } from "../cluster/settings.js";
+import { VcCommand } from "../cli/command.js";
+import { clientFlags } from "../cli/flags.js";
+import { clusterState, unreachableState, type ClusterState } from "../status/status.js";
+import { statusReport } from "../status/report.js";
+import type { Settings } from "../settings/settings.js";
 import { checkSites } from "../site/check-site.js";
 import { onlyWorkers, withSites, workersIn } from "../site/workers.js";
 

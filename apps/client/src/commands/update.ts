@@ -2,13 +2,13 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
-import { VcCommand } from "../command.js";
-import { clientFlags, contextFlag, failOnConflictFlag, keyArg, ttlFlag } from "../flags.js";
-import { contextOption } from "../operations/context-option.js";
-import { ttlOption } from "../operations/ttl.js";
-import { standardInput } from "../operations/standard-input.js";
-import { valueFrom } from "../operations/value-input.js";
-import { writeReport } from "../output/write-report.js";
+import { VcCommand } from "../cli/command.js";
+import { clientFlags, contextFlag, failOnConflictFlag, keyArg, ttlFlag } from "../cli/flags.js";
+import { contextOption } from "../keys/context-option.js";
+import { ttlOption } from "../keys/ttl.js";
+import { standardInput } from "../keys/standard-input.js";
+import { valueFrom } from "../keys/value-input.js";
+import { writeReport } from "../keys/reports/write-report.js";
 
 const EMPTY_INPUT = "Standard input was empty, and so is the value.";
 

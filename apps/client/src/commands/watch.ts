@@ -3,13 +3,13 @@ import * as Flags from "@oclif/core/flags";
 import type { Changes } from "@vclock/sdk";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
-import { VcCommand } from "../command.js";
-import { RequestFailedError } from "../errors.js";
-import { toCliError } from "../failure.js";
-import { clientFlags } from "../flags.js";
-import { tellOfOutages, watchChanges } from "../operations/watch.js";
-import { commandLine } from "../output/call.js";
-import { whileRead } from "../output/while-read.js";
+import { VcCommand } from "../cli/command.js";
+import { RequestFailedError } from "../cli/errors.js";
+import { toCliError } from "../cli/failure.js";
+import { clientFlags } from "../cli/flags.js";
+import { tellOfOutages, watchChanges } from "../keys/watch.js";
+import { commandLine } from "../cli/suggestions.js";
+import { whileRead } from "../cli/while-read.js";
 
 /** The codes of errors after which the same token fails again. */
 const USELESS_TOKEN: ReadonlySet<string> = new Set(["VC_INVALID_CONTEXT", "VC_LOST"]);

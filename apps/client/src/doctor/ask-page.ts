@@ -3,8 +3,8 @@
  */
 import type { WorkerSite } from "@vclock/toolkit/workers";
 
-import type { Credentials } from "../cluster/credentials.js";
-import { httpGet, type HttpTarget } from "../cluster/http.js";
+import type { Credentials } from "../settings/credentials.js";
+import { httpGet, type HttpTarget } from "../settings/http.js";
 
 const ANSWER_WITHIN_MS = 2_000;
 const ANSWER_CHARACTERS_MAX = 1 << 20;

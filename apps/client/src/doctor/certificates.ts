@@ -7,11 +7,11 @@ import { connect } from "node:tls";
 
 import { count } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { readTls, type TlsContents } from "../cluster/credentials.js";
-import { AFTER_RENEWAL, howToRenew } from "../cluster/new-certificates.js";
-import { fileOf, type Security, type TlsSettings } from "../cluster/security.js";
-import { ConfigError } from "../errors.js";
+import type { ServerAddress } from "../settings/address.js";
+import { readTls, type TlsContents } from "../settings/credentials.js";
+import { AFTER_RENEWAL, howToRenew } from "../settings/new-certificates.js";
+import { fileOf, type Security, type TlsSettings } from "../settings/security.js";
+import { ConfigError } from "../cli/errors.js";
 import { findingsOf, type Finding } from "./finding.js";
 
 const DAY_MS = 86_400_000;

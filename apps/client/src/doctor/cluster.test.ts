@@ -2,7 +2,7 @@ import type { PeerStatus, ServerStatus } from "@vclock/sdk";
 import { nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 
-import { describeReports, type ClusterState } from "../operations/status.js";
+import { describeReports, type ClusterState } from "../status/status.js";
 import { S1, S2, statusOf } from "../../test/support/fixtures.js";
 import { checkCluster } from "./cluster.js";
 

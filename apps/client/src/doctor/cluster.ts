@@ -3,9 +3,9 @@
  */
 import { count, list } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import type { ClusterState, ServerState } from "../operations/status.js";
+import type { ServerAddress } from "../settings/address.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import type { ClusterState, ServerState } from "../status/status.js";
 import { findingsOf, type Finding } from "./finding.js";
 import type { PageReport } from "./pages.js";
 

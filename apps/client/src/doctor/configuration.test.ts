@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { checkConfiguration } from "./configuration.js";
 
 let dir: string;

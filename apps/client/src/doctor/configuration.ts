@@ -3,13 +3,13 @@
  */
 import { closest } from "@vclock/toolkit/similar";
 
-import { formatAddress } from "../cluster/address.js";
-import { findConfigFile } from "../cluster/config-file.js";
-import { readCredentials, type Credentials } from "../cluster/credentials.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import { resolveSettings, type ClusterFlags, type Settings } from "../cluster/settings.js";
-import { ConfigError, UsageError } from "../errors.js";
-import { VARIABLES } from "../manual/facts.js";
+import { formatAddress } from "../settings/address.js";
+import { findConfigFile } from "../settings/config-file.js";
+import { readCredentials, type Credentials } from "../settings/credentials.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
+import { ConfigError, UsageError } from "../cli/errors.js";
+import { VARIABLES } from "../help/facts.js";
 import { checkNames } from "../serve/former-names.js";
 import { findingsOf, type Finding } from "./finding.js";
 

@@ -3,7 +3,7 @@
  */
 import { escapeInLine, list, shellWord } from "@vclock/toolkit/text";
 
-import { withFlag, type Call } from "../output/call.js";
+import { withFlag, type Call } from "../cli/suggestions.js";
 import type { ServerMergeRules } from "./ask-page.js";
 import { findingsOf, type Finding } from "./finding.js";
 import type { PageReport } from "./pages.js";

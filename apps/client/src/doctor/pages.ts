@@ -4,9 +4,9 @@
 import { duration, escapeInLine, list } from "@vclock/toolkit/text";
 import type { WorkerSite } from "@vclock/toolkit/workers";
 
-import { formatAddress, type ServerAddress } from "../cluster/address.js";
-import type { Credentials } from "../cluster/credentials.js";
-import type { ServerState } from "../operations/status.js";
+import { formatAddress, type ServerAddress } from "../settings/address.js";
+import type { Credentials } from "../settings/credentials.js";
+import type { ServerState } from "../status/status.js";
 import {
   askPage,
   type MemberAddresses,

@@ -3,8 +3,8 @@
  */
 import { list } from "@vclock/toolkit/text";
 
-import type { Security } from "../cluster/security.js";
-import { protectionLine } from "../output/protection-line.js";
+import type { Security } from "../settings/security.js";
+import { protectionLine } from "../status/protection-line.js";
 import type { ServerProtection } from "./ask-page.js";
 import { findingsOf, type Finding } from "./finding.js";
 import type { PageReport } from "./pages.js";

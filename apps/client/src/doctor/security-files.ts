@@ -7,11 +7,11 @@ import { dirname, join } from "node:path";
 
 import { count, list, shellWord } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { checkClusterSecret } from "../cluster/cluster-secret.js";
-import { isLoopback } from "../cluster/locality.js";
-import { fileOf, type Security } from "../cluster/security.js";
-import { ConfigError } from "../errors.js";
+import type { ServerAddress } from "../settings/address.js";
+import { checkClusterSecret } from "../settings/cluster-secret.js";
+import { isLoopback } from "../settings/locality.js";
+import { fileOf, type Security } from "../settings/security.js";
+import { ConfigError } from "../cli/errors.js";
 import { checkExpiry } from "./certificates.js";
 import { findingsOf, type Finding } from "./finding.js";
 

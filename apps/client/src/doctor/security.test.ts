@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
-import { howToRenew } from "../cluster/new-certificates.js";
-import { resolveSettings, type ClusterFlags } from "../cluster/settings.js";
+import { howToRenew } from "../settings/new-certificates.js";
+import { resolveSettings, type ClusterFlags } from "../settings/settings.js";
 import type { ServerProtection } from "./ask-page.js";
 import { checkServerCertificates } from "./certificates.js";
 import type { Finding } from "./finding.js";

@@ -2,7 +2,7 @@ import { freePorts } from "@vclock/toolkit/ports";
 import { expect, it } from "vitest";
 
 import { statusOf } from "../../test/support/fixtures.js";
-import { resolveSettings } from "../cluster/settings.js";
+import { resolveSettings } from "../settings/settings.js";
 import { checkServers } from "./servers.js";
 
 it.each([

@@ -5,13 +5,13 @@ import { listenError } from "@vclock/toolkit/ports";
 import { byteCount, count, list } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
-import { formatAddress, type ServerAddress } from "../cluster/address.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import { securityHint } from "../cluster/security-hint.js";
-import type { Security } from "../cluster/security.js";
-import { connectedTo, type ServerState } from "../operations/status.js";
-import { elsewhere } from "../errors.js";
-import type { WorkerStart } from "../output/call.js";
+import { formatAddress, type ServerAddress } from "../settings/address.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import { securityHint } from "../settings/security-hint.js";
+import type { Security } from "../settings/security.js";
+import { connectedTo, type ServerState } from "../status/status.js";
+import { elsewhere } from "../cli/errors.js";
+import type { WorkerStart } from "../cli/suggestions.js";
 import { lostNats, partsText } from "../site/workers.js";
 import { findingsOf, type Finding } from "./finding.js";
 

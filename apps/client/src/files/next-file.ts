@@ -20,7 +20,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { shellWord } from "@vclock/toolkit/text";
 
-import { ConfigError } from "../errors.js";
+import { ConfigError } from "../cli/errors.js";
 
 const WAIT_MS = 5_000;
 const RETRY_MS = 20;

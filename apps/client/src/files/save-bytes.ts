@@ -1,6 +1,6 @@
 import { statSync, writeFileSync } from "node:fs";
 
-import { FileError } from "../errors.js";
+import { FileError } from "../cli/errors.js";
 import { NextFile } from "./next-file.js";
 
 /**

@@ -6,10 +6,10 @@ import { setTimeout as delay } from "node:timers/promises";
 
 import { list } from "@vclock/toolkit/text";
 
-import type { Settings } from "../cluster/settings.js";
-import { elsewhere, ServeError } from "../errors.js";
-import { connectedTo, statesAlone } from "../operations/status.js";
-import { hasData } from "./former-data.js";
+import type { Settings } from "../settings/settings.js";
+import { elsewhere, ServeError } from "../cli/errors.js";
+import { connectedTo, statesAlone } from "../status/status.js";
+import { hasData } from "../settings/local-servers/former-data.js";
 import type { ServerPlan } from "./plan.js";
 
 /** How long a server that is stopping may take. */

@@ -3,8 +3,8 @@
  */
 import { list } from "@vclock/toolkit/text";
 
-import type { Terminal } from "../operations/ask.js";
-import type { FormerData } from "./former-data.js";
+import type { Terminal } from "../keys/ask-which.js";
+import type { FormerData } from "../settings/local-servers/former-data.js";
 import { warningLine } from "./log-line.js";
 
 /** Asks which data to use. Escape and Ctrl-C start no server. */

@@ -6,11 +6,11 @@
  */
 import { join } from "node:path";
 
-import { formatAddress, parseAddress, type ServerAddress } from "../cluster/address.js";
-import { isOnThisMachine } from "../cluster/locality.js";
-import { FROM_DEFAULT, type Settings } from "../cluster/settings.js";
-import { ConfigError } from "../errors.js";
-import { readTextMap, writeTextMap } from "./text-map.js";
+import { formatAddress, parseAddress, type ServerAddress } from "../settings/address.js";
+import { isOnThisMachine } from "../settings/locality.js";
+import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
+import { ConfigError } from "../cli/errors.js";
+import { readTextMap, writeTextMap } from "../settings/local-servers/text-map.js";
 
 const FILE = "members.json";
 

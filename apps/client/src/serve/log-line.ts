@@ -3,7 +3,7 @@
  */
 import { escapeControls, escapeInLine, indent } from "@vclock/toolkit/text";
 
-import type { Style } from "../output/style.js";
+import type { Style } from "../cli/style.js";
 
 /** Fields that are not shown. Fields whose value is part of the message are not shown either. */
 const LEFT_OUT = new Set([

@@ -5,9 +5,9 @@ import { join } from "node:path";
 
 import type { MergeRule, ServerOptions } from "@vclock/server";
 
-import { parsePort, serverNamed, type ServerAddress } from "../cluster/address.js";
-import type { Settings } from "../cluster/settings.js";
-import { UsageError } from "../errors.js";
+import { parsePort, serverNamed, type ServerAddress } from "../settings/address.js";
+import type { Settings } from "../settings/settings.js";
+import { UsageError } from "../cli/errors.js";
 import { protectionOf } from "./protection.js";
 
 /** The flags of `vc serve`, except those that choose the cluster. */

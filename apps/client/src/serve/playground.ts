@@ -4,7 +4,7 @@
 import type { PlaygroundReply, PlaygroundRequest } from "@vclock/server";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import type { ServeFlags, ServerPlan } from "./plan.js";
 import { dialled } from "./ready.js";
 import type { Supervisor } from "./supervise.js";

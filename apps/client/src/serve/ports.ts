@@ -3,8 +3,8 @@
  */
 import { listenError } from "@vclock/toolkit/ports";
 
-import { formatAddress } from "../cluster/address.js";
-import { ServeError } from "../errors.js";
+import { formatAddress } from "../settings/address.js";
+import { ServeError } from "../cli/errors.js";
 import type { ServerPlan } from "./plan.js";
 
 /** @throws ServeError naming the first port that a server cannot use, and why */

@@ -4,8 +4,8 @@
 import type { Exit, Listening } from "@vclock/toolkit/server-process";
 import { columns, list } from "@vclock/toolkit/text";
 
-import { formatAddress } from "../cluster/address.js";
-import type { Ui } from "../output/ui.js";
+import { formatAddress } from "../settings/address.js";
+import type { Ui } from "../cli/ui.js";
 import { hasReasonInLog, howItStopped } from "./exits.js";
 import { showLogLine } from "./log-line.js";
 import type { ServerPlan } from "./plan.js";

@@ -4,12 +4,12 @@
 import type { ServerOptions } from "@vclock/server";
 import { count } from "@vclock/toolkit/text";
 
-import { checkClusterSecret } from "../cluster/cluster-secret.js";
-import { readTls } from "../cluster/credentials.js";
-import { howToRenew } from "../cluster/new-certificates.js";
-import { allowedHostsOf, fileOf, type Security } from "../cluster/security.js";
-import { ConfigError } from "../errors.js";
-import { protectionLine } from "../output/protection-line.js";
+import { checkClusterSecret } from "../settings/cluster-secret.js";
+import { readTls } from "../settings/credentials.js";
+import { howToRenew } from "../settings/new-certificates.js";
+import { allowedHostsOf, fileOf, type Security } from "../settings/security.js";
+import { ConfigError } from "../cli/errors.js";
+import { protectionLine } from "../status/protection-line.js";
 import { readUsers } from "./users.js";
 
 type Protection = Pick<

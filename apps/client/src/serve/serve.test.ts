@@ -2,9 +2,9 @@ import { createServer, type AddressInfo } from "node:net";
 
 import { describe, expect, it } from "vitest";
 
-import { resolveSettings } from "../cluster/settings.js";
-import { callOf, DEFAULT_CALL } from "../output/call.js";
-import { makeStyle } from "../output/style.js";
+import { resolveSettings } from "../settings/settings.js";
+import { callOf, DEFAULT_CALL } from "../cli/suggestions.js";
+import { makeStyle } from "../cli/style.js";
 import { showLogLine } from "./log-line.js";
 import { planServers, type ServeFlags } from "./plan.js";
 import { checkPorts } from "./ports.js";

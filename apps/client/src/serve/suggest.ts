@@ -3,7 +3,7 @@
  */
 import { shellWord } from "@vclock/toolkit/text";
 
-import { commandLine, type Call } from "../output/call.js";
+import { commandLine, type Call } from "../cli/suggestions.js";
 
 /** The key of the suggested commands. */
 export const FIRST_KEY = "color";

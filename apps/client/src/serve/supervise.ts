@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import type { PlaygroundState } from "@vclock/server";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 
-import { ServeError } from "../errors.js";
+import { ServeError } from "../cli/errors.js";
 import { afterStop } from "./exits.js";
 import type { ServerPlan } from "./plan.js";
 import { startedElsewhere } from "./ports.js";

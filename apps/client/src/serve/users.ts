@@ -6,10 +6,10 @@ import { existsSync } from "node:fs";
 import type { AccessList } from "@vclock/server/access";
 import { shellWord } from "@vclock/toolkit/text";
 
-import { readCredentials, readText } from "../cluster/credentials.js";
-import type { NamedFile, Security } from "../cluster/security.js";
-import { ConfigError } from "../errors.js";
-import type { Call } from "../output/call.js";
+import { readCredentials, readText } from "../settings/credentials.js";
+import type { NamedFile, Security } from "../settings/security.js";
+import { ConfigError } from "../cli/errors.js";
+import type { Call } from "../cli/suggestions.js";
 import { FIRST_KEY } from "./suggest.js";
 
 /** @throws ConfigError when the access file does not exist, or is invalid */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 
-import { resolveSettings } from "../cluster/settings.js";
-import { DEFAULT_CALL } from "../output/call.js";
+import { resolveSettings } from "../settings/settings.js";
+import { DEFAULT_CALL } from "../cli/suggestions.js";
 import { planWorker, withPort, type WorkerFlags } from "./worker.js";
 
 const NATS = "nats://localhost:4222";

@@ -8,13 +8,13 @@ import { join } from "node:path";
 
 import { list } from "@vclock/toolkit/text";
 
-import type { ServerAddress } from "../cluster/address.js";
-import { FROM_DEFAULT, type Settings } from "../cluster/settings.js";
-import { ConfigError, UsageError } from "../errors.js";
-import { asSentence } from "../failure.js";
-import { withFlag, type Call } from "../output/call.js";
+import type { ServerAddress } from "../settings/address.js";
+import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
+import { ConfigError, UsageError } from "../cli/errors.js";
+import { asSentence } from "../cli/failure.js";
+import { withFlag, type Call } from "../cli/suggestions.js";
 import { natsServers } from "../site/flags.js";
-import { hasData } from "./former-data.js";
+import { hasData } from "../settings/local-servers/former-data.js";
 import { planServers, type ServeFlags, type ServerPlan } from "./plan.js";
 
 export interface WorkerFlags extends ServeFlags {

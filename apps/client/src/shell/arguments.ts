@@ -4,8 +4,8 @@
  */
 import { escapeInLine, shellWord } from "@vclock/toolkit/text";
 
-import { UsageError } from "../errors.js";
-import { clientFlags } from "../flags.js";
+import { UsageError } from "../cli/errors.js";
+import { clientFlags } from "../cli/flags.js";
 
 /** The flags of the command line, and what to do in the shell instead. */
 const ELSEWHERE: ReadonlyMap<string, string> = new Map([

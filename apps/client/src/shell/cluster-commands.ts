@@ -3,13 +3,13 @@
  */
 import { count } from "@vclock/toolkit/text";
 
-import { serverNamed } from "../cluster/address.js";
-import { UsageError } from "../errors.js";
-import { listKeys } from "../operations/list-keys.js";
-import { clusterState } from "../operations/status.js";
-import { contextReport } from "../output/context-report.js";
-import { showKey } from "../output/siblings.js";
-import { statusReport } from "../output/status-report.js";
+import { serverNamed } from "../settings/address.js";
+import { UsageError } from "../cli/errors.js";
+import { listKeys } from "../keys/list-keys.js";
+import { clusterState } from "../status/status.js";
+import { contextReport } from "../keys/reports/context-report.js";
+import { showKey } from "../keys/reports/siblings.js";
+import { statusReport } from "../status/report.js";
 import { checkSites } from "../site/check-site.js";
 import { withSites } from "../site/workers.js";
 import type { ShellCommand } from "./session.js";

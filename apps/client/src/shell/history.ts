@@ -4,7 +4,7 @@
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 
-import { statePath } from "../cluster/state.js";
+import { statePath } from "../settings/state.js";
 
 const LINES_MAX = 1_000;
 

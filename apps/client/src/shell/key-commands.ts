@@ -5,10 +5,10 @@ import type { CausalContext } from "@vclock/clock";
 import type { WriteBase } from "@vclock/sdk";
 import { shellWord } from "@vclock/toolkit/text";
 
-import { UsageError } from "../errors.js";
-import { MAY_COUNT_TWICE } from "../failure.js";
-import { amountOf } from "../operations/amount.js";
-import { readKey } from "../operations/read-key.js";
+import { UsageError } from "../cli/errors.js";
+import { MAY_COUNT_TWICE } from "../cli/failure.js";
+import { amountOf } from "../keys/amount.js";
+import { readKey } from "../keys/read-key.js";
 import {
   isForJson,
   resolveKey,
@@ -16,20 +16,20 @@ import {
   typedValue,
   type Choice,
   type Conflict,
-} from "../operations/resolve.js";
-import { ttlOption } from "../operations/ttl.js";
-import { readReport } from "../output/read-report.js";
-import { dotText, type AnswerOptions } from "../output/report.js";
-import { siblingList } from "../output/siblings.js";
-import { PLAIN_VIEW } from "../output/style.js";
-import { parseJsonValue } from "../output/value.js";
+} from "../keys/resolve.js";
+import { ttlOption } from "../keys/ttl.js";
+import { readReport } from "../keys/reports/read-report.js";
+import { dotText, type AnswerOptions } from "../cli/report.js";
+import { siblingList } from "../keys/reports/siblings.js";
+import { PLAIN_VIEW } from "../cli/style.js";
+import { parseJsonValue } from "../values/value.js";
 import {
   addReport,
   deleteReport,
   resolvedReport,
   unresolvedReport,
   writeReport,
-} from "../output/write-report.js";
+} from "../keys/reports/write-report.js";
 import { valueOfFlag } from "./arguments.js";
 import type { Remembered } from "./contexts.js";
 import type { ShellCommand, ShellSession } from "./session.js";

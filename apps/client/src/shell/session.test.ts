@@ -1,9 +1,9 @@
 import type { Client, ReadResult } from "@vclock/sdk";
 import { beforeEach, describe, expect, it } from "vitest";
 
-import { resolveSettings } from "../cluster/settings.js";
-import { DEFAULT_CALL } from "../output/call.js";
-import { Ui, type Sink } from "../output/ui.js";
+import { resolveSettings } from "../settings/settings.js";
+import { DEFAULT_CALL } from "../cli/suggestions.js";
+import { Ui, type Sink } from "../cli/ui.js";
 import { readOf, S1, S2, version, writtenOf } from "../../test/support/fixtures.js";
 import { SHELL_COMMANDS } from "./commands.js";
 import { complete } from "./complete.js";

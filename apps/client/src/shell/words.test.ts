@@ -2,7 +2,7 @@ import { fuzz } from "@vclock/toolkit/fuzz";
 import { shellWord } from "@vclock/toolkit/text";
 import { expect, it } from "vitest";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { splitWords } from "./words.js";
 
 it.each([

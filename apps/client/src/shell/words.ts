@@ -1,7 +1,7 @@
 /**
  * Splits a line into words, with quotes and backslashes as in a POSIX shell.
  */
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 
 /** How `shellWord` quotes a word with control characters. */
 const ESCAPED_WORD = /\$'(?:[^'\\]|\\[0-3][0-7]{2})*'/y;

@@ -2,10 +2,10 @@ import type { WorkerLog, WorkerSite } from "@vclock/toolkit/workers";
 import { describe, expect, it } from "vitest";
 
 import { statusOf } from "../../test/support/fixtures.js";
-import { DEFAULT_SERVERS, formatAddress } from "../cluster/address.js";
-import { FROM_DEFAULT } from "../cluster/settings.js";
-import { describeReports } from "../operations/status.js";
-import { DEFAULT_CALL, type WorkerStart } from "../output/call.js";
+import { DEFAULT_SERVERS, formatAddress } from "../settings/address.js";
+import { FROM_DEFAULT } from "../settings/settings.js";
+import { describeReports } from "../status/status.js";
+import { DEFAULT_CALL, type WorkerStart } from "../cli/suggestions.js";
 import { checkSites } from "./check-site.js";
 import { describeWorkers } from "./workers.js";
 

@@ -10,13 +10,13 @@ import {
   type WorkerSite,
 } from "@vclock/toolkit/workers";
 
-import type { Settings } from "../cluster/settings.js";
+import type { Settings } from "../settings/settings.js";
 import { checkConflicts } from "../doctor/cluster.js";
 import { findingsOf, type Finding } from "../doctor/finding.js";
-import { asSentence } from "../failure.js";
-import type { ClusterState } from "../operations/status.js";
-import { commandLine, type Call } from "../output/call.js";
-import { serverOfNode } from "../output/report.js";
+import { asSentence } from "../cli/failure.js";
+import type { ClusterState } from "../status/status.js";
+import { commandLine, type Call } from "../cli/suggestions.js";
+import { serverOfNode } from "../cli/report.js";
 import { flagsOf, howToServe, type List } from "./missing-parts.js";
 import { lostNats, workersIn, type WorkerState } from "./workers.js";
 

@@ -1,6 +1,6 @@
 /** The flags that choose a site on NATS. */
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 
 /** The options of `--nats` and `--site`, which some commands require. */
 export const NATS = {

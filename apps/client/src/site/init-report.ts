@@ -2,11 +2,11 @@
 import type { InitReport, InitStep } from "@vclock/nats";
 import { columns, count, type Cell } from "@vclock/toolkit/text";
 
-import { ExitCode } from "../errors.js";
-import { asSentence } from "../failure.js";
-import { commandLine } from "../output/call.js";
-import type { Report } from "../output/report.js";
-import type { View } from "../output/style.js";
+import { ExitCode } from "../cli/errors.js";
+import { asSentence } from "../cli/failure.js";
+import { commandLine } from "../cli/suggestions.js";
+import type { Report } from "../cli/report.js";
+import type { View } from "../cli/style.js";
 
 const TO_DO: Partial<Record<InitStep["state"], string>> = { missing: "create", outdated: "change" };
 

@@ -4,10 +4,16 @@
 import { list } from "@vclock/toolkit/text";
 import type { Range, WorkerSite } from "@vclock/toolkit/workers";
 
-import { formatAddress, type ServerAddress } from "../cluster/address.js";
-import { FROM_DEFAULT, type Settings } from "../cluster/settings.js";
-import type { ClusterState } from "../operations/status.js";
-import { commandLine, startOfAll, withFlag, type Call, type WorkerStart } from "../output/call.js";
+import { formatAddress, type ServerAddress } from "../settings/address.js";
+import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
+import type { ClusterState } from "../status/status.js";
+import {
+  commandLine,
+  startOfAll,
+  withFlag,
+  type Call,
+  type WorkerStart,
+} from "../cli/suggestions.js";
 
 export type List = Pick<Settings, "servers" | "serversSource">;
 

@@ -5,12 +5,12 @@ import { ENTRY_CHANGES_MAX } from "@vclock/protocol";
 import { escapeInLine } from "@vclock/toolkit/text";
 import { isWorker, type WorkerSite } from "@vclock/toolkit/workers";
 
-import { formatAddress, type ServerAddress } from "../cluster/address.js";
-import { readCredentials } from "../cluster/credentials.js";
-import { FROM_DEFAULT, type Settings } from "../cluster/settings.js";
+import { formatAddress, type ServerAddress } from "../settings/address.js";
+import { readCredentials } from "../settings/credentials.js";
+import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
 import { askPage } from "../doctor/ask-page.js";
-import type { ClusterState, ServerState } from "../operations/status.js";
-import type { WorkerStart } from "../output/call.js";
+import type { ClusterState, ServerState } from "../status/status.js";
+import type { WorkerStart } from "../cli/suggestions.js";
 import { adminPortsOf } from "../serve/plan.js";
 
 /** What a worker says if NATS does not answer. */

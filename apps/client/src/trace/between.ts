@@ -5,7 +5,7 @@ import type { CausalOrder } from "@vclock/clock";
 import { type Execution, isUnseenUpdate, type TraceEvent, updateDot } from "@vclock/trace";
 import { count, escapeInLine, shellWord } from "@vclock/toolkit/text";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { hostHint } from "./filter.js";
 import { updateOf } from "./updates.js";
 

@@ -4,9 +4,9 @@
 import { checkExecution, type Violation } from "@vclock/trace";
 import { count } from "@vclock/toolkit/text";
 
-import { ExitCode } from "../errors.js";
-import type { Report } from "../output/report.js";
-import type { View } from "../output/style.js";
+import { ExitCode } from "../cli/errors.js";
+import type { Report } from "../cli/report.js";
+import type { View } from "../cli/style.js";
 import { checkDocument } from "./documents.js";
 import { doubtsOf, skippedText, summaryOf } from "./remarks.js";
 import type { Source } from "./source.js";

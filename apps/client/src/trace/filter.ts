@@ -5,7 +5,7 @@ import { type Execution, ExecutionBuilder, type TraceEvent, windowOf } from "@vc
 import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine, list } from "@vclock/toolkit/text";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import type { Source } from "./source.js";
 import { parseDuration, TIME_FIELDS, timeOf } from "./times.js";
 

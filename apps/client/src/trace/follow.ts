@@ -11,7 +11,7 @@ import {
   type TraceEvent,
 } from "@vclock/trace";
 
-import type { Ui } from "../output/ui.js";
+import type { Ui } from "../cli/ui.js";
 import type { Drawing } from "./formats.js";
 import { areWorkers, type LiveEvent, LineNames, NO_ORDER } from "./live.js";
 

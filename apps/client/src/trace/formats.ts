@@ -13,7 +13,7 @@ import {
   type TraceEvent,
 } from "@vclock/trace";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { renumber } from "./filter.js";
 import { labelsOf } from "./remarks.js";
 

@@ -5,8 +5,8 @@ import { createWriteStream } from "node:fs";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 
-import { UsageError } from "../errors.js";
-import type { Ui } from "../output/ui.js";
+import { UsageError } from "../cli/errors.js";
+import type { Ui } from "../cli/ui.js";
 
 const CHUNK_CHARACTERS = 65_536;
 

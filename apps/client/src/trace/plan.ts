@@ -1,7 +1,7 @@
 /**
  * Works out what `vc trace` prints and writes, before it reads anything.
  */
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { STDOUT } from "./arguments.js";
 import { type Format, FORMATS } from "./formats.js";
 

@@ -7,7 +7,7 @@ import type { Readable } from "node:stream";
 import { LogReader, TraceError, type FormatName, type ReadOptions } from "@vclock/trace";
 import { escapeInLine } from "@vclock/toolkit/text";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 import { interruptible, isInterrupt } from "./interruptible.js";
 import { LogFiles } from "./log-files.js";
 import type { Source } from "./source.js";

@@ -4,7 +4,7 @@
 import type { ReadResult, SkippedText } from "@vclock/trace";
 import { count, escapeInLine, list, shorten } from "@vclock/toolkit/text";
 
-import type { Style } from "../output/style.js";
+import type { Style } from "../cli/style.js";
 import type { LogFiles } from "./log-files.js";
 import type { Source } from "./source.js";
 

@@ -3,7 +3,7 @@
  */
 import type { TraceEvent } from "@vclock/trace";
 
-import { UsageError } from "../errors.js";
+import { UsageError } from "../cli/errors.js";
 
 const UNITS: Readonly<Record<string, number>> = {
   ms: 1,

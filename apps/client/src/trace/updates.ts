@@ -1,7 +1,7 @@
 /** Finds updates of clients among the events, by their dots. */
 import { type Execution, type TraceEvent, updateDot } from "@vclock/trace";
 
-import { serverOfNode } from "../output/report.js";
+import { serverOfNode } from "../cli/report.js";
 
 /** Finds an update by its dot: `s1~k3q9x7:84`, or `s1:84` as the page shows it. The latest, if a server had several ids. */
 export function updateOf(execution: Execution, name: string): TraceEvent | undefined {

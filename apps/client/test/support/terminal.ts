@@ -1,7 +1,7 @@
 import { PassThrough } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 
-import type { Terminal } from "../../src/operations/ask.js";
+import type { Terminal } from "../../src/keys/ask-which.js";
 
 /** The keys to press when the questions have shown a text since the last keys. */
 export type Step = readonly [shown: string, keys: string];

@@ -1,7 +1,7 @@
 /** Who may connect: users by their tokens or certificates, from the access file. */
 import type { Refusal } from "@vclock/protocol";
-import type { Complaints } from "../complaints.js";
-import type { Log } from "../log.js";
+import type { Complaints } from "../telemetry/complaints.js";
+import type { Log } from "../telemetry/log.js";
 import { WatchedFiles } from "../trust/watched-files.js";
 import { AccessList, parseAccess } from "./access-list.js";
 import { Guesses } from "./guesses.js";

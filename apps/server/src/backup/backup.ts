@@ -5,10 +5,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { OpenedStore } from "../data-dir.js";
+import type { OpenedStore } from "../incarnation/data-dir.js";
 import { messageOf } from "../errors.js";
-import type { Log } from "../log.js";
-import { PageError } from "../http/page-error.js";
+import type { Log } from "../telemetry/log.js";
+import { PageError } from "../http/http-error.js";
 import type { WorkerStatus } from "../site/status.js";
 
 export interface BackupParts {

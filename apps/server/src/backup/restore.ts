@@ -21,7 +21,13 @@ import {
   openLmdbStore,
   StoreDirectoryError,
 } from "@vclock/store-lmdb";
-import { followLink, listSetAside, PROTECTED, RESTORED, setAside } from "../data-dir.js";
+import {
+  followLink,
+  listSetAside,
+  PROTECTED,
+  RESTORED,
+  setAside,
+} from "../incarnation/data-dir.js";
 import { DataDirectoryError, messageOf } from "../errors.js";
 
 export interface RestoreTask {

@@ -7,7 +7,7 @@ import type { User } from "../access/user.js";
 import { denial } from "../access/visible.js";
 import { certificateName, ipOf } from "../trust/tls.js";
 import type { Guard } from "./guard.js";
-import { PageError } from "./page-error.js";
+import { PageError } from "./http-error.js";
 
 const BEARER = /^Bearer +([\x21-\x7E]{1,4096}) *$/i;
 

@@ -7,10 +7,10 @@
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
-import { isHostName } from "../checks.js";
-import type { Settings } from "../options.js";
+import { isHostName } from "../config/checks.js";
+import type { Settings } from "../config/options.js";
 import type { Certificates } from "../trust/tls.js";
-import { PageError } from "./page-error.js";
+import { PageError } from "./http-error.js";
 
 /** What the page, and other servers, send along with every request that changes something. */
 export const PAGE_HEADER = "x-vclock-page";

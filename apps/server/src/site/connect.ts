@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { connectSite, LOST_LOG_HINT, type Site, SiteError } from "@vclock/nats";
 import { InvalidConfigError } from "@vclock/replica";
 import { messageOf, ServerError, SiteFailedError } from "../errors.js";
-import type { LoopOutput } from "../loop.js";
-import type { SiteSettings } from "./options.js";
+import type { LoopOutput } from "../incarnation/loop.js";
+import type { SiteSettings } from "../config/site-options.js";
 
 /**
  * @param worker its name, for operators of NATS

@@ -10,8 +10,8 @@ import type { Store } from "@vclock/replica";
 import { inspectIdentity } from "@vclock/replica/inspect";
 import { fillStore, type PartRange, type SiteConfig, storedParts } from "@vclock/replica/site";
 import { loadCopy } from "@vclock/store-lmdb";
-import { followLink, openStore, type OpenedStore, setAside } from "../data-dir.js";
-import type { LoopOutput } from "../loop.js";
+import { followLink, openStore, type OpenedStore, setAside } from "../incarnation/data-dir.js";
+import type { LoopOutput } from "../incarnation/loop.js";
 import { has } from "./place.js";
 
 export interface DataParts {

@@ -2,7 +2,7 @@ import type { NodeId } from "@vclock/clock";
 import type { SiteLog } from "@vclock/nats";
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
 import type { LogCommand, SiteEffects, SiteInput, SiteReplica } from "@vclock/replica/site";
-import type { Steppable } from "../loop.js";
+import type { Steppable } from "../incarnation/loop.js";
 
 /** Steps a worker's replica, and carries out what it asks of the logs. */
 export class LoggedReplica implements Steppable<SiteInput> {

@@ -5,11 +5,11 @@
 import type { ClientReply, ClientRequest, ReadReply, ReadRequest } from "@vclock/protocol";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { PartRange, SiteInput } from "@vclock/replica/site";
-import type { Front, Loop } from "../loop.js";
-import { changesTogether } from "./changes-together.js";
-import { listTogether } from "./pages.js";
+import type { Front, Loop } from "../incarnation/loop.js";
+import { changesTogether } from "./scatter-gather/changes-together.js";
+import { listTogether } from "./scatter-gather/pages.js";
 import { type Place, placeOf } from "./place.js";
-import { readTogether } from "./read-together.js";
+import { readTogether } from "./scatter-gather/read-together.js";
 import { type Asked, FailedRequest, type Workers } from "./workers.js";
 
 export interface RouterParts {

@@ -2,9 +2,9 @@
 import type { Retention, Site } from "@vclock/nats";
 import { DamagedValueError } from "@vclock/replica";
 import type { PartRange } from "@vclock/replica/site";
-import type { OpenedStore } from "../data-dir.js";
+import type { OpenedStore } from "../incarnation/data-dir.js";
 import { messageOf } from "../errors.js";
-import type { LoopOutput } from "../loop.js";
+import type { LoopOutput } from "../incarnation/loop.js";
 
 export interface SnapshotSaverParts {
   readonly site: Pick<Site, "snapshots" | "guardLogs">;

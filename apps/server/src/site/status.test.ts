@@ -1,7 +1,7 @@
 import { nodeId, VersionVector } from "@vclock/clock";
 import { Registry } from "prom-client";
 import { expect, it } from "vitest";
-import { registerGauges } from "../gauges.js";
+import { registerGauges } from "../telemetry/metrics/gauges.js";
 import { type SiteDocument, siteDocument } from "./status.js";
 
 const [eu, us, asia] = ["eu", "us", "asia"].map((name) => nodeId(`${name}~aaaaaaaaaaaaaaaa`)) as [

@@ -9,10 +9,10 @@ import {
   type WorkerReply,
 } from "@vclock/protocol";
 import type { PartRange } from "@vclock/replica/site";
-import { changes } from "../client.js";
+import { changes } from "../clients/client.js";
 import { codeOf, messageOf } from "../errors.js";
-import { failure } from "../failure.js";
-import type { ReplyOf } from "../page/local-client.js";
+import { failure } from "../clients/failure.js";
+import type { ReplyOf } from "../clients/local-client.js";
 import type { OwnRequests } from "./own-requests.js";
 import { has } from "./place.js";
 

@@ -1,7 +1,7 @@
 /** How a dialling server proves who it is, and checks the same of the server that answers. The counterpart is `introduction.ts`. */
 import { randomBytes } from "node:crypto";
 import { encodeCredentials, CREDENTIALS_VERSION, type Challenge } from "@vclock/protocol";
-import type { Self } from "../handshake.js";
+import type { Self } from "../net/handshake.js";
 import { NONCE_BYTES, proofOf, type ClusterSecrets, type Secret } from "./cluster-secrets.js";
 
 export class Announcement {

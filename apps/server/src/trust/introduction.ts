@@ -17,7 +17,7 @@ import {
   type Refusal,
   type ServerCredentials,
 } from "@vclock/protocol";
-import type { Self } from "../handshake.js";
+import type { Self } from "../net/handshake.js";
 import {
   NONCE_BYTES,
   proofOf,

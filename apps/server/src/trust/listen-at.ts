@@ -1,6 +1,6 @@
 import type { AddressInfo, Server } from "node:net";
 import { codeOf, ListenError, messageOf } from "../errors.js";
-import { formatAddress, type Address } from "../options.js";
+import { formatAddress, type Address } from "../config/options.js";
 
 /**
  * Binds a server to an address.

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Log } from "../log.js";
-import { checkOptions, type ServerOptions } from "../options.js";
+import type { Log } from "../telemetry/log.js";
+import { checkOptions, type ServerOptions } from "../config/options.js";
 import { protectionOf, warnIfOpen } from "./protection.js";
 
 const tls = { cert: "s1.crt", key: "s1.key" };

@@ -1,7 +1,7 @@
 /** How a server is protected: for `/status`, and for warnings at its start. */
 import type { Access } from "../access/access.js";
-import type { Log } from "../log.js";
-import { isLoopback, type Settings } from "../options.js";
+import type { Log } from "../telemetry/log.js";
+import { isLoopback, type Settings } from "../config/options.js";
 
 /** Without names, paths and secrets: monitoring can read it. */
 export interface Protection {

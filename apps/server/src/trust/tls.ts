@@ -11,8 +11,8 @@ import {
 } from "node:tls";
 import { decodeFile } from "@vclock/trace";
 import { messageOf } from "../errors.js";
-import type { Log } from "../log.js";
-import type { Member, TlsFiles } from "../options.js";
+import type { Log } from "../telemetry/log.js";
+import type { Member, TlsFiles } from "../config/options.js";
 import {
   certificateFault,
   type CertificateUse,

@@ -3,8 +3,8 @@
  *
  * They prove that they know the cluster's secret if there is one, and else show their certificates if there is TLS.
  */
-import type { Log } from "../log.js";
-import type { Settings } from "../options.js";
+import type { Log } from "../telemetry/log.js";
+import type { Settings } from "../config/options.js";
 import { ClusterSecrets, type Secret } from "./cluster-secrets.js";
 import type { Introduction } from "./introduction.js";
 import { Certificates, hasCertificateOf, isEncrypted } from "./tls.js";

@@ -6,7 +6,7 @@
  */
 import { readFileSync } from "node:fs";
 import { InvalidOptionsError, messageOf } from "../errors.js";
-import type { Log } from "../log.js";
+import type { Log } from "../telemetry/log.js";
 
 const LOOK_MS = 1_000;
 

@@ -1,7 +1,7 @@
 import { rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createAuthority, issueCertificate, type Issued } from "@vclock/toolkit/certificates";
-import type { TlsFiles } from "../../src/options.js";
+import type { TlsFiles } from "../../src/config/options.js";
 import { freshDir } from "./cluster.js";
 
 /** An authority, and a folder with its certificate and those that it signs. The folder goes when the test ends. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { ConnectionOptions } from "node:tls";
 import { freePorts } from "@vclock/toolkit/ports";
 import { onTestFinished } from "vitest";
-import type { Member, ServerOptions } from "../../src/options.js";
+import type { Member, ServerOptions } from "../../src/config/options.js";
 import { startServer, type RunningServer } from "../../src/start-server.js";
 import { TestClient } from "./client.js";
 import { waitFor } from "./wait-for.js";

@@ -1,7 +1,7 @@
 /** Servers' second ports, and requests to them as the page makes them. */
 import { request } from "node:http";
 import { freePorts } from "@vclock/toolkit/ports";
-import type { Member, ServerOptions } from "../../src/options.js";
+import type { Member, ServerOptions } from "../../src/config/options.js";
 import type { RunningServer } from "../../src/start-server.js";
 import { startMember } from "./cluster.js";
 import { waitFor } from "./wait-for.js";

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { ServerProcess } from "@vclock/toolkit/server-process";
-import type { ServerOptions } from "../../src/options.js";
+import type { ServerOptions } from "../../src/config/options.js";
 
 export const MAIN: string = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { ConnectionOptions } from "node:tls";
-import type { ServerOptions } from "../../src/options.js";
+import type { ServerOptions } from "../../src/config/options.js";
 import { replace, TestAuthority } from "./certificates.js";
 
 /** Certificates for servers s1 to s3, and a file with the cluster's secret. */

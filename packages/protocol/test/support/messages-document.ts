@@ -1,14 +1,14 @@
 /** Describes the schema as a Markdown document: all messages, records and limits, for clients in other languages. */
-import type { FieldDescription, KindDescription } from "../../src/kind.js";
+import type { FieldDescription, KindDescription } from "../../src/schema/kind.js";
 import * as limits from "../../src/limits.js";
-import { LOG_ENTRIES } from "../../src/log-entry.js";
-import type { MessageSet } from "../../src/message-set.js";
-import { CLIENT_REQUESTS } from "../../src/schema-client.js";
-import { REPLIES_AND_DENIALS } from "../../src/schema-replies.js";
-import { CREDENTIALS, PROOFS } from "../../src/schema-credentials.js";
-import { GREETINGS } from "../../src/schema-hello.js";
-import { PEER_FRAMES } from "../../src/schema-peer.js";
-import { WORKER_REPLIES, WORKER_REQUESTS } from "../../src/worker-messages.js";
+import { LOG_ENTRIES } from "../../src/messages/log-entry.js";
+import type { MessageSet } from "../../src/schema/message-set.js";
+import { CLIENT_REQUESTS } from "../../src/schema/requests.js";
+import { REPLIES_AND_DENIALS } from "../../src/schema/replies.js";
+import { CREDENTIALS, PROOFS } from "../../src/schema/credentials.js";
+import { GREETINGS } from "../../src/schema/hello.js";
+import { PEER_FRAMES } from "../../src/schema/peer.js";
+import { WORKER_REPLIES, WORKER_REQUESTS } from "../../src/messages/worker-messages.js";
 
 const INTRODUCTION = `# Messages
 

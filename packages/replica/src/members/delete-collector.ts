@@ -6,7 +6,7 @@
  */
 import { type Dot, VersionVector } from "@vclock/clock";
 import type { Core } from "../state/core.js";
-import { counterOfDotKey, dotRange, fromUtf8, Table } from "../state/keyspace.js";
+import { counterOfDotKey, dotRange, fromUtf8, Table } from "../state/layout/keyspace.js";
 import type { Members } from "./members.js";
 
 /** How many deletes one batch forgets while they are within their limit. Requests wait for that batch. */

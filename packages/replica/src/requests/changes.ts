@@ -10,9 +10,9 @@ import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
-import { indexEntries } from "../state/index-entries.js";
+import { indexEntries } from "../state/layout/index-entries.js";
 import type { RequestTable } from "./request-table.js";
-import { shown } from "./shown.js";
+import { shown } from "./replies/shown.js";
 import { type WaitingRequest, whenDone } from "./waiting-request.js";
 
 /** What a key weighs beside its values, for the bound only. */

@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { additionOf, numbers, readAll, readOf, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
 import { inspectContainer } from "../inspect.js";
-import { Table } from "../state/keyspace.js";
+import { Table } from "../state/layout/keyspace.js";
 
 const TTL_MS = 10_000;
 const HOUR_MS = 3_600_000;

@@ -7,7 +7,7 @@
 import { type Dot, dotsEqual, type NodeId } from "@vclock/clock";
 import { hasDot, hasValue } from "../state/container.js";
 import { type Core, slowestWallMs, wallMs } from "../state/core.js";
-import { expiryRange, fromUtf8, expiryOfKey } from "../state/keyspace.js";
+import { expiryRange, fromUtf8, expiryOfKey } from "../state/layout/keyspace.js";
 import { expiryOfParts, partsOf } from "../values/counter.js";
 import { expiryOf } from "../values/stored-value.js";
 import { Pace } from "./pace.js";

@@ -3,7 +3,7 @@ import { type Container, isWhole } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { partsOf } from "../values/counter.js";
 import type { Change } from "./changes-of.js";
-import { shown, unhidden } from "./shown.js";
+import { shown, unhidden } from "./replies/shown.js";
 import { contextOf, stored } from "./stored.js";
 
 /** A change that puts one value in the place of siblings. */

@@ -6,7 +6,7 @@ import { afterOperation, bytesOfValues, type Container } from "../state/containe
 import type { Core } from "../state/core.js";
 import { type Fold, foldSiblings } from "./fold-siblings.js";
 import type { Excess } from "./outcome.js";
-import { unhidden } from "./shown.js";
+import { unhidden } from "./replies/shown.js";
 
 /**
  * Whether a key can take an update beside the siblings that it does not supersede.

@@ -7,7 +7,7 @@ import { StoreError } from "../errors.js";
 import type { ClientHandle } from "../io.js";
 import type { Core } from "../state/core.js";
 import { Changes } from "./changes.js";
-import { listKeys } from "./listing.js";
+import { listKeys } from "./replies/listing.js";
 import { Listings } from "./listings.js";
 import type { RequestTable } from "./request-table.js";
 import type { CausalRequest, DataRequest, Origin, WaitingRequest } from "./waiting-request.js";

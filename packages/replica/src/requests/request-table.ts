@@ -6,7 +6,7 @@ import { StoreError } from "../errors.js";
 import type { ClientHandle } from "../io.js";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
-import { timedOut } from "./failures.js";
+import { timedOut } from "./replies/failures.js";
 import type { Failure } from "./outcome.js";
 import { RequestList } from "./request-list.js";
 import type { Origin, Wait, WaitingRequest } from "./waiting-request.js";

@@ -16,7 +16,7 @@ import {
 import { mayHaveForgotten, type NamesKept } from "../values/kept-names.js";
 import { type Expiry, expiring, expiryOf, type Part } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";
-import { unhidden } from "./shown.js";
+import { unhidden } from "./replies/shown.js";
 
 /** The last time that the index of values that expire can hold. */
 const EXPIRES_MAX_MS = Number.MAX_SAFE_INTEGER - 1;

@@ -3,7 +3,7 @@ import type { ReadReply, ReadRequest } from "@vclock/protocol";
 import { compareBytes } from "../compare-bytes.js";
 import { changedBetween } from "../requests/changes.js";
 import type { Core } from "../state/core.js";
-import { utf8 } from "../state/keyspace.js";
+import { utf8 } from "../state/layout/keyspace.js";
 
 /**
  * Whether anything that a reply shows may have changed since a clock. Called while no batch is out: the store shows the durable cut.

@@ -1,6 +1,6 @@
 import { checkTuning, type ReplicaConfig } from "../config.js";
 import { InvalidConfigError } from "../errors.js";
-import type { Identity } from "../state/records.js";
+import type { Identity } from "../state/layout/records.js";
 import type { SiteConfig } from "./io.js";
 import { PARTS_MAX } from "./part-of.js";
 

@@ -21,9 +21,9 @@ import {
   textKey,
   textOfKey,
   utf8,
-} from "../state/keyspace.js";
+} from "../state/layout/keyspace.js";
 import type { StorePut } from "../state/raw-writes.js";
-import { type Cut, decodeContainer, encodeBootstrapMark } from "../state/records.js";
+import { type Cut, decodeContainer, encodeBootstrapMark } from "../state/layout/records.js";
 import { State } from "../state/state.js";
 import type { Batch, Range, Store } from "../store.js";
 import { clusterOfOne } from "./config.js";

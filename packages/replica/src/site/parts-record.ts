@@ -1,8 +1,8 @@
 /** The record that says what a worker's store holds. */
 import type { VersionVector } from "@vclock/clock";
 import { pack } from "@vclock/protocol";
-import { BOOTSTRAP_MARK, Table, textKey } from "../state/keyspace.js";
-import { clockFromPlain, count, flat, FORMAT, list, read } from "../state/records.js";
+import { BOOTSTRAP_MARK, Table, textKey } from "../state/layout/keyspace.js";
+import { clockFromPlain, count, flat, FORMAT, list, read } from "../state/layout/records.js";
 import type { Store } from "../store.js";
 import type { PartRange } from "./io.js";
 

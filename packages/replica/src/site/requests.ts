@@ -7,7 +7,7 @@ import type { VersionVector } from "@vclock/clock";
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
 import { nameOfNode } from "../config.js";
 import type { Failure } from "../requests/outcome.js";
-import { readReply } from "../requests/read-reply.js";
+import { readReply } from "../requests/replies/read-reply.js";
 import { RequestFlow } from "../requests/request-flow.js";
 import type { RequestTable } from "../requests/request-table.js";
 import {

@@ -15,7 +15,7 @@ import { DeleteCollector } from "../members/delete-collector.js";
 import { Members } from "../members/members.js";
 import { Expiries } from "../requests/expiries.js";
 import { RequestTable } from "../requests/request-table.js";
-import { describeStatus } from "../requests/status.js";
+import { describeStatus } from "../requests/replies/status.js";
 import { bytesOfValues } from "../state/container.js";
 import { beginStep, openCore, setWallClock } from "../state/core.js";
 import { FullDisk } from "../state/full-disk.js";

@@ -8,13 +8,13 @@ import { ENTRY_CHANGES_MAX, type LogChange, type UpdateRequest } from "@vclock/p
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
 import { changesOf, faultOf, isRetry, keepsTtl } from "../requests/changes-of.js";
-import { storeFull } from "../requests/failures.js";
+import { storeFull } from "../requests/replies/failures.js";
 import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../requests/outcome.js";
 import type { RequestTable } from "../requests/request-table.js";
 import { contextOf } from "../requests/stored.js";
 import { type WaitingRequest, whenDone, type WriteRequest } from "../requests/waiting-request.js";
-import { nothingDeleted, writeReply } from "../requests/write-reply.js";
+import { nothingDeleted, writeReply } from "../requests/replies/write-reply.js";
 import { type Container, dotsSeen } from "../state/container.js";
 import type { FullDisk } from "../state/full-disk.js";
 import type { Applied, EntryInput } from "./apply-entry.js";

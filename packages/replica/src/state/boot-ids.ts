@@ -10,7 +10,7 @@
  */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { KnownOfYou } from "@vclock/protocol";
-import type { Cut, OwnRun } from "./records.js";
+import type { Cut, OwnRun } from "./layout/records.js";
 
 /** A boot id is kept until every member has what was issued under it, but never more of them than this. */
 export const OWN_BOOTS_MAX = 1_024;

@@ -9,9 +9,9 @@ import type { Store } from "../store.js";
 import { canMerge, type MergeRules } from "../values/merge-rules.js";
 import { isConflict, view } from "../values/view.js";
 import { type Container, hasValue } from "./container.js";
-import { prefixRange, Table, textOfKey } from "./keyspace.js";
+import { prefixRange, Table, textOfKey } from "./layout/keyspace.js";
 import type { Outbox } from "./outbox.js";
-import { countVersions, type Cut, decodeContainer } from "./records.js";
+import { countVersions, type Cut, decodeContainer } from "./layout/records.js";
 import { soundRange } from "./salvage.js";
 
 type Counts = { -readonly [Field in "conflicts" | "merged"]: number } & Pick<Cut, "mergeRules">;

@@ -2,7 +2,7 @@
  * The changes of a batch to the index of remembered deletes: the last one of each dot.
  */
 import type { Dot, NodeId } from "@vclock/clock";
-import { dotKey, Table } from "./keyspace.js";
+import { dotKey, Table } from "./layout/keyspace.js";
 
 type ByCounter = Map<number, string | undefined>;
 

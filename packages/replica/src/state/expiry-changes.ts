@@ -3,7 +3,7 @@
  */
 import type { Dot } from "@vclock/clock";
 import { type Container, hasDot } from "./container.js";
-import { expiryKey, utf8 } from "./keyspace.js";
+import { expiryKey, utf8 } from "./layout/keyspace.js";
 import type { StorePut } from "./raw-writes.js";
 import { expiryOf } from "../values/stored-value.js";
 

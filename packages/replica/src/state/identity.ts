@@ -2,7 +2,7 @@
 import { VersionVector } from "@vclock/clock";
 import { nameOfNode, type ReplicaConfig } from "../config.js";
 import { InvalidConfigError } from "../errors.js";
-import type { Identity } from "./records.js";
+import type { Identity } from "./layout/records.js";
 
 /** The identity on an empty store. */
 export function freshIdentity(config: ReplicaConfig): Identity {

@@ -9,7 +9,7 @@ import type { Container } from "./container.js";
 import { DeleteChanges } from "./delete-changes.js";
 import { ExpiryChanges } from "./expiry-changes.js";
 import { RawWrites } from "./raw-writes.js";
-import type { Cut, Identity } from "./records.js";
+import type { Cut, Identity } from "./layout/records.js";
 
 /** The container of a key, without the changes of a batch and with them. */
 interface ChangedContainer {

@@ -6,8 +6,15 @@
 import { type Container, EMPTY_CONTAINER, isWhole, MISSING } from "./container.js";
 import { DamagedValueError, StoreDamagedError, StoreReadError } from "../errors.js";
 import { compareBytes } from "../compare-bytes.js";
-import { counterOfDotKey, nodeOfDotKey, Table, tableRange, textKey, utf8 } from "./keyspace.js";
-import { decodeContainer } from "./records.js";
+import {
+  counterOfDotKey,
+  nodeOfDotKey,
+  Table,
+  tableRange,
+  textKey,
+  utf8,
+} from "./layout/keyspace.js";
+import { decodeContainer } from "./layout/records.js";
 import type { Range, Store } from "../store.js";
 
 /** The container of a key on disk. Values of a damaged record are `MISSING`. */

@@ -8,10 +8,10 @@ import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
 import type { CarriedVersion, Pulled } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { countConflict, withRules } from "./conflicts.js";
-import { encodeContainer } from "./container-record.js";
+import { encodeContainer } from "./layout/container-record.js";
 import { type Container, hasDot, isWhole, mergeContainers, sameDots } from "./container.js";
 import { StoreDamagedError } from "../errors.js";
-import { dotKey, Table, textKey, utf8 } from "./keyspace.js";
+import { dotKey, Table, textKey, utf8 } from "./layout/keyspace.js";
 import { mergeBoots } from "./boot-ids.js";
 import {
   type Cut,
@@ -21,7 +21,7 @@ import {
   encodeCut,
   encodeIdentity,
   type Identity,
-} from "./records.js";
+} from "./layout/records.js";
 import { PendingBatch, raiseClocks } from "./pending-batch.js";
 import type { StorePut } from "./raw-writes.js";
 import { RecentContainers } from "./recent-containers.js";

@@ -5,7 +5,7 @@ import { type NodeId, nodeId } from "@vclock/clock";
 import type { ClientReply, ClientRequest, PeerMessage } from "@vclock/protocol";
 import { DEFAULT_TUNING, type ReplicaConfig, type Tuning } from "../../src/config.js";
 import type { Effects, End, Input, ReplicaEvent } from "../../src/io.js";
-import { Replica } from "../../src/replica.js";
+import { Replica } from "../../src/cluster/replica.js";
 import type { Batch } from "../../src/store.js";
 import { TestDisk } from "./test-disk.js";
 

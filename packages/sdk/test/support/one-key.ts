@@ -3,11 +3,11 @@
  * reading, resolving and writing.
  */
 import { CausalContext, dot, nodeId, VersionVector, type Dot } from "@vclock/clock";
-import { Budget } from "../../src/budget.js";
-import type { Data, Sibling } from "../../src/read-result.js";
-import { readResult } from "../../src/results.js";
-import type { KeyAccess } from "../../src/read-modify-write.js";
-import { decodeVersion, encodeValue } from "../../src/value-codec.js";
+import { Budget } from "../../src/time/deadline.js";
+import type { Data, Sibling } from "../../src/keys/read-result.js";
+import { readResult } from "../../src/keys/results.js";
+import type { KeyAccess } from "../../src/keys/read-modify-write.js";
+import { decodeVersion, encodeValue } from "../../src/values/value-codec.js";
 
 const node = nodeId("s1~x");
 const parts = { server: "s1", answered: ["s1"], unreachable: [] };

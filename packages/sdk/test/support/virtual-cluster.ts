@@ -3,10 +3,10 @@
  * confirms reads and writes.
  */
 import { CausalContext, compareDots, dot, nodeId, VersionVector, type Dot } from "@vclock/clock";
-import type { Data, Sibling } from "../../src/read-result.js";
-import type { KeyAccess } from "../../src/read-modify-write.js";
-import { readResult } from "../../src/results.js";
-import { decodeVersion, encodeValue } from "../../src/value-codec.js";
+import type { Data, Sibling } from "../../src/keys/read-result.js";
+import type { KeyAccess } from "../../src/keys/read-modify-write.js";
+import { readResult } from "../../src/keys/results.js";
+import { decodeVersion, encodeValue } from "../../src/values/value-codec.js";
 import { VirtualBudget, VirtualTime } from "./virtual-time.js";
 
 const DELAY_MS_MAX = 5;

@@ -1,5 +1,5 @@
 /** Timers that run in their order, without waiting. The same seed gives the same run. */
-import { Budget } from "../../src/budget.js";
+import { Budget } from "../../src/time/deadline.js";
 
 export class VirtualTime {
   nowMs = 0;

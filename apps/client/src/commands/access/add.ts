@@ -8,9 +8,9 @@ import { accessPath, editAccess } from "../../access/file.js";
 import { accessFlags, userArg } from "../../access/flags.js";
 import { changed, permissionsOf, userDocument, userOf } from "../../access/report.js";
 import { addUser, type Added } from "../../access/users.js";
-import { VcCommand } from "../../command.js";
-import { ExitCode, OutputError, UsageError } from "../../errors.js";
-import { commandLine } from "../../output/call.js";
+import { VcCommand } from "../../cli/command.js";
+import { ExitCode, OutputError, UsageError } from "../../cli/errors.js";
+import { commandLine } from "../../cli/suggestions.js";
 
 const EVERYTHING: UserEntry = {
   ...Object.fromEntries(KEY_PERMISSIONS.map((permission) => [permission, [""]])),

@@ -1,7 +1,7 @@
 import { accessPath, readAccess } from "../../access/file.js";
 import { accessFlags } from "../../access/flags.js";
 import { usersReport } from "../../access/report.js";
-import { VcCommand } from "../../command.js";
+import { VcCommand } from "../../cli/command.js";
 
 /** `vc access list` */
 export default class AccessList extends VcCommand {

@@ -10,8 +10,8 @@ import {
   removeUser,
   type Permission,
 } from "../../access/users.js";
-import { VcCommand } from "../../command.js";
-import { ExitCode } from "../../errors.js";
+import { VcCommand } from "../../cli/command.js";
+import { ExitCode } from "../../cli/errors.js";
 
 const PERMISSIONS: readonly Permission[] = [
   "read",

@@ -6,8 +6,8 @@ import { accessPath, readAccess } from "../../access/file.js";
 import { accessFlags, userArg } from "../../access/flags.js";
 import { permissionsOf } from "../../access/report.js";
 import { userNamed, type Permission } from "../../access/users.js";
-import { VcCommand } from "../../command.js";
-import { ExitCode, UsageError } from "../../errors.js";
+import { VcCommand } from "../../cli/command.js";
+import { ExitCode, UsageError } from "../../cli/errors.js";
 
 const PERMISSIONS = ["read", "write", "list", "watch", "administer", "monitor"] as const;
 

@@ -4,10 +4,10 @@ import * as Flags from "@oclif/core/flags";
 
 import { makeCertificates } from "../../certs/make.js";
 import { certificatesReport } from "../../certs/report.js";
-import { findConfigFile } from "../../cluster/config-file.js";
-import { allowedHostsOf } from "../../cluster/security.js";
-import { VcCommand } from "../../command.js";
-import { clusterFlags, jsonFlag } from "../../flags.js";
+import { findConfigFile } from "../../settings/config-file.js";
+import { allowedHostsOf } from "../../settings/security.js";
+import { VcCommand } from "../../cli/command.js";
+import { clusterFlags, jsonFlag } from "../../cli/flags.js";
 
 /** `vc certs init` */
 export default class CertsInit extends VcCommand {

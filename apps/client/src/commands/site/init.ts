@@ -1,9 +1,9 @@
 import * as Flags from "@oclif/core/flags";
 import type { InitOptions, InitReport, InitStep } from "@vclock/nats";
 
-import { VcCommand } from "../../command.js";
-import { jsonFlag } from "../../flags.js";
-import { withProgress } from "../../output/progress.js";
+import { VcCommand } from "../../cli/command.js";
+import { jsonFlag } from "../../cli/flags.js";
+import { withProgress } from "../../cli/progress.js";
 import { NATS, NATS_CREDS, natsServers, SITE } from "../../site/flags.js";
 import { initReport, planText } from "../../site/init-report.js";
 

@@ -4,18 +4,18 @@ import type { Client, ServerStatus } from "@vclock/sdk";
 import { count } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
-import { checkServers, parseAddress } from "../../cluster/address.js";
-import { openClient } from "../../cluster/connect.js";
-import { resolveSettings, type Settings } from "../../cluster/settings.js";
-import { type RequestScope, VcCommand } from "../../command.js";
-import { ExitCode, RequestFailedError, SERVERS_ELSEWHERE, UsageError } from "../../errors.js";
-import { sentence, toCliError } from "../../failure.js";
-import { clientFlags, jsonFlag, signInFlags } from "../../flags.js";
-import { contextOfAll } from "../../operations/context-of-all.js";
-import { commandLine } from "../../output/call.js";
-import { serverOfNode } from "../../output/report.js";
-import { migrationReport } from "../../site/migration-report.js";
-import type { Migration } from "../../transfer/migration.js";
+import { checkServers, parseAddress } from "../../settings/address.js";
+import { openClient } from "../../settings/connect.js";
+import { resolveSettings, type Settings } from "../../settings/settings.js";
+import { type RequestScope, VcCommand } from "../../cli/command.js";
+import { ExitCode, RequestFailedError, SERVERS_ELSEWHERE, UsageError } from "../../cli/errors.js";
+import { sentence, toCliError } from "../../cli/failure.js";
+import { clientFlags, jsonFlag, signInFlags } from "../../cli/flags.js";
+import { contextOfAll } from "../../keys/context-of-all.js";
+import { commandLine } from "../../cli/suggestions.js";
+import { serverOfNode } from "../../cli/report.js";
+import { migrationReport } from "../../migrate/report.js";
+import type { Migration } from "../../migrate/migration.js";
 
 const SIDE = {
   multiple: true,
@@ -115,8 +115,8 @@ export default class SiteMigrate extends VcCommand {
     { client: site, signal, progress }: RequestScope,
   ): Promise<{ readonly migration: Migration; readonly site: string }> {
     const [{ Migration }, { MigrationRecord }] = await Promise.all([
-      import("../../transfer/migration.js"),
-      import("../../transfer/migration-record.js"),
+      import("../../migrate/migration.js"),
+      import("../../migrate/migration-record.js"),
     ]);
     const { counters = [] } = flags;
     const source = await openClient(from, signal);

@@ -1,0 +1,239 @@
+/**
+ * The base of all commands: reads settings, connects, handles Ctrl-C and reports errors.
+ */
+import type { Config } from "@oclif/core/config";
+import type { Client } from "@vclock/sdk";
+import { CheckedCommand } from "@vclock/toolkit/command-line";
+
+import { checkArguments } from "./check-arguments.js";
+import { openClient } from "../settings/connect.js";
+import { mayLackWrite } from "../settings/security.js";
+import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
+import {
+  CliError,
+  elsewhere,
+  ExitCode,
+  INTERRUPTED,
+  SERVERS_ELSEWHERE,
+  START_SERVERS,
+} from "./errors.js";
+import { toCliError } from "./failure.js";
+import { startProgress } from "./progress.js";
+import { callOf, withKey, type Call } from "./suggestions.js";
+import type { Report } from "./report.js";
+import { failIfOutputFails, Ui } from "./ui.js";
+import { withoutTokens } from "../keys/tokens.js";
+
+/** After SIGTERM, the reader of a pipe has this long to take the last lines. */
+const READER_GRACE_MS = 2_000;
+
+/** What the work of a request gets. */
+export interface RequestScope {
+  readonly client: Client;
+  readonly settings: Settings;
+  /** Fires on Ctrl-C. */
+  readonly signal: AbortSignal;
+  /** Removes the progress line. Call it before printing. */
+  readonly quiet: () => void;
+  /** Changes the text of the progress line. */
+  readonly progress: (doing: string) => void;
+  /** Runs a question to the user without the progress line. The user's time does not count as elapsed. */
+  readonly asking: <T>(question: () => Promise<T>) => Promise<T>;
+}
+
+/** The result of a request, and how long it took. */
+export interface Timed<T> {
+  readonly result: T;
+  readonly elapsedMs: number;
+}
+
+export type VcCommandClass = (new (argv: string[], config: Config) => VcCommand) & typeof VcCommand;
+
+export abstract class VcCommand extends CheckedCommand {
+  private cachedUi: Ui | undefined;
+  /** The settings of the last request. */
+  protected asked: Settings | undefined;
+  /** The exit code of the signal that interrupted the command. */
+  private interrupted: ExitCode | undefined;
+  private release: () => void = () => undefined;
+  /** Whether the command writes: after a failure, the write may still take effect. */
+  protected isWrite = false;
+  /** Whether the command changes files, and prints its result after that. */
+  protected changesFiles = false;
+  /** The hint if the outcome of the write is unknown; `undefined`: to read the key. */
+  protected ifUnknown: string | undefined;
+  /** Reported if standard output cannot be written: the user must know what became of a write. */
+  protected ifOutputFails = "";
+  /** The key that the command writes, for commands that an error suggests. */
+  protected key: string | undefined;
+
+  /** Runs the command without loading manifests and plugins, as oclif's `run` does. */
+  static async start(
+    this: new (argv: string[], config: Config) => VcCommand,
+    argv: readonly string[],
+    config: Config,
+  ): Promise<void> {
+    await new this([...argv], config)._run();
+  }
+
+  protected override async init(): Promise<void> {
+    failIfOutputFails(() => this.ifOutputFails);
+    checkArguments(this.argv);
+    await super.init();
+  }
+
+  protected get ui(): Ui {
+    if (this.cachedUi !== undefined) return this.cachedUi;
+    const { stdout, stderr, env } = process;
+    this.cachedUi = new Ui(stdout, stderr, env, this.wantsJson, callOf(this.argv, env));
+    return this.cachedUi;
+  }
+
+  protected settings(flags: ClusterFlags): Settings {
+    return resolveSettings(flags, process.env, process.cwd());
+  }
+
+  /**
+   * Connects, runs `work` and disconnects.
+   *
+   * @param doing what the progress line says, if this takes more than a second
+   */
+  protected async request<T>(
+    settings: Settings,
+    doing: string,
+    work: (scope: RequestScope) => Promise<T>,
+  ): Promise<Timed<T>> {
+    this.asked = settings;
+    this.ui.view = { ...this.ui.view, mayLackWrite: mayLackWrite(settings.security) };
+    const signal = this.interruptSignal();
+    let progress = startProgress(
+      `connecting to ${settings.server?.name ?? "the cluster"}`,
+      process.stderr,
+    );
+    let startedAt = performance.now();
+    const asking = async <A>(question: () => Promise<A>): Promise<A> => {
+      progress.stop();
+      const askedAt = performance.now();
+      const answer = await question();
+      startedAt += performance.now() - askedAt;
+      progress = startProgress(doing, process.stderr);
+      return answer;
+    };
+    let client: Client | undefined;
+    try {
+      client = await openClient(settings, signal);
+      progress.update(doing);
+      const quiet = (): void => progress.stop();
+      const update = (text: string): void => progress.update(text);
+      const result = await work({ client, settings, signal, quiet, progress: update, asking });
+      return { result, elapsedMs: performance.now() - startedAt };
+    } finally {
+      progress.stop();
+      await client?.close();
+    }
+  }
+
+  /** Prints a report and sets its exit code. */
+  protected print(report: Report): void {
+    const { text, notes: [note] = [] } = report;
+    if (this.isWrite || this.changesFiles) {
+      this.ifOutputFails = `The command was carried out all the same. Its result:  ${text || note}`;
+    }
+    this.ui.report(report);
+    process.exitCode = report.exitCode;
+  }
+
+  /** Fires on the first Ctrl-C, and on SIGTERM, which `timeout` and CI systems send. The second one ends the process at once. */
+  protected interruptSignal(): AbortSignal {
+    const controller = new AbortController();
+    const interrupt = (exitCode: ExitCode): void => {
+      this.interrupted ??= exitCode;
+      controller.abort(new Error("interrupted"));
+    };
+    const onInterrupt = (): void => interrupt(ExitCode.interrupted);
+    const onTerminate = (): void => {
+      interrupt(ExitCode.terminated);
+      setInterval(endIfUnread, READER_GRACE_MS).unref();
+    };
+    process.once("SIGINT", onInterrupt);
+    process.once("SIGTERM", onTerminate);
+    this.release = () => {
+      process.off("SIGINT", onInterrupt);
+      process.off("SIGTERM", onTerminate);
+    };
+    return controller.signal;
+  }
+
+  override async finally(): Promise<void> {
+    this.release();
+  }
+
+  /** Reports an error and sets its exit code. oclif's own handler loses the exit code with `--json`. */
+  override async catch(error: unknown): Promise<void> {
+    const { isWrite, ifUnknown, asked } = this;
+    const { security, consistency } = asked ?? {};
+    const told = toCliError(error, { isWrite, ifUnknown, security, consistency });
+    const { code, message } = told;
+    const applied = isWrite ? told.applied : undefined;
+    if (this.ui.json) this.ifOutputFails = withoutTokens(message);
+    if (this.interrupted !== undefined && code === "VC_ABORTED" && !(error instanceof CliError)) {
+      this.ui.error({ code, message: INTERRUPTED[applied ?? "read"], applied });
+      process.exitCode = this.interrupted;
+      return;
+    }
+    const { call } = this.ui.view;
+    const hint = this.hintOf(told);
+    const isToStart = hint?.includes("`vc serve") === true;
+    this.ui.error({ code, message, hint, applied }, isToStart ? await this.startCall() : call);
+    if (process.env["DEBUG"]) this.ui.note(withoutTokens(stackOf(error)));
+    process.exitCode = this.exitCodeOf(told);
+  }
+
+  private exitCodeOf({ exitCode }: CliError): ExitCode {
+    if (exitCode === ExitCode.interrupted) return this.interrupted ?? exitCode;
+    return exitCode === ExitCode.done ? ExitCode.unexpected : exitCode;
+  }
+
+  private hintOf(error: CliError): string | undefined {
+    const { asked, id, key } = this;
+    const { call } = this.ui.view;
+    if (error.hint === undefined) {
+      if (error.exitCode !== ExitCode.usage) return undefined;
+      // The help of a command does not describe variables and the config file.
+      const isFlag = error.code !== "VC_CONFIG" || error.message.startsWith("--");
+      return isFlag
+        ? `For help:  ${call.vc} ${id} --help`
+        : `To see all settings:  ${call.vc} help`;
+    }
+    const hint = key === undefined ? error.hint : withKey(error.hint, key, call);
+    if (asked?.server === undefined || asked.servers.length === 1) return hint;
+    // The other servers may be running.
+    const { name } = asked.server;
+    return hint
+      .replace(START_SERVERS, `To start it:  \`vc serve --only ${name}\``)
+      .replace(SERVERS_ELSEWHERE, elsewhere(name));
+  }
+
+  /** For suggestions to start the servers: with the data that they had. */
+  protected async startCall(): Promise<Call> {
+    const { call } = this.ui.view;
+    if (this.asked === undefined) return call;
+    const [{ startOf }, { workerStarts }] = await Promise.all([
+      import("../settings/local-servers/start-call.js"),
+      import("../settings/local-servers/former-workers.js"),
+    ]);
+    const workers = workerStarts(call, this.asked, process.env);
+    return { ...startOf(call, this.asked, process.env).call, workers };
+  }
+}
+
+function stackOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const cause = error.cause === undefined ? "" : `\ncaused by ${stackOf(error.cause)}`;
+  return `${error.stack ?? error.message}${cause}`;
+}
+
+/** A reader that takes nothing must not keep a command alive after SIGTERM. */
+function endIfUnread(): void {
+  if (process.stdout.writableLength > 0) process.exit(ExitCode.terminated);
+}

@@ -1,0 +1,262 @@
+/**
+ * Turns any error into one that `vc` reports: with a code, an exit code, a message and a hint.
+ */
+import type { ServerAttempt, VclockError } from "@vclock/sdk";
+import { usageProblem } from "@vclock/toolkit/command-line";
+import { list } from "@vclock/toolkit/text";
+
+import {
+  CliError,
+  COPY_TOKEN,
+  ExitCode,
+  OTHER_CLUSTER,
+  RequestFailedError,
+  SERVERS_ELSEWHERE,
+  START_SERVERS,
+  UsageError,
+} from "./errors.js";
+import type { Security } from "../settings/security.js";
+import type { Consistency } from "../settings/settings.js";
+import { howToStart, securityHint } from "../settings/security-hint.js";
+import { dotText } from "./report.js";
+
+const EXIT_CODES: Readonly<Record<string, ExitCode>> = {
+  VC_INVALID_VALUE: ExitCode.usage,
+  VC_INVALID_KEY: ExitCode.usage,
+  VC_INVALID_CONTEXT: ExitCode.usage,
+  VC_INVALID_OPTION: ExitCode.usage,
+  VC_UNKNOWN_SERVER: ExitCode.usage,
+  VC_BAD_REQUEST: ExitCode.usage,
+  VC_UNAVAILABLE: ExitCode.unavailable,
+  VC_BEHIND: ExitCode.unavailable,
+  VC_LOST: ExitCode.unavailable,
+  VC_CATCHING_UP: ExitCode.unavailable,
+  VC_OVERLOADED: ExitCode.unavailable,
+  VC_STORE_FULL: ExitCode.unavailable,
+  VC_STORE_FAILED: ExitCode.unavailable,
+  VC_STOPPED: ExitCode.unavailable,
+  VC_CONNECTION_LOST: ExitCode.unavailable,
+  VC_TIMEOUT: ExitCode.unavailable,
+  VC_NO_SERVER: ExitCode.unavailable,
+  VC_CONNECT_FAILED: ExitCode.unavailable,
+  VC_REFUSED: ExitCode.notAllowed,
+  VC_WRONG_CLUSTER: ExitCode.notAllowed,
+  VC_WRONG_SERVER: ExitCode.notAllowed,
+  VC_VERSION_MISMATCH: ExitCode.notAllowed,
+  VC_OUTDATED_SERVER: ExitCode.notAllowed,
+  VC_NOT_ALLOWED: ExitCode.notAllowed,
+  VC_TOO_LARGE: ExitCode.notAllowed,
+  VC_TOO_MANY_SIBLINGS: ExitCode.notAllowed,
+  VC_NATS_UNAVAILABLE: ExitCode.unavailable,
+  VC_NATS_REFUSED: ExitCode.notAllowed,
+  VC_SITE_OPTION: ExitCode.usage,
+  VC_SITE_MISSING: ExitCode.usage,
+  VC_SITE_MISMATCH: ExitCode.usage,
+};
+
+const WHICH_ARE_UP = "To see which servers are up:  `vc status`";
+
+const READ_FIRST = "Before you write again, read the key:  `vc read KEY`";
+
+/** The hint after an addition without an id. */
+export const MAY_COUNT_TWICE =
+  "If you add again, it may count twice. Read the counter first:  `vc read KEY`";
+
+/** Errors with different codes end with this advice of the servers. The command was right, but the key is in conflict. */
+const RESOLVE_FIRST = "resolve the conflict first";
+const HOW_TO_RESOLVE = "To resolve the conflict:  `vc resolve KEY`";
+
+/** The servers' words for a key that holds something else than a counter. */
+const NOT_COUNTER = "a value that is not a whole number";
+
+/** Replace the SDK's hints, which name options of functions, not flags. */
+const HINTS: Readonly<Record<string, string>> = {
+  VC_BEHIND: "Try again, or choose another server with --server.",
+  VC_LOST: "Read the key again, and use the new context.",
+  VC_TIMEOUT: `${WHICH_ARE_UP}\nTo wait longer, increase --timeout.`,
+  VC_CONNECTION_LOST: WHICH_ARE_UP,
+  VC_INVALID_CONTEXT: COPY_TOKEN,
+  VC_TOO_LARGE: "Split the value over several keys.",
+  VC_STORE_FULL:
+    "Free space on that server's disk. It then accepts updates again, without a restart.",
+  VC_WRONG_CLUSTER: OTHER_CLUSTER,
+};
+
+export const FIND_CAUSE = "To find the cause:  `vc doctor`";
+
+/** What level `one` cannot do without: another worker of a site, or the site's log. */
+const NEEDED_AT_ONE: readonly (readonly [says: RegExp, hint: string])[] = [
+  [/^part \d+ is unavailable/, `Only another worker has this key. ${FIND_CAUSE}`],
+  [/^the log did not confirm| the update back from the log /, FIND_CAUSE],
+];
+
+function unavailableHint({ message }: Error, consistency: Consistency | undefined): string {
+  const needed = NEEDED_AT_ONE.find(([says]) => says.test(message))?.[1];
+  if (needed !== undefined) return needed;
+  if (consistency === "one") return WHICH_ARE_UP;
+  return `${WHICH_ARE_UP}\nTo continue with a single server, use --consistency one.`;
+}
+
+/** Whether the SDK threw the error. Checks its shape, so that the SDK is not loaded for this. */
+export function isSdkError(error: unknown): error is VclockError {
+  return (
+    error instanceof Error &&
+    !(error instanceof CliError) &&
+    "applied" in error &&
+    "code" in error &&
+    typeof error.code === "string" &&
+    error.code.startsWith("VC_")
+  );
+}
+
+/** An error of `@vclock/nats`, which is not loaded for this. */
+interface SiteError extends Error {
+  readonly code: string;
+  readonly hint: string | undefined;
+}
+
+function isSiteError(error: unknown): error is SiteError {
+  return error instanceof Error && "code" in error && /^VC_(?:NATS|SITE)_/.test(String(error.code));
+}
+
+function fromSite(error: SiteError): CliError {
+  const { code, message, hint } = error;
+  const exitCode = EXIT_CODES[code] ?? ExitCode.unexpected;
+  return new RequestFailedError(code, exitCode, sentence(message), hint && asSentence(hint), {
+    cause: error,
+  });
+}
+
+/** A bug, here or in a dependency. */
+class UnexpectedError extends CliError {
+  readonly code = "VC_UNEXPECTED";
+  readonly exitCode: ExitCode = ExitCode.unexpected;
+  override readonly applied = "unknown";
+}
+
+/** The command that failed. */
+export interface Failed {
+  /** Adds to the message whether the write may still take effect. */
+  readonly isWrite?: boolean | undefined;
+  /** The hint if that is so. By default, the advice to read the key. */
+  readonly ifUnknown?: string | undefined;
+  /** For hints. */
+  readonly security?: Security | undefined;
+  readonly consistency?: Consistency | undefined;
+}
+
+export function toCliError(error: unknown, failed: Failed = {}): CliError {
+  if (error instanceof CliError) return error;
+  if (isSdkError(error)) return fromSdk(error, failed);
+  if (isSiteError(error)) return fromSite(error);
+  const usage = usageProblem(error);
+  if (usage !== undefined) return new UsageError(usage.message, usage.hint, { cause: error });
+  const message = error instanceof Error ? error.message : String(error);
+  return new UnexpectedError(
+    message,
+    "This is a bug. Set DEBUG=vc to see the stack trace, and report it: https://github.com/vclock/vclock/issues",
+    { cause: error },
+  );
+}
+
+function fromSdk(error: VclockError, { isWrite = false, ...failed }: Failed): CliError {
+  const { code, applied } = error;
+  const { security } = failed;
+  if (code === "VC_NO_SERVER" && "attempts" in error) {
+    return noServer(error, error.attempts as readonly ServerAttempt[], security);
+  }
+  const exitCode = error.message.includes(RESOLVE_FIRST)
+    ? ExitCode.notAllowed
+    : (EXIT_CODES[code] ?? ExitCode.unexpected);
+  const progress = exitCode === ExitCode.unavailable ? progressOf(error, isWrite) : [];
+  const message = [sentence(error.message), ...progress].join(" ");
+  const details = { cause: error, applied };
+  return new RequestFailedError(code, exitCode, message, hintOf(error, failed), details);
+}
+
+function hintOf(
+  error: VclockError,
+  { ifUnknown = READ_FIRST, security, consistency }: Failed,
+): string | undefined {
+  const { applied, code, hint, message } = error;
+  if (applied === "unknown") return ifUnknown;
+  if (message.includes(RESOLVE_FIRST)) return HOW_TO_RESOLVE;
+  if (message.includes(NOT_COUNTER)) return "To see its value:  `vc read KEY`";
+  if (message.startsWith("a counter ")) return undefined;
+  if (code === "VC_UNAVAILABLE") return unavailableHint(error, consistency);
+  return (security && securityHint(error, security)) ?? HINTS[code] ?? hint;
+}
+
+/** Which servers did not answer, and whether a write may still take effect. */
+function progressOf(error: VclockError, isWrite: boolean): string[] {
+  const { unreachable, applied, dot } = error;
+  const missing = unreachable.length === 0 ? [] : [`No answer from ${list(unreachable)}.`];
+  if (!isWrite) return missing;
+  if (applied === "no") return [...missing, "Nothing was changed."];
+  const written =
+    dot === undefined
+      ? "It is unknown whether the write was made."
+      : `The write was made as ${dotText(dot)}, but not confirmed.`;
+  return [...missing, written, "It may still reach the other servers."];
+}
+
+function noServer(
+  error: VclockError,
+  attempts: readonly ServerAttempt[],
+  security?: Security,
+): CliError {
+  const refused = attempts.find(
+    (attempt) => EXIT_CODES[attempt.error.code] === ExitCode.notAllowed && !isBusy(attempt.error),
+  );
+  const each = attempts.map(({ name, address, error: { message } }) =>
+    message.includes(address) ? `${name}: ${message}` : `${name} at ${address}: ${message}`,
+  );
+  const isFull = attempts.every((attempt) => attempt.error.code === "VC_OVERLOADED");
+  const does = isFull ? "accepts the connection" : "answers";
+  const doesNot = isFull ? "accept the connection" : "answer";
+  const message = `${attempts.length === 1 ? `The server does not ${doesNot}` : `No server ${does}`}.\n  ${each.join("\n  ")}`;
+  if (refused !== undefined) {
+    const { code } = refused.error;
+    return new RequestFailedError(
+      code,
+      ExitCode.notAllowed,
+      message,
+      hintOf(refused.error, { security }),
+      { cause: error },
+    );
+  }
+  const [protection] = attempts.flatMap(
+    (attempt) => (security && securityHint(attempt.error, security)) ?? [],
+  );
+  if (protection !== undefined) {
+    return new RequestFailedError(error.code, ExitCode.unavailable, message, protection, {
+      cause: error,
+    });
+  }
+  // A server that is only slow would keep its port from a new one.
+  const isSlow = attempts.every((attempt) => attempt.error.message.includes("did not answer"));
+  const hint = [
+    ...(isSlow ? [] : [security === undefined ? START_SERVERS : howToStart(security)]),
+    FIND_CAUSE,
+    ...(isSlow
+      ? ["To wait longer, increase --timeout. Connecting to a server may take only a part of it."]
+      : []),
+    SERVERS_ELSEWHERE,
+  ].join("\n");
+  return new RequestFailedError(error.code, ExitCode.unavailable, message, hint, { cause: error });
+}
+
+/** Whether a server rejects connections only temporarily. */
+function isBusy(error: VclockError): boolean {
+  return error.code === "VC_REFUSED" && /busy|stopping/.test(error.message);
+}
+
+/** A message or a hint of another package, which begins with a small letter. */
+export function asSentence(message: string): string {
+  return sentence(message.charAt(0).toUpperCase() + message.slice(1));
+}
+
+/** Adds a full stop, if there is none. */
+export function sentence(message: string): string {
+  return /[.!?]$/.test(message) ? message : `${message}.`;
+}

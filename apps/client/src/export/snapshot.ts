@@ -1,0 +1,106 @@
+/**
+ * Takes a consistent copy of all keys with a prefix, without stopping updates.
+ *
+ * It follows the changes from the beginning until it has all that its server has. A key that changes meanwhile is told again. So the
+ * latest states of all keys are the state at the clock of the last answer.
+ *
+ * @see SPEC.md R-10
+ */
+import type { Changes, Client } from "@vclock/sdk";
+
+import { ExitCode, interrupted, RequestFailedError } from "../cli/errors.js";
+import { contextOfAll } from "../keys/context-of-all.js";
+import { fileLine, toFileVersion } from "../values/file-version.js";
+import type { ExportHeader } from "../import/formats/json-records.js";
+import { Spool } from "./spool.js";
+
+/** If the servers forget deletes between two answers, the copy starts again. */
+const ATTEMPTS_MAX = 5;
+
+export interface SnapshotOptions {
+  readonly signal: AbortSignal;
+  /** Receives the number of keys so far. */
+  readonly progress: (keys: number) => void;
+}
+
+export class Snapshot {
+  readonly header: ExportHeader;
+  readonly #spool: Spool;
+
+  private constructor(header: ExportHeader, spool: Spool) {
+    this.header = header;
+    this.#spool = spool;
+  }
+
+  /**
+   * Copies a state that has every update acknowledged before this call. Close the snapshot after use.
+   *
+   * @throws an error of the SDK, or a CliError
+   */
+  static async take(client: Client, prefix: string, options: SnapshotOptions): Promise<Snapshot> {
+    const { signal } = options;
+    const session = client.session(await contextOfAll(client, prefix, "watch", signal));
+    for (let attempt = 1; ; attempt += 1) {
+      const spool = new Spool();
+      try {
+        const changes = session.changes(prefix, {
+          since: "beginning",
+          once: true,
+          unmerged: true,
+          signal,
+        });
+        const conflicts = await collect(changes, spool, options);
+        if (signal.aborted) throw interrupted();
+        if (conflicts !== undefined) {
+          const token = changes.token ?? "";
+          const keys = spool.size;
+          return new Snapshot(
+            { vclock: "export", version: 1, prefix, token, keys, conflicts },
+            spool,
+          );
+        }
+      } catch (error) {
+        spool.close();
+        throw error;
+      }
+      spool.close();
+      if (attempt === ATTEMPTS_MAX) {
+        const message = "The keys changed too fast for a consistent copy.";
+        throw new RequestFailedError("VC_BEHIND", ExitCode.unavailable, message, "Try again.");
+      }
+    }
+  }
+
+  /** The lines of the file, as bytes. */
+  *lines(): Generator<Buffer, void> {
+    yield Buffer.from(`${JSON.stringify(this.header)}\n`);
+    yield* this.#spool.lines();
+  }
+
+  close(): void {
+    this.#spool.close();
+  }
+}
+
+/**
+ * Keeps the latest state of each key.
+ *
+ * @returns the number of conflicts; `undefined` if deletes may be missing
+ */
+async function collect(
+  changes: Changes,
+  spool: Spool,
+  { progress }: SnapshotOptions,
+): Promise<number | undefined> {
+  const conflicts = new Set<string>();
+  for await (const change of changes) {
+    if (change.type === "gap") return undefined;
+    const { key, versions, conflict } = change;
+    if (conflict) conflicts.add(key);
+    else conflicts.delete(key);
+    if (versions.length === 0) spool.delete(key);
+    else spool.set(key, fileLine(key, versions.map(toFileVersion)));
+    progress(spool.size);
+  }
+  return conflicts.size;
+}

@@ -1,0 +1,102 @@
+/**
+ * The words that can be completed, from oclif's manifest.
+ */
+import { nameOf } from "../facts.js";
+
+export interface FlagWords {
+  readonly name: string;
+  readonly char: string | undefined;
+  readonly summary: string;
+  /** Whether the flag has a value. */
+  readonly takesValue: boolean;
+  /** The possible values, if they can be listed. */
+  readonly values: readonly string[];
+  /** Whether the values are names of servers, which depend on the configuration. */
+  readonly isServer: boolean;
+}
+
+export interface CommandWords {
+  /** One word, or two for a command of a topic: `access add`. */
+  readonly name: string;
+  readonly summary: string;
+  readonly flags: readonly FlagWords[];
+  /** The possible values of its arguments, if they can be listed. */
+  readonly values: readonly string[];
+}
+
+/** The part of oclif's command table that is used here. */
+export interface CommandTable {
+  readonly commands: readonly {
+    readonly id: string;
+    readonly hidden?: boolean | undefined;
+    readonly summary?: string | undefined;
+    readonly flags: Readonly<Record<string, TableFlag>>;
+    readonly args?: Readonly<Record<string, { readonly options?: readonly string[] | undefined }>>;
+  }[];
+}
+
+/** What can follow `vc`: a command, or a topic with commands of its own. */
+export interface FirstWord {
+  readonly word: string;
+  readonly summary: string;
+  /** The words that can follow a topic; none for a command. */
+  readonly actions: readonly string[];
+}
+
+const HELP = "Show help for vc or for a command.";
+
+const SERVER_FLAGS = new Set(["server", "only"]);
+
+interface TableFlag {
+  readonly type: string;
+  readonly char?: string | undefined;
+  readonly hidden?: boolean | undefined;
+  readonly summary?: string | undefined;
+  readonly description?: string | undefined;
+  readonly options?: readonly string[] | undefined;
+}
+
+/** Commands and flags, sorted by name, without hidden ones. */
+export function wordsOf({ commands }: CommandTable): CommandWords[] {
+  const shown = commands.filter(({ hidden }) => hidden !== true);
+  const names = [...new Set(shown.map(({ id }) => id.replace(/:.*/, "")))].sort();
+  return shown
+    .map(({ id, summary, flags, args = {} }) => ({
+      name: nameOf(id),
+      summary: summary ?? HELP,
+      values: id === "help" ? names : Object.values(args).flatMap(({ options = [] }) => options),
+      flags: Object.entries(flags)
+        .filter(([, { hidden }]) => hidden !== true)
+        .map(([name, flag]) => flagWords(name, flag))
+        .sort((a, b) => a.name.localeCompare(b.name)),
+    }))
+    .sort((a, b) => a.name.localeCompare(b.name));
+}
+
+export function firstWords(commands: readonly CommandWords[]): readonly FirstWord[] {
+  const words = new Map<string, FirstWord>();
+  for (const { name, summary } of commands) {
+    const [word = "", action] = name.split(" ");
+    const actions = [
+      ...(words.get(word)?.actions ?? []),
+      ...(action === undefined ? [] : [action]),
+    ];
+    words.set(word, {
+      word,
+      summary: action === undefined ? summary : `Commands: ${actions.join(", ")}.`,
+      actions,
+    });
+  }
+  return [...words.values()];
+}
+
+function flagWords(name: string, flag: TableFlag): FlagWords {
+  return {
+    name,
+    char: flag.char,
+    summary: flag.summary ?? flag.description ?? "",
+    takesValue: flag.type === "option",
+    values: flag.options ?? [],
+    isServer: SERVER_FLAGS.has(name),
+  };
+}

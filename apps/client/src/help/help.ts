@@ -1,0 +1,84 @@
+/**
+ * `vc help` and `--help`: oclif's help, with environment variables, files and exit codes.
+ */
+import { Help, type Command } from "@oclif/core";
+
+import { commandNotFound } from "./command-not-found.js";
+import { failIfOutputFails } from "../cli/ui.js";
+import { COMMON_VARIABLES, exitsOf, EXITS, FILES, nameOf, SEE_ALSO, VARIABLES } from "./facts.js";
+import { documentsOf } from "./json.js";
+
+type Rows = [string, string][];
+
+export default class VcHelp extends Help {
+  /** Reports an unknown command as `vc` does. */
+  override async showHelp(argv: string[]): Promise<void> {
+    failIfOutputFails();
+    const words = argv.filter((arg) => !arg.startsWith("-"));
+    const [word] = words;
+    const id = words.slice(0, 2).join(":");
+    const isKnown = [word, id].some(
+      (each) => each !== undefined && this.config.findCommand(each) !== undefined,
+    );
+    if (word === undefined || isKnown || this.config.findTopic(id) !== undefined) {
+      await super.showHelp(argv);
+      return;
+    }
+    const { config } = this;
+    await commandNotFound.call(
+      { config } as ThisParameterType<typeof commandNotFound>,
+      { id, argv, config } as Parameters<typeof commandNotFound>[0],
+    );
+  }
+
+  override async showRootHelp(): Promise<void> {
+    await super.showRootHelp();
+    const rows = (entries: readonly { readonly name: string; readonly about: string }[]): Rows =>
+      entries.map(({ name, about }) => [name, about]);
+    this.say("ENVIRONMENT", rows([...VARIABLES, ...COMMON_VARIABLES]));
+    this.say("FILES", rows(FILES));
+    this.say(
+      "EXIT CODES",
+      EXITS.map(({ code, when, of }) => [
+        String(code),
+        of === undefined || of.length > 1 ? when : `${of.join()}: ${when}`,
+      ]),
+    );
+    this.say("SEE ALSO", [
+      ["vc help COMMAND", "flags and examples of a command"],
+      ["vc doctor", "problems of this machine and the cluster"],
+      ["man vc", "everything on one page"],
+    ]);
+  }
+
+  override async showCommandHelp(command: Command.Loadable): Promise<void> {
+    await super.showCommandHelp(command);
+    this.say(
+      "EXIT CODES",
+      exitsOf(nameOf(command.id)).map(({ code, when }) => [String(code), when]),
+    );
+    const documents = documentsOf(nameOf(command.id));
+    if (documents.length > 0) {
+      this.say(
+        "JSON",
+        documents.map(({ name, about }) => [name, about]),
+      );
+    }
+    const others = (SEE_ALSO[nameOf(command.id)] ?? []).map((name) => `${this.config.bin} ${name}`);
+    this.say("SEE ALSO", [
+      [others.join(", "), ""],
+      [`${this.config.bin} help`, "environment variables, config file, all exit codes"],
+    ]);
+  }
+
+  /** oclif leaves blanks where a flag has no value or alternative: `[--parse ]`. */
+  protected override formatCommand(command: Command.Loadable): string {
+    return super.formatCommand(command).replaceAll(/(?<! ) +\]/g, "]");
+  }
+
+  private say(heading: string, rows: Rows): void {
+    const body = this.renderList(rows, { indentation: 2, spacer: "\n" });
+    this.log(this.section(heading, body));
+    this.log("");
+  }
+}

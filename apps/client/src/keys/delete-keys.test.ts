@@ -1,0 +1,51 @@
+import { CausalContext } from "@vclock/clock";
+import type { Client } from "@vclock/sdk";
+import { expect, it } from "vitest";
+
+import { sdkError } from "../../test/support/fixtures.js";
+import { resolveSettings } from "../settings/settings.js";
+import { deleteKeys } from "./delete-keys.js";
+
+/** Deletes the keys a, b and c with a client that fails at these. */
+function deleteAll(failing: Readonly<Record<string, "no" | "unknown">>): Promise<unknown> {
+  const remove = async (key: string): Promise<unknown> => {
+    const applied = failing[key];
+    if (applied !== undefined) throw sdkError("VC_UNAVAILABLE", "Too few servers", { applied });
+    return { siblings: 0 };
+  };
+  const client = { delete: remove } as unknown as Client;
+  const { signal } = new AbortController();
+  const settings = resolveSettings({}, {}, "/");
+  const listed = { keys: ["a", "b", "c"], context: CausalContext.empty };
+  return deleteKeys({ client, signal, settings }, listed, () => undefined);
+}
+
+it.each([
+  [{ a: "no", b: "no", c: "no" }, "no", 0],
+  [{ b: "no" }, "unknown", 2],
+  [{ a: "no", b: "unknown", c: "no" }, "unknown", 0],
+] as const)("a failure says what was deleted until then: %j", async (failing, applied, deleted) => {
+  await expect(deleteAll(failing)).rejects.toMatchObject({
+    code: "VC_UNAVAILABLE",
+    exitCode: 5,
+    applied,
+    message: `Too few servers. ${deleted} of 3 keys were deleted.`,
+    hint: expect.stringContaining("To delete the others, run the same command again."),
+  });
+});
+
+it("ends after an interrupt, even if no server answers", async () => {
+  const interrupt = new AbortController();
+  const client = {
+    delete: () => {
+      interrupt.abort();
+      return new Promise(() => undefined);
+    },
+  } as unknown as Client;
+  const listed = { keys: ["a", "b"], context: CausalContext.empty };
+  const scope = { client, signal: interrupt.signal, settings: resolveSettings({}, {}, "/") };
+  await expect(deleteKeys(scope, listed, () => undefined)).rejects.toMatchObject({
+    code: "VC_ABORTED",
+    applied: "unknown",
+  });
+});

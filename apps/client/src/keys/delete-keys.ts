@@ -1,0 +1,70 @@
+/**
+ * Deletes all keys with a prefix, but nothing that is written after they were listed.
+ */
+import type { CausalContext } from "@vclock/clock";
+import type { Client } from "@vclock/sdk";
+
+import type { RequestScope } from "../cli/command.js";
+import { interrupted, RequestFailedError } from "../cli/errors.js";
+import { sentence, toCliError } from "../cli/failure.js";
+import { forEachParallel, untilStopped } from "../import/parallel.js";
+import { Writes } from "../import/writes.js";
+import { contextOfAll } from "./context-of-all.js";
+
+const AT_ONCE = 64;
+const AGAIN = "To delete the others, run the same command again.";
+
+export interface KeysToDelete {
+  readonly keys: readonly string[];
+  /** Covers all that they had before they were listed. */
+  readonly context: CausalContext;
+}
+
+export interface DeletedKeys {
+  readonly deleted: number;
+  /** They have a value that was written since. */
+  readonly kept: number;
+}
+
+export async function listToDelete(
+  client: Client,
+  prefix: string,
+  signal: AbortSignal,
+): Promise<KeysToDelete> {
+  const context = await contextOfAll(client, prefix, "list", signal);
+  const keys: string[] = [];
+  for await (const { key } of client.keys(prefix, { signal })) keys.push(key);
+  return { keys, context };
+}
+
+/**
+ * @param progress receives the number of keys so far
+ * @throws RequestFailedError that says how many keys were deleted
+ */
+export async function deleteKeys(
+  { client, signal, settings }: Pick<RequestScope, "client" | "signal" | "settings">,
+  { keys, context }: KeysToDelete,
+  progress: (done: number) => void,
+): Promise<DeletedKeys> {
+  const writes = new Writes();
+  let deleted = 0;
+  let kept = 0;
+  const done = (): string => `${deleted} of ${keys.length} keys were deleted.`;
+  try {
+    const all = forEachParallel(keys, AT_ONCE, signal, async (key) => {
+      const { siblings } = await writes.run(client.delete(key, { context }));
+      if (siblings === 0) deleted += 1;
+      else kept += 1;
+      progress(deleted + kept);
+    });
+    await untilStopped(signal, all);
+  } catch (error) {
+    const told = toCliError(error, { ifUnknown: "", security: settings.security });
+    const hint = [told.hint, AGAIN].filter(Boolean).join("\n");
+    const message = `${sentence(told.message)} ${done()}`;
+    const details = { cause: error, applied: writes.applied };
+    throw new RequestFailedError(told.code, told.exitCode, message, hint, details);
+  }
+  if (signal.aborted) throw interrupted(`Interrupted. ${done()}`, writes.applied);
+  return { deleted, kept };
+}

@@ -1,0 +1,74 @@
+/**
+ * Conflicting values as people see them.
+ */
+import type { Version } from "@vclock/sdk";
+import { indent } from "@vclock/toolkit/text";
+
+import { commandLine } from "../../cli/suggestions.js";
+import { dotText, serverOfNode } from "../../cli/report.js";
+import type { View } from "../../cli/style.js";
+import { timeLeft } from "./time-left.js";
+import { kindOf, oneLine, shortenMiddle, showValue, showValueInLine } from "../../values/value.js";
+
+const VALUE_CHARACTERS_MAX = 2_000;
+
+/** `s1~k3q9x7…:12  written at s1 as JSON` */
+export function writtenBy(version: Version): string {
+  return `${dotText(version.dot)}  ${writtenAt(version)}`;
+}
+
+/** `written at s1 as JSON` */
+export function writtenAt(version: Version): string {
+  return `written at ${serverOfNode(version.dot.node)}${writtenAs(version)}`;
+}
+
+/** ` as JSON, expires in 5 min`. Tells the number 5 from the text "5". */
+export function writtenAs(version: Version): string {
+  const kind = kindOf(version);
+  const { ttlMs } = version;
+  const time =
+    ttlMs === undefined
+      ? ""
+      : ttlMs === 0
+        ? ", expired, but not deleted yet"
+        : `, expires in ${timeLeft(ttlMs)}`;
+  return `${kind === undefined ? "" : ` as ${kind}`}${time}`;
+}
+
+/** A heading and a numbered entry for each value. */
+export function siblingList(key: string, versions: readonly Version[], view: View): string {
+  const { out, columns, terminal } = view;
+  const name = out.bold(showKey(key, view));
+  const entries = versions.map((version, i) => {
+    const number = out.bold(`${i + 1}`.padStart(3));
+    const line = showValueInLine(version, columns - 5);
+    const whole = shortenMiddle(showValue(version, terminal), VALUE_CHARACTERS_MAX);
+    const value = whole.includes("\n") && terminal ? indent(whole, "     ").trimStart() : line;
+    return `${number}  ${value}\n     ${out.dim(writtenBy(version))}`;
+  });
+  return [out.yellow(`${name} has ${versions.length} conflicting values:`), ...entries].join("\n");
+}
+
+/** Why there is a conflict, and how to resolve it. */
+export function conflictLesson(key: string, versions: readonly Version[], view: View): string[] {
+  const why =
+    versions.length === 2
+      ? "neither writer had seen the other's value, so both are kept."
+      : `no writer had seen another's value, so all ${versions.length} are kept.`;
+  return [`These updates are concurrent: ${why}`, howToResolve(key, view)];
+}
+
+export function howToResolve(key: string, { call, err, mayLackWrite }: View): string {
+  return `To resolve the conflict${ifAllowed(mayLackWrite)}:  ${err.bold(commandLine(call, "resolve", [key]))}`;
+}
+
+/** Continues a suggestion to write. */
+export function ifAllowed(mayLackWrite = false): string {
+  return mayLackWrite ? ", if you may write this key" : "";
+}
+
+/** A key within a sentence: on one line, and in quotes if it has spaces. */
+export function showKey(key: string, { columns }: View): string {
+  const visible = oneLine(key, Math.max(40, columns - 30));
+  return /^\S+$/.test(visible) ? visible : `"${visible.replaceAll('"', String.raw`\"`)}"`;
+}

@@ -1,0 +1,28 @@
+/** How long a value is to stay, as users type it. */
+import type { Version } from "@vclock/sdk";
+
+import { UsageError } from "../cli/errors.js";
+import { parseDuration } from "../trace/times.js";
+
+/** About 100 years: the most that servers accept. */
+export const TTL_MS_MAX = 36_525 * 24 * 60 * 60 * 1000;
+
+/** The value of `--ttl` as an option for the SDK. @throws UsageError */
+export function ttlOption(flag: string | undefined): { readonly ttlMs?: number } {
+  if (flag === undefined) return {};
+  const ttlMs = Math.round(parseDuration(flag, "--ttl"));
+  if (ttlMs >= 1 && ttlMs <= TTL_MS_MAX) return { ttlMs };
+  throw new UsageError(`--ttl must be between 1ms and 36525d, not ${JSON.stringify(flag)}`);
+}
+
+/**
+ * The TTL of a value that replaces these: it expires with the last of them, however long the user took to type it.
+ *
+ * @param readMs when they were read, by `performance.now()`
+ * @returns `undefined` if there is none, or one has no TTL
+ */
+export function ttlLeft(versions: readonly Version[], readMs: number): number | undefined {
+  const times = versions.flatMap(({ ttlMs }) => ttlMs ?? []);
+  if (times.length === 0 || times.length < versions.length) return undefined;
+  return Math.max(1, Math.round(Math.max(...times) - (performance.now() - readMs)));
+}

@@ -1,0 +1,239 @@
+/**
+ * Copies the keys of a cluster into a site, while clients use both. Each further copy carries over what has changed since: updates and
+ * deletes. If a key has changed on both sides, both values stay, as a conflict.
+ */
+import { CausalContext, type Dot, VersionVector } from "@vclock/clock";
+import { type Access, type Client, raw, type Session, type Version } from "@vclock/sdk";
+
+import { interrupted } from "../cli/errors.js";
+import { contextOfAll } from "../keys/context-of-all.js";
+import { copiesOf } from "../import/copies.js";
+import { CounterCopy } from "./counter-copy.js";
+import { type DottedVersion, difference, unrecorded } from "./difference.js";
+import { timeLeft, toFileVersion } from "../values/file-version.js";
+import { KeyQueue } from "../import/key-queue.js";
+import { keysOfBoth } from "./keys-of-both.js";
+import type { MigrationRecord } from "./migration-record.js";
+import { forEachParallel } from "../import/parallel.js";
+import { rejectionOf, repeated } from "../import/repeated.js";
+
+const AT_ONCE = 128;
+/** The cluster may change a key while it is compared. */
+const COMPARED_MAX = 5;
+/** With more rejected keys, something else is wrong. */
+const REJECTED_MAX = 10_000;
+const SHOWN_MAX = 20;
+/** A session has what it needs at any server. */
+const OF_SESSION = { consistency: "one", unmerged: true } as const;
+
+/**
+ * What became of a key.
+ *
+ * `conflict`: copied, and the site had another value from a client; `same`: nothing to do; `changed`: nothing to do, but the site has other
+ * values, because clients have written or deleted there; `absent`: on both sides.
+ */
+type Outcome = "copied" | "deleted" | "conflict" | "same" | "changed" | "absent" | "rejected";
+
+interface PutOptions {
+  /** Whether the cluster has told that the key has changed since the last copy. */
+  readonly isTold?: boolean;
+  /** Whether the newest state of the site is needed, because this key was just written. */
+  readonly isFresh?: boolean;
+}
+
+export interface MigrationOptions {
+  /** Covers everything that was copied before. */
+  readonly source: Session;
+  readonly site: Client;
+  readonly record: MigrationRecord;
+  /** What the keys of counters begin with to which both sides add. */
+  readonly counters: readonly string[];
+  readonly signal: AbortSignal;
+  /** Receives what is being done, for people. */
+  readonly progress: (doing: string, keys: number) => void;
+}
+
+export class Migration {
+  /** Keys that were written in the site, deleted there, and that are now in conflict there. */
+  readonly written = { copied: 0, deleted: 0, conflict: 0 };
+  /** The last comparison: keys with the same values on both sides, and those that clients have changed in the site. */
+  readonly compared = { same: 0, changed: 0 };
+  /** How many keys with whole numbers were copied as values. They may be counters. */
+  numbers = 0;
+  /** The first keys of each kind. */
+  readonly shown = {
+    conflict: [] as string[],
+    changed: [] as string[],
+    numbers: [] as string[],
+  };
+  /** Why keys could not be copied. */
+  readonly rejected = new Map<string, string>();
+  readonly #rejectedDots: Dot[] = [];
+  readonly #options: MigrationOptions;
+  readonly #queue = new KeyQueue();
+  readonly #counters: CounterCopy;
+  /** Has what the site had when a pass over many keys began. A key is read faster there than in the newest state. */
+  #reader: Access | undefined;
+
+  constructor(options: MigrationOptions) {
+    this.#options = options;
+    this.#counters = new CounterCopy(options.site, options.record, options.counters);
+  }
+
+  get changes(): number {
+    const { copied, deleted, conflict } = this.written;
+    return copied + deleted + conflict;
+  }
+
+  /** Carries over what has changed, compares all keys, and then carries over what has changed meanwhile. */
+  async run(): Promise<void> {
+    const { site, signal } = this.#options;
+    const begin = async (): Promise<void> => {
+      this.#reader = site.session(await contextOfAll(site, "", "list", signal));
+    };
+    await begin();
+    await this.#copy();
+    await begin();
+    await this.#compare();
+    this.#reader = undefined;
+    await this.#copy();
+  }
+
+  async #copy(): Promise<void> {
+    const { source, record, signal, progress } = this.#options;
+    const { since } = record;
+    const changes = source.changes("", { since, once: true, unmerged: true, signal });
+    let keys = 0;
+    await forEachParallel(changes, AT_ONCE, signal, async (change) => {
+      // The comparison finds deletes that the servers have forgotten.
+      if (change.type === "gap") return;
+      progress("copying", ++keys);
+      const versions = change.versions.map(dotted);
+      // An interrupted copy has told some of the changes before.
+      const isTold = !record.isInterrupted;
+      this.#count(change.key, await this.#carry(change.key, versions, { isTold }));
+    });
+    if (signal.aborted) throw interrupted();
+    const reached = changes.token === undefined ? since : cutOf(changes.token);
+    await record.reached(reached, this.#rejectedDots.splice(0));
+  }
+
+  async #compare(): Promise<void> {
+    const { source, site, signal, progress } = this.#options;
+    const keys = keysOfBoth(source.keys(), site.keys());
+    let done = 0;
+    await forEachParallel(keys, AT_ONCE, signal, async (key) => {
+      progress("comparing", ++done);
+      for (let i = 1; ; i += 1) {
+        const { versions } = await repeated(() => source.read(key, OF_SESSION));
+        const outcome = await this.#carry(key, versions.map(dotted), { isFresh: i > 1 });
+        this.#count(key, outcome);
+        if (outcome === "same" || outcome === "changed") {
+          this.compared[outcome] += 1;
+          if (outcome === "changed") show(this.shown.changed, key);
+          return;
+        }
+        if (outcome === "absent" || outcome === "rejected" || i === COMPARED_MAX) return;
+      }
+    });
+    if (signal.aborted) throw interrupted();
+  }
+
+  #count(key: string, outcome: Outcome): void {
+    if (outcome === "conflict") show(this.shown.conflict, key);
+    if (outcome === "copied" || outcome === "deleted" || outcome === "conflict")
+      this.written[outcome] += 1;
+  }
+
+  async #carry(
+    key: string,
+    versions: readonly DottedVersion[],
+    options: PutOptions,
+  ): Promise<Outcome> {
+    try {
+      const outcome = await this.#queue.run(key, () =>
+        repeated((isRepeated) => this.#put(key, versions, isRepeated, options)),
+      );
+      this.rejected.delete(key);
+      return outcome;
+    } catch (error) {
+      const message = rejectionOf(error);
+      if (message === undefined || this.rejected.size >= REJECTED_MAX) throw error;
+      this.rejected.set(key, message);
+      this.#rejectedDots.push(...versions.map(({ dot }) => dot));
+      return "rejected";
+    }
+  }
+
+  async #put(
+    key: string,
+    versions: readonly DottedVersion[],
+    isRepeated: boolean,
+    { isTold, isFresh = isRepeated }: PutOptions,
+  ): Promise<Outcome> {
+    const { site, record } = this.#options;
+    const source = versions.filter(({ expiresMs = Infinity }) => expiresMs > Date.now());
+    const { versions: found, context: all } =
+      this.#reader === undefined || isFresh
+        ? await site.read(key, { unmerged: true })
+        : await this.#reader.read(key, OF_SESSION);
+    const target = found.map(dotted);
+    const there = { versions: target, context: all };
+    const counted = await this.#counters.put(key, source, there, isTold);
+    if (counted !== undefined) return counted;
+    if (isRepeated || record.isInterrupted) {
+      const dots = unrecorded(source, target, record);
+      if (dots.length > 0) record.add([], dots);
+    }
+    const { missing, outdated: old, isSame } = difference(source, target, record, isTold);
+    // An update that seemed to have failed can arrive after its repetition.
+    const own = found.map(({ dot }) => dot).filter((dot) => record.hasWritten(dot));
+    const outdated = [...old, ...copiesOf(found, own)];
+    const context = CausalContext.of(VersionVector.empty, outdated);
+    if (missing.length > 0) {
+      if (missing.some(({ stored }) => Number.isSafeInteger(stored))) {
+        this.numbers += 1;
+        show(this.shown.numbers, key);
+      }
+      const siblings = await this.#write(key, missing, context);
+      return siblings > source.length ? "conflict" : "copied";
+    }
+    const dots = source.map(({ dot }) => dot);
+    if (outdated.length > 0) {
+      const { dot } = await site.delete(key, { context });
+      record.add(dots, dot === undefined ? [] : [dot]);
+      return source.length === 0 ? "deleted" : "copied";
+    }
+    if (!dots.every((dot) => record.hasCopied(dot))) record.add(dots, []);
+    if (!isSame) return "changed";
+    return source.length === 0 ? "absent" : "same";
+  }
+
+  /** @param context covers none of the values, so they stay side by side @returns how many the key has then */
+  async #write(
+    key: string,
+    versions: readonly DottedVersion[],
+    context: CausalContext,
+  ): Promise<number> {
+    const { site, record } = this.#options;
+    const writes = versions.map(async ({ dot, stored, expiresMs }) => {
+      const written = await site.update(key, stored, { context, ttlMs: timeLeft(expiresMs) });
+      record.add([dot], [written.dot]);
+      return written.siblings;
+    });
+    return Math.max(...(await Promise.all(writes)));
+  }
+}
+
+function dotted(version: Version): DottedVersion {
+  const stored = version.type === "value" ? version.value : raw(version.raw.tag, version.raw.bytes);
+  return { ...toFileVersion(version), dot: version.dot, stored };
+}
+
+function cutOf(token: string): VersionVector {
+  return CausalContext.fromToken(token).cut;
+}
+
+function show(keys: string[], key: string): void {
+  if (keys.length < SHOWN_MAX) keys.push(key);
+}

@@ -1,0 +1,149 @@
+/**
+ * What a client shows to a protected cluster, and how it checks the servers. Errors name the setting and the file, and quote no
+ * content.
+ */
+import { createPrivateKey, X509Certificate } from "node:crypto";
+import { accessSync, constants, readFileSync } from "node:fs";
+
+import { decodeFile } from "@vclock/trace";
+
+import { ConfigError } from "../cli/errors.js";
+import { mayBeToken, tokenAsPath } from "../keys/tokens.js";
+import { fileOf, type NamedFile, type Security, type TlsSettings } from "./security.js";
+
+/** Contents in PEM format. */
+export interface TlsContents {
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+}
+
+export interface Credentials {
+  readonly token?: string;
+  readonly tls?: TlsContents;
+}
+
+/** @throws ConfigError when a file cannot be read, or is invalid */
+export function readCredentials({ token, tls, fallback }: Security): Credentials {
+  if (fallback !== undefined) {
+    const { variable, source } = fallback;
+    throw new ConfigError(
+      `${variable} is set, but empty`,
+      `Give it a value. Or, to use ${source} instead:  unset ${variable}`,
+    );
+  }
+  return {
+    ...(token === undefined ? {} : { token: checkToken(tokenText(token), token.source) }),
+    ...(tls === undefined ? {} : { tls: clientTls(tls) }),
+  };
+}
+
+/**
+ * The token for each new connection of a client: its file may have changed since the last one. While the file is invalid, the
+ * last token is used.
+ */
+export function latestToken(
+  { token: setting }: Security,
+  first: string | undefined,
+): () => string | undefined {
+  let token = first;
+  return () => {
+    if (setting?.type !== "file") return token;
+    try {
+      token = checkToken(tokenText(setting), setting.source);
+    } catch (error) {
+      if (!(error instanceof ConfigError)) throw error;
+    }
+    return token;
+  };
+}
+
+function tokenText(token: NonNullable<Security["token"]>): string {
+  return (token.type === "text" ? token.text : readText(token.path, token.source)).trim();
+}
+
+function checkToken(token: string, source: string): string {
+  if (/^[!-~]{1,1024}$/.test(token)) return token;
+  throw new ConfigError(
+    `${source}: ${token === "" ? "the token is empty" : "this is not a token"}`,
+    "A token is one word. `vc access add` prints it.",
+  );
+}
+
+/**
+ * With `{name}` in its path, a client's own certificate is optional: the same vclock.json is also for clients that have a token
+ * instead.
+ */
+function clientTls(tls: TlsSettings): TlsContents {
+  const { cert, key } = tls;
+  const isOptional = cert?.path.includes("{name}") === true;
+  const hasOwn = [cert, key].every((file) => file === undefined || isReadable(fileOf(file)));
+  return readTls(isOptional && !hasOwn ? { ...tls, cert: undefined, key: undefined } : tls);
+}
+
+function isReadable(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Reads certificates and key, and checks that they are some and belong together.
+ *
+ * @param name of the server; by default, the files are those of a client
+ * @throws ConfigError
+ */
+export function readTls({ ca, cert, key }: TlsSettings, name?: string): TlsContents {
+  const read = <T>(
+    file: NamedFile | undefined,
+    what: string,
+    parse: (pem: string) => T,
+  ): { readonly pem: string; readonly parsed: T } | undefined => {
+    if (file === undefined) return undefined;
+    const path = fileOf(file, name);
+    const pem = readText(path, file.source);
+    try {
+      return { pem, parsed: parse(pem) };
+    } catch (cause) {
+      throw new ConfigError(`${file.source}: ${path} is not ${what} in PEM format`, undefined, {
+        cause,
+      });
+    }
+  };
+  const certificate = (pem: string): X509Certificate => new X509Certificate(pem);
+  const authority = read(ca, "a certificate", certificate);
+  const own = read(cert, "a certificate", certificate);
+  const secret = read(key, "a private key without a passphrase", (pem) => createPrivateKey(pem));
+  if (own !== undefined && secret !== undefined && !own.parsed.checkPrivateKey(secret.parsed)) {
+    throw new ConfigError(
+      `${key?.source}: ${fileOf(key as NamedFile, name)} is not the key of ${fileOf(cert as NamedFile, name)}`,
+    );
+  }
+  return {
+    ...(authority === undefined ? {} : { ca: authority.pem }),
+    ...(own === undefined ? {} : { cert: own.pem }),
+    ...(secret === undefined ? {} : { key: secret.pem }),
+  };
+}
+
+const PROBLEMS: Readonly<Record<string, string>> = {
+  ENOENT: "does not exist",
+  ENOTDIR: "does not exist",
+  EISDIR: "is a folder",
+  EACCES: "cannot be read by this user",
+};
+
+/** @throws ConfigError without the content, which may be secret */
+export function readText(path: string, source: string): string {
+  try {
+    return decodeFile(readFileSync(path));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === "ENOENT" && mayBeToken(path)) throw tokenAsPath(source);
+    const problem = code === undefined ? "is not a text file" : PROBLEMS[code];
+    throw new ConfigError(`${source}: ${path} ${problem ?? `cannot be read (${code})`}`);
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * The settings for a protected cluster. No file is read here: `vc serve` passes them to the servers, and `credentials.ts` reads
+ * those of a client.
+ */
+import { resolve } from "node:path";
+
+import { ConfigError } from "../cli/errors.js";
+import type { Source } from "./address.js";
+import { isSystem, type FileField } from "./config-file.js";
+import type { Pick, Picked } from "./layers.js";
+
+/** A file, and the setting that names it. */
+export interface NamedFile {
+  /** An absolute path. */
+  readonly path: string;
+  readonly source: Source;
+}
+
+/** Each path may have `{name}` in it: see {@link fileOf}. */
+export interface TlsSettings {
+  readonly cert: NamedFile | undefined;
+  readonly key: NamedFile | undefined;
+  /** `undefined`: the authorities that Node knows. */
+  readonly ca: NamedFile | undefined;
+  /** The setting that turns TLS on. */
+  readonly source: Source;
+}
+
+export type TokenSetting =
+  | { readonly type: "text"; readonly text: string; readonly source: Source }
+  | ({ readonly type: "file" } & NamedFile);
+
+export interface Security {
+  /** `undefined`: no TLS. */
+  readonly tls: TlsSettings | undefined;
+  readonly clusterSecretFile: NamedFile | undefined;
+  readonly accessFile: NamedFile | undefined;
+  readonly allowUnprotected: boolean;
+  /** More names of the servers. Each may have `{name}` in it: see {@link allowedHostsOf}. */
+  readonly allowedHosts?: readonly string[] | undefined;
+  readonly token: TokenSetting | undefined;
+  /** The token or certificate takes the place of an empty variable. It may be that of another user, so a client does not use it. */
+  readonly fallback?: { readonly variable: string; readonly source: Source } | undefined;
+}
+
+/**
+ * @param dir the folder that the paths of flags and variables are relative to
+ * @throws ConfigError when one of certificate and key is missing
+ */
+export function securityOf(pick: Pick, dir: string): Security {
+  const file = (field: FileField): NamedFile | undefined => {
+    const picked = pick(field);
+    if (picked === undefined) return undefined;
+    const { value, source } = picked;
+    if (value.trim() === "") throw new ConfigError(`${source}: the name of the file is empty`);
+    return { path: resolve(dir, value), source };
+  };
+  const [cert, key] = [file("tlsCert"), file("tlsKey")];
+  if ((cert === undefined) !== (key === undefined)) {
+    const { source } = (cert ?? key) as NamedFile;
+    throw new ConfigError(
+      `${source} also needs the ${cert === undefined ? "certificate" : "key"}`,
+      "Give both: --tls-cert and --tls-key, VC_TLS_CERT and VC_TLS_KEY, or tlsCert and tlsKey in vclock.json.",
+    );
+  }
+  const authorities = pick("tlsCa");
+  const ca = isSystem("tlsCa", authorities?.value) ? undefined : file("tlsCa");
+  const source = authorities?.source ?? cert?.source;
+  const token = pick("token", "tokenFile");
+  const identity = token ?? pick("tlsCert");
+  const variable = identity?.emptyVariable;
+  return {
+    fallback:
+      identity && variable !== undefined ? { variable, source: identity.source } : undefined,
+    tls: source === undefined ? undefined : { cert, key, ca, source },
+    clusterSecretFile: file("clusterSecretFile"),
+    accessFile: file("accessFile"),
+    allowUnprotected: pick("allowUnprotected")?.value ?? false,
+    allowedHosts: checkHosts(pick("allowedHosts")),
+    token:
+      token === undefined
+        ? undefined
+        : token.field === "token"
+          ? { type: "text", text: token.value, source: token.source }
+          : { type: "file", path: resolve(dir, token.value), source: token.source },
+  };
+}
+
+const HOST_NAME = /^\w[\w.-]{0,253}$/;
+
+function checkHosts(picked: Picked<"allowedHosts"> | undefined): readonly string[] | undefined {
+  const wrong = picked?.value.find((host) => !HOST_NAME.test(host.replaceAll("{name}", "s1")));
+  if (wrong === undefined) return picked?.value;
+  throw new ConfigError(
+    `${picked?.source}: ${JSON.stringify(wrong)} is not a host name`,
+    "Give each name in full, without scheme and port, such as kv.example.",
+  );
+}
+
+/** The names by which clients may call one server, beside its host. */
+export function allowedHostsOf({ allowedHosts = [] }: Security, name: string): readonly string[] {
+  return allowedHosts.map((host) => host.replaceAll("{name}", name));
+}
+
+/** Whether the servers may have users with few permissions, of which this may be one. */
+export function mayLackWrite({ token, tls }: Security): boolean {
+  return token !== undefined || tls !== undefined;
+}
+
+/** The file of one server, or that of a client. */
+export function fileOf({ path }: NamedFile, name = "client"): string {
+  return path.replaceAll("{name}", name);
+}

@@ -1,0 +1,102 @@
+/**
+ * The settings of a command: which cluster, and how to send requests. Each setting comes from its flag, else from its
+ * variable, else from the config file, else from the default.
+ */
+import { resolve } from "node:path";
+
+import { list } from "@vclock/toolkit/text";
+
+import { ConfigError } from "../cli/errors.js";
+import {
+  checkServers,
+  DEFAULT_SERVERS,
+  serverNamed,
+  type ServerAddress,
+  type Source,
+} from "./address.js";
+import { pickFrom, type ClusterFlags, type Picked } from "./layers.js";
+import { securityOf, type Security } from "./security.js";
+
+export type { ClusterFlags } from "./layers.js";
+
+export const CONSISTENCIES = ["one", "quorum", "all"] as const;
+/** How many servers must confirm a request before it succeeds. */
+export type Consistency = (typeof CONSISTENCIES)[number];
+
+/** Valid settings. */
+export interface Settings {
+  readonly cluster: string;
+  readonly servers: readonly ServerAddress[];
+  /** Where the list of servers came from. */
+  readonly serversSource: Source;
+  /** The server to use; `undefined`: the first that answers. */
+  readonly server: ServerAddress | undefined;
+  readonly consistency: Consistency;
+  readonly timeoutMs: number;
+  /** The absolute path of the folder where `vc serve` keeps data, in one folder per server. */
+  readonly data: string;
+  readonly security: Security;
+}
+
+const DEFAULT_DATA = ".vclock";
+
+/** The source of the list of servers when the user gave none. */
+export const FROM_DEFAULT: Source = "the default";
+
+const TIMEOUT_MS_MAX = 3_600_000;
+
+/**
+ * Combines flags, variables and config file.
+ *
+ * @param env the variables that `vc help` lists are read
+ * @param dir where the search for a config file starts
+ * @throws UsageError, ConfigError naming the flag, variable or file with the invalid setting
+ */
+export function resolveSettings(
+  flags: ClusterFlags,
+  env: Readonly<Record<string, string | undefined>>,
+  dir: string,
+): Settings {
+  const pick = pickFrom(flags, env, dir);
+  const listed = pick("servers") ?? { value: DEFAULT_SERVERS, source: FROM_DEFAULT };
+  const servers = checkServers(listed.value, listed.source);
+  const server = pick("server");
+  return {
+    cluster: checkCluster(pick("cluster")),
+    servers,
+    serversSource: listed.source,
+    server: server && serverNamed(servers, server.value, server.source, ConfigError),
+    consistency: checkConsistency(pick("consistency")),
+    timeoutMs: checkTimeout(pick("timeoutMs")),
+    data: resolve(dir, pick("data")?.value ?? DEFAULT_DATA),
+    security: securityOf(pick, dir),
+  };
+}
+
+function checkCluster(picked: Picked<"cluster"> | undefined): string {
+  if (picked === undefined) return "vclock";
+  if (/^[^\p{Cc}]{1,64}$/u.test(picked.value)) return picked.value;
+  throw new ConfigError(
+    `${picked.source}: invalid cluster name ${JSON.stringify(picked.value)}`,
+    "A name has 1 to 64 characters, without control characters.",
+  );
+}
+
+function checkConsistency(picked: Picked<"consistency"> | undefined): Consistency {
+  if (picked === undefined) return "quorum";
+  const known = CONSISTENCIES.find((consistency) => consistency === picked.value);
+  if (known !== undefined) return known;
+  throw new ConfigError(
+    `${picked.source}: unknown consistency ${JSON.stringify(picked.value)}`,
+    `Use ${list(CONSISTENCIES, "none", "or")}.`,
+  );
+}
+
+function checkTimeout(picked: Picked<"timeoutMs"> | undefined): number {
+  if (picked === undefined) return 5_000;
+  const { value, source } = picked;
+  if (Number.isSafeInteger(value) && value >= 1 && value <= TIMEOUT_MS_MAX) return value;
+  throw new ConfigError(
+    `${source}: not a whole number of milliseconds from 1 to ${TIMEOUT_MS_MAX}`,
+  );
+}

@@ -1,0 +1,60 @@
+/**
+ * Versions as `vc export` writes and `vc import` compares them: a value, and when it expires.
+ *
+ * The file has the time itself, not the time left. So it is right whenever the file is imported.
+ */
+import { isDeepStrictEqual } from "node:util";
+
+import type { Version } from "@vclock/sdk";
+
+import { TTL_MS_MAX } from "../keys/ttl.js";
+import { toFileValue } from "./file-value.js";
+
+/** The clocks of two machines may differ by this much. */
+const CLOCKS_DIFFER_MS_MAX = 60_000;
+
+export interface FileVersion {
+  /** As in the file. */
+  readonly value: unknown;
+  /** By the clock of this machine, since 1970. `undefined`: the value stays. */
+  readonly expiresMs: number | undefined;
+}
+
+/** @param version just read: its time left counts from now */
+export function toFileVersion(version: Version): FileVersion {
+  const { ttlMs } = version;
+  const expiresMs = ttlMs === undefined ? undefined : Date.now() + ttlMs;
+  return { value: toFileValue(version), expiresMs };
+}
+
+/** What to give as `ttlMs`, so that a value expires at this time. */
+export function timeLeft(expiresMs: number | undefined): number | undefined {
+  return expiresMs && Math.min(Math.max(1, expiresMs - Date.now()), TTL_MS_MAX);
+}
+
+/**
+ * Whether they have the same value until about the same time.
+ *
+ * @param differMsMax how much the two times may differ
+ */
+export function isSameVersion(
+  a: FileVersion,
+  b: FileVersion,
+  differMsMax = CLOCKS_DIFFER_MS_MAX,
+): boolean {
+  const isSameTime =
+    a.expiresMs === undefined || b.expiresMs === undefined
+      ? a.expiresMs === b.expiresMs
+      : Math.abs(a.expiresMs - b.expiresMs) <= differMsMax;
+  return isSameTime && isDeepStrictEqual(a.value, b.value);
+}
+
+/** A line of an export. `expires` is left out if all values stay. */
+export function fileLine(key: string, versions: readonly FileVersion[]): string {
+  const values = versions.map(({ value }) => value);
+  const expires = versions.map(({ expiresMs }) =>
+    expiresMs === undefined ? null : new Date(expiresMs).toISOString(),
+  );
+  const isTimed = expires.some((time) => time !== null);
+  return `${JSON.stringify(isTimed ? { key, values, expires } : { key, values })}\n`;
+}

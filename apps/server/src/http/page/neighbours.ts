@@ -1,0 +1,155 @@
+/**
+ * Requests to the other members' pages on behalf of this page, since a browser may only contact the server that the page came
+ * from.
+ */
+import {
+  type ClientRequest,
+  type IncomingMessage,
+  type RequestOptions,
+  request as askHttp,
+} from "node:http";
+import { request as askHttps } from "node:https";
+import { text as readText } from "node:stream/consumers";
+import type { Member } from "../../config/options.js";
+import { pageAddress } from "../../config/options.js";
+import { messageOf } from "../../errors.js";
+import { PAGE_HEADER } from "../guard.js";
+import { PageError } from "../http-error.js";
+import type { Trust } from "../../trust/trust.js";
+
+export interface Neighbour {
+  readonly name: string;
+  readonly host: string;
+  /** `host:port` of its page. */
+  readonly address: string;
+  /** `http://host:port`, or with `https`. */
+  readonly origin: string;
+}
+
+interface Answer {
+  readonly status: number;
+  readonly document: unknown;
+}
+
+export class Neighbours {
+  readonly all: readonly Neighbour[];
+  readonly #trust: Trust;
+
+  /** @param members all of the cluster's @param self this server's name */
+  constructor(members: readonly Member[], self: string, trust: Trust) {
+    this.#trust = trust;
+    const scheme = trust.certificates === undefined ? "http" : "https";
+    this.all = members
+      .filter(({ name }) => name !== self)
+      .map((member) => {
+        const { name, host } = member;
+        const address = pageAddress(member);
+        return { name, host, address, origin: `${scheme}://${address}` };
+      });
+  }
+
+  of(name: string): Neighbour {
+    const found = this.all.find((neighbour) => neighbour.name === name);
+    if (found === undefined) throw PageError.badRequest(`Unknown server: ${name}`);
+    return found;
+  }
+
+  /** @throws PageError with what the other says is wrong, or why it cannot be asked */
+  async ask(neighbour: Neighbour, path: string, options: AskOptions): Promise<unknown> {
+    const { name } = neighbour;
+    const { status, document } = await this.#request(neighbour, path, options).catch(
+      (error: unknown) => {
+        const isRefused = codeOf(error) === "ECONNREFUSED";
+        throw new PageError(504, "unreachable", `${name} ${whyNot(error, neighbour.address)}`, {
+          isRefused,
+        });
+      },
+    );
+    if (status === 200) return document;
+    const { error } = document as { error?: { reason?: string; message?: string } };
+    if (error?.reason === "unauthorized") {
+      // This server knows the user, so the page must not ask for another token.
+      throw new PageError(403, "not-allowed", `${name} rejected the user: ${error.message}`);
+    }
+    throw new PageError(
+      status,
+      error?.reason ?? "failed",
+      error?.message ?? `${name} answers ${status}`,
+      error,
+    );
+  }
+
+  async #request(neighbour: Neighbour, path: string, options: AskOptions): Promise<Answer> {
+    const { certificates, allowsUnprotected } = this.#trust;
+    const { address } = neighbour;
+    const plain = (options: AskOptions) =>
+      exchange((sent) => askHttp(`http://${address}${path}`, sent), options);
+    if (certificates === undefined) return plain(options);
+    // Without this server's own certificate: the request is its user's, not this server's.
+    const tls = { ...certificates.toMember(neighbour), cert: undefined, key: undefined };
+    const secure = exchange(
+      (sent) => askHttps(`https://${address}${path}`, { ...tls, ...sent }),
+      options,
+    );
+    return secure.catch((error: unknown) => {
+      // A member that has no TLS yet knows no users either. No token goes over an open connection.
+      if (!allowsUnprotected || !hasNoTls(error)) throw error;
+      return plain({ ...options, token: undefined });
+    });
+  }
+}
+
+/** Sends a request and reads the answer, which is JSON. */
+async function exchange(
+  send: (sent: RequestOptions) => ClientRequest,
+  { timeoutMs, token, body, signal }: AskOptions,
+): Promise<Answer> {
+  const timeout = AbortSignal.timeout(timeoutMs);
+  const asking = send({
+    headers: {
+      ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
+      ...(body === undefined ? {} : { "content-type": "application/json", [PAGE_HEADER]: "1" }),
+    },
+    signal: signal === undefined ? timeout : AbortSignal.any([timeout, signal]),
+    // A change on a connection that the other side is closing could be lost.
+    ...(body === undefined ? {} : { method: "POST", agent: false }),
+  });
+  try {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      asking.on("response", resolve).on("error", reject);
+      asking.end(body === undefined ? undefined : JSON.stringify(body));
+    });
+    const text = await readText(response);
+    return { status: response.statusCode ?? 0, document: JSON.parse(text) };
+  } catch (error) {
+    throw timeout.aborted ? timeout.reason : error;
+  }
+}
+
+/** Whether the other side has answered a TLS handshake with something else. */
+function hasNoTls(error: unknown): boolean {
+  return codeOf(error) === "ERR_SSL_WRONG_VERSION_NUMBER" || codeOf(error) === "EPROTO";
+}
+
+export interface AskOptions {
+  readonly timeoutMs: number;
+  /** Of the user on whose behalf this is. */
+  readonly token: string | undefined;
+  /** What to post; without it, the request only reads. */
+  readonly body?: unknown;
+  readonly signal?: AbortSignal;
+}
+
+function whyNot(error: unknown, address: string): string {
+  if (error instanceof Error && error.name === "TimeoutError") return "does not answer";
+  if (codeOf(error) === "ECONNREFUSED") return `does not answer at ${address}`;
+  return `cannot be asked: ${messageOf(causeOf(error))}`;
+}
+
+function codeOf(error: unknown): unknown {
+  return (causeOf(error) as { code?: unknown } | undefined)?.code;
+}
+
+function causeOf(error: unknown): unknown {
+  return error instanceof Error && error.cause !== undefined ? error.cause : error;
+}

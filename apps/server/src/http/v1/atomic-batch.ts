@@ -1,0 +1,80 @@
+/** A batch with `"atomic": true`: updates and deletes that happen together, or reads of one moment. */
+import type { VersionVector } from "@vclock/clock";
+import type { KeyChange, KeyOutcome, ReadReply, WriteReply } from "@vclock/protocol";
+import type { User } from "../../access/user.js";
+import { PageError } from "../http-error.js";
+import type { ApiParts } from "./call.js";
+import { readDocument, readProblem, writeDocument } from "./documents.js";
+import type { Operation } from "./operation.js";
+import type { Terms } from "./parameters.js";
+
+export interface Results {
+  readonly documents: readonly object[];
+  readonly clock: VersionVector;
+}
+
+/** @throws PageError if one of them fails: then nothing was changed, or the error says that it is unknown */
+export async function runGroup(
+  { client }: Pick<ApiParts, "client">,
+  user: User,
+  [first, ...others]: readonly Operation[],
+  terms: Terms,
+): Promise<Results> {
+  if (first === undefined) throw PageError.badRequest("There are no operations");
+  const isRead = first.method === "GET";
+  if (others.some(({ method }) => (method === "GET") !== isRead)) {
+    throw PageError.badRequest(
+      "An atomic batch has either only reads, or only updates and deletes",
+    );
+  }
+  const { key } = first;
+  if (isRead) {
+    const asked = {
+      type: "read",
+      key,
+      others: others.map((other) => other.key),
+      ...terms,
+    } as const;
+    const reply = await client.ask(user, asked);
+    const keys = [{ key, versions: reply.versions }, ...(reply.others ?? [])];
+    const documents = keys.map((each) =>
+      readResult(each.key, { ...reply, versions: each.versions }),
+    );
+    return { documents, clock: reply.clock };
+  }
+  const { value, context, ttlMs } = changeOf(first);
+  const write = { key, context, returnVersions: false, others: others.map(changeOf), ...terms };
+  const reply =
+    value === undefined
+      ? await client.ask(user, { type: "delete", ...write })
+      : await client.ask(user, { type: "update", value, ttlMs, ...write });
+  const outcomes = [reply, ...(reply.others ?? [])];
+  const documents = outcomes.map((outcome, at) =>
+    writeResult(at === 0 ? key : (others[at - 1]?.key ?? ""), reply, outcome),
+  );
+  return { documents, clock: reply.clock };
+}
+
+function writeResult(
+  key: string,
+  reply: WriteReply,
+  { dot, context, siblings }: KeyOutcome | WriteReply,
+): object {
+  return { status: 200, ...writeDocument(key, { ...reply, dot, context, siblings }) };
+}
+
+/** What a read of one key answers within a batch. */
+export function readResult(key: string, reply: ReadReply): object {
+  const isOne = reply.versions.length === 1;
+  return isOne ? { status: 200, ...readDocument(key, reply) } : readProblem(key, reply);
+}
+
+function changeOf(operation: Operation): KeyChange {
+  const { key } = operation;
+  if (operation.method === "PUT") {
+    const { value, context, ttlMs } = operation;
+    return { key, value, context, ttlMs };
+  }
+  const context = operation.method === "DELETE" ? operation.context : undefined;
+  return { key, value: undefined, context, ttlMs: undefined };
+}

@@ -1,0 +1,131 @@
+/** Keys as a tree: all that continue alike up to a delimiter form a branch. */
+import type { KeyEntry } from "@vclock/protocol";
+import { PageError } from "../http-error.js";
+
+export interface SortedKeys {
+  /** In the order of their texts. */
+  readonly keys: readonly string[];
+  /** Those of them that have several values. */
+  readonly conflicts: readonly string[];
+  /** How many values each of those has. */
+  readonly siblings: ReadonlyMap<string, number>;
+}
+
+export interface Branch {
+  /** What all its keys begin with. */
+  readonly prefix: string;
+  readonly keys: number;
+  readonly conflicts: number;
+  readonly first: string;
+  readonly last: string;
+}
+
+/** One page of a level: its branches come before its keys. */
+export interface Level {
+  readonly keys: readonly KeyEntry[];
+  readonly branches: readonly Branch[];
+  /** Of all keys with the prefix, in all levels. */
+  readonly total: { readonly keys: number; readonly conflicts: number };
+  /** The last branch or key of the page; `undefined` on the last page. */
+  readonly after: string | undefined;
+}
+
+export interface LevelRequest {
+  readonly prefix: string;
+  readonly after: string | undefined;
+  /** How many branches and keys a page may have. */
+  readonly limit: number;
+  readonly delimiters: string;
+  readonly conflictsOnly: boolean;
+}
+
+/** @throws PageError */
+export function checkDelimiters(delimiters: string): string {
+  if (/^[\x20-\x7E]{1,16}$/.test(delimiters)) return delimiters;
+  throw PageError.badRequest("delimiters is not 1 to 16 ASCII characters");
+}
+
+/** The keys that begin with one of some prefixes. @param prefixes none within another */
+export function within(all: SortedKeys, prefixes: readonly string[]): SortedKeys {
+  const cut = (keys: readonly string[]) => {
+    const [first = [], ...others] = prefixes
+      .toSorted()
+      .map((prefix) => keys.slice(...rangeOf(keys, prefix)));
+    return first.concat(...others);
+  };
+  return { ...all, keys: cut(all.keys), conflicts: cut(all.conflicts) };
+}
+
+/** @param all the keys with the prefix of the request */
+export function levelOf(all: SortedKeys, request: LevelRequest): Level {
+  const { prefix, limit, delimiters } = request;
+  const names = request.conflictsOnly ? all.conflicts : all.keys;
+  const total = { keys: names.length, conflicts: all.conflicts.length };
+  const codes = new Set(Buffer.from(delimiters));
+  const branchOf = (key: string) => {
+    for (let at = prefix.length; at < key.length; at++) {
+      if (codes.has(key.charCodeAt(at))) return key.slice(0, at + 1);
+    }
+    return undefined;
+  };
+  const branches: Branch[] = [];
+  const keys: KeyEntry[] = [];
+  let after = request.after === "" ? undefined : request.after;
+  const passed = after === undefined ? undefined : branchOf(after);
+  const isInKeys = after !== undefined && passed === undefined;
+  const start = firstAt(names, 0, (key) => after === undefined || key > after);
+  for (let at = isInKeys ? names.length : endOf(names, start, passed); at < names.length;) {
+    const first = names[at] ?? "";
+    const branch = branchOf(first);
+    if (branch === undefined) {
+      at++;
+      continue;
+    }
+    if (branches.length === limit) return { keys, branches, total, after };
+    const end = endOf(names, at, branch);
+    const [from, to] = rangeOf(all.conflicts, branch);
+    const last = names[end - 1] ?? first;
+    branches.push({ prefix: branch, keys: end - at, conflicts: to - from, first, last });
+    after = branch;
+    at = end;
+  }
+  for (let at = isInKeys ? start : 0; at < names.length;) {
+    const key = names[at] ?? "";
+    const branch = branchOf(key);
+    if (branch !== undefined) {
+      at = endOf(names, at, branch);
+      continue;
+    }
+    if (branches.length + keys.length === limit) return { keys, branches, total, after };
+    keys.push({ key, siblings: all.siblings.get(key) ?? 1 });
+    after = key;
+    at++;
+  }
+  return { keys, branches, total, after: undefined };
+}
+
+function rangeOf(keys: readonly string[], prefix: string): [from: number, to: number] {
+  const from = firstAt(keys, 0, (key) => key >= prefix);
+  return [from, endOf(keys, from, prefix)];
+}
+
+/** The end of a branch that begins at `from`, or before it. */
+function endOf(keys: readonly string[], from: number, branch: string | undefined): number {
+  if (branch === undefined) return from;
+  return firstAt(keys, from, (key) => !key.startsWith(branch));
+}
+
+/** The first key of a part of the list for which something is true. It is true for all keys after that one, too. */
+export function firstAt(
+  keys: readonly string[],
+  from: number,
+  is: (key: string) => boolean,
+): number {
+  let [low, high] = [from, keys.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (is(keys[middle] ?? "")) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}

@@ -1,0 +1,158 @@
+/** Reads a page of keys with their values, so that it never shows a part of an atomic update. */
+import type { CausalContext, VersionVector } from "@vclock/clock";
+import type { ChangedKey, ChangesReply, KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
+import { may, UNRESTRICTED, type User } from "../../access/user.js";
+import { narrow, visible, whyDenied } from "../../access/visible.js";
+import { PageError } from "../http-error.js";
+import type { LocalClient } from "../../clients/local-client.js";
+import { contextFor } from "./documents.js";
+
+export interface PageRequest {
+  readonly client: LocalClient;
+  readonly user: User;
+  readonly asked: Omit<KeysRequest, "id">;
+  readonly session: VersionVector | undefined;
+}
+
+export interface KeyValues extends ChangedKey {
+  readonly context: CausalContext;
+}
+
+/** @template T what the page has of each key */
+export interface Page<T> {
+  readonly keys: readonly T[];
+  /** Where the next page starts; `undefined` on the last one. */
+  readonly after: string | undefined;
+}
+
+/** How many keys or changes one request to the replica may look at. */
+const SCANNED_MAX = 1_000;
+/** How many values are read at once. */
+const VALUES_AT_ONCE = 16;
+/** A page ends with the values that go beyond this. */
+const PAGE_BYTES = 4 << 20;
+/** How many replies with changes may correct a page. This also limits its memory. */
+const CORRECTIONS_MAX = 16;
+
+/** One request, which a server answers from one cut. @throws PageError */
+export async function readAtOnce(request: PageRequest): Promise<Page<KeyValues>> {
+  const { client, user, asked, session } = request;
+  const listing = { ...asked, id: 0 };
+  const why = whyDenied(user, listing);
+  if (why !== undefined) throw PageError.notAllowed(user, why);
+  const reply = await client.ask(UNRESTRICTED, {
+    type: "read",
+    key: (narrow(user, listing) as KeysRequest).prefix,
+    page: { after: asked.after, limit: asked.conflictsOnly ? SCANNED_MAX : asked.limit },
+    consistency: "one",
+    session,
+    timeoutMs: asked.timeoutMs,
+  });
+  const end = { ...reply, type: "keysReply", keys: [], after: reply.after } as const;
+  const { after } = visible(user, listing, end) as KeysReply;
+  return pageOf(asked, withContexts(reply.others ?? [], reply.clock), after);
+}
+
+/**
+ * Reads key by key, and then applies the changes since the start, as an export does. This is for pages that are no range of one
+ * serving store. Workers need not agree on a clock, because an atomic update is within one of them.
+ *
+ * @param listLevel lists the keys of a level of the tree, to which no others are added
+ * @throws PageError
+ * @see SPEC.md R-10
+ */
+export async function readAndCorrect(
+  request: PageRequest,
+  listLevel?: () => Promise<Page<KeyEntry>>,
+): Promise<Page<KeyValues>> {
+  const { client, user, asked } = request;
+  let { clock: since } = await changesOf(request, undefined, request.session);
+  // That was the newest clock of the workers. Each must have reached it before it lists its keys.
+  await changesOf(request, undefined, since);
+  const listed = await (listLevel?.() ?? client.ask(user, asked));
+  const { keys, after } = await readEach({ ...request, session: since }, listed);
+  const found = new Map(keys.map((each) => [each.key, each]));
+  const isInRange = (key: string): boolean =>
+    compare(key, asked.after ?? "") > 0 && compare(key, after ?? key) <= 0;
+  const isInPage = ({ key }: ChangedKey): boolean =>
+    listLevel === undefined ? isInRange(key) && may(user, "list", key) : found.has(key);
+  let session = keys.reduce((all, { context }) => all.merge(context.cut), since);
+  for (let round = 0; round < CORRECTIONS_MAX; round++) {
+    const { changes, next, clock, floor } = await changesOf(request, since, session);
+    // Deletes may be missing.
+    if (!since.dominates(floor)) break;
+    for (const each of withContexts(changes.filter(isInPage), clock)) found.set(each.key, each);
+    if (next.dominates(clock)) {
+      const all = [...found.values()];
+      if (listLevel === undefined) all.sort((a, b) => compare(a.key, b.key));
+      return pageOf(asked, all, after);
+    }
+    [since, session] = [next, clock];
+  }
+  throw new PageError(503, "unavailable", "The keys change too fast. Use a longer prefix");
+}
+
+/** Returns when the server has what the session has seen. @param since `undefined` asks for no changes, only for the clock */
+export function changesOf(
+  { client, asked: { prefix, timeoutMs } }: PageRequest,
+  since: VersionVector | undefined,
+  session: VersionVector | undefined,
+): Promise<ChangesReply> {
+  const terms = { limit: SCANNED_MAX, waitMs: 0, timeoutMs, unmerged: false };
+  return client.ask(UNRESTRICTED, { type: "changes", prefix, since, session, ...terms });
+}
+
+async function readEach(
+  { client, asked: { timeoutMs }, session }: PageRequest,
+  listed: Page<KeyEntry>,
+): Promise<Page<KeyValues>> {
+  const terms = { type: "read", others: [], consistency: "one", session, timeoutMs } as const;
+  const read = async ({ key }: KeyEntry): Promise<KeyValues> => {
+    const { versions, clock } = await client.ask(UNRESTRICTED, { ...terms, key });
+    return { key, versions, context: contextFor(versions, clock) };
+  };
+  const keys: KeyValues[] = [];
+  let bytes = 0;
+  for (const group of groupsOf(listed.keys)) {
+    if (bytes >= PAGE_BYTES) return { keys, after: keys.at(-1)?.key };
+    for (const found of await Promise.all(group.map(read))) {
+      keys.push(found);
+      for (const { value } of found.versions) bytes += value.bytes.length;
+    }
+  }
+  return { keys, after: listed.after };
+}
+
+/** Parts of a page with few values, or only one key. */
+function* groupsOf(keys: readonly KeyEntry[]): Generator<readonly KeyEntry[]> {
+  let group: KeyEntry[] = [];
+  let values = 0;
+  for (const entry of keys) {
+    if (group.length > 0 && values + entry.siblings > VALUES_AT_ONCE) {
+      yield group;
+      [group, values] = [[], 0];
+    }
+    group.push(entry);
+    values += entry.siblings;
+  }
+  if (group.length > 0) yield group;
+}
+
+function withContexts(keys: readonly ChangedKey[], clock: VersionVector): readonly KeyValues[] {
+  return keys.map((each) => ({ ...each, context: contextFor(each.versions, clock) }));
+}
+
+/** The keys that were asked for, up to the limit. */
+function pageOf(
+  { conflictsOnly, limit }: PageRequest["asked"],
+  all: readonly KeyValues[],
+  after: string | undefined,
+): Page<KeyValues> {
+  const keys = all.filter(({ versions }) => versions.length > (conflictsOnly ? 1 : 0));
+  return { keys: keys.slice(0, limit), after: keys.length > limit ? keys[limit - 1]?.key : after };
+}
+
+/** In the order of listings. */
+function compare(a: string, b: string): number {
+  return Buffer.compare(Buffer.from(a), Buffer.from(b));
+}

@@ -1,0 +1,80 @@
+/** Errors as problem documents. @see RFC 9457 */
+import { ERROR_CODES, type ErrorCode } from "@vclock/protocol";
+import type { PageError } from "../http-error.js";
+
+export const PROBLEM_TYPE = "application/problem+json";
+
+/** Each type of problem is a place in the guide. */
+const TYPE = "https://github.com/vclock/vclock/blob/main/docs/guides/http.md#";
+
+/** For errors of the replica. */
+const STATUS: Readonly<Record<ErrorCode, number>> = {
+  unavailable: 503,
+  behind: 503,
+  lost: 409,
+  "catching-up": 503,
+  overloaded: 503,
+  "store-full": 507,
+  "store-failed": 500,
+  "too-many-siblings": 409,
+  "too-large": 413,
+  "bad-request": 400,
+  stopped: 503,
+};
+
+/** All values of `code`. */
+export const CODES: readonly string[] = [
+  ...ERROR_CODES,
+  "conflict",
+  "absent",
+  "unknown-path",
+  "method-not-allowed",
+  "not-acceptable",
+  "unsupported-type",
+  "unauthorized",
+  "not-allowed",
+  "forbidden",
+  "busy",
+];
+
+export interface Problem {
+  readonly type: string;
+  readonly title: string;
+  readonly status: number;
+  readonly detail: string;
+  readonly code: string;
+  readonly [member: string]: unknown;
+}
+
+/** @param more further members */
+export function problem(status: number, code: string, detail: string, more: object = {}): Problem {
+  const title = `${code.charAt(0).toUpperCase()}${code.slice(1).replaceAll("-", " ")}`;
+  return { type: `${TYPE}${code}`, title, status, detail, code, ...more };
+}
+
+/** @param isWrite whether the answer says if the update was applied */
+export function problemOf(error: PageError, isWrite: boolean): Problem {
+  const { status, reason, message, details } = error;
+  // The page knows fewer statuses.
+  const isOfReplica = (status === 400 || status === 503) && isErrorCode(reason);
+  const { applied = "no", ...more } = details;
+  return problem(isOfReplica ? STATUS[reason] : status, reason, message, {
+    ...(isWrite ? { applied } : {}),
+    ...more,
+  });
+}
+
+function isErrorCode(reason: string): reason is ErrorCode {
+  return (ERROR_CODES as readonly string[]).includes(reason);
+}
+
+const BEGINNING_BYTES = 256;
+export const NOT_A_VALUE =
+  "This is not a value, but the description of a conflict or an error. Check the status of each answer";
+
+/** Whether a client that never looks at the status has taken a conflict or an error for a value, and sends it back. */
+export function isProblem(body: Uint8Array): boolean {
+  const beginning = Buffer.from(body.subarray(0, BEGINNING_BYTES)).toString("latin1");
+  // Programs that write JSON add spaces, and some escape slashes.
+  return beginning.replaceAll(/[\s\\]/g, "").startsWith(`{"type":"${TYPE}`);
+}

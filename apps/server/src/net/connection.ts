@@ -1,0 +1,233 @@
+/**
+ * One TCP connection, with bounded frames in both directions.
+ *
+ * Frames sent within one turn share a write. A reader that is too slow, or reads nothing, is disconnected.
+ */
+import type { Socket } from "node:net";
+import { TLSSocket } from "node:tls";
+import { FrameDecoder } from "@vclock/protocol";
+import { messageOf } from "../errors.js";
+import { GatheringWriter } from "./gathering-writer.js";
+import { PacedWriter } from "./paced-writer.js";
+import { Traffic } from "../telemetry/metrics/tallies.js";
+
+/** A frame of which more has arrived, and not all, is long: a socket gives so much at once. */
+const PART_BYTES = 65_536;
+
+/** Stands for the address of a socket that has forgotten it. */
+export const UNKNOWN = "an unknown address";
+
+/** Why a connection ended, for a log. `fault` is set when the other side did something it must not. */
+export interface Closed {
+  readonly reason: string;
+  readonly fault: "garbage" | "slow-reader" | undefined;
+}
+
+export interface ConnectionOptions {
+  readonly socket: Socket;
+  /** How long bytes may wait for a reader that takes none of them. */
+  readonly stallMs: number;
+  /** Called with each frame's body, in order, and never while the connection is held. What it throws closes the connection. */
+  readonly onFrame: (body: Uint8Array) => void;
+  /** Called once. */
+  readonly onClosed: (closed: Closed) => void;
+}
+
+/** What changes once the other side has said who it is. */
+export interface Admission {
+  readonly frameBytesMax: number;
+  /** Bytes waiting to be read, beyond which the other side is disconnected. A single frame always fits. */
+  readonly bufferBytesMax: number;
+  readonly traffic: Traffic;
+  readonly onFrame: (body: Uint8Array) => void;
+  readonly onClosed: (closed: Closed) => void;
+  /** Called when everything sent has left. */
+  readonly onDrain?: () => void;
+  /** Called again and again while a long frame arrives. */
+  readonly onPart?: () => void;
+}
+
+export class Connection {
+  readonly #socket: Socket;
+  readonly #writer: GatheringWriter | PacedWriter;
+  #remote: string | undefined;
+  readonly #decoder = new FrameDecoder();
+  #onFrame: (body: Uint8Array) => void;
+  #onClosed: (closed: Closed) => void;
+  #traffic = new Traffic();
+  #bufferBytesMax = Number.POSITIVE_INFINITY;
+  #closed: Closed | undefined;
+  #held = false;
+  #delivering = false;
+  #onDrain: (() => void) | undefined;
+  #onPart: (() => void) | undefined;
+
+  /** `host:port` of the other side, for logs; kept after the socket has forgotten it. */
+  get remote(): string {
+    return this.#remote ?? UNKNOWN;
+  }
+
+  constructor({ socket, stallMs, onFrame, onClosed }: ConnectionOptions) {
+    this.#socket = socket;
+    const onEmpty = (): void => this.#onDrain?.();
+    // Node's socket timeout counts a write that makes progress as activity, so it rings for readers that take nothing.
+    const watch = (): void => {
+      if (socket.timeout !== stallMs) socket.setTimeout(stallMs);
+    };
+    if (socket instanceof TLSSocket) {
+      this.#writer = new PacedWriter(socket, onEmpty);
+      socket.setTimeout(stallMs);
+    } else {
+      // Only once it is needed: from then on, each read and each write moves a timer.
+      this.#writer = new GatheringWriter(socket, onEmpty, watch);
+    }
+    this.#onFrame = onFrame;
+    this.#onClosed = onClosed;
+    this.#remote = addressOf(socket);
+    socket.once("connect", () => {
+      this.#remote = addressOf(socket);
+    });
+    socket.setNoDelay(true);
+    socket.setKeepAlive(true, 60_000);
+    socket.on("timeout", () => {
+      if (this.bufferedBytes > 0) this.destroy("does not read", "slow-reader");
+    });
+    socket.on("data", (chunk: Uint8Array) => this.#receive(chunk));
+    this.#takeDirectly();
+    socket.on("error", (error) => this.destroy(messageOf(error)));
+    socket.on("end", () => this.destroy("closed by the other side"));
+    socket.on("close", () => this.destroy("closed"));
+  }
+
+  /** Bytes that wait for the other side to read them. */
+  get bufferedBytes(): number {
+    return this.#socket.writableLength + this.#writer.waitingBytes;
+  }
+
+  /** The same where it is much: `onDrain` will be called when they have left. */
+  get undrainedBytes(): number {
+    return this.#writer.isFull ? this.bufferedBytes : 0;
+  }
+
+  get isClosed(): boolean {
+    return this.#closed !== undefined;
+  }
+
+  /** The hello was accepted: from now on larger frames, other listeners, and a tally to count in. */
+  admit(admission: Admission): void {
+    this.#decoder.frameBytesMax = admission.frameBytesMax;
+    this.#bufferBytesMax = admission.bufferBytesMax;
+    this.#onFrame = admission.onFrame;
+    this.#onClosed = admission.onClosed;
+    this.#onDrain = admission.onDrain;
+    this.#onPart = admission.onPart;
+    const { traffic } = admission;
+    traffic.framesIn += this.#traffic.framesIn;
+    traffic.bytesIn += this.#traffic.bytesIn;
+    this.#traffic = traffic;
+  }
+
+  /**
+   * Sends one frame, with whatever else is sent in this turn. The bytes are the connection's from then on.
+   *
+   * Disconnects instead when more waits already than the other side may leave unread.
+   */
+  send(frame: Uint8Array): void {
+    if (this.#closed !== undefined) return;
+    if (this.bufferedBytes > this.#bufferBytesMax) {
+      this.destroy("reads too slowly", "slow-reader");
+      return;
+    }
+    this.#traffic.framesOut += 1;
+    this.#traffic.bytesOut += frame.byteLength;
+    this.#writer.write(frame);
+  }
+
+  /** Delivers no frame and reads nothing until {@link release}. */
+  hold(): void {
+    if (this.#held) return;
+    this.#held = true;
+    this.#socket.pause();
+  }
+
+  /** Delivers what came meanwhile, then reads on. */
+  release(): void {
+    if (!this.#held) return;
+    this.#held = false;
+    this.#deliver();
+    if (!this.#held) this.#socket.resume();
+  }
+
+  /**
+   * Closes once what was sent has left, or at once when that takes longer than `patienceMs`.
+   *
+   * @returns when everything has left, or is lost
+   */
+  end(reason: string, patienceMs: number): Promise<void> {
+    if (this.#closed !== undefined) return Promise.resolve();
+    const socket = this.#socket;
+    this.#close({ reason, fault: undefined });
+    const timer = setTimeout(() => socket.destroy(), patienceMs);
+    socket.once("close", () => clearTimeout(timer));
+    // What still comes is read and forgotten: unread bytes would turn the close into a reset and lose the last reply.
+    socket.resume();
+    return new Promise((resolve) => {
+      socket.once("close", resolve);
+      this.#writer.whenIdle(() => socket.end(resolve));
+    });
+  }
+
+  /** Closes at once. */
+  destroy(reason: string, fault?: Closed["fault"]): void {
+    this.#socket.destroy();
+    this.#close({ reason, fault });
+  }
+
+  /** Takes what arrives before it goes through the socket's queue, which costs as much as decoding a small frame. */
+  #takeDirectly(): void {
+    const socket = this.#socket;
+    const queue = socket.push.bind(socket);
+    socket.push = (chunk: unknown, encoding) => {
+      const isNext = chunk instanceof Uint8Array && !this.#held && socket.readableLength === 0;
+      if (!isNext) return queue(chunk, encoding);
+      this.#receive(chunk);
+      return true;
+    };
+  }
+
+  #close(closed: Closed): void {
+    if (this.#closed !== undefined) return;
+    this.#closed = closed;
+    this.#onClosed(closed);
+  }
+
+  #receive(chunk: Uint8Array): void {
+    if (this.#closed !== undefined) return;
+    this.#traffic.bytesIn += chunk.byteLength;
+    this.#decoder.push(chunk);
+    if (!this.#held) this.#deliver();
+    if (!this.#held && this.#decoder.bufferedBytes > PART_BYTES) this.#onPart?.();
+  }
+
+  #deliver(): void {
+    if (this.#delivering) return;
+    this.#delivering = true;
+    try {
+      while (!this.#held && this.#closed === undefined) {
+        const body = this.#decoder.next();
+        if (body === undefined) break;
+        this.#traffic.framesIn += 1;
+        this.#onFrame(body);
+      }
+    } catch (error) {
+      this.destroy(messageOf(error), "garbage");
+    } finally {
+      this.#delivering = false;
+    }
+  }
+}
+
+/** `host:port` of the other side, or `undefined` if the socket is not connected. */
+export function addressOf({ remoteAddress, remotePort }: Socket): string | undefined {
+  return remoteAddress === undefined ? undefined : `${remoteAddress}:${remotePort ?? ""}`;
+}

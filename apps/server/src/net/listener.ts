@@ -1,0 +1,187 @@
+/** The port for clients and peers: accepts connections, waits for a hello, and passes them on. */
+import { createServer, type Socket } from "node:net";
+import {
+  encodeHello,
+  FULL_CREDENTIALS_VERSION,
+  TLS_REQUIRED,
+  type Hello,
+  type Refusal,
+} from "@vclock/protocol";
+import type { Access, Caller } from "../access/access.js";
+import type { Guest } from "../access/session.js";
+import type { Complaints } from "../telemetry/complaints.js";
+import { Connection } from "./connection.js";
+import { explain, helloOf, judgeCaller, type PeerIdentity, type Self } from "./handshake.js";
+import type { Limits } from "../config/limits.js";
+import type { Log } from "../telemetry/log.js";
+import type { RefusalReason } from "../telemetry/metrics/metrics.js";
+import type { Address } from "../config/options.js";
+import { FrontDoor } from "../trust/acceptor.js";
+import { Introduction } from "../trust/introduction.js";
+import { certificateName, ipOf } from "../trust/tls.js";
+import type { Trust, Trusted } from "../trust/trust.js";
+
+export interface ListenerParts {
+  readonly self: () => Self;
+  readonly access: Access;
+  readonly trust: Trust;
+  readonly limits: Limits;
+  readonly log: Log;
+  readonly complaints: Complaints;
+  /** Whether another client is allowed. */
+  readonly hasRoom: () => boolean;
+  readonly onClient: (connection: Connection, guest: Guest) => void;
+  readonly onPeer: (connection: Connection, peer: PeerIdentity, trusted: Trusted) => void;
+  /** Returns why a peer is rejected, if it is. May take as long as a peer may be silent. */
+  readonly refusalOf: (peer: PeerIdentity) => Promise<Refusal | undefined>;
+}
+
+/** How long sending a refusal may take. */
+const REFUSAL_PATIENCE_MS = 1_000;
+
+/** For clients and servers that send plaintext where TLS is required. */
+const REQUIRES_TLS = encodeHello(TLS_REQUIRED);
+
+export class Listener {
+  readonly #parts: ListenerParts;
+  readonly #door: FrontDoor;
+  #closing = false;
+
+  constructor(parts: ListenerParts) {
+    this.#parts = parts;
+    const { trust, limits, complaints, log } = parts;
+    this.#door = new FrontDoor({
+      server: createServer({ noDelay: true }, (socket) => this.#accept(socket)),
+      trust,
+      requiresTls: REQUIRES_TLS,
+      patienceMs: limits.helloTimeoutMs,
+      strangersMax: limits.strangersMax,
+      awaitsHello: true,
+      onRejected: (reason, remote, message) => complaints.of(reason, remote, message),
+      log,
+    });
+  }
+
+  /**
+   * Starts to accept.
+   *
+   * @returns the port, which the system chose when `port` is 0
+   * @throws ListenError
+   */
+  listen(address: Required<Address>): Promise<number> {
+    return this.#door.listen(address, "port");
+  }
+
+  /** Stops accepting, and closes connections without a hello. */
+  close(): void {
+    this.#closing = true;
+    this.#door.close();
+  }
+
+  #accept(socket: Socket): void {
+    const { limits, complaints, trust, self } = this.#parts;
+    const introduction = new Introduction(socket, trust.secrets, self);
+    let greeted = false;
+    const connection = new Connection({
+      socket,
+      stallMs: limits.stallMs,
+      onFrame: (body) => {
+        if (greeted) throw new Error("sent a frame before its hello was answered");
+        const heard = introduction.hear(body);
+        if (heard === undefined) return;
+        if (heard.type === "answer") {
+          connection.send(heard.frame);
+          return;
+        }
+        greeted = true;
+        this.#door.met(socket);
+        if (heard.type === "refusal") this.#refuse(connection, heard);
+        else this.#greet(connection, heard, introduction);
+      },
+      onClosed: ({ reason, fault }) => {
+        if (fault !== undefined) complaints.of(fault, connection.remote, reason);
+      },
+    });
+  }
+
+  #greet(connection: Connection, hello: Hello, introduction: Introduction): void {
+    const { self, hasRoom } = this.#parts;
+    const verdict = judgeCaller(self(), hello);
+    if (verdict.type === "refuse") {
+      const who = hello.role === "client" ? hello.agent : hello.name;
+      this.#refuse(connection, verdict.refusal, who);
+    } else if (verdict.type === "peer") {
+      this.#acceptPeer(connection, verdict.peer, introduction);
+    } else if (hasRoom()) {
+      this.#admitClient(connection, verdict.agent, introduction);
+    } else {
+      const message = `${self().name} has reached its limit of clients.`;
+      this.#refuse(connection, { type: "refusal", code: "busy", message }, verdict.agent);
+    }
+  }
+
+  #admitClient(connection: Connection, agent: string, { socket, client }: Introduction): void {
+    const { self, access, onClient } = this.#parts;
+    const caller: Caller = {
+      token: client?.token,
+      certificate: certificateName(socket),
+      address: ipOf(socket),
+    };
+    const admitted = access.admit(caller);
+    if (admitted.type === "rejected") {
+      const { code, message } = admitted;
+      turnAway(connection, { type: "refusal", code, message });
+      return;
+    }
+    const { user } = admitted;
+    const own = self();
+    const hello = helloOf(own);
+    const knowsParts = client?.version === FULL_CREDENTIALS_VERSION;
+    connection.send(encodeHello(knowsParts ? { ...hello, parts: own.parts } : hello));
+    onClient(connection, { agent, caller, user, hasCredentials: client !== undefined });
+  }
+
+  /**
+   * Accepts a peer two turns later, if it is still connected.
+   *
+   * After a pause, a server finds all connections that its peers have abandoned meanwhile; only the last one is alive.
+   */
+  #acceptPeer(connection: Connection, peer: PeerIdentity, introduction: Introduction): void {
+    const { trust } = this.#parts;
+    const lack = trust.lackOf(introduction, peer.name);
+    if (lack !== undefined && !trust.allowsUnprotected) {
+      const refusal = { type: "refusal", code: "unknown-member", message: `${lack}.` } as const;
+      this.#refuse(connection, refusal, peer.name, "unproven");
+      return;
+    }
+    const trusted = { secrets: introduction.secrets, lack };
+    setImmediate(() => {
+      setImmediate(() => void this.#admitPeer(connection, peer, trusted));
+    });
+  }
+
+  async #admitPeer(connection: Connection, peer: PeerIdentity, trusted: Trusted): Promise<void> {
+    const refusal = connection.isClosed ? undefined : await this.#parts.refusalOf(peer);
+    if (this.#closing) connection.destroy("this server stops");
+    if (connection.isClosed) return;
+    if (refusal === undefined) {
+      connection.send(encodeHello(helloOf(this.#parts.self())));
+      this.#parts.onPeer(connection, peer, trusted);
+    } else {
+      // Servers have no limit on peers.
+      const why = refusal.code === "busy" ? "name-taken" : undefined;
+      this.#refuse(connection, refusal, peer.node, why);
+    }
+  }
+
+  #refuse(connection: Connection, refusal: Refusal, who?: string, why?: RefusalReason): void {
+    const reason = refusal.code === "busy" ? "too-many-clients" : refusal.code;
+    this.#parts.complaints.of(why ?? reason, connection.remote, explain(refusal), who);
+    turnAway(connection, refusal);
+  }
+}
+
+function turnAway(connection: Connection, refusal: Refusal): void {
+  connection.send(encodeHello(refusal));
+  void connection.end(refusal.code, REFUSAL_PATIENCE_MS);
+}

@@ -1,0 +1,380 @@
+/** The other servers: one connection to each, reconnected whenever it is lost. */
+import type { NodeId } from "@vclock/clock";
+import {
+  PEER_FRAME_BYTES_MAX,
+  encodePeerMessage,
+  decodePeerFrame,
+  type PeerMessage,
+  type Refusal,
+  type ServerStatus,
+} from "@vclock/protocol";
+import type { Envelope, Input } from "@vclock/replica";
+import { Backoff } from "./backoff.js";
+import type { Complaints } from "../telemetry/complaints.js";
+import type { Closed, Connection } from "../net/connection.js";
+import type { DialFailure } from "./call.js";
+import { dial } from "./dial.js";
+import { messageOf, NameTakenError } from "../errors.js";
+import { dials, explain, type PeerIdentity, type Self } from "../net/handshake.js";
+import type { Limits } from "../config/limits.js";
+import { newLink, type Link } from "./link.js";
+import type { Log } from "../telemetry/log.js";
+import type { Metrics } from "../telemetry/metrics/metrics.js";
+import { formatAddress, type Member } from "../config/options.js";
+import { nextLook, Quiet } from "../net/quiet.js";
+import type { EventTracer } from "../telemetry/trace/tracer.js";
+import type { Trust, Trusted } from "../trust/trust.js";
+
+export interface PeersParts {
+  readonly self: () => Self;
+  /** This server's name, and all members in the order of the configuration. */
+  readonly name: string;
+  readonly members: readonly Member[];
+  readonly limits: Limits;
+  readonly trust: Trust;
+  /** A peer that is silent for longer is disconnected. */
+  readonly silenceMs: number;
+  readonly now: () => number;
+  readonly metrics: Metrics;
+  readonly log: Log;
+  readonly complaints: Complaints;
+  readonly put: (input: Input) => void;
+  /** `undefined` before the start. */
+  readonly status: () => ServerStatus | undefined;
+  /** Called if another process has this server's name; this one must end. */
+  readonly onNameTaken: (error: NameTakenError) => void;
+  /** `undefined`: nothing is traced. */
+  readonly tracer: EventTracer | undefined;
+}
+
+/** A peer that has not connected for this long is logged. */
+const OVERDUE_MS = 10_000;
+/** The pause before the next call to a peer that accepts none from this server. */
+const UNWANTED_MS = 10_000;
+/** Messages after which a peer may wait for this server's answer. */
+const QUESTIONS: ReadonlySet<PeerMessage["type"]> = new Set(["operations", "askClock", "forward"]);
+
+export class Peers {
+  readonly #parts: PeersParts;
+  readonly #links = new Map<string, Link>();
+  #sweep: NodeJS.Timeout | undefined;
+  #stopped = false;
+  readonly #quiet = new Quiet();
+  /** Since when others reject this server because another one has its name. */
+  #takenSinceMs: number | undefined;
+
+  constructor(parts: PeersParts) {
+    this.#parts = parts;
+    const names = parts.members.map((member) => member.name);
+    for (const member of parts.members) {
+      if (member.name === parts.name) continue;
+      const dialsIt = dials({ name: parts.name, members: names }, member.name);
+      const traffic = parts.metrics.traffic(member.name);
+      const backoff = new Backoff(parts.limits.backoffMinMs, parts.limits.backoffMaxMs);
+      this.#links.set(member.name, newLink({ member, traffic, backoff, dialsIt }, parts.now()));
+    }
+  }
+
+  /** Dials the later members, and watches for silence. */
+  start(): void {
+    for (const link of this.#links.values()) {
+      link.downSinceMs = this.#parts.now();
+      if (link.dialsIt) this.#call(link);
+    }
+    this.#parts.trust.secrets?.onChange(() => this.#proveAgain());
+    this.#sweep = setInterval(
+      () => this.#listenForSilence(),
+      Math.max(20, this.#parts.silenceMs / 4),
+    );
+  }
+
+  /** Adds a connection that a peer has made, after both hellos. */
+  accept(connection: Connection, peer: PeerIdentity, trusted: Trusted): void {
+    const link = this.#links.get(peer.name);
+    if (link?.dialsIt === true && link.lastFailure !== undefined) {
+      const at = addressOf(link);
+      this.#parts.log.info(
+        { event: "peer-address", peer: peer.name, at, reason: link.lastFailure },
+        `${peer.name} has connected itself. This server has not reached it at ${at}: if that address is wrong, correct it in the members list`,
+      );
+    }
+    this.#admit(connection, peer, trusted);
+  }
+
+  /** Adds a connection. It replaces an earlier one to the same peer. */
+  #admit(connection: Connection, peer: PeerIdentity, { secrets, lack }: Trusted): void {
+    const link = this.#links.get(peer.name);
+    if (link === undefined || this.#stopped) {
+      connection.destroy("not wanted");
+      return;
+    }
+    const { connection: earlier } = link;
+    if (earlier !== undefined) {
+      this.#down(link, "replaced by a newer connection");
+      earlier.destroy("replaced by a newer connection");
+    }
+    link.giveUp?.();
+    link.giveUp = undefined;
+    this.#takenSinceMs = undefined;
+    link.connection = connection;
+    link.node = peer.node;
+    link.secrets = secrets;
+    link.heardAtMs = this.#parts.now();
+    link.upSinceMs = link.heardAtMs;
+    connection.admit({
+      frameBytesMax: PEER_FRAME_BYTES_MAX,
+      bufferBytesMax: this.#parts.limits.peerBufferBytesMax,
+      traffic: link.traffic,
+      onFrame: (body) => {
+        link.heardAtMs = this.#parts.now();
+        const { message, stamp } = decodePeerFrame(body);
+        if (QUESTIONS.has(message.type)) this.#quiet.heard();
+        this.#parts.tracer?.receives(message, stamp, peer.name);
+        this.#parts.put({ type: "message", peer: peer.name, message });
+      },
+      onClosed: (closed) => this.#lost(link, connection, closed),
+    });
+    this.#parts.tracer?.record({ kind: "member-up", peer: peer.name, node: peer.node });
+    this.#parts.put({ type: "peerUp", peer: peer.name, node: peer.node, run: peer.run });
+    this.#parts.log.info(
+      { event: "peer-connected", peer: peer.name, node: peer.node, remote: connection.remote },
+      `connected to ${peer.name} (${peer.node})`,
+    );
+    if (lack !== undefined) {
+      this.#parts.log.warn(
+        { event: "peer-unprotected", peer: peer.name, reason: lack },
+        `the connection to ${peer.name} is not protected: ${lack}`,
+      );
+    }
+    link.told = false;
+    link.lastFailure = undefined;
+  }
+
+  /**
+   * Returns why a connecting peer is rejected, if it is.
+   *
+   * A second server of one name, with its own folder, must not replace the first. The connected one must answer after this call,
+   * because earlier messages may still have been in the socket. If it falls silent or disconnects, the name is free.
+   *
+   * A later member may connect if this server cannot reach it. One with a new id may not: it could be anywhere, and the member
+   * whose place it would take may only be away.
+   */
+  async refusalOf({ name, node }: PeerIdentity): Promise<Refusal | undefined> {
+    const link = this.#links.get(name);
+    if (link === undefined) return undefined;
+    const self = this.#parts.name;
+    const holder = await this.#holderOf(link, node);
+    if (holder !== undefined) {
+      const message = `${name} is already running as ${holder}, and answers ${self}.`;
+      return { type: "refusal", code: "busy", message };
+    }
+    if (!link.dialsIt) return undefined;
+    const known = this.#parts.status()?.peers.find((peer) => peer.name === name)?.node ?? node;
+    if (link.connection === undefined && known === node) return undefined;
+    const message = `${name} must not dial ${self}: ${self} dials ${name} at ${addressOf(link)}.`;
+    return { type: "refusal", code: "role", message };
+  }
+
+  async #holderOf(link: Link, node: NodeId): Promise<string | undefined> {
+    const { connection: holder } = link;
+    if (holder === undefined || link.node === node) return undefined;
+    const calledAtMs = this.#parts.now();
+    while (link.connection === holder) {
+      if (link.heardAtMs - calledAtMs > this.#parts.silenceMs / 2) {
+        return `${link.node} at ${holder.remote}`;
+      }
+      await nextLook();
+    }
+    return undefined;
+  }
+
+  /** Sends a step's messages to the connected peers. */
+  send(envelopes: readonly Envelope[]): void {
+    const sent = envelopes.filter(({ to }) => this.#links.get(to)?.connection !== undefined);
+    /** A message to several peers is encoded once. */
+    const frames = new Map<PeerMessage, Uint8Array | undefined>();
+    for (const { to, message } of sent) {
+      if (!frames.has(message)) frames.set(message, this.#encode(message, to, sent));
+      const frame = frames.get(message);
+      if (frame !== undefined) this.#links.get(to)?.connection?.send(frame);
+    }
+  }
+
+  /** Disconnects all peers and reconnects with this server's present identity. */
+  hangUpAll(reason: string): void {
+    for (const link of this.#links.values()) {
+      link.giveUp?.();
+      link.giveUp = undefined;
+      if (link.connection === undefined) this.#callLater(link);
+      else link.connection.destroy(reason);
+    }
+  }
+
+  /**
+   * Waits until the peers need nothing more from this server, at most for `graceMs`. When a whole cluster stops, the servers
+   * need each other's acknowledgements for their clients' last requests.
+   */
+  async untilQuiet(graceMs: number): Promise<void> {
+    const until = performance.now() + graceMs;
+    const isConnected = () => [...this.#links.values()].some(({ connection }) => connection);
+    this.#quiet.heard();
+    while (isConnected() && !this.#quiet.look() && performance.now() < until) await nextLook();
+  }
+
+  /** Stops dialling, and closes all connections after their last messages. */
+  async stop(patienceMs: number): Promise<void> {
+    this.#stopped = true;
+    clearInterval(this.#sweep);
+    const ends = [...this.#links.values()].map(async ({ giveUp, connection }) => {
+      giveUp?.();
+      await connection?.end("this server stops", patienceMs);
+    });
+    await Promise.all(ends);
+  }
+
+  /** Closes every connection at once. */
+  destroy(reason: string): void {
+    void this.stop(0);
+    this.hangUpAll(reason);
+  }
+
+  /** Encodes one frame for all envelopes with the message, stamped with the event of sending it. */
+  #encode(message: PeerMessage, to: string, sent: readonly Envelope[]): Uint8Array | undefined {
+    try {
+      return encodePeerMessage(message, this.#parts.tracer?.sends(message, sent));
+    } catch (error) {
+      this.#parts.log.error(
+        { event: "message-not-sent", peer: to, type: message.type, err: error },
+        `cannot send a message to ${to}: ${messageOf(error)}`,
+      );
+      return undefined;
+    }
+  }
+
+  /** Closes the connections that only a removed secret has proved. */
+  #proveAgain(): void {
+    const { secrets: valid } = this.#parts.trust;
+    for (const { connection, secrets } of this.#links.values()) {
+      if (secrets.length === 0 || valid?.hasOneOf(secrets) === true) continue;
+      connection?.destroy("the cluster's secret has changed");
+    }
+  }
+
+  #call(link: Link): void {
+    if (this.#stopped || link.connection !== undefined) return;
+    link.giveUp = dial({
+      self: this.#parts.self(),
+      member: link.member,
+      limits: this.#parts.limits,
+      trust: this.#parts.trust,
+      onUp: ({ connection, peer, trusted }) => {
+        link.giveUp = undefined;
+        this.#admit(connection, peer, trusted);
+      },
+      onFailure: (failure) => {
+        this.#failed(link, failure);
+        // It connects itself, or its list must change first. Its log has each call.
+        this.#callLater(link, failure.refusal?.code === "role" ? UNWANTED_MS : undefined);
+      },
+    });
+  }
+
+  /** An earlier member that runs would have called at least twice by then. It may have a wrong address for this server. */
+  #mayCall({ dialsIt, downSinceMs }: Link): boolean {
+    return dialsIt || this.#parts.now() - downSinceMs >= 2 * this.#parts.limits.backoffMaxMs;
+  }
+
+  #callLater(link: Link, pauseMs = link.backoff.next()): void {
+    link.giveUp = undefined;
+    if (!this.#mayCall(link) || this.#stopped) return;
+    const timer = setTimeout(() => this.#call(link), pauseMs);
+    link.giveUp = () => clearTimeout(timer);
+  }
+
+  /** Logs each new failure once, so that an absent peer does not fill the log. */
+  #failed(link: Link, { reason, refusal }: DialFailure): void {
+    // Servers have no limit on peers, so `busy` means that the name is taken.
+    if (refusal?.code === "busy") {
+      this.#nameTaken(reason);
+      return;
+    }
+    if (link.lastFailure === reason) return;
+    link.lastFailure = reason;
+    const { name } = link.member;
+    const at = addressOf(link);
+    const fields = { event: "dial-failed", peer: name, at, reason };
+    if (refusal === undefined) {
+      this.#parts.log.info(fields, `cannot reach ${name} at ${at}: ${reason}. Retrying`);
+    } else {
+      const told = explain({ ...refusal, message: reason });
+      this.#parts.log.warn({ ...fields, code: refusal.code }, `rejected ${name} at ${at}: ${told}`);
+    }
+  }
+
+  /**
+   * Waits while the other server may be stopping, if this one does not serve clients yet. After some seconds it gives up: the other
+   * one may restart much later, and must find its name free.
+   */
+  #nameTaken(reason: string): void {
+    const { now, limits, status, log, onNameTaken } = this.#parts;
+    const isFirst = this.#takenSinceMs === undefined;
+    this.#takenSinceMs ??= now();
+    const hasTime = now() - this.#takenSinceMs < 2 * limits.stopGraceMs;
+    if (!hasTime || status()?.phase === "serving") {
+      const hint = `give this server another name in the members list, or stop the other server first`;
+      onNameTaken(new NameTakenError(reason, { hint }));
+    } else if (isFirst) {
+      log.warn({ event: "name-taken", reason }, `${reason} Waiting until that server stops`);
+    }
+  }
+
+  #lost(link: Link, connection: Connection, { reason, fault }: Closed): void {
+    if (fault !== undefined) {
+      this.#parts.complaints.of(fault, connection.remote, reason, link.member.name);
+    }
+    if (link.connection !== connection) return;
+    this.#down(link, reason);
+    // A connection that breaks at once is not a success: the back-off continues.
+    const stoodMs = this.#parts.now() - link.upSinceMs;
+    if (stoodMs >= this.#parts.limits.backoffMaxMs) link.backoff.succeeded();
+    this.#callLater(link);
+  }
+
+  #down(link: Link, reason: string): void {
+    link.connection = undefined;
+    link.downSinceMs = this.#parts.now();
+    this.#parts.tracer?.record({ kind: "member-down", peer: link.member.name, reason });
+    this.#parts.put({ type: "peerDown", peer: link.member.name });
+    if (this.#stopped) return;
+    this.#parts.log.warn(
+      { event: "peer-lost", peer: link.member.name, reason },
+      `lost the connection to ${link.member.name}: ${reason}`,
+    );
+  }
+
+  #listenForSilence(): void {
+    const now = this.#parts.now();
+    for (const link of this.#links.values()) {
+      if (link.connection !== undefined && now - link.heardAtMs > this.#parts.silenceMs) {
+        link.connection.destroy(`no message for ${now - link.heardAtMs} ms`);
+      } else if (link.connection === undefined) {
+        if (link.giveUp === undefined && this.#mayCall(link)) this.#call(link);
+        this.#overdue(link, now);
+      }
+    }
+  }
+
+  #overdue(link: Link, now: number): void {
+    if (link.dialsIt || link.told || now - link.downSinceMs < OVERDUE_MS) return;
+    link.told = true;
+    const { name } = link.member;
+    this.#parts.log.warn(
+      { event: "peer-overdue", peer: name },
+      `no connection from ${name} for ${Math.round((now - link.downSinceMs) / 1_000)} s. Check that it is running, and that its members list is the same`,
+    );
+  }
+}
+
+function addressOf({ member: { host, port } }: Link): string {
+  return formatAddress(host, port);
+}

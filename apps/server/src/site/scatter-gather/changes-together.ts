@@ -1,0 +1,96 @@
+/**
+ * Changes of the keys of several workers.
+ *
+ * Their clocks differ, and the reply has what all of them cover. So it may show some keys newer than its clock, and its reader is told of
+ * those again. But its clock covers nothing of a key that it does not show: an update based on it would replace what its writer has not
+ * seen.
+ */
+import { VersionVector } from "@vclock/clock";
+import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
+import type { Asked, Told, Workers } from "../workers.js";
+
+/** How long a worker is asked to wait for a change. If it fails meanwhile, its changes are late by as much. */
+const WAIT_MS_MAX = 5_000;
+
+type Following = Asked<ChangesRequest>;
+type Part = Told<ChangesRequest>;
+
+/** @throws FailedRequest */
+export async function changesTogether(workers: Workers, asked: Following): Promise<ChangesReply> {
+  const { request } = asked;
+  const { since, waitMs } = request;
+  const waitUntilMs = performance.now() + waitMs;
+  const limit = Math.ceil(request.limit / workers.count);
+  const atOnce = { ...asked, request: { ...request, limit, waitMs: 0 } };
+  for (;;) {
+    const parts = await workers.askAll(atOnce);
+    const newest = parts.reduce((all, { reply }) => all.merge(reply.clock), VersionVector.empty);
+    if (since === undefined) return join(workers.name, request, parts, newest);
+    const leftMs = waitUntilMs - performance.now();
+    if (!parts.every(isQuiet)) {
+      const isLevel = parts.every(({ reply }) => reply.clock.equals(newest));
+      if (isLevel || !parts.every(isComplete)) return join(workers.name, request, parts);
+      // Otherwise, the reader is told of the newest changes until the last worker has passed them.
+      const level = { ...atOnce, request: { ...atOnce.request, session: newest } };
+      return join(workers.name, request, await workers.askAll(level));
+    }
+    if (leftMs <= 0) return join(workers.name, request, parts);
+    await untilChange(workers, asked, parts, Math.min(leftMs, WAIT_MS_MAX));
+  }
+}
+
+/** Returns when one of the workers has something to tell, or the time is up. */
+async function untilChange(
+  workers: Workers,
+  asked: Following,
+  parts: readonly Part[],
+  waitMs: number,
+): Promise<void> {
+  const enough = new AbortController();
+  const signal = AbortSignal.any([asked.signal, enough.signal]);
+  const waits = parts.map(async ({ first, reply }) => {
+    const request = { ...asked.request, since: reply.next, waitMs };
+    if (isQuiet(await workers.ask(first, { ...asked, signal, request }))) throw new Error("quiet");
+  });
+  // If all are quiet, or fail, the next question tells.
+  await Promise.any(waits).catch(() => undefined);
+  enough.abort();
+}
+
+/** @param clock by default, what all workers cover */
+function join(
+  server: string,
+  { id, since = VersionVector.empty, unmerged }: ChangesRequest,
+  parts: readonly Part[],
+  clock: VersionVector = meet(parts.map(({ reply }) => reply.clock)),
+): ChangesReply {
+  const replies = parts.map(({ reply }) => reply);
+  const isAll = parts.every(isComplete);
+  const next = isAll ? clock : meet(replies.map((reply) => reply.next));
+  const floor = replies.reduce((all, reply) => all.merge(reply.floor), VersionVector.empty);
+  // Two workers may have the same part.
+  const changed = new Map(
+    replies.flatMap(({ changes }) => changes.map((each) => [each.key, each])),
+  );
+  const changes = [...changed.values()].filter((each) => isAll || !isLater(each, since, next));
+  return { type: "changesReply", id, changes, next, clock, floor, server, unmerged };
+}
+
+/** Whether a later reply tells of this change, because another worker has not come so far. */
+function isLater({ versions }: ChangedKey, since: VersionVector, next: VersionVector): boolean {
+  const fresh = versions.filter(({ dot }) => !since.covers(dot));
+  return fresh.length > 0 && !fresh.some(({ dot }) => next.covers(dot));
+}
+
+/** Whether a worker has told everything up to its clock. */
+function isComplete({ reply }: Part): boolean {
+  return reply.next.dominates(reply.clock);
+}
+
+function isQuiet(part: Part): boolean {
+  return part.reply.changes.length === 0 && isComplete(part);
+}
+
+function meet([first = VersionVector.empty, ...others]: readonly VersionVector[]): VersionVector {
+  return others.reduce((common, clock) => common.meet(clock), first);
+}

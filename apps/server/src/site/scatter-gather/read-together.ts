@@ -1,0 +1,115 @@
+/**
+ * Reads from several workers as of one clock, so that the reader sees a state that causality allows.
+ *
+ * Each worker has a clock of its own, and goes on. So all are asked first, and then whether what they showed is still the same at the
+ * newest of their clocks. A worker where it is not shows something newer, and the others are asked once more.
+ */
+import { VersionVector } from "@vclock/clock";
+import type { ChangedKey, ReadReply, ReadRequest } from "@vclock/protocol";
+import { type PartRange, partOf } from "@vclock/replica/site";
+import { failure } from "../../clients/failure.js";
+import { mergePages, shareOf } from "./pages.js";
+import { type Asked, FailedRequest, type Told, type Workers } from "../workers.js";
+
+/** What one worker has shown. */
+interface Piece {
+  readonly request: ReadRequest;
+  /** A part of the worker. */
+  readonly part: number;
+  /** The parts whose keys the page has. `undefined`: the read names its keys. */
+  readonly range?: Pick<PartRange, "first" | "last">;
+  readonly told: Told<ReadRequest>;
+  /** It was the same from the reply's clock to this one. */
+  readonly until: VersionVector;
+}
+
+/** @throws FailedRequest */
+export async function readTogether(
+  workers: Workers,
+  asked: Asked<ReadRequest>,
+): Promise<ReadReply> {
+  let pieces = await firstPieces(workers, asked);
+  while (performance.now() < asked.untilMs) {
+    const clock = pieces.reduce(
+      (all, { told }) => all.merge(told.reply.clock),
+      VersionVector.empty,
+    );
+    const isLevel = ({ until }: Piece): boolean => until.dominates(clock);
+    if (pieces.every(isLevel)) return join(workers.name, asked.request, pieces, clock);
+    const again = pieces.map(async (piece) =>
+      isLevel(piece) ? piece : askAgain(workers, asked, piece, clock),
+    );
+    const next = await Promise.all(again);
+    pieces = next.every(isWhole) ? next : await firstPieces(workers, asked);
+  }
+  const message =
+    "these keys change too often to be read at one moment: give them a common tag, as in {order:7}state and {order:7}items";
+  const { id } = asked.request;
+  throw new FailedRequest(failure(workers.name, { id, code: "unavailable", message }));
+}
+
+async function firstPieces(workers: Workers, asked: Asked<ReadRequest>): Promise<Piece[]> {
+  const { key, others = [], page } = asked.request;
+  if (page !== undefined) {
+    const share = { ...page, limit: shareOf(page.limit, workers) };
+    const request = { ...asked.request, page: share };
+    const all = await workers.askAll({ ...asked, request });
+    return all.map((told) => {
+      return { request, part: told.first, range: told, told, until: told.reply.clock };
+    });
+  }
+  const parts = new Map<number, string[]>();
+  for (const name of new Set([key, ...others])) {
+    const part = workers.together(partOf(name, workers.range.count));
+    parts.set(part, [...(parts.get(part) ?? []), name]);
+  }
+  const asking = [...parts].map(async ([part, [first = key, ...rest]]): Promise<Piece> => {
+    const request = { ...asked.request, key: first, others: rest };
+    const told = await workers.ask(part, { ...asked, request });
+    return { request, part, told, until: told.reply.clock };
+  });
+  return Promise.all(asking);
+}
+
+/** Asks for the same at a newer clock. */
+async function askAgain(
+  workers: Workers,
+  asked: Asked<ReadRequest>,
+  { told: before, ...piece }: Piece,
+  session: VersionVector,
+): Promise<Piece> {
+  const at = before.reply.clock;
+  const newer = { ...piece.request, session, consistency: "one" } as const;
+  const told = await workers.ask(piece.part, { ...asked, request: newer, at });
+  const isSame = told.reply.clock.equals(at);
+  return { ...piece, told, until: isSame ? session : told.reply.clock };
+}
+
+/** A worker with fewer parts may have taken over meanwhile. Its page then lacks keys. */
+function isWhole({ range, told }: Piece): boolean {
+  return range === undefined || (told.first <= range.first && told.last >= range.last);
+}
+
+function join(
+  server: string,
+  { id, key, others = [], page }: ReadRequest,
+  pieces: readonly Piece[],
+  clock: VersionVector,
+): ReadReply {
+  const replies = pieces.map(({ told }) => told.reply);
+  const answered = [...new Set(replies.flatMap((reply) => [reply.server, ...reply.answered]))];
+  const base = { type: "readReply", id, clock, server, answered, unreachable: [] } as const;
+  if (page !== undefined) {
+    const pages = replies.map((reply) => ({ items: reply.others ?? [], after: reply.after }));
+    const { items, after } = mergePages(pages, page.limit);
+    return { ...base, versions: [], others: items, after };
+  }
+  const found = new Map<string, ChangedKey["versions"]>();
+  for (const { request, told } of pieces) {
+    found.set(request.key, told.reply.versions);
+    for (const other of told.reply.others ?? []) found.set(other.key, other.versions);
+  }
+  const versionsOf = (name: string): ChangedKey["versions"] => found.get(name) ?? [];
+  const show = (name: string): ChangedKey => ({ key: name, versions: versionsOf(name) });
+  return { ...base, versions: versionsOf(key), others: others.map(show), after: undefined };
+}

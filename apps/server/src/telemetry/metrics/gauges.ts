@@ -1,0 +1,137 @@
+/** The gauges of a server. They are read at each scrape. */
+import type { PeerStatus, ServerStatus } from "@vclock/protocol";
+import { Gauge, type Registry } from "prom-client";
+import type { LoopDelay } from "./loop-delay.js";
+import type { LogDocument, SiteDocument } from "../../site/status.js";
+
+export interface Readings {
+  /** What the replica says of itself, or `undefined` while there is none. */
+  readonly status: () => ServerStatus | undefined;
+  readonly clients: () => number;
+  /** By peer, how far its wall clock is ahead of this server's. */
+  readonly skewsMs?: () => Record<string, number>;
+  /** Only for a worker of a site. */
+  readonly site?: (() => SiteDocument | undefined) | undefined;
+  readonly loopDelay: LoopDelay;
+}
+
+type Figures<T> = Readonly<Record<string, readonly [help: string, (of: T) => number]>>;
+
+const SERVER_FIGURES: Figures<ServerStatus> = {
+  keys: ["Keys with a live version.", ({ keys }) => keys],
+  conflicts: ["Keys in conflict: clients see several values.", ({ conflicts }) => conflicts],
+  remembered_deletes: [
+    "Deletes that some members may not have yet.",
+    ({ rememberedDeletes }) => rememberedDeletes,
+  ],
+  waiting_operations: [
+    "Operations that wait for others they depend on.",
+    ({ waitingOperations }) => waitingOperations,
+  ],
+  waiting_requests: [
+    "Requests that wait in the replica.",
+    ({ waitingRequests }) => waitingRequests,
+  ],
+  serving: ["1 if the server is serving.", ({ phase }) => Number(phase === "serving")],
+  store_full: ["1 if the disk has no room for updates.", ({ storeFull }) => Number(storeFull)],
+  peers_up: [
+    "Peers that are connected and not silent.",
+    ({ peers }) => peers.filter(({ up }) => up).length,
+  ],
+};
+
+const PEER_FIGURES: Figures<PeerStatus> = {
+  peer_up: ["1 if the peer is connected and not silent.", ({ up }) => Number(up)],
+  peer_lag: ["Operations that the peer may lack.", ({ lag }) => lag],
+  peer_lead: ["Operations that the peer has and this server lacks.", ({ lead }) => lead],
+};
+
+const LOG_FIGURES: Figures<LogDocument> = {
+  log_position: ["The entry up to which this worker has applied the log.", (log) => log.position],
+  log_end: ["The newest entry that the log is known to have.", ({ end }) => end],
+  log_lag: ["Entries that are not applied yet, those of other parts included.", ({ lag }) => lag],
+  log_waiting: ["Entries that wait for those of other logs.", ({ waiting }) => waiting],
+  log_silent_seconds: [
+    "Time since the log last told where it ends.",
+    ({ silentMs }) => (silentMs ?? Number.NaN) / 1_000,
+  ],
+};
+
+type Add = (
+  name: string,
+  help: string,
+  labelNames: string[],
+  collect: (gauge: Gauge) => void,
+) => void;
+
+/** Adds the gauges to a server's metrics. */
+export function registerGauges(
+  registry: Registry,
+  { status: read, clients, site, skewsMs, loopDelay }: Readings,
+): void {
+  const add: Add = (name, help, labelNames, collect) =>
+    void new Gauge({
+      name: `vclock_${name}`,
+      help,
+      labelNames,
+      registers: [registry],
+      collect() {
+        collect(this);
+      },
+    });
+  const status = shortMemory(read);
+  for (const [name, [help, figure]] of Object.entries(SERVER_FIGURES)) {
+    add(name, help, [], (gauge) => {
+      const now = status();
+      if (now !== undefined) gauge.set(figure(now));
+    });
+  }
+  for (const [name, [help, figure]] of Object.entries(PEER_FIGURES)) {
+    add(name, help, ["peer"], (gauge) => {
+      for (const peer of status()?.peers ?? []) gauge.set({ peer: peer.name }, figure(peer));
+    });
+  }
+  const skewHelp = "How far the peer's wall clock is ahead of this server's.";
+  add("clock_skew_seconds", skewHelp, ["peer"], (gauge) => {
+    gauge.reset();
+    for (const [peer, ms] of Object.entries(skewsMs?.() ?? {})) gauge.set({ peer }, ms / 1_000);
+  });
+  if (site !== undefined) addSite(add, site);
+  add("connections", "Clients connected.", [], (gauge) => gauge.set(clients()));
+  const delayHelp = "Delay of the event loop since the last reading.";
+  add("event_loop_delay_seconds", delayHelp, ["quantile"], (gauge) => {
+    for (const percent of [50, 99]) {
+      gauge.set({ quantile: String(percent / 100) }, loopDelay.percentile(percent));
+    }
+    gauge.set({ quantile: "1" }, loopDelay.percentile(100));
+    loopDelay.reset();
+  });
+}
+
+function addSite(add: Add, site: () => SiteDocument | undefined): void {
+  for (const [name, [help, figure]] of Object.entries(LOG_FIGURES)) {
+    add(name, help, ["site"], (gauge) => {
+      for (const log of site()?.logs ?? []) gauge.set({ site: log.name }, figure(log));
+    });
+  }
+  const copyHelp = "Time since the other site was last heard, when NATS was asked.";
+  add("copy_silent_seconds", copyHelp, ["site"], (gauge) => {
+    for (const { name, copy } of site()?.nats?.logs ?? []) {
+      if (copy !== undefined) gauge.set({ site: name }, (copy.silentMs ?? Number.NaN) / 1_000);
+    }
+  });
+  const help = "1 if the logs keep all entries, because a part has no recent snapshot.";
+  add("snapshots_overdue", help, [], (gauge) => {
+    gauge.set(Number(site()?.retention?.isTrimming === false));
+  });
+}
+
+/** Reads once for all the gauges of one scrape. */
+function shortMemory<T>(read: () => T): () => T {
+  let kept: { readonly value: T; readonly at: number } | undefined;
+  return () => {
+    const at = performance.now();
+    if (kept === undefined || at - kept.at > 20) kept = { value: read(), at };
+    return kept.value;
+  };
+}

@@ -1,0 +1,64 @@
+/** Lines of the log that tell more than one thing. */
+import type { NodeId } from "@vclock/clock";
+import type { Note } from "@vclock/replica";
+import type { LostBatch } from "@vclock/store-lmdb";
+import { listSetAside } from "../incarnation/data-dir.js";
+import type { Log } from "./log.js";
+import { formatAddress, type Settings } from "../config/options.js";
+import { warnIfOpen } from "../trust/protection.js";
+
+/** How many directories set aside one line names. */
+const NAMED_MAX = 3;
+
+/** A life has begun: says where it serves, and warns of what a person should know. */
+export function announce(
+  log: Log,
+  settings: Settings,
+  { node, port, adminPort }: { node: NodeId; port: number; adminPort: number | undefined },
+): void {
+  const { listen, dataDir, cluster } = settings;
+  const at = formatAddress(listen.host, port);
+  log.info(
+    { event: "listening", cluster, node, at, adminPort, dataDir: dataDir ?? null },
+    `${node} of ${cluster} listens at ${at}; data in ${dataDir ?? "memory only"}`,
+  );
+  warnIfOpen(log, settings);
+  if (dataDir !== undefined) void tellOfSetAside(log, dataDir);
+}
+
+async function tellOfSetAside(log: Log, dataDir: string): Promise<void> {
+  const found = await listSetAside(dataDir);
+  if (found.length === 0) return;
+  const what = found.length === 1 ? "directory" : "directories";
+  const named = found.slice(-NAMED_MAX).join(", ");
+  log.warn(
+    { event: "set-aside-found", count: found.length },
+    `found ${found.length} earlier data ${what}, the latest ${named}. They may have updates that no other server has: the operating guide says how to get these. Then delete them`,
+  );
+}
+
+/** The first byte of the store's keys that hold users' values; the user's key follows. */
+const USER_KEY = 0x63;
+/** How many lost keys one line names. */
+const LOST_KEYS_MAX = 100;
+
+/** The last updates before a crash are damaged on disk: says whose, and where they may still be. */
+export function tellOfLost(log: Log, { keys }: LostBatch, isAlone: boolean): void {
+  const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+  const lost = keys.filter(([first]) => first === USER_KEY);
+  const named = lost.slice(0, LOST_KEYS_MAX).map((key) => decoder.decode(key.subarray(1)));
+  const hint = isAlone
+    ? "write these keys again"
+    : "the other servers still have them, unless they were written at level one";
+  log.error(
+    { event: "updates-lost", keys: named, more: lost.length - named.length, hint },
+    `the last updates before the crash are damaged on disk: ${hint}`,
+  );
+}
+
+/** Passes a note of the replica on. */
+export function logNote(log: Log, { level, event, fields }: Note): void {
+  if (!log.isLevelEnabled(level)) return;
+  const told = Object.entries(fields).map(([field, value]) => `${field}=${String(value)}`);
+  log[level]({ ...fields, event: event.replaceAll(" ", "-") }, [event, ...told].join(" "));
+}

@@ -1,0 +1,175 @@
+/**
+ * Accepts the connections of a port, with TLS or without: the first byte tells.
+ *
+ * Connections that have not said who they are yet are limited in time and number, TLS handshakes included.
+ */
+import type { Server, Socket } from "node:net";
+import { createServer, type Server as TlsServer } from "node:tls";
+import { encodeHello } from "@vclock/protocol";
+import { addressOf, UNKNOWN } from "../net/connection.js";
+import { messageOf } from "../errors.js";
+import type { Log } from "../telemetry/log.js";
+import type { Address } from "../config/options.js";
+import { listenAt } from "./listen-at.js";
+import { plainReason } from "./certificate-fault.js";
+import type { Certificates } from "./tls.js";
+import type { Trust } from "./trust.js";
+
+export interface FrontDoorOptions {
+  /** Gets the sockets that are ready, plain or TLS, as if it had accepted them itself. */
+  readonly server: Server;
+  readonly trust: Trust;
+  /** The answer to a plaintext client where TLS is required. */
+  readonly requiresTls: Uint8Array | string;
+  /** How long a connection may take to say who it is. */
+  readonly patienceMs: number;
+  /** How many connections may not have said who they are; at one more, the oldest of them is closed. */
+  readonly strangersMax: number;
+  /** Whether a connection stays a stranger until {@link FrontDoor.met}. Otherwise its first byte of content is enough. */
+  readonly awaitsHello: boolean;
+  /** Called for each connection that is rejected here. */
+  readonly onRejected: (reason: Rejection, remote: string, message: string) => void;
+  readonly log: Log;
+}
+
+export type Rejection = "tls" | "hello-timeout" | "too-many-strangers";
+
+interface Stranger {
+  readonly socket: Socket;
+  readonly remote: string;
+  readonly timer: NodeJS.Timeout;
+}
+
+/** The first byte of a TLS handshake. No frame before a hello is long enough to begin with it, and no HTTP request does. */
+const TLS_HANDSHAKE = 0x16;
+/** How long sending a rejection may take. */
+const REJECTION_PATIENCE_MS = 1_000;
+/** A TLS client cannot read any plain answer, and says at once that the port has no TLS. */
+const NO_TLS = encodeHello({ type: "refusal", code: "role", message: "This port has no TLS." });
+
+export class FrontDoor {
+  readonly #options: FrontDoorOptions;
+  readonly #serve: (socket: Socket) => void;
+  readonly #tls: TlsServer | undefined;
+  /** By the addresses of both ends, which a TLS socket shares with the socket below it. The oldest come first. */
+  readonly #strangers = new Map<string, Stranger>();
+
+  constructor(options: FrontDoorOptions) {
+    this.#options = options;
+    const { server, trust } = options;
+    const listeners = server.listeners("connection");
+    server.removeAllListeners("connection");
+    server.on("connection", (socket) => this.#accept(socket));
+    this.#serve = (socket) => {
+      if (!options.awaitsHello) this.met(socket);
+      for (const listener of listeners) listener.call(server, socket);
+    };
+    this.#tls = trust.certificates && this.#tlsServer(trust.certificates);
+  }
+
+  /**
+   * Starts to accept.
+   *
+   * @param option names the setting to change in the message of an error
+   * @returns the port, which the system chose when `port` is 0
+   * @throws ListenError
+   */
+  async listen(address: Required<Address>, option: string): Promise<number> {
+    const { server, log } = this.#options;
+    const port = await listenAt(server, address, option);
+    server.on("error", (error) => {
+      const message = `cannot accept connections at the ${option}: ${error.message}`;
+      log.warn({ event: "accept-failed", err: error }, message);
+    });
+    return port;
+  }
+
+  /** The other side has said who it is. */
+  met(socket: Socket): void {
+    this.#remove(keyOf(socket));
+  }
+
+  /** Stops accepting, and closes connections that have not said who they are. */
+  close(): void {
+    this.#options.server.close();
+    for (const { socket } of this.#strangers.values()) socket.destroy();
+  }
+
+  #accept(socket: Socket): void {
+    const { patienceMs, strangersMax } = this.#options;
+    const key = keyOf(socket);
+    const remote = addressOf(socket) ?? UNKNOWN;
+    const timer = setTimeout(
+      () => this.#expel(key, "hello-timeout", "sent no hello in time"),
+      patienceMs,
+    );
+    this.#strangers.set(key, { socket, remote, timer });
+    // The event `close` follows.
+    socket.on("error", () => undefined);
+    socket.once("close", () => this.#remove(key));
+    socket.once("readable", () => this.#look(socket));
+    const [oldest] = this.#strangers.keys();
+    if (this.#strangers.size > strangersMax && oldest !== undefined) {
+      this.#expel(oldest, "too-many-strangers", "too many connections without a hello");
+    }
+  }
+
+  #look(socket: Socket): void {
+    const { trust, requiresTls } = this.#options;
+    const chunk = socket.read() as Buffer | null;
+    if (chunk === null) {
+      socket.destroy();
+      return;
+    }
+    socket.unshift(chunk);
+    if (chunk[0] === TLS_HANDSHAKE) {
+      if (this.#tls === undefined)
+        this.#reject(socket, "used TLS, which this port has not", NO_TLS);
+      else this.#tls.emit("connection", socket);
+    } else if (this.#tls === undefined || trust.allowsUnprotected) {
+      this.#serve(socket);
+    } else {
+      this.#reject(socket, "sent plaintext, but this port requires TLS", requiresTls);
+    }
+  }
+
+  #tlsServer(certificates: Certificates): TlsServer {
+    const server = createServer(certificates.ofServer, (socket) => this.#serve(socket));
+    certificates.onChange(() => server.setSecureContext(certificates.ofServer));
+    server.on("tlsClientError", (error, socket) => {
+      const stranger = this.#remove(keyOf(socket));
+      if (stranger === undefined) return;
+      const message = `no TLS connection: ${plainReason(messageOf(error))}`;
+      this.#options.onRejected("tls", stranger.remote, message);
+      stranger.socket.destroy();
+    });
+    return server;
+  }
+
+  #reject(socket: Socket, message: string, answer: Uint8Array | string): void {
+    this.#options.onRejected("tls", addressOf(socket) ?? UNKNOWN, message);
+    const timer = setTimeout(() => socket.destroy(), REJECTION_PATIENCE_MS);
+    socket.once("close", () => clearTimeout(timer));
+    // Unread bytes would turn the close into a reset, and lose the answer.
+    socket.resume();
+    socket.end(answer);
+  }
+
+  #expel(key: string, reason: Rejection, message: string): void {
+    const stranger = this.#remove(key);
+    if (stranger === undefined) return;
+    this.#options.onRejected(reason, stranger.remote, message);
+    stranger.socket.destroy();
+  }
+
+  #remove(key: string): Stranger | undefined {
+    const stranger = this.#strangers.get(key);
+    clearTimeout(stranger?.timer);
+    this.#strangers.delete(key);
+    return stranger;
+  }
+}
+
+function keyOf({ remoteAddress, remotePort, localAddress, localPort }: Socket): string {
+  return [remoteAddress, remotePort, localAddress, localPort].join(" ");
+}

@@ -1,0 +1,371 @@
+/** Messages between clients and servers. Each request carries an `id` that its reply repeats; replies come in any order. */
+import type { CausalContext, Dot, NodeId, VersionVector } from "@vclock/clock";
+import type { TracedEvent } from "./traced-event.js";
+import type { Value, Version } from "../values/value.js";
+
+/** How many servers must take part before a request is answered: one, a majority, or all. */
+export type Consistency = "one" | "quorum" | "all";
+
+export interface ReadRequest {
+  readonly type: "read";
+  readonly id: number;
+  readonly key: string;
+  readonly consistency: Consistency;
+  /** The clock that this client last saw. The reply covers it, or is an error with code `behind`. */
+  readonly session: VersionVector | undefined;
+  readonly timeoutMs: number;
+  /** More keys, which the server reads at the same moment. If given, even none, the reply also tells how long values stay. */
+  readonly others?: readonly string[] | undefined;
+  /** Whether to show the siblings that a merge rule would merge. */
+  readonly unmerged?: boolean | undefined;
+  /** Reads a page of the keys that begin with `key`, instead of `key` itself. The reply has them in `others`. */
+  readonly page?: KeyPage | undefined;
+}
+
+/** Part of a listing, in the order of the keys' UTF-8 bytes. */
+export interface KeyPage {
+  /** Start after this key. */
+  readonly after: string | undefined;
+  readonly limit: number;
+}
+
+export interface UpdateRequest {
+  readonly type: "update";
+  readonly id: number;
+  readonly key: string;
+  readonly value: Value;
+  /** What the writer has seen. `undefined`: all that the server holds; the empty context: nothing. */
+  readonly context: CausalContext | undefined;
+  readonly consistency: Consistency;
+  readonly session: VersionVector | undefined;
+  readonly timeoutMs: number;
+  /** Whether the reply lists the live versions, or only counts them. */
+  readonly returnVersions: boolean;
+  /** After this time, the cluster deletes the value, unless another update replaced it. */
+  readonly ttlMs?: number | undefined;
+  /** Adds to the key's counter instead of writing `value`. */
+  readonly add?: Addition | undefined;
+  /** More keys that change with this one: readers at any server see all of the changes, or none. */
+  readonly others?: readonly KeyChange[] | undefined;
+}
+
+/** An addition to a counter. */
+export interface Addition {
+  /** A safe integer; negative to subtract. */
+  readonly amount: number;
+  /**
+   * Names the addition, so that it counts once, however often it is sent and to whichever servers. At least 64 random bits.
+   * `undefined`: it is sent only once.
+   */
+  readonly id: string | undefined;
+  /** An earlier addition to this key that was sent once, to this server, and answered. The server forgets its id. */
+  readonly settled: string | undefined;
+}
+
+/** A change of one key among several that happen together. */
+export interface KeyChange {
+  readonly key: string;
+  /** `undefined` for a delete. */
+  readonly value: Value | undefined;
+  /** What the writer has seen of this key. */
+  readonly context: CausalContext | undefined;
+  readonly ttlMs: number | undefined;
+}
+
+export interface DeleteRequest {
+  readonly type: "delete";
+  readonly id: number;
+  readonly key: string;
+  readonly context: CausalContext | undefined;
+  readonly consistency: Consistency;
+  readonly session: VersionVector | undefined;
+  readonly timeoutMs: number;
+  readonly returnVersions: boolean;
+  /** More keys that change with this one, as with an update. */
+  readonly others?: readonly KeyChange[] | undefined;
+}
+
+/** Asks for one page of the keys that begin with `prefix`, in the order of their UTF-8 bytes. */
+export interface KeysRequest {
+  readonly type: "keys";
+  readonly id: number;
+  readonly prefix: string;
+  /** Start after this key. */
+  readonly after: string | undefined;
+  readonly limit: number;
+  readonly conflictsOnly: boolean;
+  readonly timeoutMs: number;
+}
+
+export interface StatusRequest {
+  readonly type: "status";
+  readonly id: number;
+}
+
+/**
+ * Asks for the keys with an operation that `since` does not cover. The server answers once its clock covers `since` and
+ * `session`.
+ */
+export interface ChangesRequest {
+  readonly type: "changes";
+  readonly id: number;
+  readonly prefix: string;
+  /** `next` of the previous reply. Empty: tell every key; `undefined`: tell only what changes after this request. */
+  readonly since: VersionVector | undefined;
+  /** `clock` of the previous reply, which its changes were read at. */
+  readonly session: VersionVector | undefined;
+  readonly limit: number;
+  /** How long to wait for a first change. After that, the reply is empty. */
+  readonly waitMs: number;
+  readonly timeoutMs: number;
+  /**
+   * Whether to show the siblings that a merge rule would merge. If given, even `false`, the reply also tells how long values
+   * stay.
+   */
+  readonly unmerged?: boolean | undefined;
+}
+
+/** Asks for the recent events of the server's process. The process answers in every phase, since its replica takes no part. */
+export interface TraceRequest {
+  readonly type: "trace";
+  readonly id: number;
+  /**
+   * The line of events that `after` counts in. A process with another line sends its own from the beginning; `undefined`: any
+   * line.
+   */
+  readonly host: NodeId | undefined;
+  /** Only events with a larger number. 0: all that are kept. */
+  readonly after: number;
+  /** The most events to send; the server may send fewer. */
+  readonly limit: number;
+  /** How long to wait for a first event. After that, the reply is empty. */
+  readonly waitMs: number;
+}
+
+export type ClientRequest =
+  | ReadRequest
+  | UpdateRequest
+  | DeleteRequest
+  | KeysRequest
+  | StatusRequest
+  | TraceRequest
+  | ChangesRequest;
+
+/** The servers that took part in an answer, and those that did not. */
+export interface Participation {
+  /** The server that answers. */
+  readonly server: string;
+  readonly answered: readonly string[];
+  readonly unreachable: readonly string[];
+}
+
+export interface ReadReply extends Participation {
+  readonly type: "readReply";
+  readonly id: number;
+  /** The live versions, in order of their dots; none when the key is absent. */
+  readonly versions: readonly Version[];
+  /** The clock that was read: the context of the answer, and the session's next clock. */
+  readonly clock: VersionVector;
+  /** The other keys of the request, in its order, or the keys of its page. */
+  readonly others?: readonly ChangedKey[] | undefined;
+  /** Where the next page starts; `undefined` on the last one. */
+  readonly after?: string | undefined;
+}
+
+/** The reply to an update or delete. */
+export interface WriteReply extends Participation {
+  readonly type: "writeReply";
+  readonly id: number;
+  /** The dot of the operation; `undefined` for a delete of an absent key. */
+  readonly dot: Dot | undefined;
+  /** The request's context and the new dot. */
+  readonly context: CausalContext;
+  /** The session's next clock: it covers the operation. */
+  readonly clock: VersionVector;
+  /** The number of live versions after the operation. */
+  readonly siblings: number;
+  /** The live versions after the operation, if the request asked for them. */
+  readonly versions: readonly Version[] | undefined;
+  /** What became of the other keys of the request, in its order. */
+  readonly others?: readonly KeyOutcome[] | undefined;
+}
+
+/** What a change of one key among several did. */
+export interface KeyOutcome {
+  /** `undefined` for a delete of an absent key. */
+  readonly dot: Dot | undefined;
+  /** The context of this change and the new dot. */
+  readonly context: CausalContext;
+  /** The number of live versions after it. */
+  readonly siblings: number;
+  /** The live versions after it, if the request asked for them. */
+  readonly versions: readonly Version[] | undefined;
+}
+
+export interface KeyEntry {
+  readonly key: string;
+  /** The number of live versions; more than one is a conflict. */
+  readonly siblings: number;
+}
+
+export interface KeysReply {
+  readonly type: "keysReply";
+  readonly id: number;
+  readonly keys: readonly KeyEntry[];
+  /** Where the next page starts; `undefined` on the last page. Other pages may be empty, too. */
+  readonly after: string | undefined;
+  readonly server: string;
+}
+
+/**
+ * Why a request failed.
+ *
+ * - `unavailable`: too few servers took part in time.
+ * - `behind`: this server did not catch up with the context or session in time.
+ * - `lost`: the context names an update that existed only on a destroyed disk.
+ * - `catching-up`: this server has joined without data and does not answer yet.
+ * - `overloaded`: too many requests are waiting.
+ * - `store-full`: the disk has no room for updates; reads continue.
+ * - `store-failed`: the disk could not be read.
+ * - `too-many-siblings`: the key has as many live versions as allowed; resolve its conflict first.
+ * - `too-large`: the key, the value or the versions exceed a limit.
+ * - `bad-request`: a field of the request cannot be honoured.
+ * - `stopped`: this server is stopping, or takes no further part.
+ */
+export const ERROR_CODES = [
+  "unavailable",
+  "behind",
+  "lost",
+  "catching-up",
+  "overloaded",
+  "store-full",
+  "store-failed",
+  "too-many-siblings",
+  "too-large",
+  "bad-request",
+  "stopped",
+] as const;
+export type ErrorCode = (typeof ERROR_CODES)[number];
+
+export interface ErrorReply extends Participation {
+  readonly type: "errorReply";
+  readonly id: number;
+  readonly code: ErrorCode;
+  /**
+   * `not-allowed`: a `bad-request` that the user has no permission for. Only clients that sent credentials learn the reason;
+   * others see just a `bad-request`.
+   */
+  readonly reason?: "not-allowed" | undefined;
+  readonly message: string;
+  /** `no`: the operation was certainly not applied anywhere. `unknown`: it may have been applied, and may still spread. */
+  readonly applied: "no" | "unknown";
+  /** The dot of an operation that this server applied but too few servers confirmed. */
+  readonly dot: Dot | undefined;
+}
+
+export interface StatusReply {
+  readonly type: "statusReply";
+  readonly id: number;
+  readonly status: ServerStatus;
+}
+
+/** A key's state at the reply's clock. */
+export interface ChangedKey {
+  readonly key: string;
+  /** The live versions, in order of their dots; none when the key is absent. */
+  readonly versions: readonly Version[];
+}
+
+export interface ChangesReply {
+  readonly type: "changesReply";
+  readonly id: number;
+  /** Each key once. A key may repeat in later replies. An empty list does not mean that there is no more to tell. */
+  readonly changes: readonly ChangedKey[];
+  /** `since` for the next request. If `clock` is ahead of it, there is more to tell at once. */
+  readonly next: VersionVector;
+  /** The clock that was read: the context of the changes. */
+  readonly clock: VersionVector;
+  /**
+   * The delete horizon: servers may have forgotten deletes up to this clock. A client that knows less may miss some, and has
+   * to list the keys again.
+   */
+  readonly floor: VersionVector;
+  readonly server: string;
+  /** As in the request. */
+  readonly unmerged?: boolean | undefined;
+}
+
+export interface TraceReply {
+  readonly type: "traceReply";
+  readonly id: number;
+  readonly server: string;
+  /** The line of events: the server's name and a boot id. */
+  readonly host: NodeId;
+  /** In order of their numbers, without gaps. */
+  readonly events: readonly TracedEvent[];
+  /** `after` for the next request. */
+  readonly next: number;
+  /** The number of the server's newest event. */
+  readonly newest: number;
+  /** The number of events between `after` and the first of `events` that the server has discarded. */
+  readonly dropped: number;
+}
+
+/**
+ * - `catching-up`: a new incarnation that may still lack acknowledged updates; it forwards requests to its peers.
+ * - `serving`: the normal phase.
+ * - `applying`: installs a large catch-up transfer; requests wait.
+ * - `stopped`: takes no further part; the log says why.
+ */
+export const PHASES = ["catching-up", "serving", "applying", "stopped"] as const;
+export type Phase = (typeof PHASES)[number];
+
+export interface ServerStatus {
+  readonly name: string;
+  readonly node: NodeId;
+  readonly cluster: string;
+  readonly phase: Phase;
+  readonly clock: VersionVector;
+  readonly keys: number;
+  readonly conflicts: number;
+  /** Deletes that some members may not have yet. */
+  readonly rememberedDeletes: number;
+  /** Operations that wait for others they depend on. */
+  readonly waitingOperations: number;
+  readonly waitingRequests: number;
+  readonly storeFull: boolean;
+  /** Progress of the current transfer, for people. */
+  readonly transfer: TransferStatus | undefined;
+  readonly peers: readonly PeerStatus[];
+}
+
+export interface TransferStatus {
+  readonly source: string;
+  readonly keysReceived: number;
+  readonly bytesReceived: number;
+}
+
+export interface PeerStatus {
+  readonly name: string;
+  readonly node: NodeId | undefined;
+  /** Connected, announced, and heard from recently. */
+  readonly up: boolean;
+  readonly phase: Phase | undefined;
+  /** The newest clock heard from it. */
+  readonly watermark: VersionVector;
+  /** Operations that this server has and the peer may lack. */
+  readonly lag: number;
+  /** Operations that the peer has and this server lacks. */
+  readonly lead: number;
+  /** Milliseconds since its last message; `undefined`: no message yet. */
+  readonly silentMs: number | undefined;
+}
+
+export type ClientReply =
+  | ReadReply
+  | WriteReply
+  | KeysReply
+  | ErrorReply
+  | StatusReply
+  | TraceReply
+  | ChangesReply;

@@ -1,0 +1,83 @@
+/**
+ * Entries of a site's log: what workers publish, and read back in the same order. They stay in the log for days, so workers of
+ * several releases read them.
+ *
+ * @example
+ * const bytes = encodeLogEntry({ deps: clock, changes: [{ key: "color", value, context: undefined }] });
+ * decodeLogEntry(bytes).changes[0].key //=> "color"
+ */
+import type { CausalContext, VersionVector } from "@vclock/clock";
+import { decodeFrom } from "../codec.js";
+import { key, list, Mismatch, optional, type Kind } from "../schema/kind.js";
+import { causalContext, versionVector } from "../schema/kind-causal.js";
+import { ENTRY_CHANGES_MAX, SERVER_SCAN } from "../limits.js";
+import { MessageSet } from "../schema/message-set.js";
+import { pack } from "../msgpack/msgpack.js";
+import { fieldList, record } from "../schema/record.js";
+import { value } from "../schema/shared.js";
+import type { Value } from "../values/value.js";
+
+/** One entry of a site's log: what one request changes. All keys are in one part. */
+export interface LogEntry {
+  /** What the publishing worker had applied, with what the writer had seen. Everything in it comes before this entry. */
+  readonly deps: VersionVector;
+  /** 1 to `ENTRY_CHANGES_MAX`, each of another key. Applied together. */
+  readonly changes: readonly LogChange[];
+}
+
+/** A change of one key. */
+export interface LogChange {
+  readonly key: string;
+  /** `undefined` for a delete. */
+  readonly value: Value | undefined;
+  /** What the change replaces. `undefined`: all that `deps` covers, and all before this entry in its log. */
+  readonly context: CausalContext | undefined;
+}
+
+const change = record<LogChange>("log change", {
+  key,
+  value: optional(value),
+  context: optional(causalContext),
+});
+const changes = atLeastOne(list(change));
+
+const NAME = "logEntry";
+
+/** The codes are those of no other message. A later form of entries gets a code of its own. */
+export const LOG_ENTRIES: MessageSet<LogEntry> = new MessageSet<LogEntry>(
+  "log entry",
+  [{ name: NAME, code: 96, fields: fieldList({ deps: versionVector, changes }), constants: {} }],
+  () => NAME,
+);
+
+/**
+ * Encodes an entry as the content of one message of the log, without a frame.
+ *
+ * @throws {ShapeError} if a field breaks its limits.
+ */
+export function encodeLogEntry(entry: LogEntry): Uint8Array {
+  return pack(LOG_ENTRIES.encode(entry));
+}
+
+/**
+ * Decodes what `encodeLogEntry` encoded. The result may have views of `bytes`, so do not change them.
+ *
+ * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but an entry.
+ */
+export function decodeLogEntry(bytes: Uint8Array): LogEntry {
+  return decodeFrom(LOG_ENTRIES, bytes, SERVER_SCAN);
+}
+
+function atLeastOne<T>(kind: Kind<readonly T[]>): Kind<readonly T[]> {
+  const label = `${kind.label}, 1…${ENTRY_CHANGES_MAX} of them`;
+  const check = <A extends { readonly length: number }>(items: A): A => {
+    if (items.length < 1 || items.length > ENTRY_CHANGES_MAX) throw new Mismatch(label, items);
+    return items;
+  };
+  return {
+    ...kind,
+    label,
+    encode: (values) => kind.encode(check(values)),
+    decode: (plain) => check(kind.decode(plain)),
+  };
+}

@@ -1,0 +1,43 @@
+/** Credentials on the wire. Their codes and version stand where those of a hello stand: see `hello.ts`. */
+import type {
+  Challenge,
+  ClientCredentials,
+  Credentials,
+  Proof,
+  ServerCredentials,
+} from "../messages/credentials.js";
+import { binary, integer, list, optional, text } from "./kind.js";
+import { NAME_BYTES_MAX, TOKEN_BYTES_MAX } from "../limits.js";
+import { messageSet, MessageSet, type MessageEntry } from "./message-set.js";
+import { fieldList, type MessageSpec } from "./record.js";
+
+const version = integer(0);
+const name = text(1, NAME_BYTES_MAX);
+
+const client: MessageSpec<Omit<ClientCredentials, "type" | "role">> = {
+  code: 1,
+  fields: { version, token: optional(text(1, TOKEN_BYTES_MAX)) },
+};
+
+const server: MessageSpec<Omit<ServerCredentials, "type" | "role">> = {
+  code: 2,
+  fields: { version, name, dialled: name, nonce: binary },
+};
+
+/** What may come before the hello of a caller. */
+export const CREDENTIALS: MessageSet<Credentials> = new MessageSet<Credentials>(
+  "credentials",
+  [entry("client", client), entry("server", server)],
+  ({ role }) => `${role}Credentials`,
+);
+
+/** What two servers send each other between credentials and hello. */
+export const PROOFS: MessageSet<Challenge | Proof> = messageSet<Challenge | Proof>("proof", {
+  challenge: { code: 4, fields: { nonce: binary, proofs: list(binary) } },
+  proof: { code: 5, fields: { proofs: list(binary) } },
+});
+
+function entry<T>(role: Credentials["role"], { code, fields }: MessageSpec<T>): MessageEntry {
+  const constants = { type: "credentials", role };
+  return { name: `${role}Credentials`, code, fields: fieldList(fields), constants };
+}

@@ -1,0 +1,110 @@
+/** Converts records and messages to arrays of their fields, in the order of the table that describes them. */
+import { arrayOf, Mismatch, within, type Kind } from "./kind.js";
+import type { Plain } from "../msgpack/msgpack.js";
+import { tuple } from "./shape.js";
+
+/** A kind for every property of `T`; the compiler reports missing ones. Their order is that on the wire. */
+export type Fields<T> = { readonly [K in keyof T]-?: Kind<T[K]> };
+
+/**
+ * The conversion of a frequent record or message, written out for its fields: three times as fast as the loop over the table.
+ *
+ * It need not tell which field is wrong. If it throws, the loop runs, and throws an error that does.
+ */
+export interface Direct<T> {
+  /** @param code a message's code, the first item */
+  readonly encode: (value: T, code: number) => Plain[];
+  readonly decode: (items: readonly unknown[]) => T;
+}
+
+/** A message's code, and its fields after it. */
+export interface MessageSpec<T, M = T> {
+  /** The first item of the array on the wire. Never reused for another message. */
+  readonly code: number;
+  readonly fields: Fields<T>;
+  readonly direct?: Direct<M>;
+}
+
+/** A spec for every message of a union with the discriminant `type`. */
+export type MessageTable<M extends { readonly type: string }> = {
+  readonly [T in M["type"]]: MessageSpec<
+    Omit<Extract<M, { readonly type: T }>, "type">,
+    Extract<M, { readonly type: T }>
+  >;
+};
+
+/** A record: an object in memory, an array of its fields on the wire. */
+export function record<T extends object>(
+  label: string,
+  fields: Fields<T>,
+  direct?: Direct<T>,
+): Kind<T> {
+  const rows = fieldList(fields);
+  const encode = (value: T): Plain[] => encodeFields([], rows, value);
+  const decode = (plain: unknown): T => decodeFields({}, rows, arrayOf(plain, rows.length), 0) as T;
+  return {
+    label,
+    fields: rows,
+    shape: tuple(...rows.map(({ kind }) => kind.shape)),
+    encode: direct === undefined ? encode : orElse((value) => direct.encode(value, 0), encode),
+    decode:
+      direct === undefined
+        ? decode
+        : orElse((plain) => direct.decode(arrayOf(plain, rows.length)), decode),
+  };
+}
+
+/** Converts with `direct`, or if that throws, with `table`. */
+export function orElse<A, B>(direct: (value: A) => B, table: (value: A) => B): (value: A) => B {
+  return (value) => {
+    try {
+      return direct(value);
+    } catch {
+      return table(value);
+    }
+  };
+}
+
+/** A property and its kind. */
+export interface Field {
+  readonly name: string;
+  readonly kind: Kind<unknown>;
+}
+
+export function fieldList(fields: object): readonly Field[] {
+  return Object.entries(fields).map(([name, kind]) => ({ name, kind: kind as Kind<unknown> }));
+}
+
+/** Appends the object's fields to `target`. @throws {Mismatch} */
+export function encodeFields(target: Plain[], fields: readonly Field[], value: object): Plain[] {
+  if (typeof value !== "object" || value === null) throw new Mismatch("an object", value);
+  const values = value as Readonly<Record<string, unknown>>;
+  for (const { name, kind } of fields) {
+    try {
+      target.push(kind.encode(values[name]));
+    } catch (error) {
+      throw within(error, name);
+    }
+  }
+  return target;
+}
+
+/** Sets the fields of `target` from `items`, after the first `skip`. @throws {Mismatch} */
+export function decodeFields(
+  target: object,
+  fields: readonly Field[],
+  items: readonly unknown[],
+  skip: number,
+): object {
+  const values = target as Record<string, unknown>;
+  let i = 0;
+  try {
+    for (; i < fields.length; i++) {
+      const { name, kind } = fields[i] as Field;
+      values[name] = kind.decode(items[i + skip]);
+    }
+  } catch (error) {
+    throw within(error, (fields[i] as Field).name);
+  }
+  return target;
+}

@@ -1,0 +1,285 @@
+/** Replies on the wire: see `requests.ts`. */
+import {
+  ERROR_CODES,
+  type ChangedKey,
+  type ChangesReply,
+  type ClientReply,
+  type ErrorReply,
+  type KeyEntry,
+  type KeyOutcome,
+  type PeerStatus,
+  type ReadReply,
+  type ServerStatus,
+  type TransferStatus,
+  type WriteReply,
+} from "../messages/client-messages.js";
+import { boolean, integer, key, list, oneOf, optional, pair, prose } from "./kind.js";
+import { causalContext, dot, node, vectorClock, versionVector } from "./kind-causal.js";
+import { PROSE_BYTES_MAX } from "../limits.js";
+import { entriesOf, MessageSet } from "./message-set.js";
+import { record, type MessageTable } from "./record.js";
+import { count, name, phase, receivedValue, version, type FullSpec, shortName } from "./shared.js";
+import type { Version } from "../values/value.js";
+import { EVENT_KINDS, type TracedEvent } from "../messages/traced-event.js";
+
+const names = list(name);
+
+const participation = { server: name, answered: names, unreachable: names };
+const versions = list(version);
+const maybeVersions = optional(versions);
+const maybeDot = optional(dot);
+
+const keyEntry = record<KeyEntry>("key entry", { key, siblings: count });
+
+const transfer = record<TransferStatus>("transfer", {
+  source: name,
+  keysReceived: count,
+  bytesReceived: count,
+});
+
+const peer = record<PeerStatus>("peer status", {
+  name,
+  node: optional(node),
+  up: boolean,
+  phase: optional(phase),
+  watermark: versionVector,
+  lag: count,
+  lead: count,
+  silentMs: optional(count),
+});
+
+const status = record<ServerStatus>("server status", {
+  name,
+  node,
+  cluster: name,
+  phase,
+  clock: versionVector,
+  keys: count,
+  conflicts: count,
+  rememberedDeletes: count,
+  waitingOperations: count,
+  waitingRequests: count,
+  storeFull: boolean,
+  transfer: optional(transfer),
+  peers: list(peer),
+});
+
+const event = record<TracedEvent>("event", {
+  n: integer(1),
+  clock: vectorClock(),
+  kind: oneOf(EVENT_KINDS),
+  text: prose(PROSE_BYTES_MAX),
+  fields: list(pair(name, prose(PROSE_BYTES_MAX))),
+  atMs: count,
+});
+
+const changedKey = record<ChangedKey>("changed key", { key, versions: list(version) });
+
+/** An error with the reason `not-allowed`, in a form of its own because released clients reject further fields and codes. */
+export interface Denial {
+  readonly type: "denial";
+  readonly id: number;
+  readonly message: string;
+  readonly server: string;
+}
+
+type PlainReply =
+  | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply>
+  | Omit<ChangesReply, "unmerged">
+  | Omit<ErrorReply, "reason">
+  | Omit<ReadReply, "others" | "after">
+  | Omit<WriteReply, "others">;
+
+const replies: MessageTable<PlainReply> = {
+  readReply: { code: 32, fields: { id: count, versions, clock: versionVector, ...participation } },
+  writeReply: {
+    code: 33,
+    fields: {
+      id: count,
+      dot: maybeDot,
+      context: causalContext,
+      clock: versionVector,
+      siblings: count,
+      versions: maybeVersions,
+      ...participation,
+    },
+    direct: {
+      encode: (sent, code) => [
+        code,
+        count.encode(sent.id),
+        maybeDot.encode(sent.dot),
+        causalContext.encode(sent.context),
+        versionVector.encode(sent.clock),
+        count.encode(sent.siblings),
+        maybeVersions.encode(sent.versions),
+        name.encode(sent.server),
+        names.encode(sent.answered),
+        names.encode(sent.unreachable),
+      ],
+      decode: (items) => ({
+        type: "writeReply",
+        id: count.decode(items[1]),
+        dot: maybeDot.decode(items[2]),
+        context: causalContext.decode(items[3]),
+        clock: versionVector.decode(items[4]),
+        siblings: count.decode(items[5]),
+        versions: maybeVersions.decode(items[6]),
+        server: name.decode(items[7]),
+        answered: names.decode(items[8]),
+        unreachable: names.decode(items[9]),
+      }),
+    },
+  },
+  keysReply: {
+    code: 34,
+    fields: { id: count, keys: list(keyEntry), after: optional(key), server: name },
+  },
+  errorReply: {
+    code: 35,
+    fields: {
+      id: count,
+      code: oneOf(ERROR_CODES),
+      message: prose(PROSE_BYTES_MAX),
+      applied: oneOf(["no", "unknown"]),
+      dot: optional(dot),
+      ...participation,
+    },
+  },
+  statusReply: { code: 36, fields: { id: count, status } },
+  traceReply: {
+    code: 37,
+    fields: {
+      id: count,
+      server: name,
+      host: node,
+      events: list(event),
+      next: count,
+      newest: count,
+      dropped: count,
+    },
+  },
+  changesReply: {
+    code: 38,
+    fields: {
+      id: count,
+      changes: list(changedKey),
+      next: versionVector,
+      clock: versionVector,
+      floor: versionVector,
+      server: name,
+    },
+  },
+};
+
+const maybeCount = optional(count);
+
+const timedVersion = record<Version>(
+  "timed version",
+  { dot, value: receivedValue, ttlMs: maybeCount },
+  {
+    encode: (sent) => [
+      dot.encode(sent.dot),
+      receivedValue.encode(sent.value),
+      maybeCount.encode(sent.ttlMs),
+    ],
+    decode: (items) => ({
+      dot: dot.decode(items[0]),
+      value: receivedValue.decode(items[1]),
+      ttlMs: maybeCount.decode(items[2]),
+    }),
+  },
+);
+const timedVersions = list(timedVersion);
+
+const timedKey = record<ChangedKey>("timed key", { key, versions: list(timedVersion) });
+
+const timedKeys = optional(list(timedKey));
+const maybeKey = optional(key);
+
+const keyOutcome = record<KeyOutcome>("key outcome", {
+  dot: optional(dot),
+  context: causalContext,
+  siblings: count,
+  versions: optional(timedVersions),
+});
+
+/** The replies to {@link fullRequests}. */
+const fullReplies: {
+  readonly readFullReply: FullSpec<ReadReply>;
+  readonly writeFullReply: FullSpec<WriteReply>;
+  readonly changesFullReply: FullSpec<ChangesReply>;
+} = {
+  readFullReply: {
+    code: 40,
+    fields: {
+      ...replies.readReply.fields,
+      versions: timedVersions,
+      others: timedKeys,
+      after: maybeKey,
+    },
+    direct: {
+      encode: (sent, code) => [
+        code,
+        count.encode(sent.id),
+        timedVersions.encode(sent.versions),
+        versionVector.encode(sent.clock),
+        name.encode(sent.server),
+        names.encode(sent.answered),
+        names.encode(sent.unreachable),
+        timedKeys.encode(sent.others),
+        maybeKey.encode(sent.after),
+      ],
+      decode: (items) => ({
+        type: "readReply",
+        id: count.decode(items[1]),
+        versions: timedVersions.decode(items[2]),
+        clock: versionVector.decode(items[3]),
+        server: name.decode(items[4]),
+        answered: names.decode(items[5]),
+        unreachable: names.decode(items[6]),
+        others: timedKeys.decode(items[7]),
+        after: maybeKey.decode(items[8]),
+      }),
+    },
+  },
+  writeFullReply: {
+    code: 41,
+    fields: {
+      ...replies.writeReply.fields,
+      versions: optional(timedVersions),
+      others: optional(list(keyOutcome)),
+    },
+  },
+  changesFullReply: {
+    code: 42,
+    fields: {
+      ...replies.changesReply.fields,
+      changes: list(timedKey),
+      unmerged: optional(boolean),
+    },
+  },
+};
+
+const fullEntries = entriesOf(fullReplies, shortName);
+
+/** The messages that a server may send to a client. */
+export const CLIENT_REPLIES: MessageSet<ClientReply> = new MessageSet<ClientReply>(
+  "client reply",
+  [...entriesOf(replies), ...fullEntries],
+  replyName,
+);
+
+const denial: MessageTable<Denial> = {
+  denial: { code: 39, fields: { id: count, message: prose(PROSE_BYTES_MAX), server: name } },
+};
+
+/** The same, and denials: for clients that have sent credentials. */
+export const REPLIES_AND_DENIALS: MessageSet<ClientReply | Denial> = new MessageSet<
+  ClientReply | Denial
+>("client reply", [...entriesOf(replies), ...entriesOf(denial), ...fullEntries], replyName);
+
+function replyName(reply: ClientReply | Denial): string {
+  if (reply.type === "changesReply" && reply.unmerged !== undefined) return "changesFullReply";
+  if (!("others" in reply) || reply.others === undefined) return reply.type;
+  return reply.type === "readReply" ? "readFullReply" : "writeFullReply";
+}

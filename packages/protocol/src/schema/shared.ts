@@ -1,0 +1,49 @@
+/** Kinds that several messages use. */
+import { PHASES, type Phase } from "../messages/client-messages.js";
+import { binary, integer, oneOf, sharedBinary, text, type Kind } from "./kind.js";
+import { dot } from "./kind-causal.js";
+import { NAME_BYTES_MAX } from "../limits.js";
+import { record, type MessageSpec } from "./record.js";
+import type { Value, Version } from "../values/value.js";
+
+/** 0 or more: numbers of requests, keys, versions, milliseconds. */
+export const count: Kind<number> = integer(0);
+
+/** A server's or cluster's name. */
+export const name: Kind<string> = text(1, NAME_BYTES_MAX);
+
+export const phase: Kind<Phase> = oneOf(PHASES);
+
+/** A value that a server receives. Small ones share buffers. */
+export const value: Kind<Value> = valueOf(sharedBinary);
+
+/** A value that a client receives. Its bytes may have a buffer of their own, which programs may give away. */
+export const receivedValue: Kind<Value> = valueOf(binary);
+
+export const version: Kind<Version> = record<Omit<Version, "ttlMs">>("version", {
+  dot,
+  value: receivedValue,
+});
+
+function valueOf(bytes: Kind<Uint8Array>): Kind<Value> {
+  const tag = integer(0, 255);
+  return record<Value>(
+    "value",
+    { tag, bytes },
+    {
+      encode: (value) => [tag.encode(value.tag), bytes.encode(value.bytes)],
+      decode: (items) => ({ tag: tag.decode(items[0]), bytes: bytes.decode(items[1]) }),
+    },
+  );
+}
+
+/** A message with all its fields. A table has it under a name of its own. */
+export type FullSpec<M extends { readonly type: string }> = MessageSpec<
+  Required<Omit<M, "type">>,
+  Required<M>
+>;
+
+/** The name of the message that a message with all its fields is in memory. */
+export function shortName(name: string): string {
+  return name.replace("Full", "");
+}

@@ -1,0 +1,150 @@
+/**
+ * Turns a client's update or delete into an operation: gives it a dot, and finds out what it supersedes.
+ *
+ * @see SPEC.md R-1
+ */
+import { CausalContext, type Dot, type VersionVector } from "@vclock/clock";
+import type { Value } from "@vclock/protocol";
+import { assert } from "../assert.js";
+import { nameOfNode } from "../config.js";
+import { applyOperation, type CausalOperation } from "../state/apply-operation.js";
+import { tellConflict } from "../state/conflicts.js";
+import { type Container, dotsSeen } from "../state/container.js";
+import type { Core } from "../state/core.js";
+import type { Members } from "../members/members.js";
+import type { Operations } from "./transfer/operations.js";
+import { partValue } from "../values/stored-value.js";
+import type { Change } from "../requests/changes-of.js";
+import { roomFor } from "../requests/limits.js";
+import type { Coordinated, Excess } from "../requests/outcome.js";
+import { contextOf, type Increment, nextPart, type Owner } from "../requests/stored.js";
+
+export class Coordinator {
+  readonly #core: Core;
+  readonly #members: Members;
+  readonly #operations: Operations;
+  readonly #visible: (clock: VersionVector) => VersionVector;
+
+  /** @param visible a clock without the finalised ids that need not be named */
+  constructor(
+    core: Core,
+    members: Members,
+    operations: Operations,
+    visible: (clock: VersionVector) => VersionVector,
+  ) {
+    this.#core = core;
+    this.#members = members;
+    this.#operations = operations;
+    this.#visible = visible;
+  }
+
+  /**
+   * Applies an update, or a delete without a value, and sends it to the other servers once it is durable.
+   *
+   * @param given what the writer has seen, which this server's clock covers; this server's clock if it is left out
+   * @param before the key's container now
+   */
+  coordinate(
+    key: string,
+    value: Value | undefined,
+    given: CausalContext | undefined,
+    before: Container = this.#core.state.container(key),
+  ): Coordinated | Excess {
+    const deps = this.#visible(this.#core.state.open.clock);
+    const context = given ?? CausalContext.of(deps);
+    const supersedes = dotsSeen(before, context);
+    if (value === undefined && supersedes.length === 0) {
+      return { dot: undefined, context, container: before };
+    }
+    const room = value && roomFor(this.#core, key, before, supersedes, value);
+    if (room !== undefined && "code" in room) return room;
+    const done = this.#issue({ key, value, supersedes, deps }, context, before);
+    // An operation of its own: the writer's context must not cover what the writer has not seen.
+    if (room !== undefined) this.coordinate(key, room.value, room.context, done.container);
+    return done;
+  }
+
+  /** Issues a delete that supersedes nothing, so that followers get the key again (R-13). */
+  notice(key: string): void {
+    const { state } = this.#core;
+    const deps = this.#visible(state.open.clock);
+    const nothing = { key, value: undefined, supersedes: [], deps };
+    this.#issue(nothing, CausalContext.empty, state.container(key));
+  }
+
+  #issue(
+    { key, value, supersedes, deps }: Omit<CausalOperation, "dot" | "run">,
+    context: CausalContext,
+    before: Container,
+  ): Coordinated {
+    const { state, config, outbox } = this.#core;
+    const { node } = state.identity;
+    const dot: Dot = { node, counter: state.open.clock.get(node) + 1 };
+    assert(
+      !context.covers(dot) && state.identity.ownRuns.at(-1)?.run === config.run,
+      () => `${node}:${dot.counter} was issued before (SPEC.md I-2)`,
+    );
+    const operation = { key, dot, value, supersedes, deps, run: config.run };
+    const container = applyOperation(state, operation, before);
+    this.#operations.replicate(operation);
+    const seen = context.add(dot);
+    outbox.event({ type: "coordinated", key, dot, value, supersedes, deps, context: seen });
+    tellConflict(this.#core, key, before, container);
+    return { dot, context: seen, container };
+  }
+
+  /** Applies several changes of different keys, or none. They become durable, and reach each server, together. */
+  coordinateAll(changes: readonly Change[]): Coordinated | Excess {
+    const { state } = this.#core;
+    // Once: reading the store may fail, and then nothing must have happened.
+    const containers = new Map(changes.map(({ key }) => [key, state.container(key)]));
+    for (const { key, value, context } of changes) {
+      const before = containers.get(key) ?? [];
+      const seen = context ?? CausalContext.of(this.#visible(state.open.clock));
+      const supersedes = dotsSeen(before, seen);
+      const room = value && roomFor(this.#core, key, before, supersedes, value);
+      if (room !== undefined && "code" in room)
+        return { ...room, message: `${key}: ${room.message}` };
+    }
+    const begin = state.batch.operations.length;
+    const outcomes = changes.map(({ key, value, context }) => {
+      const outcome = this.coordinate(key, value, context, containers.get(key));
+      assert("container" in outcome, () => `${key} passed the check of its group, and failed`);
+      return { ...outcome, key };
+    });
+    for (const operation of state.batch.operations.slice(begin + 1))
+      state.batch.joined.add(operation);
+    const [first, ...others] = outcomes;
+    assert(first !== undefined, () => "a group has no changes");
+    const dot = outcomes.findLast((outcome) => outcome.dot !== undefined)?.dot;
+    return { ...first, dot, group: { first: first.dot, others } };
+  }
+
+  /** Adds to a counter. */
+  add(key: string, increment: Increment): Coordinated | Excess {
+    const before = this.#core.state.container(key);
+    const next = nextPart(this.#core, before, increment, this.#owner(before));
+    if ("code" in next) return next;
+    const outcome = this.coordinate(key, partValue(next.part, next.expiry), next.context, before);
+    // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.
+    return "code" in outcome ? outcome : { ...outcome, context: contextOf(outcome.container) };
+  }
+
+  /** This server, for its part of a counter. */
+  #owner(before: Container): Owner {
+    const { state, config, tuning } = this.#core;
+    const { node, closed } = state.identity;
+    const { newAdditionsMax: newest, awayAdditionsMax: afterMark } = tuning;
+    const seen = this.#members.seen();
+    const mine = before.find(({ dot }) => dot.node === node)?.dot.counter ?? 0;
+    const isSeen = [...seen.values()].every((last) => last >= mine);
+    return {
+      node,
+      isMine: ({ version: { dot } }) => {
+        if (dot.node === node) return true;
+        return isSeen && nameOfNode(dot.node) === config.name && closed.covers(dot);
+      },
+      kept: { newest, afterMark, before: state.open.clock.get(node), seen },
+    };
+  }
+}

@@ -1,0 +1,66 @@
+/**
+ * Requests that this server forwarded to another, because it does not serve yet.
+ *
+ * @see SPEC.md R-6
+ */
+import { type ClientRequest, needsFullRequest } from "@vclock/protocol";
+import type { Members } from "../members/members.js";
+import type { Core } from "../state/core.js";
+import { type WaitingRequest, whenDone, withTimeLeft } from "../requests/waiting-request.js";
+
+/** The most time that a request keeps for the way back of its answer: if the peer cannot carry it out, the client learns why. */
+const RETURN_MS = 100;
+
+export class Forwards {
+  readonly #core: Core;
+  readonly #members: Members;
+  readonly #out = new Map<number, { readonly peer: string; readonly waiting: WaitingRequest }>();
+  #last = 0;
+
+  constructor(core: Core, members: Members) {
+    this.#core = core;
+    this.#members = members;
+  }
+
+  /** @returns whether there is a server to forward the request to. */
+  forward(waiting: WaitingRequest): boolean {
+    const { nowMs } = this.#core;
+    const returnMs = Math.min(RETURN_MS, (waiting.deadlineMs - nowMs) / 4);
+    // A request that was forwarded once stays here, or it might go round in a circle. Servers of the first release know only plain ones.
+    const request = plain(withTimeLeft(waiting, nowMs + returnMs));
+    const isForwarded = waiting.origin.type === "client" && !needsFullRequest(request);
+    const target = isForwarded ? this.#members.serving()[0] : undefined;
+    if (target === undefined) return false;
+    const { name: peer } = target;
+    const forward = ++this.#last;
+    this.#out.set(forward, { peer, waiting });
+    waiting.wait = { type: "forwarded", peer, forward };
+    whenDone(waiting, () => this.#out.delete(forward));
+    this.#core.outbox.send(peer, { type: "forward", forward, request });
+    return true;
+  }
+
+  /** The request that a peer answered, if it still waits. */
+  answered(peer: string, forward: number): WaitingRequest | undefined {
+    const out = this.#out.get(forward);
+    return out?.peer === peer ? out.waiting : undefined;
+  }
+
+  /** Takes out the requests that a peer cannot answer any more: its connection is gone. */
+  peerGone(peer: string): WaitingRequest[] {
+    const unanswered = [...this.#out].filter(([, out]) => out.peer === peer);
+    for (const [forward] of unanswered) this.#out.delete(forward);
+    return unanswered.map(([, { waiting }]) => waiting);
+  }
+}
+
+/** Changes, and a read of one key, also work without what later releases added: only the time that values have left is missing then. */
+function plain(request: ClientRequest): ClientRequest {
+  if (request.type === "changes" && request.unmerged === false) {
+    return { ...request, unmerged: undefined };
+  }
+  if (request.type !== "read" || request.others?.length !== 0 || request.page !== undefined)
+    return request;
+  const { others: _, unmerged, ...rest } = request;
+  return unmerged === true ? request : rest;
+}

@@ -1,0 +1,116 @@
+/**
+ * Updates and deletes: coordinated here, and answered when enough servers have them on disk.
+ *
+ * @see SPEC.md R-1
+ */
+import type { VersionVector } from "@vclock/clock";
+import { assert } from "../assert.js";
+import type { Confirmation } from "./members/confirmation.js";
+import type { Members } from "../members/members.js";
+import type { Core } from "../state/core.js";
+import type { FullDisk } from "../state/full-disk.js";
+import { Acknowledgements } from "./acknowledgements.js";
+import { changesOf, DELETION, faultOf, isRetry } from "../requests/changes-of.js";
+import type { Coordinator } from "./coordinator.js";
+import { acknowledgedBy, storeFull, stuck } from "../requests/replies/failures.js";
+import type { Coordinated, Excess } from "../requests/outcome.js";
+import type { RequestTable } from "../requests/request-table.js";
+import { storedUpdate } from "../requests/stored.js";
+import type { WaitingRequest, WriteRequest } from "../requests/waiting-request.js";
+import { nothingDeleted, writeReply } from "../requests/replies/write-reply.js";
+
+export interface WritesDeps {
+  readonly core: Core;
+  readonly table: RequestTable;
+  readonly members: Members;
+  readonly confirmation: Confirmation;
+  readonly fullDisk: FullDisk;
+  readonly coordinator: Coordinator;
+  /** A clock without the finalised ids that need not be named. */
+  readonly visible: (clock: VersionVector) => VersionVector;
+}
+
+export class Writes {
+  readonly #deps: WritesDeps;
+  readonly #acknowledgements: Acknowledgements;
+
+  constructor(deps: WritesDeps) {
+    this.#deps = deps;
+    const { core, members } = deps;
+    this.#acknowledgements = new Acknowledgements(core, members, (waiting, coordinated) => {
+      this.#confirm(waiting, coordinated, acknowledgedBy(coordinated.dot, members));
+    });
+  }
+
+  write(waiting: WaitingRequest, request: WriteRequest): void {
+    const { core, table, confirmation, fullDisk } = this.#deps;
+    if (request.type === "update" && fullDisk.isFull) {
+      table.fail(waiting, storeFull(core.config.name));
+      return;
+    }
+    if (!confirmation.isDone) {
+      table.park(waiting, { type: "confirmation", missing: () => confirmation.missing() });
+      return;
+    }
+    const outcome = this.#coordinate(request);
+    if ("code" in outcome) {
+      table.fail(waiting, { applied: "no", ...outcome });
+    } else if (outcome.dot === undefined) {
+      this.#answerNothingDeleted(waiting, request, outcome);
+    } else {
+      this.#acknowledgements.await(waiting, outcome);
+      core.state.batch.onRefused(this.#refused);
+    }
+  }
+
+  /** The durable clock, or what a peer has on disk, advanced. */
+  progressed(): void {
+    this.#acknowledgements.check();
+  }
+
+  #coordinate(request: WriteRequest): Coordinated | Excess {
+    const { core, coordinator } = this.#deps;
+    const { key, context, others } = request;
+    const { value, ttlMs, add } = request.type === "update" ? request : DELETION;
+    const fault = faultOf(request);
+    if (fault !== undefined) return fault;
+    if (add !== undefined) return coordinator.add(key, { add, ttlMs, isRetry: isRetry(request) });
+    if (others === undefined)
+      return coordinator.coordinate(key, value && storedUpdate(core, key, value, ttlMs), context);
+    return coordinator.coordinateAll(changesOf(core, request));
+  }
+
+  readonly #refused = (): void => {
+    const { core, table } = this.#deps;
+    for (const waiting of this.#acknowledgements.takeRefused())
+      table.fail(waiting, storeFull(core.config.name));
+  };
+
+  #answerNothingDeleted(
+    waiting: WaitingRequest,
+    request: WriteRequest,
+    outcome: Coordinated,
+  ): void {
+    const { core, table, visible, fullDisk, members } = this.#deps;
+    if (request.consistency !== "one" && fullDisk.isStuck && members.isAnyAhead) {
+      table.fail(waiting, stuck(core.config.name));
+      return;
+    }
+    const durable = nothingDeleted(core, request, outcome, visible(core.state.durable.clock));
+    if (durable === undefined) table.park(waiting, { type: "idleStore" });
+    else this.#confirm(waiting, durable, []);
+  }
+
+  #confirm(waiting: WaitingRequest, coordinated: Coordinated, answered: readonly string[]): void {
+    const { core, table, visible } = this.#deps;
+    const { dot } = coordinated;
+    const { clock } = core.state.durable;
+    assert(
+      dot === undefined || clock.covers(dot),
+      () => `${dot?.node}:${dot?.counter} would be confirmed before it is on disk (SPEC.md I-9)`,
+    );
+    const request = waiting.request as WriteRequest;
+    const who = table.participation(answered);
+    table.finish(waiting, writeReply(core, request, coordinated, visible(clock), who));
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * What a client is told when its request fails: what failed and why. `applied` says whether anything was changed.
+ */
+import type { Dot } from "@vclock/clock";
+import type { Members } from "../../members/members.js";
+import type { Failure } from "../outcome.js";
+import { isWrite, type WaitingRequest } from "../waiting-request.js";
+
+export function lost(node: string): Failure {
+  return {
+    code: "lost",
+    message: `the context names an update of ${node} that was lost with its disk: read the key again for a new context`,
+    applied: "no",
+  };
+}
+
+export function storeFull(server: string): Failure {
+  return { code: "store-full", message: `the disk of ${server} is full`, applied: "no" };
+}
+
+/** For what needs the updates of other servers. Without it, the client would wait for its timeout before it asks one of them. */
+export function stuck(server: string): Failure {
+  return {
+    code: "unavailable",
+    message: `the disk of ${server} is full, so it lacks updates that other servers have`,
+    applied: "no",
+  };
+}
+
+/** @param server the name of this server */
+export function timedOut(waiting: WaitingRequest, server: string, members: Members): Failure {
+  const { request, wait } = waiting;
+  const level = "consistency" in request ? request.consistency : "one";
+  const needed = members.needed(level);
+  const tooFew = (answered: readonly string[], verb: string): string =>
+    `${level} needs ${needed} of ${members.count} servers, but only ${list([server, ...answered])} ${verb}`;
+  switch (wait.type) {
+    case "start":
+    case "change":
+    case "idleStore":
+      return {
+        code: "unavailable",
+        message: `${server} could not process the request in time`,
+        applied: "no",
+      };
+    case "serving":
+      return {
+        code: "catching-up",
+        message:
+          `${server} started without data and is catching up: it needs ${members.toConsult} other servers for that, ` +
+          `and ${members.count - 1 - members.unreachable().length} can be reached`,
+        applied: "no",
+      };
+    case "clock":
+      return {
+        code: "behind",
+        message: `${server} has not received all that the client has seen: it waits for ${wait.needed.toString()}`,
+        applied: "no",
+      };
+    case "confirmation":
+      return {
+        code: "unavailable",
+        message: `${server} has restarted and accepts no writes before ${list(wait.missing())} confirmed its earlier updates`,
+        applied: "no",
+      };
+    case "peers": {
+      const names = members.serving().map(({ name }) => name);
+      return { code: "unavailable", message: tooFew(names, "can take part"), applied: "no" };
+    }
+    case "round": {
+      const answered = wait.answered();
+      const message =
+        answered.length + 1 < needed
+          ? tooFew(answered, "answered")
+          : `${server} could not catch up with ${list(answered)} in time`;
+      return { code: "unavailable", message, applied: "no", answered };
+    }
+    case "acknowledgements": {
+      const { dot } = wait.coordinated;
+      const answered = acknowledgedBy(dot, members);
+      const message =
+        answered.length + 1 < needed
+          ? tooFew(answered, "confirmed the update")
+          : `${server} could not write the update to its disk in time`;
+      return { code: "unavailable", message, applied: "unknown", dot, answered };
+    }
+    case "log":
+      return wait.failure;
+    case "forwarded":
+      return {
+        code: "unavailable",
+        message: `${server} is catching up and forwarded the request to ${wait.peer}, which did not answer in time`,
+        applied: isWrite(request) ? "unknown" : "no",
+      };
+  }
+}
+
+/** The peers known to have a dot on disk. */
+export function acknowledgedBy(dot: Dot | undefined, members: Members): string[] {
+  const names: string[] = [];
+  if (dot === undefined) return names;
+  for (const { name, watermark } of members.others) if (watermark.covers(dot)) names.push(name);
+  return names;
+}
+
+/** Names as a person lists them: "s1, s2 and s3". */
+function list(names: readonly string[]): string {
+  const [last = ""] = names.slice(-1);
+  const before = names.slice(0, -1);
+  return before.length === 0 ? last : `${before.join(", ")} and ${last}`;
+}

@@ -1,0 +1,57 @@
+/**
+ * The format number of each kind of stored data. A store has the highest number of anything that was ever written to it, so a
+ * release that would misread its data refuses it, and any other release still opens it.
+ *
+ * A new kind of data gets the next number, and so does a new encoding that a release would misread.
+ */
+import { interpret, type Interpreted, mayInterpret } from "../../values/stored-value.js";
+import { Table } from "./keyspace.js";
+import { viewCarried } from "./records.js";
+
+export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
+  containers: 1,
+  deletes: 1,
+  meta: 1,
+  stage: 1,
+  stageDeletes: 1,
+  versions: 1,
+  expiries: 2,
+};
+
+export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
+  value: 2,
+  part: 2,
+};
+
+/** The newest format that this version reads and writes. */
+export const FORMAT_MAX: number = Math.max(
+  ...Object.values(TABLE_FORMATS),
+  ...Object.values(VALUE_FORMATS),
+);
+
+const formatOfTable = new Map<number | undefined, number>(
+  Object.entries(TABLE_FORMATS).map(([name, format]) => [
+    Table[name as keyof typeof Table],
+    format,
+  ]),
+);
+
+/**
+ * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, otherwise 1. Accepts any bytes.
+ *
+ * A durable store records the number before it writes the pair, and refuses to open with a number above {@link FORMAT_MAX}.
+ */
+export function formatOf(key: Uint8Array, record: Uint8Array): number {
+  const table = key[0];
+  let format = formatOfTable.get(table) ?? 1;
+  if ((table !== Table.containers && table !== Table.stage) || !mayInterpret(record)) return format;
+  try {
+    for (const { value } of viewCarried(record)) {
+      const type = value && interpret(value)?.type;
+      if (type !== undefined) format = Math.max(format, VALUE_FORMATS[type]);
+    }
+  } catch {
+    // Not a container, in any format.
+  }
+  return format;
+}

@@ -1,0 +1,45 @@
+/** Walks the index from dots to keys. */
+import type { Dot, NodeId } from "@vclock/clock";
+import type { Core } from "../core.js";
+import { counterOfDotKey, dotRange, fromUtf8, Table } from "./keyspace.js";
+import type { RecentDelete } from "../recent-deletes.js";
+
+export interface IndexEntry {
+  readonly dot: Dot;
+  readonly key: string;
+  readonly isDelete: boolean;
+}
+
+/**
+ * The next index entries of a node, of live versions and remembered deletes, in order of their counters.
+ *
+ * @param forgotten deletes of the same range that the index lacks
+ */
+export function indexEntries(
+  core: Core,
+  node: NodeId,
+  after: number,
+  until: number,
+  forgotten: readonly RecentDelete[] = [],
+): IndexEntry[] {
+  const take = core.tuning.pullEntriesMax;
+  const found: IndexEntry[] = [];
+  let reach = until;
+  for (const { counter, key } of forgotten)
+    found.push({ dot: { node, counter }, key, isDelete: true });
+  for (const table of [Table.versions, Table.deletes]) {
+    let taken = 0;
+    for (const [storeKey, key] of core.store.range(dotRange(table, node, after, until))) {
+      const counter = counterOfDotKey(storeKey);
+      found.push({ dot: { node, counter }, key: fromUtf8(key), isDelete: table === Table.deletes });
+      taken++;
+      if (taken < take) continue;
+      reach = Math.min(reach, counter);
+      break;
+    }
+  }
+  // Beyond where one table was cut off, the other's entries would come out of order.
+  return found
+    .filter(({ dot }) => dot.counter <= reach)
+    .sort((a, b) => a.dot.counter - b.dot.counter);
+}

@@ -1,0 +1,114 @@
+/** The interfaces of counters, sets and maps. */
+import type {
+  EntriesOptions,
+  GetOptions,
+  RequestOptions,
+  Storable,
+  WriteOptions,
+} from "../options/options.js";
+import type { Data } from "../keys/read-result.js";
+import type { Written } from "../keys/write-result.js";
+
+/** Options of a change in a set or map. */
+export type MemberOptions = Pick<WriteOptions, "consistency" | "ttlMs" | "timeoutMs" | "signal">;
+
+/** Options of reads in a set or map. */
+export type MembersOptions = RequestOptions & Pick<EntriesOptions, "consistency">;
+
+/** Options of `counter.add`. */
+export interface AddOptions extends MemberOptions {
+  /**
+   * Names the addition, with 8 to 64 characters that no other addition has. It counts once, although your program calls `add` with it again:
+   * after an error, or after a restart. A counter remembers its last 256 ids. By default, each call is a new addition.
+   */
+  readonly id?: string | undefined;
+}
+
+/** The result of an addition. */
+export interface Added extends Written<number> {
+  /**
+   * The counter after it, as far as the server that answered knows. Additions of one server get different numbers. Those of two
+   * servers can get the same, so this is no unique number.
+   */
+  readonly value: number;
+  /**
+   * How long the counter stays, in milliseconds. `undefined`: until it is replaced. If the counter existed already, the `ttlMs` of this
+   * addition was ignored.
+   */
+  readonly ttlMs?: number | undefined;
+}
+
+/**
+ * A whole number that several clients can add to at the same time, also through servers that cannot reach each other. No addition is lost.
+ *
+ * @example
+ * const visits = client.counter("visits");
+ * await visits.add();
+ * await visits.value(); //=> 1
+ */
+export interface Counter {
+  readonly key: string;
+  /**
+   * Adds a whole number, by default 1. A negative one subtracts. If a reply is lost, the client retries. The retry counts once, or the call
+   * fails with `applied: "unknown"` because the servers cannot tell whether they have counted it. Additions of one client that are made while another is under way are sent together.
+   *
+   * With `ttlMs`, the first addition decides when the counter expires.
+   *
+   * @throws {BadRequestError} if the key has another value than a whole number
+   * @throws {OutdatedServerError} if the server runs an earlier release
+   */
+  add(amount?: number, options?: AddOptions): Promise<Added>;
+  /** @returns 0 if the key is absent @throws {UnresolvableError} if it has another value than a number */
+  value(options?: MembersOptions): Promise<number>;
+}
+
+/**
+ * A set of texts. The member `m` of `client.set("cart:42")` is the key `cart:42/m`. So the set `cart` also has the member `m` of the
+ * set `cart/42`, as `42/m`.
+ *
+ * @example
+ * const cart = client.set("cart:42");
+ * await cart.add("apples");
+ * for await (const member of cart) console.log(member);
+ */
+export interface StoredSet extends AsyncIterable<string> {
+  /** What the keys of its members begin with. */
+  readonly prefix: string;
+  add(member: string, options?: MemberOptions): Promise<void>;
+  /** @returns whether it was a member */
+  delete(member: string, options?: MemberOptions): Promise<boolean>;
+  has(member: string, options?: MembersOptions): Promise<boolean>;
+  /** Lists the members in the order of their UTF-8 bytes: up to 1,000 from one cut, further ones from a later cut. */
+  values(options?: MembersOptions): AsyncIterableIterator<string>;
+}
+
+/**
+ * A map from texts to values. The value of `name` in `client.map("cart:42")` is that of the key `cart:42/name`. So the map `cart` also has the
+ * entry `name` of the map `cart/42`, as `42/name`.
+ *
+ * @example
+ * const cart = client.map<number>("cart:42");
+ * await cart.set("apples", 3);
+ * for await (const [name, count] of cart) console.log(name, count);
+ */
+export interface StoredMap<T = Data> extends AsyncIterable<readonly [name: string, value: T]> {
+  /** What the keys of its entries begin with. */
+  readonly prefix: string;
+  /** Does the same as `client.get`. */
+  get(name: string, options?: GetOptions<T>): Promise<T | undefined>;
+  set(name: string, value: T & Storable, options?: MemberOptions): Promise<void>;
+  /** With `keepTtl`, as in `client.update`. */
+  set(
+    name: string,
+    value: T & Storable,
+    options?: MemberOptions & Pick<WriteOptions, "keepTtl">,
+  ): Promise<void>;
+  /** @returns whether it had a value */
+  delete(name: string, options?: MemberOptions): Promise<boolean>;
+  has(name: string, options?: MembersOptions): Promise<boolean>;
+  /**
+   * Lists the entries in the order of the names' UTF-8 bytes: up to 1,000 from one cut, further ones from a later cut. The resolver merges
+   * conflicts as in `client.get`.
+   */
+  entries(options?: GetOptions<T>): AsyncIterableIterator<readonly [name: string, value: T]>;
+}

@@ -1,0 +1,178 @@
+/** Counters. Additions that are made while one is under way wait for it, and are then sent as one. */
+import type { WriteReply } from "@vclock/protocol";
+import { type Additions, UNKNOWN } from "./additions.js";
+import { aborted, Budget, timedOut } from "../time/deadline.js";
+import type { AddOptions, Added, Counter, MembersOptions } from "./collections.js";
+import { InvalidOptionError, UnresolvableError } from "../errors.js";
+import { KeyRequests, type Requester } from "../keys/requests.js";
+import { SLACK_MS } from "../connection/pending.js";
+import { checkOptions, keyOf, ttlOf } from "../keys/plans.js";
+import { written } from "../keys/results.js";
+import { decodeVersion } from "../values/value-codec.js";
+import { valueOf } from "../values/value-of.js";
+import { throwToCaller } from "../connection/throw-to-caller.js";
+
+interface Addition {
+  readonly amount: number;
+}
+
+/** Additions that are sent as one. */
+interface Batch {
+  /** What each caller adds, in their order. */
+  readonly additions: Addition[];
+  /** That of the caller with the most time. */
+  budget: Budget;
+  isSent: boolean;
+  readonly result: Promise<Added>;
+  readonly settle: (result: Promise<Added>) => void;
+}
+
+/** The waiting additions to each counter. A key is here while one of its additions is under way. */
+export type Waiting = Map<string, Batch | undefined>;
+
+/** What the counters of one client share. */
+export interface CounterParts {
+  readonly additions: Additions;
+  readonly waiting: Waiting;
+}
+
+export class KeyCounter implements Counter {
+  readonly key: string;
+  readonly #requester: Requester;
+  readonly #parts: CounterParts;
+
+  constructor(requester: Requester, key: string, parts: CounterParts) {
+    this.key = keyOf(key);
+    this.#requester = requester;
+    this.#parts = parts;
+  }
+
+  async add(amount = 1, options: AddOptions = {}): Promise<Added> {
+    checkAmount(amount);
+    checkId(checkOptions(options).id);
+    const access = new KeyRequests<number>(this.#requester, this.key, options);
+    if (options.id !== undefined) return this.#send(access, amount, options, access.budget);
+    const { waiting } = this.#parts;
+    // Only additions with the same options are sent as one.
+    const line = JSON.stringify([this.key, options.consistency, ttlOf(options.ttlMs)]);
+    const isFirst = !waiting.has(line);
+    const batch = waiting.get(line) ?? newBatch(access.budget);
+    checkAmount(sumOf(batch.additions) + amount);
+    const addition = { amount };
+    batch.additions.push(addition);
+    if (access.budget.remainingMs() > batch.budget.remainingMs()) batch.budget = access.budget;
+    waiting.set(line, batch);
+    if (isFirst) void this.#sendAll(line, access, options);
+    return waitFor(batch, addition, access.budget);
+  }
+
+  async value(options: MembersOptions = {}): Promise<number> {
+    const read = await new KeyRequests<unknown>(this.#requester, this.key, options).read();
+    const value = await valueOf(read, undefined);
+    if (value === undefined) return 0;
+    if (typeof value === "number") return value;
+    // Such as what `vc update` writes. The next addition makes it a number.
+    if (typeof value === "string" && /^-?\d{1,15}$/.test(value)) return Number(value);
+    throw new UnresolvableError(`${JSON.stringify(this.key)} has a value that is not a number`, {
+      server: read.server,
+    });
+  }
+
+  /** Sends one batch after the other until none waits. */
+  async #sendAll(line: string, access: KeyRequests<number>, options: AddOptions): Promise<void> {
+    const { waiting } = this.#parts;
+    for (let batch = waiting.get(line); batch !== undefined; batch = waiting.get(line)) {
+      waiting.set(line, undefined);
+      // All of its callers may have left.
+      if (batch.additions.length === 0) continue;
+      batch.isSent = true;
+      const amount = sumOf(batch.additions);
+      const budget = new Budget(Math.max(1, batch.budget.remainingMs()), undefined);
+      const result = this.#send(access, amount, options, budget);
+      batch.settle(result);
+      await result.catch(() => {});
+    }
+    waiting.delete(line);
+  }
+
+  async #send(
+    access: KeyRequests<number>,
+    amount: number,
+    { id, ttlMs }: AddOptions,
+    budget: Budget,
+  ): Promise<Added> {
+    const { route, state, shared } = this.#requester;
+    const fields = { ...access.fields(undefined), returnVersions: true };
+    const reply = await this.#parts.additions.send(route, fields, { amount, id, ttlMs }, budget);
+    state?.saw(reply.clock);
+    const versions = await shared.settings.codec.decode<number>(this.key, reply.versions ?? []);
+    return { ...written(this.key, reply, versions), ...counterIn(reply) };
+  }
+}
+
+/** Also if a value that is no number was written at the same time. */
+function counterIn({ versions = [] }: WriteReply): Pick<Added, "value" | "ttlMs"> {
+  for (const version of versions) {
+    const decoded = decodeVersion<unknown>(version);
+    if (decoded.type !== "value" || typeof decoded.value !== "number") continue;
+    const { value } = decoded;
+    return version.ttlMs === undefined ? { value } : { value, ttlMs: version.ttlMs };
+  }
+  return { value: 0 };
+}
+
+function newBatch(budget: Budget): Batch {
+  let settle: Batch["settle"] = () => {};
+  const result = new Promise<Added>((resolve) => {
+    settle = resolve;
+  });
+  // All callers may have left when it fails.
+  result.catch(() => {});
+  return { additions: [], budget, isSent: false, result, settle };
+}
+
+function sumOf(additions: readonly Addition[]): number {
+  return additions.reduce((sum, { amount }) => sum + amount, 0);
+}
+
+/**
+ * Waits for a batch, but not longer than the caller wants. An addition that was not sent yet is taken out of it then.
+ *
+ * @returns the counter as it was after this addition, and before the later ones of its batch
+ */
+async function waitFor(batch: Batch, addition: Addition, budget: Budget): Promise<Added> {
+  let isOver = false;
+  const result = batch.result.finally(() => {
+    isOver = true;
+  });
+  // If the caller leaves at once, it is not awaited.
+  result.catch(() => {});
+  try {
+    const added = await budget.wait(result).catch((error: unknown) => {
+      if (isOver || !batch.isSent || budget.signal?.aborted === true) throw error;
+      // As for any request: the server's own answer comes a little later, and knows the outcome.
+      return new Budget(SLACK_MS, budget.signal).wait(result);
+    });
+    const later = batch.additions.slice(batch.additions.indexOf(addition) + 1);
+    return { ...added, value: added.value - sumOf(later) };
+  } catch (error) {
+    if (isOver) throwToCaller(error);
+    if (!batch.isSent) {
+      batch.additions.splice(batch.additions.indexOf(addition), 1);
+      throw error;
+    }
+    throw budget.signal?.aborted === true
+      ? aborted(budget.signal, UNKNOWN)
+      : timedOut(budget.timeoutMs, UNKNOWN);
+  }
+}
+
+function checkAmount(amount: number): void {
+  if (Number.isSafeInteger(amount)) return;
+  throw new InvalidOptionError(`A counter can add only whole numbers, not ${String(amount)}`);
+}
+
+function checkId(id: string | undefined): void {
+  if (id === undefined || (typeof id === "string" && /^[ -~]{8,64}$/.test(id))) return;
+  throw new InvalidOptionError("id must have 8 to 64 ASCII characters");
+}

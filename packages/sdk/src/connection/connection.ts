@@ -1,0 +1,307 @@
+/**
+ * One connection after its hello, with many requests in flight. Their frames are written together once per turn of the event loop, and replies
+ * arrive in any order.
+ *
+ * Requests beyond `inFlightMax`, or while the socket's buffer is full, are queued. If the connection breaks, a queued request
+ * was certainly not applied; a write that was sent may have been.
+ *
+ * A server that stops announces it while it still answers. The connection then takes no more requests, and closes after the
+ * last reply.
+ */
+import type { Socket } from "node:net";
+import {
+  decodeClientReply,
+  encodeClientRequest,
+  FULL_CREDENTIALS_VERSION,
+  needsFullRequest,
+  REPLY_FRAME_BYTES_MAX,
+  type ClientReply,
+  type FrameDecoder,
+  type ServerHello,
+} from "@vclock/protocol";
+import type { Budget } from "../time/deadline.js";
+import { Deadlines } from "../time/timers.js";
+import {
+  ClosedError,
+  ConnectionLostError,
+  InvalidOptionError,
+  ProtocolViolationError,
+  StoppedError,
+  type ErrorDetails,
+  type VclockError,
+} from "../errors.js";
+import { InFlight } from "./in-flight.js";
+import { outdated, outdatedReply } from "../routing/outdated.js";
+import { Pending, type Plan, type Recovery } from "./pending.js";
+import { Queue } from "./queue.js";
+import { countRequest, sendSoon } from "./sending.js";
+import { errorOfReply } from "../routing/server-error.js";
+import { StallWatch } from "./stall-watch.js";
+import type { Opened } from "./versions.js";
+
+/** Creates a request's error from what ended all of them. */
+type Failure = (details: ErrorDetails) => VclockError;
+
+export class Connection {
+  readonly hello: ServerHello;
+  /** Whether the server knows all requests. */
+  readonly isFull: boolean;
+  readonly #socket: Socket;
+  readonly #decoder: FrameDecoder;
+  readonly #inFlightMax: number;
+  readonly #onClose: (error: VclockError) => void;
+  readonly #queue = new Queue<Pending>();
+  /** Sent requests by id. A late reply to a request that has ended is ignored. */
+  readonly #inFlight = new InFlight<Pending>();
+  readonly #watch: StallWatch;
+  readonly #deadlines = new Deadlines(() => this.#waiting());
+  #nextId = 1;
+  /** Requests queued or in flight. While there are any, the process stays alive. */
+  #open = 0;
+  #flushing = false;
+  #blocked = false;
+  /** Why it takes no more requests. Those in flight may still be answered. */
+  #retirement: Failure | undefined;
+  /** Why no more replies can arrive. */
+  #failure: Failure | undefined;
+  /** Resolves once the socket is closed. */
+  readonly ended: Promise<void>;
+
+  /** @param onClose called once, when it takes no more requests */
+  constructor(
+    { socket, hello, decoder, input, opening }: Opened,
+    inFlightMax: number,
+    onClose: (error: VclockError) => void,
+  ) {
+    this.hello = hello;
+    this.isFull = opening === FULL_CREDENTIALS_VERSION;
+    this.#socket = socket;
+    this.#decoder = decoder;
+    this.#inFlightMax = inFlightMax;
+    this.#onClose = onClose;
+    this.#watch = new StallWatch({ ping: () => this.#ping(), stalled: () => this.#stalled() });
+    decoder.frameBytesMax = REPLY_FRAME_BYTES_MAX;
+    let cause: Error | undefined;
+    input.take = (chunk) => this.#receive(chunk);
+    socket.on("drain", () => {
+      this.#blocked = false;
+      this.#flush();
+    });
+    socket.on("error", (error) => {
+      cause = error;
+    });
+    // The server has closed its side, so no reply can arrive.
+    socket.on("end", () => this.#lost(undefined));
+    this.ended = new Promise((resolve) => {
+      socket.on("close", () => {
+        this.#lost(cause);
+        resolve();
+      });
+    });
+    socket.unref();
+    socket.resume();
+    if (socket.destroyed) this.#lost(undefined);
+  }
+
+  get usable(): boolean {
+    return this.#retirement === undefined;
+  }
+
+  /** Whether the server has stopped answering, so that another one is a better choice. */
+  get isStalled(): boolean {
+    return this.#watch.isStalled;
+  }
+
+  /** Starts a request. Its promise rejects with a {@link VclockError}, unless `recover` continues it. */
+  request(plan: Plan, budget: Budget, recover?: Recovery): Pending {
+    const pending = new Pending(plan, budget, this.hello.name, this.#settled, recover);
+    countRequest(1);
+    this.#open += 1;
+    if (this.#open === 1) {
+      this.#watch.begin();
+      this.#holdProcess(true);
+    }
+    if (this.#retirement !== undefined) {
+      pending.reject(this.#retirement(pending.details));
+    } else if (budget.signal?.aborted === true) {
+      pending.abort();
+    } else {
+      this.#queue.push(pending);
+      this.#deadlines.add(pending.deadlineMs);
+      this.#scheduleFlush();
+    }
+    return pending;
+  }
+
+  /** Takes no more requests, because a newer connection replaces it. Closes after the last reply. */
+  replace(): void {
+    this.#retire((details) => new ConnectionLostError("The connection was replaced", details));
+  }
+
+  /** Closes the connection. Requests in flight fail with a `ClosedError`. */
+  async close(): Promise<void> {
+    const advice = "Await all calls before you close the client.";
+    this.#fail((details) => {
+      const hint = details.applied === "unknown" ? `${details.hint} ${advice}` : advice;
+      return new ClosedError("The client was closed", { ...details, hint });
+    });
+    if (!this.#socket.closed) await this.ended;
+  }
+
+  readonly #settled = (pending: Pending): void => {
+    this.#inFlight.delete(pending.id);
+    countRequest(-1);
+    this.#open -= 1;
+    if (this.#queue.length > 0) this.#scheduleFlush();
+    if (this.#open > 0) return;
+    this.#watch.end();
+    this.#holdProcess(false);
+    if (this.#retirement !== undefined) this.#fail(this.#retirement);
+  };
+
+  /** A closed socket would keep a listener for each call. */
+  #holdProcess(hold: boolean): void {
+    if (this.#socket.destroyed) return;
+    if (hold) this.#socket.ref();
+    else this.#socket.unref();
+  }
+
+  #scheduleFlush(): void {
+    if (this.#flushing || this.#blocked) return;
+    this.#flushing = true;
+    sendSoon(this.#flush);
+  }
+
+  readonly #flush = (): void => {
+    this.#flushing = false;
+    if (this.#retirement !== undefined || this.#blocked) return;
+    const frames: Uint8Array[] = [];
+    while (this.#inFlight.size < this.#inFlightMax) {
+      const pending = this.#queue.shift();
+      if (pending === undefined) break;
+      if (pending.settled) continue;
+      const frame = this.#encode(pending);
+      if (frame === undefined) continue;
+      this.#inFlight.add(pending);
+      frames.push(frame);
+    }
+    this.#write(frames);
+  };
+
+  #encode(pending: Pending): Uint8Array | undefined {
+    const id = this.#inFlight.freeId(this.#nextId);
+    this.#nextId = id + 1;
+    try {
+      const timeoutMs = Math.max(1, pending.budget.remainingMs());
+      const request = pending.plan.request(id, timeoutMs, this);
+      if (!this.isFull && needsFullRequest(request)) {
+        pending.reject(outdated(request, this.hello.name));
+        return undefined;
+      }
+      const frame = encodeClientRequest(request);
+      pending.id = id;
+      pending.plan.sent?.();
+      return frame;
+    } catch (cause) {
+      pending.reject(
+        new InvalidOptionError(`Cannot send the request: ${(cause as Error).message}`, {
+          cause,
+        }),
+      );
+      return undefined;
+    }
+  }
+
+  #write(frames: readonly Uint8Array[]): void {
+    const [first] = frames;
+    if (first === undefined) return;
+    this.#blocked = !this.#socket.write(frames.length === 1 ? first : Buffer.concat(frames));
+  }
+
+  *#waiting(): Generator<Pending, void, undefined> {
+    yield* this.#inFlight;
+    yield* this.#queue;
+  }
+
+  #ping(): void {
+    // Any reply shows that the server is alive; this one is ignored.
+    this.#socket.write(encodeClientRequest({ type: "status", id: this.#nextId++ }));
+  }
+
+  #stalled(): void {
+    for (const pending of this.#inFlight) pending.stalled();
+  }
+
+  #receive(chunk: Uint8Array): void {
+    if (this.#failure !== undefined) return;
+    this.#watch.heard();
+    try {
+      this.#decoder.push(chunk);
+      this.#drain();
+    } catch (cause) {
+      this.#violated(cause);
+    }
+  }
+
+  #drain(): void {
+    for (let body = this.#decoder.next(); body !== undefined; body = this.#decoder.next()) {
+      this.#answer(decodeClientReply(body));
+    }
+  }
+
+  #answer(reply: ClientReply): void {
+    // A stopping server tells each client once, also without a request.
+    if (reply.type === "errorReply" && reply.code === "stopped") {
+      this.#retire((details) => new StoppedError(reply.message, details));
+      if (reply.id === 0) return;
+    }
+    const pending = this.#inFlight.get(reply.id);
+    if (pending === undefined) {
+      // A late reply to a request that has ended. An id that was never used means that no reply can be trusted.
+      if (reply.id >= this.#nextId || reply.id < 1)
+        throw new Error(`Reply to an unknown request: ${reply.id}`);
+      return;
+    }
+    if (reply.type === "errorReply") {
+      const { writes, key } = pending.plan;
+      pending.reject(outdatedReply(reply) ?? errorOfReply(reply, writes, key));
+    } else if (reply.type === pending.plan.reply) {
+      pending.resolve(reply);
+    } else {
+      throw new Error(`Expected a ${pending.plan.reply}, got a ${reply.type}`);
+    }
+  }
+
+  #lost(cause: Error | undefined): void {
+    const server = this.hello.name;
+    const why =
+      cause === undefined ? `${server} closed the connection` : `Lost the connection to ${server}`;
+    this.#fail((details) => new ConnectionLostError(why, { cause, ...details }));
+  }
+
+  #violated(cause: unknown): void {
+    const why = `${this.hello.name} broke the protocol`;
+    this.#fail((details) => new ProtocolViolationError(why, { cause, ...details }));
+  }
+
+  #fail(failure: Failure): void {
+    if (this.#failure !== undefined) return;
+    this.#failure = failure;
+    this.#watch.stop();
+    this.#deadlines.stop();
+    this.#socket.destroy();
+    for (const pending of this.#inFlight) pending.reject(failure(pending.details));
+    this.#retire(failure);
+  }
+
+  /** Fails queued requests, and closes once none are in flight. */
+  #retire(retirement: Failure): void {
+    if (this.#retirement !== undefined) return;
+    this.#retirement = retirement;
+    for (let pending = this.#queue.shift(); pending !== undefined; pending = this.#queue.shift()) {
+      pending.reject(retirement(pending.details));
+    }
+    this.#onClose(retirement({ server: this.hello.name }));
+    if (this.#open === 0) this.#fail(retirement);
+  }
+}

@@ -1,0 +1,63 @@
+/**
+ * Finds out which requests a server knows. A client opens with the latest version of its credentials. A server that does not know it refuses,
+ * and the client connects again with the version before it.
+ */
+import type { Socket } from "node:net";
+import {
+  CREDENTIALS_VERSION,
+  type FrameDecoder,
+  FULL_CREDENTIALS_VERSION,
+  type ServerHello,
+} from "@vclock/protocol";
+import { VersionMismatchError } from "../errors.js";
+
+/** The version of the credentials that a client sends; `undefined`: none, for servers of the first release. */
+export type Opening = number | undefined;
+
+/** The latest first. */
+const OPENINGS: readonly Opening[] = [FULL_CREDENTIALS_VERSION, CREDENTIALS_VERSION, undefined];
+
+/** What takes the chunks that a socket reads: first the dialling, then the connection. */
+export interface Input {
+  take: (chunk: Uint8Array) => void;
+}
+
+/** A connection after both hellos. `decoder` may already hold bytes that follow them. */
+export interface Dialled {
+  readonly socket: Socket;
+  readonly hello: ServerHello;
+  readonly decoder: FrameDecoder;
+  readonly input: Input;
+}
+
+/** A connection, and how it was opened. */
+export interface Opened extends Dialled {
+  readonly opening: Opening;
+}
+
+/**
+ * Connects with the latest version that the server knows.
+ *
+ * @param last an earlier connection to this server. As long as the same process answers, it knows no more than then.
+ */
+export async function negotiate(
+  connect: (opening: Opening) => Promise<Dialled>,
+  last: Opened | undefined,
+  signal: AbortSignal,
+): Promise<Opened> {
+  const first = last === undefined ? 0 : OPENINGS.indexOf(last.opening);
+  for (let i = first; ; i++) {
+    const opening = OPENINGS[i];
+    try {
+      const dialled = await connect(opening);
+      if (i === 0 || i > first || dialled.hello.run === last?.hello.run)
+        return { ...dialled, opening };
+      // The server has restarted, perhaps with a later release.
+      dialled.socket.destroy();
+      return await negotiate(connect, undefined, signal);
+    } catch (error) {
+      const isLast = i === OPENINGS.length - 1;
+      if (!(error instanceof VersionMismatchError) || isLast || signal.aborted) throw error;
+    }
+  }
+}

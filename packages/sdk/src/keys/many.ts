@@ -1,0 +1,71 @@
+/** Several keys in one call, each with a request of its own. `group.ts` changes them together, if the server can. */
+import type { KeyChange } from "@vclock/protocol";
+import {
+  InvalidKeyError,
+  InvalidOptionError,
+  PartlyAppliedError,
+  TooLargeError,
+} from "../errors.js";
+import { inOrder } from "./in-order.js";
+import { keyOf } from "./plans.js";
+
+const KEYS_MAX = 1000;
+const BYTES_MAX = 16 * 1024 * 1024;
+
+/** @throws {InvalidOptionError | InvalidKeyError} */
+export function checkKeys(keys: readonly string[]): void {
+  if (keys.length > KEYS_MAX) {
+    throw new InvalidOptionError(`${keys.length} keys in one call; at most ${KEYS_MAX}`, {
+      hint: "Split them over several calls.",
+    });
+  }
+  for (const key of keys) keyOf(key);
+}
+
+/** @throws {InvalidOptionError | InvalidKeyError | TooLargeError} */
+export function checkChanges(changes: readonly KeyChange[]): void {
+  const keys = changes.map(({ key }) => key);
+  checkKeys(keys);
+  const seen = new Set<string>();
+  const twice = keys.find((key) => seen.size === seen.add(key).size);
+  if (twice !== undefined) {
+    throw new InvalidKeyError(`${JSON.stringify(twice)} occurs twice in one call`);
+  }
+  const bytes = changes.reduce((sum, { value }) => sum + (value?.bytes.length ?? 0), 0);
+  if (bytes > BYTES_MAX) {
+    throw new TooLargeError(`${bytes} bytes in one call; at most ${BYTES_MAX}`, {
+      hint: "Split them over several calls.",
+    });
+  }
+}
+
+/**
+ * Writes all, and starts no further write after one has failed.
+ *
+ * @throws {PartlyAppliedError} if some were applied, or may have been; otherwise the first error
+ */
+export async function writeAll<R>(
+  changes: readonly KeyChange[],
+  write: (change: KeyChange) => Promise<R>,
+): Promise<R[]> {
+  const written: R[] = [];
+  const failed: string[] = [];
+  const errors: unknown[] = [];
+  const outcomes = inOrder(changes, async (change) => {
+    try {
+      if (errors.length === 0) return { result: await write(change) };
+    } catch (error) {
+      errors.push(error);
+    }
+    return { key: change.key };
+  });
+  for await (const outcome of outcomes) {
+    if ("result" in outcome) written.push(outcome.result);
+    else failed.push(outcome.key);
+  }
+  if (errors.length === 0) return written;
+  const isUntouched =
+    written.length === 0 &&
+    errors.every((error) => (error as { applied?: unknown }).applied === "no");
+  throw isUntouched ? errors[0] : new PartlyAppliedError(failed, changes.length, errors[0]);
+}

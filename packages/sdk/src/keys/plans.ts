@@ -1,0 +1,242 @@
+/** Turns calls into requests, and checks all that the caller can get wrong before anything is sent. */
+import { CausalContext, type NodeId, type VersionVector } from "@vclock/clock";
+import {
+  checkKey,
+  PAGE_KEYS_MAX,
+  TTL_MS_MAX,
+  type ChangesReply,
+  type Consistency,
+  type KeyChange,
+  type KeysReply,
+  type ReadReply,
+  type StatusReply,
+  type TraceReply,
+  type Value,
+  type WriteReply,
+} from "@vclock/protocol";
+import type { ContextOption } from "../options/options.js";
+import { InvalidContextError, InvalidKeyError, InvalidOptionError } from "../errors.js";
+import type { Plan } from "../connection/pending.js";
+import { checkCount } from "../options/settings.js";
+import { checkRequestOptions } from "../options/unknown-options.js";
+
+export function readPlan(
+  key: string,
+  consistency: Consistency,
+  session: VersionVector | undefined,
+  unmerged?: boolean,
+): Plan<ReadReply> {
+  const type = "read";
+  return {
+    reply: "readReply",
+    key,
+    writes: false,
+    needsAll: consistency === "all",
+    // A server that knows `others` also tells how long the value stays.
+    request: (id, timeoutMs, { isFull }) =>
+      isFull
+        ? { type, id, key, consistency, session, timeoutMs, others: NO_KEYS, unmerged }
+        : { type, id, key, consistency, session, timeoutMs },
+  };
+}
+
+const NO_KEYS: readonly string[] = [];
+/** Keys per request, unless the caller wants another number. */
+const PAGE_KEYS = 1_000;
+
+/** The fields that updates and deletes share. */
+export interface WriteFields {
+  readonly key: string;
+  readonly context: CausalContext | undefined;
+  readonly consistency: Consistency;
+  readonly session: VersionVector | undefined;
+  readonly returnVersions: boolean;
+}
+
+/**
+ * @param value `undefined` deletes
+ * @param others keys that change together with this one
+ */
+export function writePlan(
+  fields: WriteFields,
+  value: Value | undefined,
+  ttlMs?: number,
+  others?: readonly KeyChange[],
+): Plan<WriteReply> {
+  // Spelt out, because spreading objects takes several times as long.
+  const { key, context, consistency, session, returnVersions } = fields;
+  return {
+    reply: "writeReply",
+    // In a site, all keys of a write are in one part.
+    key,
+    writes: true,
+    needsAll: consistency === "all",
+    request: (id, timeoutMs) =>
+      value === undefined
+        ? { type: "delete", id, timeoutMs, others, ...fields }
+        : {
+            type: "update",
+            id,
+            key,
+            value,
+            context,
+            consistency,
+            session,
+            timeoutMs,
+            returnVersions,
+            ttlMs,
+            others,
+          },
+  };
+}
+
+export interface PageFields {
+  readonly prefix: string;
+  readonly after: string | undefined;
+  readonly limit: number;
+  readonly conflictsOnly: boolean;
+}
+
+export function keysPlan(fields: PageFields): Plan<KeysReply> {
+  return {
+    reply: "keysReply",
+    writes: false,
+    needsAll: false,
+    request: (id, timeoutMs) => ({ type: "keys", id, timeoutMs, ...fields }),
+  };
+}
+
+export interface ChangesFields {
+  readonly prefix: string;
+  readonly since: VersionVector | undefined;
+  readonly session: VersionVector | undefined;
+  readonly limit: number;
+  readonly unmerged: boolean;
+}
+
+/** @param waitMs how much of its time the server may wait for a change */
+export function changesPlan(
+  { unmerged, ...fields }: ChangesFields,
+  waitMs: number,
+): Plan<ChangesReply> {
+  return {
+    reply: "changesReply",
+    writes: false,
+    needsAll: false,
+    request: (id, timeoutMs, { isFull }) => ({
+      type: "changes",
+      id,
+      timeoutMs,
+      waitMs: Math.min(waitMs, timeoutMs),
+      ...fields,
+      // A server that knows `unmerged` also tells how long values stay.
+      ...(isFull ? { unmerged } : {}),
+    }),
+  };
+}
+
+export interface TraceFields {
+  readonly host: NodeId | undefined;
+  readonly after: number;
+  readonly limit: number;
+}
+
+/** @param waitMs how much of its time the server may wait for an event */
+export function tracePlan(fields: TraceFields, waitMs: number): Plan<TraceReply> {
+  return {
+    reply: "traceReply",
+    writes: false,
+    needsAll: false,
+    request: (id, timeoutMs) => ({
+      type: "trace",
+      id,
+      waitMs: Math.min(waitMs, timeoutMs),
+      ...fields,
+    }),
+  };
+}
+
+export const statusPlan: Plan<StatusReply> = {
+  reply: "statusReply",
+  writes: false,
+  needsAll: false,
+  request: (id) => ({ type: "status", id }),
+};
+
+/** Checks a key. @throws {InvalidKeyError} */
+export function keyOf(key: string): string {
+  try {
+    return checkKey(key);
+  } catch (cause) {
+    throw new InvalidKeyError((cause as Error).message, { cause });
+  }
+}
+
+/** Checks a prefix: a key, or empty. @throws {InvalidKeyError} */
+export function prefixOf(prefix: string): string {
+  return prefix === "" ? prefix : keyOf(prefix);
+}
+
+/**
+ * Programs in plain JavaScript can pass a context, an id or a time in place of the options. It would be ignored, and a write would replace
+ * everything. Calls of earlier releases do not check this, because programs that work could stop.
+ *
+ * @throws {InvalidOptionError}
+ */
+export function checkOptions<T extends object>(options: T): T {
+  const isObject = typeof options === "object" && options !== null;
+  if (isObject && !(options instanceof CausalContext)) {
+    checkRequestOptions(options);
+    return options;
+  }
+  throw new InvalidOptionError("The options must be an object, such as { context }");
+}
+
+/** Checks how long a value is to stay. @throws {InvalidOptionError} */
+export function ttlOf(ttlMs: number | undefined): number | undefined {
+  if (ttlMs === undefined || (Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= TTL_MS_MAX))
+    return ttlMs;
+  throw new InvalidOptionError(
+    `ttlMs must be a whole number from 1 to ${TTL_MS_MAX}, not ${String(ttlMs)}`,
+  );
+}
+
+/** @throws {InvalidOptionError} */
+export function keepTtlOf(keepTtl: boolean = false): boolean {
+  if (typeof keepTtl === "boolean") return keepTtl;
+  throw new InvalidOptionError(`keepTtl must be true or false, not ${String(keepTtl)}`);
+}
+
+/** @throws {InvalidOptionError} */
+export function pageSizeOf(pageSize: number = PAGE_KEYS): number {
+  if (pageSize <= PAGE_KEYS_MAX) return checkCount(pageSize, "pageSize");
+  throw new InvalidOptionError(
+    `pageSize must be at most ${PAGE_KEYS_MAX}, not ${String(pageSize)}`,
+  );
+}
+
+/** @throws {InvalidContextError} */
+export function contextOf(option: ContextOption | undefined): CausalContext | undefined {
+  if (option === undefined || option instanceof CausalContext) return option;
+  return option === "none" ? CausalContext.empty : contextOfToken(tokenOf(option));
+}
+
+/** What is no text may be a context of another copy of `@vclock/clock`, which the program has installed. */
+function tokenOf(option: string): string {
+  const { toToken } = Object(option) as { toToken?: unknown };
+  return typeof toToken === "function" ? (toToken.call(option) as string) : option;
+}
+
+const CONTEXT_HINT = "Every result has a context: pass result.context, not the result itself.";
+
+/** @throws {InvalidContextError} */
+export function contextOfToken(token: string): CausalContext {
+  try {
+    return CausalContext.fromToken(token);
+  } catch (cause) {
+    const { message } = cause as Error;
+    const why = message.replace(/^Invalid context token: /, "");
+    const hint = typeof token === "string" ? undefined : CONTEXT_HINT;
+    throw new InvalidContextError(`Invalid context token: ${why}`, { cause, hint });
+  }
+}

@@ -1,0 +1,262 @@
+/** Reads and writes over a route, with or without a session. Implements `Client`, `client.at(…)` and `Session`. */
+import { CausalContext, type VersionVector } from "@vclock/clock";
+import type { KeyEntry, ServerStatus } from "@vclock/protocol";
+import { Budget } from "../time/deadline.js";
+import { Additions } from "../collections/additions.js";
+import type { Changes, ChangesOptions } from "../streams/change.js";
+import { ChangeStream } from "../streams/changes.js";
+import type { Access, Session } from "../client.js";
+import type {
+  EntriesOptions,
+  GetOptions,
+  KeysOptions,
+  KeyUpdate,
+  ReadManyOptions,
+  ReadOptions,
+  RequestOptions,
+  Storable,
+  UpdateFunction,
+  UpdateManyOptions,
+  UpdateOptions,
+  WriteOptions,
+} from "../options/options.js";
+import type { Counter, StoredMap, StoredSet } from "../collections/collections.js";
+import { type CounterParts, KeyCounter } from "../collections/counter.js";
+import { throwToCaller } from "../connection/throw-to-caller.js";
+import { changeMany } from "./update-many.js";
+import { KeyRequests } from "./requests.js";
+import { checkKeys } from "./many.js";
+import { KeyMap, KeySet } from "../collections/set-and-map.js";
+import { contextOf, keysPlan, pageSizeOf, prefixOf, statusPlan } from "./plans.js";
+import type { Pool } from "../routing/pool.js";
+import type { Entry, ReadResult } from "./read-result.js";
+import { readEach, readMany } from "./read-many.js";
+import { readModifyWrite, readResolved, type KeyAccess } from "./read-modify-write.js";
+import { OneServer, type Route } from "../routing/route.js";
+import { SessionState } from "./session-state.js";
+import { checkCount, type Settings } from "../options/settings.js";
+import type { Turns } from "./turns.js";
+import { checkNoValue } from "../collections/no-value.js";
+import { checkRequestOptions } from "../options/unknown-options.js";
+import { resolverOf, undecodable, valueOf } from "../values/value-of.js";
+import type { ServerEvent, TraceOptions } from "../routing/server-info.js";
+import { traceServer } from "../streams/trace.js";
+import type { DeleteResult, UpdateResult, Written } from "./write-result.js";
+
+const ATTEMPTS_MAX = 5;
+
+/** Shared by everything that one `connect` creates. */
+export interface Shared {
+  readonly settings: Settings;
+  readonly pool: Pool;
+  /** Of `update(key, fn)`. */
+  readonly turns: Turns;
+}
+
+export class RoutedAccess implements Access {
+  readonly shared: Shared;
+  readonly route: Route;
+  readonly state: SessionState | undefined;
+  #counters: CounterParts | undefined;
+
+  constructor(shared: Shared, route: Route, state: SessionState | undefined) {
+    this.shared = shared;
+    this.route = route;
+    this.state = state;
+  }
+
+  // Not async: see KeyRequests.
+  read<T>(key: string, options: ReadOptions<T> = {}): Promise<ReadResult<T>> {
+    try {
+      const access = new KeyRequests<T>(this, key, options);
+      const isResolved = options.resolve === true || options.resolver !== undefined;
+      const resolver = isResolved ? resolverOf(options, this.shared.settings) : undefined;
+      return resolver === undefined ? access.read() : readResolved(access, resolver, ATTEMPTS_MAX);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async get<T>(key: string, options: GetOptions<T> = {}): Promise<T | undefined> {
+    const read = await new KeyRequests<T>(this, key, options).read();
+    return valueOf(read, resolverOf(options, this.shared.settings));
+  }
+
+  async getMany<T>(
+    keys: readonly string[],
+    options: GetOptions<T> = {},
+  ): Promise<readonly (T | undefined)[]> {
+    checkKeys(keys);
+    // All of them have the same deadline.
+    const accesses = keys.map((key) => new KeyRequests<T>(this, key, options));
+    const resolver = resolverOf(options, this.shared.settings);
+    const values: (T | undefined)[] = [];
+    for await (const read of readEach(this, accesses, (access) => access)) {
+      values.push(await valueOf(read, resolver));
+    }
+    return values;
+  }
+
+  readMany<T>(
+    keys: readonly string[],
+    options: ReadManyOptions = {},
+  ): Promise<readonly ReadResult<T>[]> {
+    return readMany(this, keys, options);
+  }
+
+  // Its results are those of updates if nothing is deleted.
+  updateMany<T>(
+    updates: Iterable<KeyUpdate>,
+    options: UpdateManyOptions = {},
+  ): Promise<readonly Written<T>[]> {
+    return changeMany<T>(this, updates, options) as Promise<readonly Written<T>[]>;
+  }
+
+  counter(key: string, ...more: unknown[]): Counter {
+    checkNoValue("counter", key, more);
+    this.#counters ??= { additions: new Additions(), waiting: new Map() };
+    return new KeyCounter(this, key, this.#counters);
+  }
+
+  set(name: string, ...more: unknown[]): StoredSet {
+    checkNoValue("set", name, more);
+    return new KeySet(this, name);
+  }
+
+  map<T>(name: string, ...more: unknown[]): StoredMap<T> {
+    checkNoValue("map", name, more);
+    return new KeyMap<T>(this, name);
+  }
+
+  update<T>(
+    key: string,
+    compute: UpdateFunction<T>,
+    options?: UpdateOptions<T>,
+  ): Promise<UpdateResult<T>>;
+  update<T>(key: string, value: Storable, options?: WriteOptions): Promise<Written<T>>;
+  update<T>(
+    key: string,
+    value: UpdateFunction<T> | Storable,
+    options: UpdateOptions<T> & WriteOptions = {},
+  ): Promise<UpdateResult<T> | Written<T>> {
+    try {
+      const access = new KeyRequests<T>(this, key, options);
+      return typeof value === "function"
+        ? this.#compute(access, value as UpdateFunction<T>, options)
+        : access.update(value, contextOf(options.context), access.ttlMs, access.keepsTtl);
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  async #compute<T>(
+    access: KeyAccess<T>,
+    compute: UpdateFunction<T>,
+    options: UpdateOptions<T>,
+  ): Promise<UpdateResult<T>> {
+    const { key } = access;
+    const { settings, turns } = this.shared;
+    const resolver = resolverOf(options, settings);
+    const attemptsMax = checkCount(options.attemptsMax ?? ATTEMPTS_MAX, "attemptsMax");
+    const checked: UpdateFunction<T> = (current) => {
+      if (current.type === "undecodable" && settings.codec.hasSchema(key))
+        throw undecodable(current);
+      return compute(current);
+    };
+    return turns.take(key, access.budget, () =>
+      readModifyWrite(access, checked, resolver, attemptsMax),
+    );
+  }
+
+  async delete<T>(key: string, options: WriteOptions = {}): Promise<DeleteResult<T>> {
+    return new KeyRequests<T>(this, key, options).delete(contextOf(options.context));
+  }
+
+  async *keys(prefix = "", options: KeysOptions = {}): AsyncGenerator<KeyEntry, void, undefined> {
+    const conflictsOnly = options.conflictsOnly ?? false;
+    const page = {
+      prefix: prefixOf(prefix),
+      limit: pageSizeOf(options.pageSize),
+      conflictsOnly,
+    };
+    let after: string | undefined;
+    do {
+      // The position is a key, which means the same to every server: so the next page may come from another one.
+      const asked = this.route.call(keysPlan({ ...page, after }), this.budget(options));
+      const reply = await asked.catch(throwToCaller);
+      yield* reply.keys;
+      after = reply.after;
+    } while (after !== undefined);
+  }
+
+  async *entries<T>(
+    prefix = "",
+    options: EntriesOptions = {},
+  ): AsyncGenerator<Entry<T>, void, undefined> {
+    const accessOf = ({ key }: KeyEntry) => new KeyRequests<T>(this, key, options);
+    const reads = readEach(this, this.keys(prefix, options), accessOf);
+    // A key may have been deleted since it was listed.
+    for await (const read of reads) if (read.type !== "absent") yield read;
+  }
+
+  changes<T>(prefix = "", options: ChangesOptions = {}): Changes<T> {
+    checkRequestOptions(options);
+    const { route, state } = this;
+    const { timeoutMs, codec } = this.shared.settings;
+    return new ChangeStream<T>({ route, state, timeoutMs, codec }, prefix, options);
+  }
+
+  trace(options: TraceOptions = {}): AsyncIterableIterator<ServerEvent> {
+    return traceServer(this.route, this.shared.settings.timeoutMs, options);
+  }
+
+  async status(options: RequestOptions = {}): Promise<ServerStatus> {
+    const asked = this.route.call(statusPlan, this.budget(options));
+    return (await asked.catch(throwToCaller)).status;
+  }
+
+  at(server: number | string): RoutedAccess {
+    const endpoint = this.shared.pool.find(server);
+    const nameWanted = server === endpoint.name ? endpoint.name : undefined;
+    return this.withRoute(new OneServer(this.shared.pool, endpoint, nameWanted));
+  }
+
+  session(from?: string | VersionVector | CausalContext): Session {
+    return new SessionAccess(this.shared, this.route, SessionState.from(from));
+  }
+
+  protected withRoute(route: Route): RoutedAccess {
+    return new RoutedAccess(this.shared, route, this.state);
+  }
+
+  protected budget(options: RequestOptions): Budget {
+    checkRequestOptions(options);
+    return new Budget(options.timeoutMs ?? this.shared.settings.timeoutMs, options.signal);
+  }
+}
+
+/** Adds to each request what the session has seen. */
+class SessionAccess extends RoutedAccess implements Session {
+  override readonly state: SessionState;
+
+  constructor(shared: Shared, route: Route, state: SessionState) {
+    super(shared, route, state);
+    this.state = state;
+  }
+
+  get clock(): VersionVector {
+    return this.state.clock;
+  }
+
+  toToken(): string {
+    return CausalContext.of(this.state.clock).toToken();
+  }
+
+  override at(server: number | string): SessionAccess {
+    return super.at(server) as SessionAccess;
+  }
+
+  protected override withRoute(route: Route): SessionAccess {
+    return new SessionAccess(this.shared, route, this.state);
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * `updateMany`: changes several keys with one request, so that all of the changes are applied, or none. If the server
+ * cannot do that, each key has a request of its own.
+ */
+import {
+  encodeClientRequest,
+  FRAME_HEADER_BYTES,
+  type KeyChange,
+  requestFrameBytesMax,
+  type WriteReply,
+} from "@vclock/protocol";
+import { keepingTtl, valueKeepingTtl } from "@vclock/protocol/internal";
+import type { Budget } from "../time/deadline.js";
+import { BadRequestError, OutdatedServerError, TooLargeError } from "../errors.js";
+import { KeyRequests, type Requester } from "./requests.js";
+import { checkChanges, checkKeys, writeAll } from "./many.js";
+import {
+  remove,
+  type KeyUpdate,
+  type UpdateManyOptions,
+  type WriteOptions,
+} from "../options/options.js";
+import type { Plan } from "../connection/pending.js";
+import { checkOptions, contextOf, keepTtlOf, ttlOf, writePlan } from "./plans.js";
+import { raw } from "../values/raw-value.js";
+import { deleteResult, written } from "./results.js";
+import type { DeleteResult, Written } from "./write-result.js";
+import { throwToCaller } from "../connection/throw-to-caller.js";
+
+type Result<T> = Written<T> | DeleteResult<T>;
+
+export async function changeMany<T>(
+  requester: Requester,
+  updates: Iterable<KeyUpdate>,
+  options: UpdateManyOptions,
+): Promise<readonly Result<T>[]> {
+  const given = [...updates];
+  checkKeys(given.map(([key]) => key));
+  // All of them have the same deadline.
+  const accesses = new Map(
+    given.map(([key]) => [key, new KeyRequests<T>(requester, key, options)]),
+  );
+  const changes = await Promise.all(given.map((update) => changeOf(requester, update, options)));
+  checkChanges(changes);
+  const [first, ...others] = changes;
+  if (first === undefined) return [];
+  const access = accesses.get(first.key) as KeyRequests<T>;
+  if (others.length > 0) {
+    const plan = writePlan(access.fields(first.context), first.value, first.ttlMs, others);
+    const together = await changeTogether<T>(requester, plan, changes, access.budget, options);
+    if (together !== undefined) return together;
+  }
+  return writeAll<Result<T>>(changes, ({ key, value, context, ttlMs }) => {
+    const one = accesses.get(key) as KeyRequests<T>;
+    if (value === undefined) return one.delete(context);
+    const kept = valueKeepingTtl(value);
+    const { tag, bytes } = kept ?? value;
+    return one.update(raw(tag, bytes), context, ttlMs, kept !== undefined);
+  });
+}
+
+async function changeOf(
+  { shared }: Requester,
+  [key, value, own = {}]: KeyUpdate,
+  options: WriteOptions,
+): Promise<KeyChange> {
+  const {
+    context = options.context,
+    ttlMs = options.ttlMs,
+    keepTtl = options.keepTtl,
+  } = checkOptions(own);
+  const change = { key, context: contextOf(context), ttlMs: ttlOf(ttlMs) };
+  if (value === remove) return { ...change, value: undefined, ttlMs: undefined };
+  const encoded = await shared.settings.codec.encode(key, value);
+  return { ...change, value: keepTtlOf(keepTtl) ? keepingTtl(encoded) : encoded };
+}
+
+/** @returns `undefined` if this is not possible, and nothing was changed */
+async function changeTogether<T>(
+  { route, state, shared }: Requester,
+  plan: Plan<WriteReply>,
+  changes: readonly KeyChange[],
+  budget: Budget,
+  { atomic = false }: UpdateManyOptions,
+): Promise<readonly Result<T>[] | undefined> {
+  const { codec } = shared.settings;
+  const bytesMax = requestFrameBytesMax(codec.valueBytesMax);
+  const bytes = bytesOf(plan);
+  if (bytes > bytesMax) {
+    if (!atomic) return undefined;
+    throw new TooLargeError(`${bytes} bytes in one atomic call; at most ${bytesMax}`);
+  }
+  let reply: WriteReply;
+  try {
+    reply = await route.call(plan, budget);
+  } catch (error) {
+    // Such as a site that has the keys in different parts.
+    const isImpossible = error instanceof OutdatedServerError || error instanceof BadRequestError;
+    if (isImpossible && !atomic) return undefined;
+    throwToCaller(error);
+  }
+  state?.saw(reply.clock);
+  return Promise.all(
+    changes.map(async ({ key, value }, index) => {
+      const own = index === 0 ? reply : { ...reply, ...reply.others?.[index - 1] };
+      const versions = own.versions && (await codec.decode<T>(key, own.versions));
+      return value === undefined ? deleteResult(key, own, versions) : written(key, own, versions);
+    }),
+  );
+}
+
+function bytesOf(plan: Plan): number {
+  const anyServer = { isFull: true } as Parameters<Plan["request"]>[2];
+  return encodeClientRequest(plan.request(1, 1, anyServer)).length - FRAME_HEADER_BYTES;
+}

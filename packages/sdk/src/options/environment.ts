@@ -1,0 +1,68 @@
+/** Where the cluster is, according to the variables that `vc` reads too. */
+import { readFile } from "node:fs/promises";
+import type { ClientOptions } from "../client.js";
+import { InvalidOptionError } from "../errors.js";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** The servers of `vc serve`, for which `vc` needs no settings either. */
+const DEFAULT_SERVERS = "localhost:9990,localhost:9980,localhost:9999";
+
+const TLS_VARIABLES = ["VC_TLS_CA", "VC_TLS_CERT", "VC_TLS_KEY"];
+
+/** Runtimes for browsers have no `process`. */
+export function processEnvironment(): Environment {
+  return (globalThis as { process?: { env?: Environment } }).process?.env ?? {};
+}
+
+/**
+ * The options that the variables stand for.
+ *
+ * @throws {InvalidOptionError} if a file cannot be read; the error does not quote its content
+ */
+export async function optionsOf(env: Environment): Promise<ClientOptions<never>> {
+  const valueOf = (name: string): string | undefined => env[name]?.trim() || undefined;
+  const read = async (name: string): Promise<string | undefined> => {
+    const path = valueOf(name);
+    return path && readText(path.replaceAll("{name}", "client"), name);
+  };
+  // With `{name}`, one setting serves servers and clients. A client with a token needs no certificate.
+  const readOwn = (name: string): Promise<string | undefined> =>
+    valueOf(name)?.includes("{name}") === true ? read(name).catch(() => undefined) : read(name);
+  // The file may have the token of another user.
+  if (env["VC_TOKEN"]?.trim() === "" && valueOf("VC_TOKEN_FILE") !== undefined) {
+    throw new InvalidOptionError("VC_TOKEN is set, but empty", {
+      hint: "Give it a value, or unset it to use VC_TOKEN_FILE.",
+    });
+  }
+  return {
+    servers: valueOf("VC_SERVERS") ?? DEFAULT_SERVERS,
+    cluster: valueOf("VC_CLUSTER"),
+    token: valueOf("VC_TOKEN") ?? (await read("VC_TOKEN_FILE"))?.trim(),
+    tls: TLS_VARIABLES.every((name) => valueOf(name) === undefined)
+      ? undefined
+      : {
+          ca: valueOf("VC_TLS_CA") === "system" ? undefined : await read("VC_TLS_CA"),
+          cert: await readOwn("VC_TLS_CERT"),
+          key: await readOwn("VC_TLS_KEY"),
+        },
+  };
+}
+
+async function readText(path: string, name: string): Promise<string> {
+  try {
+    const bytes = await readFile(path);
+    // PowerShell writes UTF-16. The decoder removes the mark at the beginning.
+    const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
+    return new TextDecoder(isUtf16 ? "utf-16le" : "utf-8").decode(bytes);
+  } catch (cause) {
+    // A token in the wrong variable. The cause quotes it too.
+    if (/vc_[\w-]{21}/.test(path)) {
+      throw new InvalidOptionError(`${name} must name a file, but its value looks like a token`, {
+        hint: "The token itself belongs in VC_TOKEN.",
+      });
+    }
+    const { code } = cause as NodeJS.ErrnoException;
+    throw new InvalidOptionError(`${name}: ${path} cannot be read (${code})`, { cause });
+  }
+}

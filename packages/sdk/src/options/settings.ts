@@ -1,0 +1,117 @@
+/** The options of a client, checked and completed with defaults. */
+import type { SecureContext } from "node:tls";
+import { TOKEN_BYTES_MAX, utf8Length, VALUE_BYTES_MAX, type Consistency } from "@vclock/protocol";
+import { parseAddress, type Address } from "../connection/address.js";
+import { checkTimeoutMs } from "../time/deadline.js";
+import type { ClientOptions } from "../client.js";
+import type { Resolver } from "./options.js";
+import { Codec } from "../values/codec.js";
+import { InvalidOptionError } from "../errors.js";
+import type { SchemaOf } from "../values/schema.js";
+import { secureContextOf } from "../connection/tls.js";
+
+export interface Settings {
+  readonly addresses: readonly Address[];
+  /** One for each address. */
+  readonly serverNames: readonly string[];
+  readonly cluster: string;
+  readonly agent: string;
+  /** Returns the user's token. It is a function because `util.inspect` and loggers would show a string. */
+  readonly token: () => string | undefined;
+  /** `undefined`: connections without TLS. */
+  readonly tls: SecureContext | undefined;
+  readonly consistency: Consistency;
+  readonly timeoutMs: number;
+  readonly connectTimeoutMs: number;
+  readonly waitMs: number;
+  readonly inFlightMax: number;
+  readonly codec: Codec;
+  /** Its type is the caller's claim: see {@link ConnectOptions.resolver}. */
+  readonly resolver: Resolver<unknown> | undefined;
+}
+
+/** @throws {InvalidOptionError} */
+export function settingsOf<T>(options: ClientOptions<T>): Settings {
+  const { serverNames = [], waitMs = 0 } = options;
+  const addresses = addressesOf(options.servers);
+  return {
+    addresses,
+    serverNames: addresses.map(({ name }, index) =>
+      checkName(serverNames[index] ?? name ?? `s${index + 1}`, "serverNames"),
+    ),
+    cluster: checkName(options.cluster ?? "vclock", "cluster"),
+    agent: options.agent ?? "@vclock/sdk",
+    token: tokenSource(options),
+    tls: secureContextOf(options.tls),
+    consistency: checkConsistency(options.consistency ?? "quorum"),
+    timeoutMs: checkTimeoutMs(options.timeoutMs ?? 5000, "timeoutMs"),
+    connectTimeoutMs: checkTimeoutMs(options.connectTimeoutMs ?? 1500, "connectTimeoutMs"),
+    waitMs: waitMs === 0 ? 0 : checkTimeoutMs(waitMs, "waitMs"),
+    inFlightMax: checkCount(options.inFlightMax ?? 1024, "inFlightMax"),
+    codec: new Codec({
+      valueBytesMax: checkCount(options.valueBytesMax ?? VALUE_BYTES_MAX, "valueBytesMax"),
+      omitUndefined: options.omitUndefined === true,
+      schema: checkSchema(options.schema),
+    }),
+    resolver: options.resolver as Resolver<unknown> | undefined,
+  };
+}
+
+function addressesOf(servers: ClientOptions["servers"]): readonly Address[] {
+  const list =
+    typeof servers === "string"
+      ? servers.split(",").flatMap((server) => server.trim() || [])
+      : servers;
+  if (!Array.isArray(list) || list.length === 0) {
+    throw new InvalidOptionError("No servers given", {
+      hint: 'connect({ servers: ["localhost:9990"] })',
+    });
+  }
+  return list.map((server: string) => parseAddress(server));
+}
+
+/** @throws {InvalidOptionError} */
+export function checkConsistency(value: Consistency): Consistency {
+  if (value === "one" || value === "quorum" || value === "all") return value;
+  throw new InvalidOptionError(
+    `consistency must be "one", "quorum" or "all", not ${JSON.stringify(value)}`,
+  );
+}
+
+/** Checks a whole number of at least 1. @throws {InvalidOptionError} */
+export function checkCount(value: number, name: string): number {
+  if (Number.isSafeInteger(value) && value >= 1) return value;
+  throw new InvalidOptionError(
+    `${name} must be a whole number of at least 1, not ${String(value)}`,
+  );
+}
+
+function checkSchema(schema: SchemaOf | undefined): SchemaOf | undefined {
+  if (schema === undefined || typeof schema === "function") return schema;
+  throw new InvalidOptionError("schema must be a function", {
+    hint: "connect({ schema: (key) => mySchema })",
+  });
+}
+
+function tokenSource<T>({ token, readToken }: ClientOptions<T>): Settings["token"] {
+  if (readToken !== undefined) return () => checkToken(readToken());
+  const checked = checkToken(token);
+  return () => checked;
+}
+
+/** Its errors do not quote the token. */
+function checkToken(token: string | undefined): string | undefined {
+  if (token === undefined) return undefined;
+  if (typeof token === "string" && /^[!-~]+$/.test(token) && token.length <= TOKEN_BYTES_MAX) {
+    return token;
+  }
+  throw new InvalidOptionError("token is not a valid token", {
+    hint: `A token has 1 to ${TOKEN_BYTES_MAX} ASCII characters, without spaces and line breaks.`,
+  });
+}
+
+function checkName(value: string, name: string): string {
+  const bytes = typeof value === "string" ? utf8Length(value) : -1;
+  if (bytes >= 1 && bytes <= 255) return value;
+  throw new InvalidOptionError(`${name}: ${JSON.stringify(value)} is not a name of 1 to 255 bytes`);
+}

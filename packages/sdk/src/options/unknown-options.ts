@@ -1,0 +1,90 @@
+/**
+ * Warns about options with unknown names. They are ignored, so a misspelt one changes what a call does. They are no error, because programs
+ * that work could stop.
+ */
+import process from "node:process";
+import type { ChangesOptions } from "../streams/change.js";
+import type { ClientOptions } from "../client.js";
+import type { AddOptions } from "../collections/collections.js";
+import type { EntriesOptions, ReadOptions, UpdateManyOptions, UpdateOptions } from "./options.js";
+
+type Names<T> = Readonly<Record<keyof T, true>>;
+type AllRequestOptions = ReadOptions &
+  UpdateOptions &
+  UpdateManyOptions &
+  EntriesOptions &
+  AddOptions &
+  ChangesOptions;
+
+const OF_CONNECT: Names<ClientOptions> = {
+  servers: true,
+  cluster: true,
+  token: true,
+  readToken: true,
+  tls: true,
+  serverNames: true,
+  consistency: true,
+  timeoutMs: true,
+  connectTimeoutMs: true,
+  waitMs: true,
+  inFlightMax: true,
+  valueBytesMax: true,
+  resolver: true,
+  omitUndefined: true,
+  schema: true,
+  agent: true,
+  signal: true,
+};
+
+const OF_REQUESTS: Names<AllRequestOptions> = {
+  context: true,
+  consistency: true,
+  timeoutMs: true,
+  signal: true,
+  ttlMs: true,
+  keepTtl: true,
+  resolver: true,
+  resolve: true,
+  unmerged: true,
+  returnVersions: true,
+  attemptsMax: true,
+  atomic: true,
+  id: true,
+  conflictsOnly: true,
+  pageSize: true,
+  since: true,
+  once: true,
+  giveUpMs: true,
+};
+
+/** A program that makes up names must not fill the log. */
+const WARNINGS_MAX = 100;
+const warned = new Set<string>();
+
+export function checkConnectOptions(options: object): void {
+  check(options, OF_CONNECT, "connect");
+}
+
+/** One list for all requests: they pass their options on to each other. */
+export function checkRequestOptions(options: object): void {
+  check(options, OF_REQUESTS, "requests");
+}
+
+function check(options: object, known: Readonly<Record<string, true>>, of: string): void {
+  if (typeof options !== "object") {
+    return warn(`Ignored a ${typeof options} in place of the options`, known, of);
+  }
+  let unknown = "";
+  for (const name in options) {
+    if (Object.hasOwn(known, name) || options[name as never] === undefined) continue;
+    unknown += `${unknown && ", "}${JSON.stringify(name)}`;
+  }
+  if (unknown !== "") warn(`Ignored unknown option ${unknown}`, known, of);
+}
+
+function warn(fault: string, known: Readonly<Record<string, true>>, of: string): void {
+  const text = `${fault}. The options of ${of} are: ${Object.keys(known).join(", ")}.`;
+  if (warned.has(text) || warned.size >= WARNINGS_MAX) return;
+  warned.add(text);
+  process.emitWarning(text, { type: "VclockWarning", code: "VC_UNKNOWN_OPTION" });
+}

@@ -1,0 +1,134 @@
+/** One configured server. Opens its connection when it is needed, and again after it broke or stalled. */
+import type { NodeId } from "@vclock/clock";
+import type { Address } from "../connection/address.js";
+import type { Budget } from "../time/deadline.js";
+import { Connection } from "../connection/connection.js";
+import { dial } from "../connection/dial.js";
+import { ClosedError, VclockError } from "../errors.js";
+import { maySucceedElsewhere } from "./server-error.js";
+import type { ServerInfo } from "./server-info.js";
+import type { Settings } from "../options/settings.js";
+import type { Opened } from "../connection/versions.js";
+
+/** How long a lost server is expected to return. */
+const RESTART_MS = 30_000;
+
+export interface EndpointEvents {
+  connected(endpoint: Endpoint): void;
+  unreachable(endpoint: Endpoint, error: VclockError): void;
+  /** @param error `undefined` if this side closed it */
+  disconnected(endpoint: Endpoint, error: VclockError | undefined): void;
+}
+
+export class Endpoint {
+  readonly index: number;
+  readonly address: Address;
+  /** When it last failed a request in a way that another server may not. */
+  failedAtMs: number = Number.NEGATIVE_INFINITY;
+  readonly #settings: Settings;
+  readonly #events: EndpointEvents;
+  readonly #abort = new AbortController();
+  #name: string;
+  #node: NodeId | undefined;
+  #connection: Connection | undefined;
+  #last: Opened | undefined;
+  /** All open connections: the current one, and earlier ones that still wait for replies. */
+  readonly #open = new Set<Connection>();
+  #lostAtMs = Number.NEGATIVE_INFINITY;
+  /** The current attempt, shared by all calls that wait for it. */
+  #dialling: Promise<Connection> | undefined;
+
+  constructor(index: number, address: Address, settings: Settings, events: EndpointEvents) {
+    this.index = index;
+    this.address = address;
+    this.#settings = settings;
+    this.#events = events;
+    this.#name = settings.serverNames[index] ?? address.text;
+  }
+
+  get info(): ServerInfo {
+    return { index: this.index, address: this.address.text, name: this.#name, node: this.#node };
+  }
+
+  get name(): string {
+    return this.#name;
+  }
+
+  /** Whether the name came from the server itself. */
+  get isNameKnown(): boolean {
+    return this.#node !== undefined;
+  }
+
+  /** The connection, if one is ready. */
+  get ready(): Connection | undefined {
+    return this.#connection?.usable === true ? this.#connection : undefined;
+  }
+
+  get isStalled(): boolean {
+    return this.#connection?.isStalled === true;
+  }
+
+  /** Whether the server was available recently and may be restarting. */
+  get mayReturn(): boolean {
+    return performance.now() - this.#lostAtMs < RESTART_MS;
+  }
+
+  /**
+   * Returns the connection, and opens it if necessary.
+   *
+   * @throws {VclockError} if this server cannot be used, or the budget ends
+   */
+  async connect(budget: Budget): Promise<Connection> {
+    const ready = this.ready;
+    if (ready?.isStalled === false) return ready;
+    this.#dialling ??= this.#dial().finally(() => {
+      this.#dialling = undefined;
+    });
+    // All calls may end before the attempt does. Its failure must not become an unhandled rejection.
+    this.#dialling.catch(() => {});
+    try {
+      return await budget.wait(this.#dialling);
+    } catch (error) {
+      // A new connection fails as well, so the server itself is unavailable. The old connection may recover.
+      if (ready?.usable === true && maySucceedElsewhere(error)) return ready;
+      throw error;
+    }
+  }
+
+  /** Closes the connection for good. */
+  async close(): Promise<void> {
+    this.#abort.abort();
+    await this.#dialling?.catch(() => {});
+    await Promise.all([...this.#open].map((connection) => connection.close()));
+  }
+
+  async #dial(): Promise<Connection> {
+    if (this.#abort.signal.aborted) throw new ClosedError("The client was closed");
+    try {
+      const dialled = await dial(this.address, this.#settings, this.#abort.signal, this.#last);
+      this.#last = dialled;
+      this.#name = dialled.hello.name;
+      this.#node = dialled.hello.node;
+      const connection = new Connection(dialled, this.#settings.inFlightMax, (error) =>
+        this.#lost(connection, error),
+      );
+      this.#connection?.replace();
+      this.#connection = connection;
+      this.#open.add(connection);
+      void connection.ended.then(() => this.#open.delete(connection));
+      this.#events.connected(this);
+      return connection;
+    } catch (error) {
+      if (this.#abort.signal.aborted)
+        throw new ClosedError("The client was closed", { cause: error });
+      if (error instanceof VclockError) this.#events.unreachable(this, error);
+      throw error;
+    }
+  }
+
+  #lost(connection: Connection, error: VclockError): void {
+    if (this.#connection === connection) this.#connection = undefined;
+    this.#lostAtMs = performance.now();
+    this.#events.disconnected(this, error instanceof ClosedError ? undefined : error);
+  }
+}

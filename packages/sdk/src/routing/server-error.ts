@@ -1,0 +1,156 @@
+/** Converts servers' errors, and decides whether another server may do better. */
+import { TLS_REQUIRED, type ErrorCode, type ErrorReply, type Refusal } from "@vclock/protocol";
+import * as errors from "../errors.js";
+import type { ErrorDetails, VclockError } from "../errors.js";
+import { isOfTls, tlsRequired } from "../connection/tls.js";
+
+interface Meaning {
+  readonly Error: new (message: string, details: ErrorDetails) => VclockError;
+  readonly hint: string | undefined;
+}
+
+const meanings = {
+  unavailable: {
+    Error: errors.UnavailableError,
+    hint: 'Try again when more servers are up, or use consistency "one".',
+  },
+  behind: { Error: errors.BehindError, hint: "Try again in a moment, or ask another server." },
+  lost: { Error: errors.LostError, hint: "Read again for a new context." },
+  "catching-up": {
+    Error: errors.CatchingUpError,
+    hint: "Try again in a moment, or ask another server.",
+  },
+  overloaded: {
+    Error: errors.OverloadedError,
+    hint: "Try again later, with fewer concurrent requests.",
+  },
+  "store-full": {
+    Error: errors.StoreFullError,
+    hint: "Free some space on the server's disk. Reads still work.",
+  },
+  "store-failed": {
+    Error: errors.StoreFailedError,
+    hint: "Check the server's disk and log.",
+  },
+  "too-many-siblings": {
+    Error: errors.TooManySiblingsError,
+    hint: "Update the key with the context of a read: this replaces the values that it showed.",
+  },
+  "too-large": { Error: errors.TooLargeError, hint: undefined },
+  "bad-request": { Error: errors.BadRequestError, hint: undefined },
+  stopped: { Error: errors.StoppedError, hint: "Ask another server." },
+} satisfies Record<ErrorCode, Meaning>;
+
+/** Errors of workers of a site, which no level of consistency avoids: only one worker has the key, or NATS does not answer. */
+const OF_SITE = /^part \d+ is unavailable|^the log did not confirm| the update back from the log /;
+const SITE_HINT = "Try again when all workers of the site are up, and NATS.";
+
+const denial: Meaning = {
+  Error: errors.NotAllowedError,
+  hint: "Check the user's permissions in the servers' access file.",
+};
+
+/** Converts an error reply. @param writes whether the request was a write @param key that of the request */
+export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): VclockError {
+  const { Error, hint }: Meaning = reply.reason === "not-allowed" ? denial : meanings[reply.code];
+  const { server, answered, unreachable, dot } = reply;
+  const applied = writes ? reply.applied : "no";
+  const spread =
+    "The update may have been applied, and may still spread. Read the key before you write again.";
+  const usual = OF_SITE.test(reply.message) ? SITE_HINT : hint;
+  const advice = applied === "unknown" ? spread : usual;
+  const message =
+    key === undefined
+      ? reply.message
+      : reply.message.replace(/^the key(?= has )/, () => JSON.stringify(key));
+  return new Error(message, { applied, server, answered, unreachable, dot, hint: advice });
+}
+
+/** Converts a refusal. */
+export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
+  const message = `${server} rejected the connection: ${refusal.message}`;
+  switch (refusal.code) {
+    case "cluster":
+      return new errors.WrongClusterError(message, {
+        server,
+        hint: "Check `cluster` and the server's address.",
+      });
+    case "version":
+      return new errors.VersionMismatchError(message, {
+        server,
+        hint: "Install the same release of client and servers.",
+      });
+    case "stopping":
+      return new errors.StoppedError(message, { server });
+    case "busy":
+      return new errors.OverloadedError(message, { server });
+    case "role":
+      if (refusal.message.startsWith(TLS_REQUIRED.message)) return tlsRequired(server);
+      return new errors.NotAllowedError(message, {
+        server,
+        hint: "Pass the `token` of a user in the servers' access file.",
+      });
+    case "unknown-member":
+    case "self":
+      return new errors.RefusedError(message, { server });
+  }
+}
+
+/** Errors of one server or its connection. Any other error is one of the request, and would occur at every server. */
+const TROUBLE_OF_SERVER = [
+  errors.UnavailableError,
+  errors.BehindError,
+  errors.CatchingUpError,
+  errors.OverloadedError,
+  errors.StoreFullError,
+  errors.StoreFailedError,
+  errors.StoppedError,
+  errors.ConnectionLostError,
+  errors.TimeoutError,
+  errors.ProtocolViolationError,
+  errors.NoServerError,
+  errors.ConnectFailedError,
+  errors.WrongClusterError,
+  errors.VersionMismatchError,
+  errors.WrongServerError,
+  errors.RefusedError,
+];
+
+const RESTART = [
+  errors.StoppedError,
+  errors.CatchingUpError,
+  errors.ConnectionLostError,
+  errors.ConnectFailedError,
+  errors.NoServerError,
+];
+
+/** Whether another server may do better. */
+export function isTroubleOfServer(error: unknown): error is VclockError {
+  return TROUBLE_OF_SERVER.some((trouble) => error instanceof trouble);
+}
+
+/** Whether nothing was applied because servers are restarting or cannot be reached, which may soon pass. */
+export function isOfRestart(error: unknown): boolean {
+  return RESTART.some((kind) => error instanceof kind) && maySucceedElsewhere(error);
+}
+
+/**
+ * Whether no server could be used, but one may soon be ready. A wrong address looks the same; a wrong certificate does not.
+ */
+export function mayBeStarting(error: unknown): boolean {
+  if (error instanceof errors.TimeoutError) return true;
+  if (!(error instanceof errors.NoServerError)) return false;
+  return error.attempts.some((attempt) => isOfRestart(attempt.error) && !isOfTls(attempt.error));
+}
+
+/** Whether another server may accept the client. One that rejects it may have an older access file. */
+export function mayConnectElsewhere(error: unknown): error is VclockError {
+  return error instanceof errors.NotAllowedError || maySucceedElsewhere(error);
+}
+
+/** Whether another server can try the request without a risk of applying it twice. */
+export function maySucceedElsewhere(error: unknown): error is VclockError {
+  return (
+    isTroubleOfServer(error) && error.applied === "no" && !(error instanceof errors.TimeoutError)
+  );
+}

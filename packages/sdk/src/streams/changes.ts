@@ -1,0 +1,169 @@
+/** Follows changes: sends request after request to whichever server answers, and yields what is new. */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import type { ChangedKey, ChangesReply } from "@vclock/protocol";
+import { budgetFor } from "../time/deadline.js";
+import type { Change, Changes, ChangesOptions } from "./change.js";
+import type { Codec } from "../values/codec.js";
+import { InvalidOptionError } from "../errors.js";
+import { isAborted, pause } from "../time/on-abort.js";
+import { changesPlan, contextOfToken, pageSizeOf, prefixOf } from "../keys/plans.js";
+import type { Route } from "../routing/route.js";
+import type { Version } from "../keys/read-result.js";
+import { isTroubleOfServer } from "../routing/server-error.js";
+import type { SessionState } from "../keys/session-state.js";
+import { deadlineIn, steadyNow } from "../time/steady-time.js";
+
+/** How long a server may wait for a change before it replies. */
+const WAIT_MS = 20_000;
+const PAUSE_MS = 100;
+const PAUSE_MAX_MS = 2_000;
+const GIVE_UP_MS = 60_000;
+
+/** The parts that a stream of changes needs. */
+export interface ChangesDeps {
+  readonly route: Route;
+  readonly state: SessionState | undefined;
+  /** For each request, not counting the wait for a change. */
+  readonly timeoutMs: number;
+  readonly codec: Codec;
+}
+
+export class ChangeStream<T> implements Changes<T> {
+  readonly #deps: ChangesDeps;
+  readonly #prefix: string;
+  readonly #options: ChangesOptions;
+  readonly #limit: number;
+  readonly #items: AsyncGenerator<Change<T>, void, undefined>;
+  /** All changes up to here were told. Changes beyond it were read at `#session`. */
+  #since: VersionVector | undefined;
+  #session: VersionVector | undefined;
+  /** The clock of the first full listing: a stream that began with nothing misses no delete up to it. */
+  #begun: VersionVector = VersionVector.empty;
+  #token: string | undefined;
+  #isAnswered = false;
+
+  /** @throws {InvalidOptionError}, {InvalidKeyError}, {InvalidContextError} */
+  constructor(deps: ChangesDeps, prefix: string, options: ChangesOptions) {
+    this.#deps = deps;
+    this.#prefix = prefixOf(prefix);
+    this.#options = options;
+    this.#limit = pageSizeOf(options.pageSize);
+    const { giveUpMs = GIVE_UP_MS } = options;
+    if (!(giveUpMs >= 0))
+      throw new InvalidOptionError(`giveUpMs must be a number of at least 0, not ${giveUpMs}`);
+    this.#since = sinceOf(options.since);
+    this.#session = deps.state?.clock;
+    if (this.#since !== undefined) this.#token = tokenOf(this.#since);
+    this.#items = this.#follow();
+  }
+
+  get token(): string | undefined {
+    return this.#token;
+  }
+
+  next(): Promise<IteratorResult<Change<T>, void>> {
+    return this.#items.next();
+  }
+
+  return(): Promise<IteratorResult<Change<T>, void>> {
+    return this.#items.return();
+  }
+
+  [Symbol.asyncIterator](): this {
+    return this;
+  }
+
+  async *#follow(): AsyncGenerator<Change<T>, void, undefined> {
+    const { signal, once = false } = this.#options;
+    let waitMs = 0;
+    while (!isAborted(signal)) {
+      const reply = await this.#ask(waitMs);
+      if (reply === undefined) return;
+      const isAll = reply.next.dominates(reply.clock);
+      yield* this.#take(reply, isAll);
+      if (isAll && once) return;
+      waitMs = once ? 0 : WAIT_MS;
+    }
+  }
+
+  /** Requests changes, and retries for `giveUpMs` if servers are unavailable. Returns `undefined` once the signal fires. */
+  async #ask(waitMs: number): Promise<ChangesReply | undefined> {
+    const { signal, giveUpMs = GIVE_UP_MS } = this.#options;
+    const { route, timeoutMs } = this.#deps;
+    let giveUpAtMs: number | undefined;
+    let wait = waitMs;
+    for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
+      try {
+        const plan = changesPlan(
+          {
+            prefix: this.#prefix,
+            since: this.#since,
+            session: this.#session,
+            limit: this.#limit,
+            unmerged: this.#options.unmerged ?? false,
+          },
+          wait,
+        );
+        const reply = await route.call(plan, budgetFor(timeoutMs, wait, signal));
+        this.#isAnswered = true;
+        return reply;
+      } catch (error) {
+        if (isAborted(signal)) return undefined;
+        // Only a deadline keeps the clock running during long pauses.
+        giveUpAtMs ??= Number.isFinite(giveUpMs) ? deadlineIn(giveUpMs) : giveUpMs;
+        const isOver = steadyNow() >= giveUpAtMs;
+        if (!this.#isAnswered || isOver || !isTroubleOfServer(error)) throw error;
+        await pause(pauseMs, signal);
+        if (isAborted(signal)) return undefined;
+        // Without a wait, the next request shows soon whether the server answers.
+        wait = 0;
+      }
+    }
+  }
+
+  async *#take(reply: ChangesReply, isAll: boolean): AsyncGenerator<Change<T>, void, undefined> {
+    const { changes, next, clock, floor, server } = reply;
+    const since = this.#since ?? next;
+    if (since.size === 0) this.#begun = clock;
+    const mayMiss = !since.merge(this.#begun).dominates(floor);
+    this.#since = next;
+    this.#session = clock;
+    this.#deps.state?.saw(clock);
+    // A token covers only complete answers. One for part of an answer would depend on the disk of the server that sent it.
+    const before = this.#token ?? tokenOf(next);
+    if (mayMiss) yield { type: "gap", token: before, server };
+    const after = isAll ? tokenOf(next) : before;
+    for (const [i, change] of changes.entries()) {
+      const token = i === changes.length - 1 ? after : before;
+      if (token === after) this.#token = after;
+      // The workers of a site have clocks of their own. So the answer may show a key newer than the clock that all of them have.
+      const context = CausalContext.of(
+        clock,
+        change.versions.map(({ dot }) => dot),
+      );
+      this.#deps.state?.saw(context.ceiling());
+      const versions = await this.#deps.codec.decode<T>(change.key, change.versions);
+      yield { ...keyChange(change, versions, context), token, server };
+    }
+    this.#token = after;
+  }
+}
+
+function keyChange<T>(
+  { key }: ChangedKey,
+  versions: readonly Version<T>[],
+  context: CausalContext,
+) {
+  return { type: "changed" as const, key, versions, conflict: versions.length > 1, context };
+}
+
+function tokenOf(clock: VersionVector): string {
+  return CausalContext.of(clock).toToken();
+}
+
+function sinceOf(since: ChangesOptions["since"]): VersionVector | undefined {
+  if (since === undefined || since instanceof VersionVector) return since;
+  if (since === "beginning") return VersionVector.empty;
+  // A context may have single dots beyond its cut. Those changes are told again.
+  return (since instanceof CausalContext ? since : contextOfToken(since)).cut;
+}

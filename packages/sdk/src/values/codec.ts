@@ -1,0 +1,80 @@
+/** Converts values with the client's options: how they are stored, and what they must be like. */
+import type { Value, Version as WireVersion } from "@vclock/protocol";
+import { InvalidValueError } from "../errors.js";
+import { omitUndefined } from "./omit-undefined.js";
+import { RawValue } from "./raw-value.js";
+import type { Version } from "../keys/read-result.js";
+import { validate, type Invalid, type SchemaOf } from "./schema.js";
+import { decodeVersion, encodeValue } from "./value-codec.js";
+
+export interface CodecOptions {
+  readonly valueBytesMax: number;
+  readonly omitUndefined: boolean;
+  readonly schema: SchemaOf | undefined;
+}
+
+export class Codec {
+  readonly #options: CodecOptions;
+
+  constructor(options: CodecOptions) {
+    this.#options = options;
+  }
+
+  get valueBytesMax(): number {
+    return this.#options.valueBytesMax;
+  }
+
+  hasSchema(key: string): boolean {
+    return this.#options.schema?.(key) !== undefined;
+  }
+
+  /**
+   * Stores the value as given, not as the schema returns it, because a schema may drop properties that another program needs.
+   * Returns a promise only with a schema, so that without one, requests leave in the order of their calls.
+   *
+   * @throws {InvalidValueError | TooLargeError}
+   */
+  encode(key: string, given: unknown): Value | Promise<Value> {
+    const { valueBytesMax, schema } = this.#options;
+    const value = this.#options.omitUndefined ? omitUndefined(given) : given;
+    const encoded = encodeValue(value, valueBytesMax);
+    if (schema === undefined || given instanceof RawValue) return encoded;
+    return validate(schema, key, value).then((validated) => {
+      if (validated.type === "valid") return encoded;
+      throw new InvalidValueError(`${JSON.stringify(key)}: ${faultOf(validated)}`, validated.path);
+    });
+  }
+
+  /**
+   * Never throws for a value that does not fit the schema: it is returned like one that cannot be decoded. Returns a promise
+   * only with a schema.
+   */
+  decode<T>(
+    key: string,
+    versions: readonly WireVersion[],
+  ): readonly Version<T>[] | Promise<readonly Version<T>[]> {
+    const decoded = versions.map((version) => timed(decodeVersion<T>(version), version.ttlMs));
+    const { schema } = this.#options;
+    if (schema === undefined) return decoded;
+    return Promise.all(
+      decoded.map(async (version, index): Promise<Version<T>> => {
+        if (version.type !== "value") return version;
+        const { dot, ttlMs } = version;
+        const validated = await validate(schema, key, version.value);
+        if (validated.type === "valid")
+          return timed({ type: "value", value: validated.value as T, dot }, ttlMs);
+        const reason = faultOf(validated);
+        const raw = (versions[index] as WireVersion).value;
+        return timed({ type: "undecodable", dot, raw, reason }, ttlMs);
+      }),
+    );
+  }
+}
+
+function timed<T>(version: Version<T>, ttlMs: number | undefined): Version<T> {
+  return ttlMs === undefined ? version : { ...version, ttlMs };
+}
+
+function faultOf({ message, path }: Invalid): string {
+  return `The value does not fit the schema: ${message}${path === "" ? "" : ` (at ${path})`}`;
+}

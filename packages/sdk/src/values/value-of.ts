@@ -1,0 +1,55 @@
+import { isDeepStrictEqual } from "node:util";
+import { ConflictError, UnresolvableError } from "../errors.js";
+import { mergeSiblings } from "./merge-siblings.js";
+import type { GetOptions, Resolver } from "../options/options.js";
+import type { ConflictRead, ReadResult, UndecodableRead } from "../keys/read-result.js";
+import type { Settings } from "../options/settings.js";
+
+/**
+ * The one value of a key, or `undefined` if the key is absent.
+ *
+ * @throws {ConflictError} for siblings that differ, without a resolver
+ * @throws {UnresolvableError} for a version that cannot be decoded
+ * @throws {InvalidValueError} if the resolver returns no value
+ */
+export async function valueOf<T>(
+  read: ReadResult<T>,
+  resolver: Resolver<T> | undefined,
+): Promise<T | undefined> {
+  switch (read.type) {
+    case "absent":
+      return undefined;
+    case "value":
+      return read.value;
+    case "conflict":
+      if (resolver === undefined) return commonValue(read);
+      return mergeSiblings(resolver, read.siblings, read.key, { isRead: true });
+    case "undecodable":
+      throw undecodable(read);
+  }
+}
+
+function commonValue<T>(read: ConflictRead<T>): T {
+  const [first, ...others] = read.siblings.map(({ value }) => value);
+  if (others.every((value) => isDeepStrictEqual(value, first))) return first as T;
+  throw new ConflictError(read);
+}
+
+/** The resolver of a call: its own, or else that of the client, of which the caller knows that it fits what the key holds. */
+export function resolverOf<T>(
+  { resolver }: Pick<GetOptions<T>, "resolver">,
+  settings: Settings,
+): Resolver<T> | undefined {
+  if (resolver === false) return undefined;
+  return resolver ?? (settings.resolver as Resolver<T> | undefined);
+}
+
+export function undecodable<T>(read: UndecodableRead<T>): UnresolvableError {
+  return new UnresolvableError(
+    `A value of ${JSON.stringify(read.key)} cannot be decoded: ${read.undecodable[0]?.reason}`,
+    {
+      server: read.server,
+      hint: "`read` returns its bytes. To replace it, pass the context of that read to `update`.",
+    },
+  );
+}
