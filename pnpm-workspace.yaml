@@ -48,6 +48,7 @@ catalog:
   turbo: 2.11.11
   typescript: 7.0.2
   unstorage: 1.17.6
+  valibot: 1.6.0
   vectorclock: 0.0.0
   vite: 8.3.8
   vitest: 4.1.12
