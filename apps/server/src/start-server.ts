@@ -1,12 +1,8 @@
 import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
 import { openLog, type Log } from "./telemetry/log.js";
-import {
-  checkOptions,
-  formatAddress,
-  type ServerOptions,
-  type Settings,
-} from "./config/options.js";
+import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
 import type { ClosedReason } from "./incarnation/closed-reason.js";
 import { Server } from "./server.js";
 
@@ -52,7 +48,7 @@ class EmbeddedServer extends Server implements RunningServer {
   }
 
   get address(): string {
-    return formatAddress(this.#host, this.port);
+    return formatAddress({ host: this.#host, port: this.port });
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,6 +1,6 @@
 import { CausalContext, dot, nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
-import { parseAddress } from "../src/connection/address.js";
+import { checkAddress } from "../src/options/settings.js";
 import type { Session } from "../src/client.js";
 import { connect } from "../src/connect.js";
 import { errorOf, listOf, startClient, startFake, startFakes } from "./support/setup.js";
@@ -12,7 +12,7 @@ describe("addresses", () => {
     ["10.0.0.1:1", "10.0.0.1", 1],
     ["[::1]:65535", "::1", 65_535],
   ])("%s", (text, host, port) => {
-    expect(parseAddress(text)).toEqual({ text, host, port });
+    expect(checkAddress(text)).toEqual({ text, host, port });
   });
 
   it.each([
@@ -28,7 +28,7 @@ describe("addresses", () => {
     5,
     null,
   ])("not %j", (text) => {
-    expect(() => parseAddress(text as string)).toThrow(
+    expect(() => checkAddress(text as string)).toThrow(
       expect.objectContaining({ code: "VC_INVALID_OPTION" }),
     );
   });

@@ -1,11 +1,9 @@
 /** How long a value is to stay, as users type it. */
+import { TTL_MS_MAX } from "@vclock/protocol";
 import type { Version } from "@vclock/sdk";
 
 import { UsageError } from "../cli/errors.js";
 import { parseDuration } from "../trace/times.js";
-
-/** About 100 years: the most that servers accept. */
-export const TTL_MS_MAX = 36_525 * 24 * 60 * 60 * 1000;
 
 /** The value of `--ttl` as an option for the SDK. @throws UsageError */
 export function ttlOption(flag: string | undefined): { readonly ttlMs?: number } {

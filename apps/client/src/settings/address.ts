@@ -1,9 +1,12 @@
 /**
  * Addresses of servers: parses `host:port` texts and lists of hosts and ports.
  */
+import { formatAddress, parseAddress as parseHostAndPort } from "@vclock/protocol/internal";
 import { list } from "@vclock/toolkit/text";
 
 import { ConfigError, UsageError } from "../cli/errors.js";
+
+export { formatAddress };
 
 /** One server of the cluster. */
 export interface ServerAddress {
@@ -22,11 +25,6 @@ export const DEFAULT_SERVERS: readonly ServerAddress[] = [
   { name: "s3", host: "localhost", port: 9999 },
 ];
 
-/** `host:port`, with brackets around an IPv6 address. */
-export function formatAddress({ host, port }: { host: string; port: number }): string {
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
 /** @returns `undefined` unless `text` is a whole number from 1 to 65535; the end of a Windows line may follow */
 export function parsePort(text: string): number | undefined {
   if (!/^\d{1,5}\r?$/.test(text)) return undefined;
@@ -41,19 +39,15 @@ export function parsePort(text: string): number | undefined {
  * @throws ConfigError naming `source`
  */
 export function parseAddress(text: string, position: number, source: Source): ServerAddress {
-  const match =
-    /^(?:(?<name>[^=]*)=)?(?:\[(?<ipv6>[^\]]+)\]|(?<host>[^:\s[\]]+)):(?<port>[^:]*)$/.exec(
-      text.trim(),
-    )?.groups;
-  const host = match?.["ipv6"] ?? match?.["host"];
-  const port = parsePort(match?.["port"] ?? "");
-  if (host === undefined || port === undefined) {
+  const [, name = `s${position}`, rest = ""] = /^(?:([^=]*)=)?([^=]*)$/.exec(text.trim()) ?? [];
+  const address = parseHostAndPort(rest);
+  if (address === undefined) {
     throw new ConfigError(
       `${source}: ${JSON.stringify(text)} is not host:port`,
       "Write each server as host:port, for example localhost:9990 or [::1]:9990.",
     );
   }
-  return { name: checkName(match?.["name"] ?? `s${position}`, source), host, port };
+  return { name: checkName(name, source), host: address.host, port: address.port };
 }
 
 /** @throws ConfigError when a server cannot have this name */

@@ -4,10 +4,10 @@
  * The file has the time itself, not the time left. So it is right whenever the file is imported.
  */
 import { isDeepStrictEqual } from "node:util";
+import { TTL_MS_MAX } from "@vclock/protocol";
 
 import type { Version } from "@vclock/sdk";
 
-import { TTL_MS_MAX } from "../keys/ttl.js";
 import { toFileValue } from "./file-value.js";
 
 /** The clocks of two machines may differ by this much. */

@@ -1,6 +1,7 @@
+import { formatAddress } from "@vclock/protocol/internal";
 import { expect, test } from "vitest";
 import { UsageError } from "../errors.js";
-import { formatAddress, serverAddresses } from "./address.js";
+import { serverAddresses } from "./address.js";
 
 test.each<[string[] | undefined, string | undefined, string[]]>([
   [undefined, undefined, ["s1 localhost:9990", "s2 localhost:9980", "s3 localhost:9999"]],

@@ -1,3 +1,4 @@
+import { parseAddress } from "@vclock/protocol/internal";
 import { UsageError } from "../errors.js";
 
 export interface ServerAddress {
@@ -9,8 +10,6 @@ export interface ServerAddress {
 }
 
 const DEFAULT = ["localhost:9990", "localhost:9980", "localhost:9999"];
-const PATTERN =
-  /^(?:(?<name>[A-Za-z0-9._-]{1,64})=)?(?:\[(?<v6>[^\]]+)\]|(?<host>[^:\s[\]=]+)):(?<port>\d{1,5})$/;
 
 /**
  * The servers of `--servers`, of `VC_SERVERS`, or the three of `vc serve`.
@@ -38,20 +37,13 @@ export function serverAddresses(
   return servers;
 }
 
-/** `localhost:9990`, `[::1]:9990`. */
-export function formatAddress({ host, port }: Pick<ServerAddress, "host" | "port">): string {
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
 function parse(text: string, position: number, source: string): ServerAddress {
-  const groups = PATTERN.exec(text)?.groups;
-  const host = groups?.["v6"] ?? groups?.["host"];
-  const port = Number(groups?.["port"]);
-  if (host === undefined || !(port >= 1 && port <= 65_535)) {
+  const address = parseAddress(text);
+  if (address === undefined) {
     throw new UsageError(
       `${source}: ${JSON.stringify(text)} is not an address. Write host:port, such as localhost:9990.`,
     );
   }
-  const name = groups?.["name"];
+  const { name, host, port } = address;
   return { name: name ?? `s${position}`, named: name !== undefined, host, port };
 }

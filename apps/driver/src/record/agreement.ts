@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { VersionVector } from "@vclock/clock";
+import { formatAddress } from "@vclock/protocol/internal";
 import { type Client, NotAllowedError } from "@vclock/sdk";
-import { formatAddress, type ServerAddress } from "./address.js";
+import type { ServerAddress } from "./address.js";
 
 const POLL_MS = 100;
 const STATUS_MS = 5_000;

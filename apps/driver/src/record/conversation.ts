@@ -11,6 +11,7 @@ import {
   ProtocolError,
   REPLY_FRAME_BYTES_MAX,
 } from "@vclock/protocol";
+import { isWrite } from "@vclock/protocol/internal";
 import type { HistoryOperation } from "@vclock/checker";
 import type { Directions, Filter, MakeFilters } from "@vclock/toolkit/tcp-link";
 import { type Pending, type RecordedRequest, operationsOf } from "./operation.js";
@@ -157,7 +158,7 @@ export class Conversation {
 
 /** Whether the key then has values that no client wrote, or loses its value without a delete. */
 function changesByItself(request: ClientRequest): boolean {
-  if (request.type !== "update" && request.type !== "delete") return false;
+  if (!isWrite(request)) return false;
   const isCounter = request.type === "update" && request.add !== undefined;
   const isExpiring = request.type === "update" && request.ttlMs !== undefined;
   return (
@@ -166,5 +167,5 @@ function changesByItself(request: ClientRequest): boolean {
 }
 
 function isRecorded(request: ClientRequest): request is RecordedRequest {
-  return request.type === "read" || request.type === "update" || request.type === "delete";
+  return request.type === "read" || isWrite(request);
 }

@@ -1,9 +1,9 @@
 /** What all servers have: before the load, and after it, when every key is read at every one of them. */
 import type { VersionVector } from "@vclock/clock";
+import { formatAddress } from "@vclock/protocol/internal";
 import { type Client, connect } from "@vclock/sdk";
 import { isWorker } from "@vclock/toolkit/workers";
 import { reason } from "../errors.js";
-import { formatAddress } from "./address.js";
 import { agreement, type Waiting } from "./agreement.js";
 
 const IN_FLIGHT = 64;

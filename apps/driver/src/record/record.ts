@@ -1,7 +1,8 @@
 import { setInterval } from "node:timers";
+import { formatAddress } from "@vclock/protocol/internal";
 import { count } from "@vclock/toolkit/text";
 import { InterruptedError } from "../errors.js";
-import { formatAddress, type ServerAddress } from "./address.js";
+import type { ServerAddress } from "./address.js";
 import { type Before, clockBefore, finalReads } from "./final-reads.js";
 import { HistoryFile } from "./history-file.js";
 import { runLoad } from "./load.js";

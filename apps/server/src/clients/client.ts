@@ -45,14 +45,3 @@ export interface Client extends Queued {
 export function hasAll({ waiting, connection }: Client): boolean {
   return waiting.size === 0 && connection.bufferedBytes === 0;
 }
-
-/** A request that was delayed. Its time counts from its arrival. */
-export function withTimeLeft({ request, since }: Waiting): ClientRequest {
-  if (!("timeoutMs" in request)) return request;
-  const passedMs = Math.ceil(performance.now() - since);
-  return { ...request, timeoutMs: Math.max(1, request.timeoutMs - passedMs) };
-}
-
-export function changes({ type }: ClientRequest): boolean {
-  return type === "update" || type === "delete";
-}

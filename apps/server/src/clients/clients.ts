@@ -8,12 +8,13 @@ import {
   type ErrorReply,
   type ReadReply,
 } from "@vclock/protocol";
+import { isWrite, withTimeLeft } from "@vclock/protocol/internal";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { Access } from "../access/access.js";
 import { type Guest, Visitor } from "../access/session.js";
 import { BriefMap } from "./brief-map.js";
 import { Budget } from "./memory-budget.js";
-import { changes, type Client, hasAll, type Waiting, withTimeLeft } from "./client.js";
+import { type Client, hasAll, type Waiting } from "./client.js";
 import type { Closed, Connection } from "../net/connection.js";
 import { messageOf } from "../errors.js";
 import { failure } from "./failure.js";
@@ -230,7 +231,10 @@ export class Clients {
     const timer = setTimeout(() => {
       waiting.giveUp?.();
       waiting.giveUp = undefined;
-      this.#pass(client, waiting, withTimeLeft(waiting));
+      // The timeout counts from the request's arrival.
+      const timeoutMs = "timeoutMs" in waiting.request ? waiting.request.timeoutMs : 0;
+      const leftMs = waiting.since + timeoutMs - performance.now();
+      this.#pass(client, waiting, withTimeLeft(waiting.request, leftMs));
       this.#balance(client);
     }, delayMs);
     client.delayed += 1;
@@ -254,7 +258,7 @@ export class Clients {
       if (!isMeant(waiting)) continue;
       const { id } = waiting.request;
       const isWithReplica = waiting.giveUp === undefined;
-      const applied = isWithReplica && changes(waiting.request) ? "unknown" : "no";
+      const applied = isWithReplica && isWrite(waiting.request) ? "unknown" : "no";
       this.reply({ client: client.handle, reply: this.#failure(id, "stopped", applied, message) });
     }
   }
@@ -324,7 +328,7 @@ export class Clients {
       client.connection.send(encodeClientReply(client.visitor.translate(reply)));
       return reply;
     } catch (error) {
-      const applied = changes(request) ? "unknown" : "no";
+      const applied = isWrite(request) ? "unknown" : "no";
       const tooLarge: ErrorReply = {
         ...this.#failure(reply.id, "too-large", applied, messageOf(error)),
         dot: reply.type === "writeReply" ? reply.dot : undefined,

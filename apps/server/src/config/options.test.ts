@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { InvalidOptionsError } from "../errors.js";
-import { checkOptions, formatAddress, isLoopback, type ServerOptions } from "./options.js";
+import { checkOptions, isLoopback, type ServerOptions } from "./options.js";
 
 const members = [
   { name: "s1", host: "localhost", port: 9990 },
@@ -88,11 +88,4 @@ it.each([
   ["10.0.0.1", false],
 ])("isLoopback(%s) is %s", (host, expected) => {
   expect(isLoopback(host)).toBe(expected);
-});
-
-it("formatAddress puts brackets around IPv6", () => {
-  expect([formatAddress("::1", 1), formatAddress("localhost", 2)]).toEqual([
-    "[::1]:1",
-    "localhost:2",
-  ]);
 });

@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { formatAddress } from "@vclock/protocol/internal";
 import { DEFAULT_TUNING, MERGE_RULES, type MergeRules, type Tuning } from "@vclock/replica";
 import { isHostName, oneOf, port, record, text } from "./checks.js";
 import { InvalidOptionsError } from "../errors.js";
@@ -202,14 +203,9 @@ export function isLoopback(host: string): boolean {
   return host === "localhost" || host === "::1" || /^127(\.\d{1,3}){3}$/.test(host);
 }
 
-/** `host:port`, with brackets where they are needed. */
-export function formatAddress(host: string, port: number): string {
-  return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
-}
-
 /** Where others find the page of a member: `host:port`. */
 export function pageAddress(member: Member): string {
-  return formatAddress(member.host, adminPortOf(member));
+  return formatAddress({ host: member.host, port: adminPortOf(member) });
 }
 
 export function adminPortOf({ adminPort, port }: Member): number {

@@ -9,10 +9,11 @@ import {
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
 import { Connection } from "../net/connection.js";
 import { helloOf, judgeAnswer, type PeerIdentity, type Self } from "../net/handshake.js";
 import type { Limits } from "../config/limits.js";
-import { formatAddress, type Member } from "../config/options.js";
+import type { Member } from "../config/options.js";
 import { Announcement } from "../trust/announcement.js";
 import { plainReason } from "../trust/certificate-fault.js";
 import type { Trust, Trusted } from "../trust/trust.js";
@@ -82,7 +83,7 @@ export class Call {
       onClosed: ({ reason, fault }) =>
         fault === "garbage" ? this.#fail(reason, NOT_VCLOCK) : this.#closed(reason),
     });
-    const at = formatAddress(member.host, member.port);
+    const at = formatAddress(member);
     this.#timer = setTimeout(
       () => this.#fail(`no connection to ${at} in time`),
       limits.connectTimeoutMs,

@@ -8,6 +8,7 @@ import {
   type Refusal,
   type ServerStatus,
 } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
 import type { Envelope, Input } from "@vclock/replica";
 import { Backoff } from "./backoff.js";
 import type { Complaints } from "../telemetry/complaints.js";
@@ -20,7 +21,7 @@ import type { Limits } from "../config/limits.js";
 import { newLink, type Link } from "./link.js";
 import type { Log } from "../telemetry/log.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
-import { formatAddress, type Member } from "../config/options.js";
+import type { Member } from "../config/options.js";
 import { nextLook, Quiet } from "../net/quiet.js";
 import type { EventTracer } from "../telemetry/trace/tracer.js";
 import type { Trust, Trusted } from "../trust/trust.js";
@@ -376,5 +377,5 @@ export class Peers {
 }
 
 function addressOf({ member: { host, port } }: Link): string {
-  return formatAddress(host, port);
+  return formatAddress({ host, port });
 }

@@ -8,8 +8,8 @@ import {
   type ErrorReply,
   type WorkerReply,
 } from "@vclock/protocol";
+import { isWrite, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
-import { changes } from "../clients/client.js";
 import { codeOf, messageOf } from "../errors.js";
 import { failure } from "../clients/failure.js";
 import type { ReplyOf } from "../clients/local-client.js";
@@ -102,7 +102,7 @@ export class Workers {
     const { own } = this.#parts;
     const { signal, at, untilMs } = asked;
     for (;;) {
-      const request = withTimeLeft(asked);
+      const request = withTimeLeft(asked.request, Math.ceil(asked.untilMs - performance.now()));
       if (this.#answers(part)) {
         return successful({ ...this.range, reply: await own.ask(request, signal, at) });
       }
@@ -112,7 +112,7 @@ export class Workers {
         signal.throwIfAborted();
         if (error instanceof FailedRequest) throw error;
         const applied = appliedOf(error);
-        const mayRepeat = applied === "no" || (applied === "unknown" && !changes(request));
+        const mayRepeat = applied === "no" || (applied === "unknown" && !isWrite(request));
         if (!mayRepeat || performance.now() >= untilMs) throw this.#failure(request, error);
       }
       await sleep(AGAIN_MS, undefined, { signal });
@@ -144,7 +144,7 @@ export class Workers {
     const bytes = encodeWorkerRequest({ type: "workerRequest", request, at });
     const leftMs = "timeoutMs" in request ? request.timeoutMs : 0;
     const waitMs = "waitMs" in request ? request.waitMs : 0;
-    const silenceMs = changes(request) ? leftMs : Math.min(leftMs, waitMs + SILENCE_MS);
+    const silenceMs = isWrite(request) ? leftMs : Math.min(leftMs, waitMs + SILENCE_MS);
     const options = {
       timeoutMs: silenceMs + TRAVEL_MS,
       signal: waitMs > 0 ? signal : undefined,
@@ -157,7 +157,7 @@ export class Workers {
     const reply = failure(this.name, {
       id: request.id,
       code: isTooLarge ? "too-large" : "unavailable",
-      applied: isTooLarge || !changes(request) ? "no" : (appliedOf(error) ?? "unknown"),
+      applied: isTooLarge || !isWrite(request) ? "no" : (appliedOf(error) ?? "unknown"),
       message: messageOf(error),
     });
     return new FailedRequest(reply);
@@ -184,11 +184,6 @@ function coverOf(told: readonly Range[]): { readonly starts: number[]; readonly 
     starts.push(next);
     next = Math.max(...lasts) + 1;
   }
-}
-
-function withTimeLeft<R extends ClientRequest>({ request, untilMs }: Asked<R>): R {
-  if (!("timeoutMs" in request)) return request;
-  return { ...request, timeoutMs: Math.max(1, Math.ceil(untilMs - performance.now())) };
 }
 
 /** Whether another worker may have got a request that was not answered. `undefined`: another failure, which lasts. */

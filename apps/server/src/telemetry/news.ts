@@ -1,10 +1,11 @@
 /** Lines of the log that tell more than one thing. */
 import type { NodeId } from "@vclock/clock";
+import { formatAddress } from "@vclock/protocol/internal";
 import type { Note } from "@vclock/replica";
 import type { LostBatch } from "@vclock/store-lmdb";
 import { listSetAside } from "../incarnation/data-dir.js";
 import type { Log } from "./log.js";
-import { formatAddress, type Settings } from "../config/options.js";
+import type { Settings } from "../config/options.js";
 import { warnIfOpen } from "../trust/protection.js";
 
 /** How many directories set aside one line names. */
@@ -17,7 +18,7 @@ export function announce(
   { node, port, adminPort }: { node: NodeId; port: number; adminPort: number | undefined },
 ): void {
   const { listen, dataDir, cluster } = settings;
-  const at = formatAddress(listen.host, port);
+  const at = formatAddress({ host: listen.host, port });
   log.info(
     { event: "listening", cluster, node, at, adminPort, dataDir: dataDir ?? null },
     `${node} of ${cluster} listens at ${at}; data in ${dataDir ?? "memory only"}`,

@@ -1,6 +1,7 @@
 import type { AddressInfo, Server } from "node:net";
+import { formatAddress } from "@vclock/protocol/internal";
 import { codeOf, ListenError, messageOf } from "../errors.js";
-import { formatAddress, type Address } from "../config/options.js";
+import type { Address } from "../config/options.js";
 
 /**
  * Binds a server to an address.
@@ -21,7 +22,7 @@ export async function listenAt(
       resolve();
     });
   }).catch((cause: unknown) => {
-    const at = formatAddress(host, port);
+    const at = formatAddress({ host, port });
     throw new ListenError(
       `cannot listen at ${at}: ${REASONS[codeOf(cause) ?? ""] ?? messageOf(cause)}`,
       {

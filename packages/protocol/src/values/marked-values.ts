@@ -2,7 +2,8 @@
  * Values that qualify an update: "keep the key's TTL", and "this increment is a retry". They have the form that servers reserve for the values that
  * they store. So a server that does not know them answers `bad-request`: it neither ignores them nor closes the connection.
  */
-import type { Value } from "./value.js";
+import type { Addition } from "../messages/client-messages.js";
+import { type Value, ValueTag } from "./value.js";
 
 const TAG = 255;
 const MARK = [0xac, 0x6e, 0x8a, 0xaa, 0x1f, 0x00, 0x23, 0x3f];
@@ -12,6 +13,13 @@ const KEEP_TTL = [...MARK, 2];
 
 /** The value of an increment that may have been applied before. It counts once, or the server rejects it. */
 export const RETRY_VALUE: Value = { tag: TAG, bytes: Uint8Array.from(RETRY) };
+
+const NO_VALUE: Value = { tag: ValueTag.bytes, bytes: new Uint8Array() };
+
+/** The fields that make an update an increment. Servers store no value of it. */
+export function addRequest(add: Addition, isRetry: boolean): { add: Addition; value: Value } {
+  return { add, value: isRetry ? RETRY_VALUE : NO_VALUE };
+}
 
 /** Whether a value is {@link RETRY_VALUE}. */
 export function isRetryValue(value: Value): boolean {

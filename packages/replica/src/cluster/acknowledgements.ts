@@ -2,11 +2,12 @@
  * Updates and deletes that wait for the disk, and for as many peers as their level needs. A peer acknowledges with its durable clock.
  */
 import type { Consistency } from "@vclock/protocol";
+import type { WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import type { Core } from "../state/core.js";
 import type { Members } from "../members/members.js";
 import type { Coordinated } from "../requests/outcome.js";
-import type { WaitingRequest, WriteRequest } from "../requests/waiting-request.js";
+import type { WaitingRequest } from "../requests/waiting-request.js";
 
 interface Entry {
   readonly waiting: WaitingRequest;

@@ -4,9 +4,10 @@
  * @see SPEC.md R-6
  */
 import { type ClientRequest, needsFullRequest } from "@vclock/protocol";
+import { withTimeLeft } from "@vclock/protocol/internal";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
-import { type WaitingRequest, whenDone, withTimeLeft } from "../requests/waiting-request.js";
+import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
 
 /** The most time that a request keeps for the way back of its answer: if the peer cannot carry it out, the client learns why. */
 const RETURN_MS = 100;
@@ -27,7 +28,7 @@ export class Forwards {
     const { nowMs } = this.#core;
     const returnMs = Math.min(RETURN_MS, (waiting.deadlineMs - nowMs) / 4);
     // A request that was forwarded once stays here, or it might go round in a circle. Servers of the first release know only plain ones.
-    const request = plain(withTimeLeft(waiting, nowMs + returnMs));
+    const request = plain(withTimeLeft(waiting.request, waiting.deadlineMs - (nowMs + returnMs)));
     const isForwarded = waiting.origin.type === "client" && !needsFullRequest(request);
     const target = isForwarded ? this.#members.serving()[0] : undefined;
     if (target === undefined) return false;

@@ -1,6 +1,7 @@
 /** Clients' requests in a cluster: what each waits for, and what it does next. */
 import type { VersionVector } from "@vclock/clock";
 import type { ClientReply, ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
+import { isWrite, withTimeLeft } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import type { RequestInput } from "../io.js";
 import type { Confirmation } from "./members/confirmation.js";
@@ -21,10 +22,8 @@ import { Rounds } from "./rounds.js";
 import {
   type CausalRequest,
   type DataRequest,
-  isWrite,
   neededClock,
   type WaitingRequest,
-  withTimeLeft,
 } from "../requests/waiting-request.js";
 import { Writes } from "./writes.js";
 
@@ -81,7 +80,7 @@ export class Requests extends RequestFlow {
       const { origin, wait } = waiting;
       if (origin.type !== "client" || wait.type === "acknowledgements" || wait.type === "forwarded")
         continue;
-      const request = withTimeLeft(waiting, this.#deps.core.nowMs);
+      const request = withTimeLeft(waiting.request, waiting.deadlineMs - this.#deps.core.nowMs);
       released.push({ type: "request", client: origin.client, request });
       this.table.drop(waiting);
     }

@@ -4,6 +4,7 @@
  * @see SPEC.md R-1
  */
 import type { VersionVector } from "@vclock/clock";
+import type { WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import type { Confirmation } from "./members/confirmation.js";
 import type { Members } from "../members/members.js";
@@ -16,7 +17,7 @@ import { acknowledgedBy, storeFull, stuck } from "../requests/replies/failures.j
 import type { Coordinated, Excess } from "../requests/outcome.js";
 import type { RequestTable } from "../requests/request-table.js";
 import { storedUpdate } from "../requests/stored.js";
-import type { WaitingRequest, WriteRequest } from "../requests/waiting-request.js";
+import type { WaitingRequest } from "../requests/waiting-request.js";
 import { nothingDeleted, writeReply } from "../requests/replies/write-reply.js";
 
 export interface WritesDeps {

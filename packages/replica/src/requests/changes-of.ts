@@ -1,12 +1,11 @@
 /** What an update or a delete asks for, as changes of keys. */
 import type { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
-import { isRetryValue, valueKeepingTtl } from "@vclock/protocol/internal";
+import { isRetryValue, valueKeepingTtl, type WriteRequest } from "@vclock/protocol/internal";
 import type { Core } from "../state/core.js";
 import { isSpecial } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";
 import { storedUpdate } from "./stored.js";
-import type { WriteRequest } from "./waiting-request.js";
 
 /** A change of one key. */
 export interface Change {

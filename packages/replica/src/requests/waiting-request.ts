@@ -1,11 +1,6 @@
 import type { VersionVector } from "@vclock/clock";
-import type {
-  ChangesRequest,
-  ClientRequest,
-  DeleteRequest,
-  ReadRequest,
-  UpdateRequest,
-} from "@vclock/protocol";
+import type { ChangesRequest, ClientRequest, ReadRequest } from "@vclock/protocol";
+import { isWrite, type WriteRequest } from "@vclock/protocol/internal";
 import type { ClientHandle } from "../io.js";
 import type { Coordinated, Failure } from "./outcome.js";
 
@@ -60,10 +55,9 @@ export interface WaitingRequest {
   next: WaitingRequest | undefined;
 }
 
-export type DataRequest = ReadRequest | UpdateRequest | DeleteRequest;
+export type DataRequest = ReadRequest | WriteRequest;
 /** Requests that may depend on what a client has seen. */
 export type CausalRequest = DataRequest | ChangesRequest;
-export type WriteRequest = UpdateRequest | DeleteRequest;
 
 /**
  * Calls back when the request is answered or given up.
@@ -72,10 +66,6 @@ export type WriteRequest = UpdateRequest | DeleteRequest;
  */
 export function whenDone(waiting: WaitingRequest, call: () => void): void {
   waiting.onDone = call;
-}
-
-export function isWrite(request: ClientRequest): request is WriteRequest {
-  return request.type === "update" || request.type === "delete";
 }
 
 /** The clock that a server must cover before it may answer the request. */
@@ -93,13 +83,4 @@ function contextClock(request: CausalRequest): VersionVector | undefined {
   if (request.others === undefined) return own;
   const all = [own, ...request.others.map(({ context }) => context?.ceiling())];
   return all.reduce((merged, clock) => (clock && merged ? merged.merge(clock) : (merged ?? clock)));
-}
-
-/** The request with the time that is left for it, for another server or replica. */
-export function withTimeLeft(
-  { request, deadlineMs }: WaitingRequest,
-  nowMs: number,
-): ClientRequest {
-  if (!("timeoutMs" in request)) return request;
-  return { ...request, timeoutMs: Math.max(1, Math.floor(deadlineMs - nowMs)) };
 }

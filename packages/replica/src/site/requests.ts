@@ -5,6 +5,7 @@
  */
 import type { VersionVector } from "@vclock/clock";
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
+import { isWrite } from "@vclock/protocol/internal";
 import { nameOfNode } from "../config.js";
 import type { Failure } from "../requests/outcome.js";
 import { readReply } from "../requests/replies/read-reply.js";
@@ -13,7 +14,6 @@ import type { RequestTable } from "../requests/request-table.js";
 import {
   type CausalRequest,
   type DataRequest,
-  isWrite,
   neededClock,
   type WaitingRequest,
 } from "../requests/waiting-request.js";

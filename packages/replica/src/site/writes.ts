@@ -5,6 +5,7 @@
  */
 import { CausalContext, type Dot, formatDot } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type LogChange, type UpdateRequest } from "@vclock/protocol";
+import type { WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
 import { changesOf, faultOf, isRetry, keepsTtl } from "../requests/changes-of.js";
@@ -13,7 +14,7 @@ import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../requests/outcome.js";
 import type { RequestTable } from "../requests/request-table.js";
 import { contextOf } from "../requests/stored.js";
-import { type WaitingRequest, whenDone, type WriteRequest } from "../requests/waiting-request.js";
+import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
 import { nothingDeleted, writeReply } from "../requests/replies/write-reply.js";
 import { type Container, dotsSeen } from "../state/container.js";
 import type { FullDisk } from "../state/full-disk.js";

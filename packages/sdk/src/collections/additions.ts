@@ -4,8 +4,8 @@
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId } from "@vclock/clock";
-import { type Value, ValueTag, type WriteReply } from "@vclock/protocol";
-import { RETRY_VALUE } from "@vclock/protocol/internal";
+import type { WriteReply } from "@vclock/protocol";
+import { addRequest } from "@vclock/protocol/internal";
 import { aborted, type Budget } from "../time/deadline.js";
 import { TimeoutError, UnavailableError, VclockError } from "../errors.js";
 import { pause } from "../time/on-abort.js";
@@ -19,8 +19,6 @@ import { throwToCaller } from "../connection/throw-to-caller.js";
 const SETTLED_MAX = 1000;
 const PAUSE_MS = 20;
 const PAUSE_MS_MAX = 320;
-/** Servers take no value from an addition. */
-const NOTHING: Value = { tag: ValueTag.bytes, bytes: new Uint8Array() };
 
 export const UNKNOWN = {
   applied: "unknown",
@@ -70,9 +68,8 @@ export class Additions {
         nodes.push(node);
         const last = this.#settled.get(key);
         const settled = last?.node === node ? last.id : undefined;
-        const add = { amount, id, settled };
-        const value = open > 0 ? RETRY_VALUE : NOTHING;
-        return { type: "update", id: number, timeoutMs, value, ttlMs, add, ...fields };
+        const addition = addRequest({ amount, id, settled }, open > 0);
+        return { type: "update", id: number, timeoutMs, ttlMs, ...addition, ...fields };
       },
     };
     const reply = await persist(route, plan, budget).catch((error: unknown) => {

@@ -9,7 +9,7 @@ import {
   FrameDecoder,
   PROTOCOL_VERSION,
 } from "@vclock/protocol";
-import type { Address } from "./address.js";
+import type { Address } from "@vclock/protocol/internal";
 import { ConnectFailedError, ProtocolViolationError, type VclockError } from "../errors.js";
 import { errorOfRefusal } from "../routing/server-error.js";
 import { deadlineIn, onDeadline } from "../time/steady-time.js";

@@ -1,7 +1,7 @@
 /** The options of a client, checked and completed with defaults. */
 import type { SecureContext } from "node:tls";
 import { TOKEN_BYTES_MAX, utf8Length, VALUE_BYTES_MAX, type Consistency } from "@vclock/protocol";
-import { parseAddress, type Address } from "../connection/address.js";
+import { type Address, parseAddress } from "@vclock/protocol/internal";
 import { checkTimeoutMs } from "../time/deadline.js";
 import type { ClientOptions } from "../client.js";
 import type { Resolver } from "./options.js";
@@ -67,7 +67,16 @@ function addressesOf(servers: ClientOptions["servers"]): readonly Address[] {
       hint: 'connect({ servers: ["localhost:9990"] })',
     });
   }
-  return list.map((server: string) => parseAddress(server));
+  return list.map((server: string) => checkAddress(server));
+}
+
+/** @throws {InvalidOptionError} unless it is `"host:port"`, with or without `"name="` before it */
+export function checkAddress(given: string): Address {
+  const address = typeof given === "string" ? parseAddress(given) : undefined;
+  if (address !== undefined) return address;
+  throw new InvalidOptionError(`Invalid server address ${JSON.stringify(given)}`, {
+    hint: 'Use "host:port", such as "localhost:9990", or "[::1]:9990".',
+  });
 }
 
 /** @throws {InvalidOptionError} */

@@ -1,6 +1,6 @@
 /** One configured server. Opens its connection when it is needed, and again after it broke or stalled. */
 import type { NodeId } from "@vclock/clock";
-import type { Address } from "../connection/address.js";
+import type { Address } from "@vclock/protocol/internal";
 import type { Budget } from "../time/deadline.js";
 import { Connection } from "../connection/connection.js";
 import { dial } from "../connection/dial.js";

@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { ServerStatus } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
 import type { Input } from "@vclock/replica";
 import type { Access } from "../../access/access.js";
 import { Gate } from "../gate.js";
@@ -11,7 +12,7 @@ import { Guard } from "../guard.js";
 import { readBody } from "../fields.js";
 import { PageError } from "../http-error.js";
 import type { Metrics } from "../../telemetry/metrics/metrics.js";
-import { formatAddress, type Settings } from "../../config/options.js";
+import type { Settings } from "../../config/options.js";
 import type { SiteDocument, WorkerStatus } from "../../site/status.js";
 import type { TraceAnswers } from "../../telemetry/trace/answers.js";
 import { protectionOf } from "../../trust/protection.js";
@@ -93,7 +94,7 @@ export class Page {
     this.#streams = new EventStreams(this.#api, members, neighbours);
     access.onChange(() => this.#streams.review((asker) => this.gate.isCurrent(asker)));
     const addresses = settings.members.map(({ name, host, port }) => {
-      return { name, address: formatAddress(host, port) };
+      return { name, address: formatAddress({ host, port }) };
     });
     this.status = () => {
       const protection = protectionOf(settings, access);

@@ -1,7 +1,7 @@
 /** `/v1/keys/{key}`: reads, updates and deletes one key. */
 import type { IncomingHttpHeaders } from "node:http";
 import { checkKey, type ReadReply, type WriteReply } from "@vclock/protocol";
-import { keepingTtl, RETRY_VALUE } from "@vclock/protocol/internal";
+import { addRequest, keepingTtl } from "@vclock/protocol/internal";
 import { messageOf } from "../../errors.js";
 import { bodyBytesOf, type Fields, optionalText, readBytes } from "../fields.js";
 import { PageError } from "../http-error.js";
@@ -13,8 +13,6 @@ import { isProblem, NOT_A_VALUE, PROBLEM_TYPE } from "./problem.js";
 
 /** With an update that is rejected if the key has changed, no side of a partition could write. */
 const CONDITIONS = ["if-match", "if-none-match", "if-modified-since", "if-unmodified-since"];
-
-const NO_VALUE = { tag: 0, bytes: new Uint8Array(0) };
 
 export class Keys {
   readonly #parts: ApiParts;
@@ -74,9 +72,8 @@ export class Keys {
       type: "update",
       ...write,
       ...termsOf(query, request),
-      value: isRetry ? RETRY_VALUE : NO_VALUE,
+      ...addRequest(add, isRetry),
       ttlMs,
-      add,
       returnVersions: true,
     });
     sendJson(call, 200, tokens(reply), additionDocument(call.key, reply));

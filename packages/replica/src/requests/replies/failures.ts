@@ -2,9 +2,10 @@
  * What a client is told when its request fails: what failed and why. `applied` says whether anything was changed.
  */
 import type { Dot } from "@vclock/clock";
+import { isWrite } from "@vclock/protocol/internal";
 import type { Members } from "../../members/members.js";
 import type { Failure } from "../outcome.js";
-import { isWrite, type WaitingRequest } from "../waiting-request.js";
+import type { WaitingRequest } from "../waiting-request.js";
 
 export function lost(node: string): Failure {
   return {

@@ -7,11 +7,12 @@ import {
   type Version,
   type WriteReply,
 } from "@vclock/protocol";
+import type { WriteRequest } from "@vclock/protocol/internal";
 import { type Container, hasValue, isWhole } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import type { Coordinated } from "../outcome.js";
 import { presented, unhidden } from "./shown.js";
-import { neededClock, type WriteRequest } from "../waiting-request.js";
+import { neededClock } from "../waiting-request.js";
 
 /** @param clock the durable clock, as clients see it */
 export function writeReply(
