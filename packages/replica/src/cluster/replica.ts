@@ -176,6 +176,7 @@ export class Replica {
     this.#requests.retry();
     this.#requests.expire();
     this.#transfer.tick();
+    if (this.#transfer.isSurveying) this.#fullDisk.stillFull();
     this.#heartbeat();
     this.#confirmation.tick(() => this.#requests.wantsConfirmation);
     this.#requests.rounds.begin();

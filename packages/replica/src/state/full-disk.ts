@@ -68,6 +68,13 @@ export class FullDisk {
     outbox.note("warn", "the disk is full: updates fail, reads go on");
   }
 
+  /** A survey is running in place of a transfer, so the lack of refusals says nothing about the disk. */
+  stillFull(): void {
+    if (!this.#isFull) return;
+    this.#doubtUntilMs = this.#core.nowMs + this.#core.tuning.pullTimeoutMs + PROBE_MS;
+    this.#probeAtMs = this.#doubtUntilMs;
+  }
+
   /** When there is something to do next. */
   wakeAtMs(): number {
     if (!this.#isFull) return Number.POSITIVE_INFINITY;

@@ -138,6 +138,22 @@ describe("a full server that has missed updates", () => {
     expect(cluster.world.events.get(advice)).toBe(1);
   });
 
+  it("counts as full during a long survey, in which its disk refuses nothing", () => {
+    const cluster = new Cramped();
+    const { world } = cluster;
+    const isPulling = (): boolean => cluster.status("s1").transfer !== undefined;
+    cluster.run(() => world.events.get("pull abandoned") === 2);
+    cluster.run(isPulling);
+    for (let passedMs = 0; passedMs < 5_000; passedMs += 250) {
+      world.flights = world.flights.filter(({ message }) => message.type !== "pull");
+      world.flights.splice(0).forEach((flight) => world.deliver(flight));
+      world.commit("s1");
+      world.pass(250);
+    }
+    expect(isPulling()).toBe(true);
+    expect(cluster.status("s1").storeFull).toBe(true);
+  });
+
   it("drops nothing while fewer than a majority have the successors", () => {
     const cluster = new Cramped();
     cluster.world.crash("s3");

@@ -81,6 +81,10 @@ export class Transfer {
     return this.#state.type === "installing" || this.#deps.core.state.open.awaited !== undefined;
   }
 
+  get isSurveying(): boolean {
+    return this.#state.type === "comparing" && this.#state.survey !== undefined;
+  }
+
   /** Whether {@link onStoreIdle} can continue without any further input. */
   get wantsIdleStore(): boolean {
     const state = this.#state;
@@ -134,10 +138,9 @@ export class Transfer {
     this.#deps.sources.forgetConsulted();
     this.#size.refused();
     const state = this.#state;
-    const isSurvey = state.type === "comparing" && state.survey !== undefined;
     const mayRetry = state.type === "comparing" || state.type === "dropping";
     // A survey writes nothing. The others repeat their last step, with a smaller batch.
-    if (isSurvey || (mayRetry && !this.#size.isExhausted)) return this.#enter("storeFull", state);
+    if (this.isSurveying || (mayRetry && !this.#size.isExhausted)) return this.#enter("storeFull", state);
     if (state.type === "comparing") this.#room.refused();
     if (this.#pull !== undefined) this.#noteAbandoned(this.#pull, "the disk is full");
     this.#enter("storeFull", this.#stateOnDisk());
