@@ -72,7 +72,7 @@ export async function checkServerCertificates(
         findingsOf("servers", name)(
           "certificate",
           fault.isFatal ? "problem" : "warning",
-          `cannot use ${path} for every connection.`,
+          `${fault.isFatal ? "cannot" : "may fail to"} connect with ${path}.`,
           `${fault.message}.`,
         ),
       );

@@ -15,7 +15,7 @@ import { indexEntries } from "../../state/layout/index-entries.js";
 import { dotKey, fromUtf8, Table } from "../../state/layout/keyspace.js";
 import { mayBootstrap } from "./bootstrap.js";
 import type { Compared } from "./comparison.js";
-import type { Pull } from "./pull.js";
+import type { StagingArea } from "./staging-area.js";
 
 /** One refusal may be bad luck: the store's reserve is not open before it. */
 const REFUSALS_BEFORE_SURVEY = 2;
@@ -23,8 +23,8 @@ const REFUSALS_BEFORE_SURVEY = 2;
 const ROOM_SHARE = 0.75;
 /** The estimated size of an entry of the store without its key and value. */
 const ENTRY_BYTES = 24;
-/** Superseded versions that one survey remembers. If the transfer needs more room, the next survey finds the others. */
-const SUPERSEDED_MAX = 100_000;
+/** Versions of each kind that a survey remembers. If the transfer needs more room, the next survey finds further superseded ones. */
+const VERSIONS_MAX = 100_000;
 /** A survey loads its source, so the pause after one in vain is this many times as long as the survey, within a limit. */
 const PAUSE_FACTOR = 4;
 const PAUSE_PULL_TIMEOUTS_MAX = 15;
@@ -43,6 +43,8 @@ export class Survey {
   freedBytes = 0;
   /** Versions that are here, and superseded at `clock`. */
   readonly superseded: Map<string, Dot> = new Map();
+  /** A pull can bring a key several times. */
+  readonly #added = new Set<string>();
 
   constructor(nowMs: number) {
     this.beganAtMs = nowMs;
@@ -51,14 +53,17 @@ export class Survey {
   /** @param clock the source had at least this clock when it read the containers */
   add(compared: readonly Compared[], clock: VersionVector): void {
     for (const { key, versions, local } of compared) {
-      for (const version of versions)
-        if (version.value !== undefined) this.addedBytes += bytesOf(key, version);
+      for (const version of versions) {
+        if (version.value === undefined || this.#added.has(formatDot(version.dot))) continue;
+        this.addedBytes += bytesOf(key, version);
+        if (this.#added.size < VERSIONS_MAX) this.#added.add(formatDot(version.dot));
+      }
       for (const version of local) {
         const { dot } = version;
         if (!clock.covers(dot) || versions.some((other) => dotsEqual(other.dot, dot))) continue;
         if (this.superseded.has(formatDot(dot))) continue;
         this.freedBytes += bytesOf(key, version);
-        if (this.superseded.size < SUPERSEDED_MAX) this.superseded.set(formatDot(dot), dot);
+        if (this.superseded.size < VERSIONS_MAX) this.superseded.set(formatDot(dot), dot);
       }
     }
   }
@@ -88,11 +93,11 @@ export class MakeRoom {
     return undefined;
   }
 
-  /** Containers were staged in the open batch. Those of later passes replace others, and prove no room. */
-  staged({ isFirstPass }: Pull, containers: readonly CarriedContainer[]): void {
-    if (!isFirstPass) return;
+  /** Containers were staged in the open batch. Those that replace others prove no room. */
+  staged(staging: StagingArea, containers: readonly CarriedContainer[]): void {
+    if (this.#refusals === 0) return;
     let bytes = 0;
-    for (const { key, versions } of containers)
+    for (const { key, versions } of containers.filter((each) => !staging.has(each.key)))
       for (const { value } of versions)
         bytes += key.length + ENTRY_BYTES + (value?.bytes.length ?? 0);
     this.#core.state.batch.onDurable(() => (this.#stagedBytes += bytes));

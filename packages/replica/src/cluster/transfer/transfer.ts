@@ -140,7 +140,8 @@ export class Transfer {
     const state = this.#state;
     const mayRetry = state.type === "comparing" || state.type === "dropping";
     // A survey writes nothing. The others repeat their last step, with a smaller batch.
-    if (this.isSurveying || (mayRetry && !this.#size.isExhausted)) return this.#enter("storeFull", state);
+    if (this.isSurveying || (mayRetry && !this.#size.isExhausted))
+      return this.#enter("storeFull", state);
     if (state.type === "comparing") this.#room.refused();
     if (this.#pull !== undefined) this.#noteAbandoned(this.#pull, "the disk is full");
     this.#enter("storeFull", this.#stateOnDisk());
@@ -241,7 +242,7 @@ export class Transfer {
     if (!comparison.isDone) {
       const compared = comparison.next(this.#size.keysMax);
       if (survey !== undefined) survey.add(compared, reply.clock);
-      else this.#room.staged(pull, comparison.stage(compared, this.#staging));
+      else this.#room.staged(this.#staging, comparison.stage(compared, this.#staging));
     }
     if (!comparison.isDone || (survey === undefined && core.state.isChanged)) return;
     if (reply.part !== "whole") {
@@ -271,7 +272,7 @@ export class Transfer {
     if (bootstrap === undefined) {
       this.#enter("part", { type: "staging", pull });
       this.#staging.put(reply);
-      this.#room.staged(pull, reply.containers);
+      this.#room.staged(this.#staging, reply.containers);
     } else {
       this.#enter("part", { type: "bootstrapping", pull, bootstrap });
       bootstrap.put(reply, pull.isFirstPass);
