@@ -33,7 +33,7 @@ export const CLIENTS: readonly Canary[] = [
     breaks: "P-6",
     what: "Acknowledges writes at `quorum` and `all` when only one disk has them.",
     system: requests.WRITES_ALONE,
-    outside: 30,
+    outside: 34,
   },
   {
     name: "quorum reads answered alone",

@@ -31,7 +31,7 @@ export const DISKS: readonly Canary[] = [
     breaks: "I-3",
     what: "Writes the clock first, and the containers with the next batch.",
     system: disks.CLOCK_FIRST,
-    outside: 24,
+    outside: 28,
   },
   {
     name: "read errors taken for absence",
@@ -59,7 +59,7 @@ export const DISKS: readonly Canary[] = [
     breaks: "I-10",
     what: "Writes some clocks without their last entry.",
     system: disks.CLOCK_BACK,
-    outside: 93,
+    outside: 95,
   },
   {
     name: "delete horizon not written",
@@ -125,8 +125,8 @@ export const DISKS: readonly Canary[] = [
     breaks: "R-9",
     what: "Continues after a peer reports that two processes use its id.",
     system: members.IGNORES_DUPLICATE,
-    simulator: 83,
-    outside: 83,
+    simulator: 114,
+    outside: 114,
   },
   {
     name: "retired ids not sent",
@@ -157,8 +157,8 @@ export const DISKS: readonly Canary[] = [
     breaks: "R-7",
     what: "Leaves a finalised id out of answers, even if an old disk brings back more of its operations.",
     system: members.FINALISED_FOR_GOOD,
-    simulator: { rare: 657 },
-    outside: { rare: 657 },
+    simulator: { rare: 848 },
+    outside: { rare: 848 },
   },
   {
     name: "lost updates not reported",
@@ -166,6 +166,6 @@ export const DISKS: readonly Canary[] = [
     what: "Removes lost operations from a context, instead of answering that they are lost.",
     system: members.LOSS_IGNORED,
     simulator: { rare: 53 },
-    outside: { rare: 236 },
+    outside: { rare: 258 },
   },
 ];

@@ -60,13 +60,14 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "trap: a clock sent before the disk has it",
     what: "Sends a clock that covers operations that are not durable yet.",
     system: operations.CLOCK_SENT_EARLY,
-    outside: 36,
+    outside: 52,
   },
   {
     name: "chunks applied in place",
     breaks: "trap: chunks applied in place",
     what: "Treats a part of a transfer as the whole.",
     system: pulls.CHUNKS_IN_PLACE,
+    outside: 22,
   },
   {
     name: "containers united",
@@ -74,13 +75,15 @@ export const TRANSFERS: readonly Canary[] = [
     what: "Keeps the versions of both servers, superseded or not.",
     system: pulls.UNITES_CONTAINERS,
     simulator: 27,
-    outside: 27,
+    outside: 28,
   },
   {
     name: "siblings limited in pulls",
     breaks: "trap: limits enforced on replication",
     what: "Keeps the two newest siblings of a container and drops the others.",
     system: pulls.PULLS_TWO_SIBLINGS,
+    simulator: 21,
+    outside: 21,
   },
   {
     name: "pulled values altered",
@@ -109,8 +112,8 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "trap: a clock ahead of its containers",
     what: "Uses the newest clock of any peer as the clock of the containers.",
     system: pulls.CLOCK_AHEAD,
-    simulator: 22,
-    outside: 22,
+    simulator: 23,
+    outside: 28,
   },
   {
     name: "containers older than their clock",
@@ -124,6 +127,7 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "R-3",
     what: "Requests data as if it had everything that its other peers have.",
     system: pulls.ASKS_TOO_LITTLE,
+    outside: 23,
   },
   {
     name: "nothing pulled",
@@ -182,7 +186,7 @@ export const TRANSFERS: readonly Canary[] = [
     what: "After a crash, treats the parts of a bootstrap transfer as the complete state.",
     system: pulls.BOOTSTRAP_FORGOTTEN,
     simulator: 11,
-    outside: 122,
+    outside: 124,
   },
   {
     name: "deletes left out of pulls",
@@ -190,7 +194,7 @@ export const TRANSFERS: readonly Canary[] = [
     what: "Leaves the remembered deletes out of its answers to pulls.",
     system: deletes.DELETES_UNTOLD,
     simulator: 28,
-    outside: 143,
+    outside: 204,
   },
   {
     name: "deletes forgotten by the clock",
