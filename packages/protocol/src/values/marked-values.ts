@@ -40,6 +40,7 @@ export function valueKeepingTtl(value: Value): Value | undefined {
   return tag === undefined ? undefined : { tag, bytes: value.bytes.subarray(KEEP_TTL.length + 1) };
 }
 
-function startsWith({ tag, bytes }: Value, start: readonly number[]): boolean {
-  return tag === TAG && start.every((byte, at) => byte === bytes[at]);
+/** The encoder asks before it has checked the request, so the value may be missing. */
+function startsWith(value: Value | undefined, start: readonly number[]): boolean {
+  return value?.tag === TAG && start.every((byte, at) => byte === value.bytes?.[at]);
 }
