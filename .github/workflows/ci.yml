@@ -32,7 +32,11 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: ${{ matrix.node }}
-      - run: .ci/run
+      - if: matrix.node != 24
+        run: .ci/run
+      # Only root can mount the small disks of the tests that fill one.
+      - if: matrix.node == 24
+        run: sudo --preserve-env env "PATH=$PATH" .ci/run
 
   # Apple silicon has memory pages of 16 KiB, and macOS syncs files in its own way.
   macos:

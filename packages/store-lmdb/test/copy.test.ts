@@ -44,8 +44,6 @@ it("is complete or not there when its process is killed", { timeout: 120_000 }, 
 
 it("fails on a full disk, and leaves nothing there", { timeout: 60_000 }, async () => {
   const disk = freshDisk("16m");
-  // Only root may mount.
-  if (disk === undefined) return;
   const store = await openLmdbStore({ directory: freshDirectory() });
   for (let n = 0; n < 40; n++) await store.write(batchOf(n));
   const target = join(disk.path, "copy");

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, statSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 
 import { StoreFullError, type Batch } from "@vclock/replica";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it } from "vitest";
 
 import { openLmdbStore, openWith } from "../src/open.js";
 import { lastWhole } from "./support/batches.js";
@@ -72,19 +72,8 @@ describe("without room", { timeout: 60_000 }, () => {
   );
 
   it("refuses batches on a full disk, and goes on when it has space again", async () => {
-    const directory = freshDirectory();
-    const disk = dirname(directory);
-    const mounted = spawnSync("mount", [
-      "-t",
-      "tmpfs",
-      "-o",
-      `size=${1200 * TIGHT_SCALE}k`,
-      "tmpfs",
-      disk,
-    ]);
-    // Not everybody may mount: then, the other tests have to do.
-    if (mounted.status !== 0) return;
-    onTestFinished(() => void spawnSync("umount", ["-l", disk]));
+    const disk = freshDisk(`${1200 * TIGHT_SCALE}k`).path;
+    const directory = join(disk, "store");
     const child = new Child(process.execPath, [program.path, "fill", directory, SEGMENT_BYTES]);
     const last = await fillsAndGoesOn(child, () => {
       expect(spawnSync("mount", ["-o", "remount,size=32m", disk]).status).toBe(0);
@@ -109,7 +98,6 @@ describe("without room", { timeout: 60_000 }, () => {
 
   it("takes deletes on a full disk, and then batches again, though the disk stays full", async () => {
     const disk = freshDisk("24m");
-    if (disk === undefined) return;
     const store = await openWith({ directory: join(disk.path, "store") }, Number(SEGMENT_BYTES));
     const put = (n: number): Batch => ({
       puts: [[Buffer.from(`key ${n}`), Buffer.alloc(20_000, n)]],
@@ -143,7 +131,6 @@ describe("without room", { timeout: 60_000 }, () => {
     "takes deletes and then batches again after other servers' values of $valueBytes bytes took all room",
     async ({ valueBytes, size, deleted }) => {
       const disk = freshDisk(size);
-      if (disk === undefined) return;
       const store = await openWith({ directory: join(disk.path, "store") }, Number(SEGMENT_BYTES));
       const small = { puts: [[Buffer.from("small"), Buffer.from("1")] as const], deletes: [] };
       await store.write(small);

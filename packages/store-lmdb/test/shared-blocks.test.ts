@@ -6,12 +6,12 @@ import { expect, it, onTestFinished } from "vitest";
 
 import { openLmdbStore } from "../src/open.js";
 import { Child, childProgram } from "./support/child.js";
-import { freshDirectory } from "./support/directory.js";
+import { freshDirectory, skipWithout } from "./support/directory.js";
 
 const program = childProgram();
 
-/** An XFS of 256 MiB; `undefined` where there are no tools for it, or one may not mount. */
-function freshXfs(): string | undefined {
+/** An XFS of 256 MiB. */
+function freshXfs(): string {
   const path = freshDirectory();
   const image = `${path}.image`;
   mkdirSync(path);
@@ -21,7 +21,7 @@ function freshXfs(): string | undefined {
     ["mount", "-o", "loop", image, path],
   ] as const;
   for (const [command, ...args] of commands)
-    if (spawnSync(command, args).status !== 0) return undefined;
+    if (spawnSync(command, args).status !== 0) skipWithout("root on Linux, to mount an XFS");
   onTestFinished(() => void spawnSync("umount", ["-l", path]));
   return path;
 }
@@ -31,7 +31,6 @@ it(
   { timeout: 60_000 },
   async () => {
     const disk = freshXfs();
-    if (disk === undefined) return;
     const directory = join(disk, "store");
     const store = await openLmdbStore({ directory });
     await store.write({ puts: [[Buffer.from("a"), Buffer.from("1")]], deletes: [] });

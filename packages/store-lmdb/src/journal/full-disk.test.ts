@@ -40,8 +40,6 @@ async function goesOn(store: LmdbStore, from: number, to: number): Promise<void>
 describe("a full disk", { timeout: 60_000 }, () => {
   it("refuses batches when there is no room for the journal's files, and reads go on", async () => {
     const small = freshDisk("6m");
-    // Not everybody may mount a file system: then, the other tests have to do.
-    if (small === undefined) return;
     const directory = join(small.path, "store");
     const open = (): Promise<LmdbStore> => openWith({ directory }, SEGMENT_BYTES);
     const store = await open();
@@ -68,7 +66,6 @@ describe("a full disk", { timeout: 60_000 }, () => {
 
   it("takes batches that it has room for, and brings all that it took into LMDB", async () => {
     const small = freshDisk("4m");
-    if (small === undefined) return;
     const directory = join(small.path, "store");
     let store = await openWith({ directory }, SEGMENT_BYTES);
     await goesOn(store, 0, 2);
@@ -108,7 +105,6 @@ describe("a full disk", { timeout: 60_000 }, () => {
     "keeps %s that it cannot bring into LMDB, over and over, and loses no batch",
     async (_, last) => {
       const small = freshDisk("4m");
-      if (small === undefined) return;
       const store = await openWith({ directory: freshDirectory() }, SEGMENT_BYTES);
       await store.write(batchOf(0));
       const dataPath = join(store.directory, "data.mdb");

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 
-import { onTestFinished } from "vitest";
+import { onTestFinished, TestRunner } from "vitest";
 
 import type { LmdbStore } from "../../src/lmdb-store.js";
 
@@ -12,11 +12,16 @@ export function freshDirectoryInMemory(): string {
   return freshDirectory(existsSync("/dev/shm") ? "/dev/shm" : tmpdir());
 }
 
-/** A small file system in memory; `undefined` where one may not mount. Gone when the test is over. */
-export function freshDisk(size: string): Disk | undefined {
+/** Skips the running test, so that it does not count as passed. */
+export function skipWithout(what: string): never {
+  return TestRunner.getCurrentTest()!.context.skip(`needs ${what}`);
+}
+
+/** A small file system in memory, gone when the test is over. Skips the test if this user may not mount one. */
+export function freshDisk(size: string): Disk {
   const path = dirname(freshDirectory());
   if (spawnSync("mount", ["-t", "tmpfs", "-o", `size=${size}`, "tmpfs", path]).status !== 0)
-    return undefined;
+    skipWithout("root on Linux, to mount a tmpfs");
   onTestFinished(() => void spawnSync("umount", ["-l", path]));
   const filler = join(path, "filler");
   return {
