@@ -18,5 +18,5 @@ module_.enableCompileCache?.();
 // Stack traces then name the source, not the bundle.
 if (process.env.DEBUG) process.setSourceMapsEnabled(true);
 
-const { start } = require(bundle);
-void start(process.argv.slice(2), join(__dirname, ".."));
+const { start, loaders } = require(bundle);
+void start(process.argv.slice(2), join(__dirname, ".."), loaders);

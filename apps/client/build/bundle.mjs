@@ -33,6 +33,20 @@ const requireLate = {
   },
 };
 
+/** Adds to the entry point a table that loads each command of the manifest when it is used. */
+const commandLoaders = {
+  name: "command-loaders",
+  transform(code, id) {
+    if (id !== join(dir, "src/start.ts")) return undefined;
+    const { commands } = JSON.parse(readFileSync(join(dir, "oclif.manifest.json"), "utf8"));
+    const rows = Object.keys(commands).map((command) => {
+      const words = command.split(":");
+      return `"${words.join(" ")}": () => import("./commands/${words.join("/")}.js")`;
+    });
+    return { code: `${code}\nexport const loaders = { ${rows.join(", ")} };`, map: null };
+  },
+};
+
 /** What oclif needs only for help, plugins and spinners: the beginnings of paths. It is larger than all that a command uses of it. */
 const SELDOM = [
   ...["help/command", "help/formatter", "help/index", "ux/", "module-loader", "performance"].map(
@@ -103,7 +117,7 @@ const bundle = await rolldown({
     // Without the native part, which takes longer to load than it saves.
     alias: { msgpackr: "msgpackr/pack" },
   },
-  plugins: [requireLate],
+  plugins: [requireLate, commandLoaders],
   preserveEntrySignatures: "allow-extension",
   // These warnings depend on how busy the machine is.
   checks: { bundlerTimings: false },

@@ -1,16 +1,18 @@
 import { describe, expect, it } from "vitest";
 
 import { COMMANDS } from "./index.js";
-import { DIRECT, wayOf } from "./start.js";
+import { wayOf, type Loaders } from "./start.js";
+
+const loaders = Object.fromEntries(
+  Object.entries(COMMANDS).map(([name, command]) => [name, async () => ({ default: command })]),
+) as Loaders;
 
 describe("wayOf", () => {
-  it("runs every command at once, but for the one that lists the others", async () => {
-    expect(Object.keys(DIRECT)).toEqual(
-      Object.keys(COMMANDS).filter((name) => name !== "completion"),
+  it("runs every command at once, but for the one that lists the others", () => {
+    const direct = Object.keys(COMMANDS).filter(
+      (name) => wayOf(name.split(" "), loaders).type === "command",
     );
-    for (const [name, load] of Object.entries(DIRECT)) {
-      expect((await load()).default).toBe(COMMANDS[name]);
-    }
+    expect(direct).toEqual(Object.keys(COMMANDS).filter((name) => name !== "completion"));
   });
 
   it.each([
@@ -30,6 +32,6 @@ describe("wayOf", () => {
     [["__proto__"], "oclif"],
     [["constructor"], "oclif"],
   ])("%j", (argv, type) => {
-    expect(wayOf(argv).type).toBe(type);
+    expect(wayOf(argv, loaders).type).toBe(type);
   });
 });

@@ -10,34 +10,8 @@ import { failIfOutputFails } from "./cli/ui.js";
 
 type Load = () => Promise<{ readonly default: VcCommandClass }>;
 
-/** Commands that run directly. Each is loaded only when it is used. */
-export const DIRECT: Readonly<Record<string, Load>> = {
-  "access add": () => import("./commands/access/add.js"),
-  "access list": () => import("./commands/access/list.js"),
-  "access remove": () => import("./commands/access/remove.js"),
-  "access test": () => import("./commands/access/test.js"),
-  add: () => import("./commands/add.js"),
-  ask: () => import("./commands/ask.js"),
-  backup: () => import("./commands/backup.js"),
-  "certs init": () => import("./commands/certs/init.js"),
-  context: () => import("./commands/context.js"),
-  delete: () => import("./commands/delete.js"),
-  doctor: () => import("./commands/doctor.js"),
-  export: () => import("./commands/export.js"),
-  import: () => import("./commands/import.js"),
-  keys: () => import("./commands/keys.js"),
-  read: () => import("./commands/read.js"),
-  resolve: () => import("./commands/resolve.js"),
-  restore: () => import("./commands/restore.js"),
-  serve: () => import("./commands/serve.js"),
-  shell: () => import("./commands/shell.js"),
-  "site init": () => import("./commands/site/init.js"),
-  "site migrate": () => import("./commands/site/migrate.js"),
-  status: () => import("./commands/status.js"),
-  trace: () => import("./commands/trace.js"),
-  update: () => import("./commands/update.js"),
-  watch: () => import("./commands/watch.js"),
-};
+/** Loads each command by its name. `build/bundle.mjs` generates this table from the manifest. */
+export type Loaders = Readonly<Record<string, Load>>;
 
 /** How a command line is run. */
 export type Way =
@@ -53,14 +27,14 @@ export type Way =
     }
   | { readonly type: "oclif" };
 
-export function wayOf(argv: readonly string[]): Way {
+export function wayOf(argv: readonly string[], loaders: Loaders): Way {
   const [first = "", second] = argv;
   const both = `${first} ${second}`;
-  const name = Object.hasOwn(DIRECT, both) ? both : first;
+  const name = Object.hasOwn(loaders, both) ? both : first;
   const rest = argv.slice(name === both ? 2 : 1);
   if (name === "--version" || name === "-V") return { type: "version" };
-  if (name === "completion" && rest[0] === "--servers") return { type: "servers" };
-  const load = Object.hasOwn(DIRECT, name) ? DIRECT[name] : undefined;
+  if (name === "completion") return { type: rest[0] === "--servers" ? "servers" : "oclif" };
+  const load = Object.hasOwn(loaders, name) ? loaders[name] : undefined;
   const end = rest.indexOf("--");
   const flags = end === -1 ? rest : rest.slice(0, end);
   if (load === undefined || flags.includes("--help") || flags.includes("-h")) {
@@ -70,8 +44,12 @@ export function wayOf(argv: readonly string[]): Way {
 }
 
 /** @param root the folder of this package */
-export async function start(argv: readonly string[], root: string): Promise<void> {
-  const way = wayOf(argv);
+export async function start(
+  argv: readonly string[],
+  root: string,
+  loaders: Loaders,
+): Promise<void> {
+  const way = wayOf(argv, loaders);
   if (way.type === "oclif") {
     const { execute } = await import("@oclif/core/execute");
     await execute({ args: [...argv], dir: root });

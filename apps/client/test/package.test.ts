@@ -3,11 +3,13 @@
  */
 import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 
+import { COMMANDS } from "../src/index.js";
 import { sharedCluster } from "./support/cluster.js";
 import { Documents, finished, freePorts, type Finished } from "./support/processes.js";
 
@@ -60,6 +62,14 @@ it("tells its version", async () => {
   expect(await run(["-V"])).toEqual({ code: 0, stdout, stderr: "" });
 });
 
+it("loads every command by its name", async () => {
+  const { loaders } = createRequire(import.meta.url)(join(ROOT, "bundle/vc.cjs"));
+  expect(Object.keys(loaders).sort()).toEqual(Object.keys(COMMANDS).sort());
+  for (const [name, { summary }] of Object.entries(COMMANDS)) {
+    expect((await loaders[name]()).default.summary).toBe(summary);
+  }
+});
+
 it("talks to servers without its dependencies, and loads only what a command needs", async () => {
   const { env } = await sharedCluster();
   expect(await run(["update", "packed", "blue"], env)).toMatchObject({ code: 0 });
@@ -88,7 +98,7 @@ it("reports errors, and with DEBUG their place in the source", async () => {
   expect(code).toBe(2);
   expect(stderr).toMatch(/^error: --timeout: .*\n {2}For help: {2}(?:npx )?vc read --help\n$/);
   const debug = await run(wrong, { DEBUG: "vc" });
-  expect(debug.stderr).toMatch(/\n {4}at \S+ \(.*\/src\/cluster\/settings\.ts:\d+:\d+\)\n/);
+  expect(debug.stderr).toMatch(/\n {4}at \S+ \(.*\/src\/settings\/settings\.ts:\d+:\d+\)\n/);
 });
 
 it("has a manual page, and the licences of what is bundled", () => {
@@ -111,6 +121,7 @@ it("with its dependencies: helps, completes, suggests, and starts servers", asyn
   }
   const command = await run(["doctor", "--help"]);
   expect(command.stdout).toMatch(/--strict[^]*EXIT CODES\n[^]*SEE ALSO\n {2}vc status, vc serve/);
+  expect(command.stdout).toMatch(/JSON\n {2}--json [^]*\n {2}after an error /);
   expect((await run(["completion", "bash"])).stdout).toContain("doctor");
   expect(await run(["docter"])).toMatchObject({
     code: 2,

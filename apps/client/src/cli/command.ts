@@ -5,6 +5,7 @@ import type { Config } from "@oclif/core/config";
 import type { Client } from "@vclock/sdk";
 import { CheckedCommand } from "@vclock/toolkit/command-line";
 
+import type { About } from "./about.js";
 import { checkArguments } from "./check-arguments.js";
 import { openClient } from "../settings/connect.js";
 import { mayLackWrite } from "../settings/security.js";
@@ -50,6 +51,11 @@ export interface Timed<T> {
 export type VcCommandClass = (new (argv: string[], config: Config) => VcCommand) & typeof VcCommand;
 
 export abstract class VcCommand extends CheckedCommand {
+  static exits: About["exits"];
+  static documents: About["documents"];
+  static synonyms: About["synonyms"];
+  static related: About["related"];
+
   private cachedUi: Ui | undefined;
   /** The settings of the last request. */
   protected asked: Settings | undefined;

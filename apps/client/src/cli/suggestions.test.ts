@@ -40,8 +40,11 @@ it("takes each flag over to the commands that have it, and to no others", () => 
   expect(commandLine(call, "resolve", ["k"])).toBe("vc resolve k --server=2 --consistency one");
   expect(commandLine(call, "status")).toBe("vc status");
   expect(commandLine(call, "serve")).toBe("vc serve --data d --admin-ports 1 2");
-  const all = Object.keys(COMMANDS).filter((each) => !["completion", "context"].includes(each));
-  for (const name of Object.keys(TAKEN_OVER)) {
+  // A command with no flag but --json has nothing to do with a cluster, and is not suggested.
+  const all = Object.keys(COMMANDS).filter((each) =>
+    Object.keys(COMMANDS[each]?.flags ?? {}).some((flag) => flag !== "json"),
+  );
+  for (const name of TAKEN_OVER) {
     for (const command of all.filter((each) => takes(each, name))) {
       expect(Object.keys(COMMANDS[command]?.flags ?? {}), command).toContain(name);
     }

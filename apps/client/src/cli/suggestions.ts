@@ -46,54 +46,29 @@ export interface GivenFlag {
 /** `vc` without flags. */
 export const DEFAULT_CALL: Call = { vc: "vc", flags: [], env: [] };
 
-/** The commands that read or write keys. */
-export const KEY_COMMANDS: readonly string[] = [
-  "add",
-  "ask",
-  "delete",
-  "export",
-  "import",
-  "keys",
-  "read",
-  "resolve",
-  "shell",
-  "update",
-  "watch",
-];
-
-/** The commands that connect to servers. */
-const CLIENT_COMMANDS = [...KEY_COMMANDS, "backup", "doctor", "status", "trace"];
-const TLS_COMMANDS = [...CLIENT_COMMANDS, "serve"];
-
-const SITE_COMMANDS = ["site init"];
-const ACCESS_COMMANDS = ["access add", "access list", "access remove", "access test"];
-
-/** The flags that suggested commands include. `isMany`: takes several values; `by`: the commands that have it, by default all. */
-export const TAKEN_OVER: Readonly<
-  Record<string, { readonly isMany?: true; readonly by?: readonly string[] }>
-> = {
-  hosts: { isMany: true },
-  ports: { isMany: true },
-  cluster: {},
-  config: {},
-  server: { by: KEY_COMMANDS },
-  consistency: { by: KEY_COMMANDS },
-  id: { by: ["add"] },
-  ttl: { by: ["add"] },
-  "tls-ca": { by: TLS_COMMANDS },
-  "tls-cert": { by: TLS_COMMANDS },
-  "tls-key": { by: TLS_COMMANDS },
-  "token-file": { by: CLIENT_COMMANDS },
-  "cluster-secret-file": { by: ["doctor", "serve"] },
-  "access-file": { by: [...ACCESS_COMMANDS, "doctor", "serve"] },
-  data: { by: ["doctor", "restore", "serve"] },
-  only: { isMany: true, by: ["serve"] },
-  merge: { isMany: true, by: ["serve"] },
-  "admin-ports": { isMany: true, by: ["backup", "doctor", "serve"] },
-  nats: { by: [...SITE_COMMANDS, "serve"] },
-  site: { by: [...SITE_COMMANDS, "serve"] },
-  "nats-creds": { by: [...SITE_COMMANDS, "serve"] },
-};
+const CLUSTER = ["hosts", "ports", "cluster", "config"];
+const TLS = ["tls-ca", "tls-cert", "tls-key"];
+const CLIENT = [...CLUSTER, ...TLS, "token-file"];
+const SERVER = ["cluster-secret-file", "access-file", "data", "admin-ports"];
+const SITE = ["nats", "site", "nats-creds"];
+/** The flags that a suggested command takes over from this call. Most commands read or write keys. */
+const KEY_COMMAND = [...CLIENT, "server", "consistency"];
+/** The same for the other commands that `vc` suggests, by name or by topic. */
+const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
+  ["access", ["config", "access-file"]],
+  ["add", [...KEY_COMMAND, "id", "ttl"]],
+  ["backup", [...CLIENT, "admin-ports"]],
+  ["certs", CLUSTER],
+  ["doctor", [...CLIENT, ...SERVER]],
+  ["restore", [...CLUSTER, "data"]],
+  ["serve", [...CLUSTER, ...TLS, ...SERVER, ...SITE, "only", "merge"]],
+  ["site init", SITE],
+  ["site migrate", []],
+  ["status", CLIENT],
+  ["trace", CLIENT],
+]);
+export const TAKEN_OVER: ReadonlySet<string> = new Set([...OTHER_COMMANDS.values()].flat());
+const WITH_MANY_VALUES = new Set(["hosts", "ports", "only", "merge", "admin-ports"]);
 
 /** Never the token itself: it would be on the screen, and in the history of a shell. */
 const CLUSTER_VARIABLES = ["VC_SERVERS", "VC_CLUSTER"];
@@ -113,9 +88,9 @@ export function callOf(
     if (word === "--") break;
     if (word.startsWith("--")) {
       const [name = "", value] = word.slice(2).split("=", 2);
-      const known = Object.hasOwn(TAKEN_OVER, name) ? TAKEN_OVER[name] : undefined;
-      if (known !== undefined) flags.push({ name, text: shellWord(word) });
-      room = known?.isMany ? Number.POSITIVE_INFINITY : Number(known && value === undefined);
+      const isKnown = TAKEN_OVER.has(name);
+      if (isKnown) flags.push({ name, text: shellWord(word) });
+      room = WITH_MANY_VALUES.has(name) ? Infinity : Number(isKnown && value === undefined);
     } else if (room > 0) {
       const last = flags.at(-1);
       if (last !== undefined) last.text += ` ${shellWord(word)}`;
@@ -233,8 +208,6 @@ function flagsFor(call: Call, command: string): string[] {
 
 /** Whether a command has a flag that suggested commands include. */
 export function takes(command: string, flag: string): boolean {
-  const { by } = TAKEN_OVER[flag] ?? {};
-  if (by !== undefined) return by.includes(command);
-  if (command.startsWith("site ")) return false;
-  return flag === "config" || !ACCESS_COMMANDS.includes(command);
+  const [topic = ""] = command.split(" ");
+  return (OTHER_COMMANDS.get(command) ?? OTHER_COMMANDS.get(topic) ?? KEY_COMMAND).includes(flag);
 }

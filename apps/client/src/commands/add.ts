@@ -2,6 +2,7 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
+import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
 import { clientFlags, failOnConflictFlag, keyArg, ttlFlag } from "../cli/flags.js";
@@ -15,18 +16,16 @@ export default class Add extends VcCommand {
   static override summary = "Add to a counter, and print its value.";
   static override description =
     "A counter is a key with a whole number. A key that does not exist counts from 0. Several clients can add at the same time, also through servers that cannot reach each other: no addition is lost, and there is no conflict. To set a counter, use vc update.";
-  static override examples = [
-    { description: "Count a visit", command: "<%= config.bin %> add visits" },
-    { description: "Subtract 5", command: "<%= config.bin %> add stock -5" },
-    {
-      description: "Count within a minute: the first addition starts the time",
-      command: "<%= config.bin %> add requests:ann --ttl 1m",
-    },
-    {
-      description: "Count an order once, even if a script runs the command again",
-      command: "<%= config.bin %> add sold 3 --id order-1017",
-    },
-  ];
+  static override examples = examples({
+    "Count a visit": "vc add visits",
+    "Subtract 5": "vc add stock -5",
+    "Count within a minute: the first addition starts the time": "vc add requests:ann --ttl 1m",
+    "Count an order once, even if a script runs the command again": "vc add sold 3 --id order-1017",
+  });
+  static override exits = [EXIT.failOnConflict, ...REQUEST_EXITS, EXIT.notAdded];
+  static override documents = { "--json": WRITE_DOCUMENT };
+  static override synonyms = ["decr", "incr", "incrby"];
+  static override related = ["update", "read"];
   static override args = {
     key: keyArg,
     amount: Args.string({

@@ -1,4 +1,5 @@
 import { openClient } from "../settings/connect.js";
+import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clientFlags } from "../cli/flags.js";
@@ -11,10 +12,12 @@ export default class Ask extends VcCommand {
   static override summary = "Read and update keys by answering questions.";
   static override description =
     "Asks which server to use, what to do, and with which key. It shows conflicts and helps to resolve them. After each answer, it prints the command that does the same.";
-  static override examples = [
-    { description: "Start with the first question", command: "<%= config.bin %> ask" },
-    { description: "Use server 2", command: "<%= config.bin %> ask --server 2" },
-  ];
+  static override examples = examples({
+    "Start with the first question": "vc ask",
+    "Use server 2": "vc ask --server 2",
+  });
+  static override exits = REQUEST_EXITS;
+  static override related = ["shell", "read", "update"];
   static override flags = flags;
 
   async run(): Promise<void> {

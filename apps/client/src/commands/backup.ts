@@ -10,6 +10,7 @@ import { connectTimeoutMs } from "../settings/connect.js";
 import { readCredentials } from "../settings/credentials.js";
 import { howToStart } from "../settings/security-hint.js";
 import type { Settings } from "../settings/settings.js";
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
 import { FIND_CAUSE } from "../cli/failure.js";
@@ -23,13 +24,13 @@ export default class Backup extends VcCommand {
   static override summary = "Copy the data of a running server into a new folder.";
   static override description =
     "The copy has everything that the server had on disk at one moment. Meanwhile, the server takes updates. Without --server, the first server that answers is copied: each has all data.";
-  static override examples = [
-    { description: "Back up the cluster", command: "<%= config.bin %> backup /backup/monday" },
-    {
-      description: "Copy a certain server",
-      command: "<%= config.bin %> backup /backup/monday --server s2",
-    },
-  ];
+  static override examples = examples({
+    "Back up the cluster": "vc backup /backup/monday",
+    "Copy a certain server": "vc backup /backup/monday --server s2",
+  });
+  static override exits = [EXIT.backupFailed, ...REQUEST_EXITS];
+  static override documents = { "--json": '{"server", "path", "bytes"}' };
+  static override related = ["restore", "export"];
   static override args = {
     folder: Args.string({
       required: true,

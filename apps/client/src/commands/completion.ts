@@ -13,8 +13,10 @@ export default class Completion extends VcCommand {
     "The script completes commands, flags, values and names of servers. Put it where your shell looks for completions, as in the examples.";
   static override examples = SHELLS.map((shell) => ({
     description: `Set up ${shell}`,
-    command: SET_UP[shell].replace("vc ", "<%= config.bin %> "),
+    command: SET_UP[shell],
   }));
+  static override documents = { "--json": '{"shell", "script", "setUp"}' };
+  static override related = ["shell"];
   static override args = {
     shell: Args.string({
       required: true,

@@ -1,5 +1,6 @@
 import * as Args from "@oclif/core/args";
 
+import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { jsonFlag } from "../cli/flags.js";
 import { readToken } from "../keys/context-option.js";
@@ -10,12 +11,13 @@ export default class Context extends VcCommand {
   static override summary = "Explain a context token.";
   static override description =
     "Lists the updates that a context covers. An update with this context replaces their values. The command needs no server.";
-  static override examples = [
-    {
-      description: "Explain the context of a read",
-      command: `<%= config.bin %> context "$(<%= config.bin %> read color --json | jq -r .context)"`,
-    },
-  ];
+  static override examples = examples({
+    "Explain the context of a read": 'vc context "$(vc read color --json | jq -r .context)"',
+  });
+  static override documents = {
+    "--json": '{"token", "empty", "cut": {node: counter}, "dots": [{"node", "counter"}]}',
+  };
+  static override related = ["read", "update"];
   static override args = {
     token: Args.string({
       required: true,

@@ -2,6 +2,7 @@ import * as Flags from "@oclif/core/flags";
 import { count, escapeInLine, list } from "@vclock/toolkit/text";
 
 import type { ClusterFlags } from "../settings/settings.js";
+import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, interrupted, UsageError } from "../cli/errors.js";
 import { clientFlags, contextFlag, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
@@ -21,20 +22,19 @@ export default class Delete extends VcCommand {
   static override summary = "Delete a key.";
   static override description =
     "Deletes the values that the context covers. Without --context, these are the values that the answering server has. A value that is written elsewhere at the same time stays. With --prefix, the command lists the keys, asks, and deletes what they had when it listed them. If there is no such key, the exit code is 4. If the context covers none of its values, nothing is deleted, and the exit code is 0.";
-  static override examples = [
-    {
-      description: "Delete a key, with all its values",
-      command: "<%= config.bin %> delete color",
-    },
-    {
-      description: "Delete only the values that a read returned",
-      command: "<%= config.bin %> delete color --context vc1.…",
-    },
-    {
-      description: "Delete all keys that begin with tmp:, without a question",
-      command: "<%= config.bin %> delete --prefix tmp: --yes",
-    },
-  ];
+  static override examples = examples({
+    "Delete a key, with all its values": "vc delete color",
+    "Delete only the values that a read returned": "vc delete color --context vc1.…",
+    "Delete all keys that begin with tmp:, without a question": "vc delete --prefix tmp: --yes",
+  });
+  static override exits = [EXIT.failOnConflict, EXIT.noSuchKey, ...REQUEST_EXITS];
+  static override documents = {
+    "--prefix":
+      '{"prefix", "deleted", "kept"}; kept is the number of keys with a value that was written meanwhile',
+    "--json": WRITE_DOCUMENT,
+  };
+  static override synonyms = ["del", "remove", "rm"];
+  static override related = ["update", "resolve"];
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,

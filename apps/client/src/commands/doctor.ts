@@ -6,6 +6,7 @@ import { list, shellWord } from "@vclock/toolkit/text";
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import type { Settings } from "../settings/settings.js";
+import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { checkServerCertificates, checkShownCertificates } from "../doctor/certificates.js";
 import { checkCluster } from "../doctor/cluster.js";
@@ -50,17 +51,22 @@ export default class Doctor extends VcCommand {
   static override summary = "Check this machine and the cluster for problems.";
   static override description =
     "Checks this machine (Node, config file, data folder, limits, clock), each server (whether it is up, ready, and the right one) and the cluster (members, connections, data, protection). For each problem, prints what to do next. Changes nothing.";
-  static override examples = [
-    { description: "Check the cluster on this machine", command: "<%= config.bin %> doctor" },
-    {
-      description: "Before you start servers: check their data folder and ports",
-      command: "<%= config.bin %> doctor --data /var/lib/vclock",
-    },
-    {
-      description: "In a script: fail also if there is a warning",
-      command: "<%= config.bin %> doctor --strict --json",
-    },
+  static override examples = examples({
+    "Check the cluster on this machine": "vc doctor",
+    "Before you start servers: check their data folder and ports":
+      "vc doctor --data /var/lib/vclock",
+    "In a script: fail also if there is a warning": "vc doctor --strict --json",
+  });
+  static override exits = [
+    { code: 1, when: "there is a problem, or with --strict a warning" },
+    { code: 6, when: "you may not see the state of the cluster" },
   ];
+  static override documents = {
+    "--json":
+      '{"ok", "cluster", "configFile", "totals": {"ok", "warning", "problem", "skipped"}, "findings": [{"section", "check", "server"?, "verdict", "message", "hint"?}]}',
+  };
+  static override synonyms = ["health"];
+  static override related = ["status", "serve"];
   static override flags = {
     ...clusterFlags,
     ...signInFlags,

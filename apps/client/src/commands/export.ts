@@ -1,6 +1,7 @@
 import * as Args from "@oclif/core/args";
 import { count } from "@vclock/toolkit/text";
 
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { interrupted } from "../cli/errors.js";
 import { clientFlags } from "../cli/flags.js";
@@ -14,18 +15,17 @@ export default class Export extends VcCommand {
   static override summary = "Print all keys with their values, for vc import.";
   static override description =
     "Prints one JSON object per line. The first line names the moment that the export shows: it has every update that was acknowledged before the command began, and never an update without those that it depends on. Updates continue meanwhile. If the servers stop answering during the export, it waits about a minute for them: --timeout is for each request. All types of values, and conflicting values, can be imported again, also those that the servers merge. A value that expires is exported with the time when it does. Until the export is complete, it is in a temporary file that only you can read.";
-  static override examples = [
-    { description: "Export all keys", command: "<%= config.bin %> export > keys.jsonl" },
-    {
-      description: "Export the keys that begin with user:",
-      command: "<%= config.bin %> export user: > users.jsonl",
-    },
-    {
-      description: "Copy all keys to another cluster",
-      command:
-        "<%= config.bin %> export | <%= config.bin %> import - --hosts 10.0.0.9 --ports 9990",
-    },
-  ];
+  static override examples = examples({
+    "Export all keys": "vc export > keys.jsonl",
+    "Export the keys that begin with user:": "vc export user: > users.jsonl",
+    "Copy all keys to another cluster": "vc export | vc import - --hosts 10.0.0.9 --ports 9990",
+  });
+  static override exits = [EXIT.fileFailed, ...REQUEST_EXITS];
+  static override documents = {
+    "--json":
+      'the same as without --json: {"vclock": "export", "version", "prefix", "token", "keys", "conflicts"}, then per key {"key", "values", "expires"?}; expires has the time for each value, or null if it stays',
+  };
+  static override related = ["import", "backup", "watch"];
   static override args = {
     prefix: Args.string({
       ignoreStdin: true,

@@ -4,6 +4,7 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand, type RequestScope } from "../cli/command.js";
 import { ExitCode, FileError, interrupted, RequestFailedError } from "../cli/errors.js";
 import { sentence, toCliError } from "../cli/failure.js";
@@ -24,17 +25,24 @@ export default class Import extends VcCommand {
   static override summary = "Write the keys and values of a file.";
   static override description =
     'Reads a file of vc export, CSV with a key and a value in each row, JSON such as {"key": "color", "value": "blue"} per line, or the JSON of tools for Redis, etcd (etcdctl get --write-out=json), Consul (consul kv export) and Workers KV (wrangler kv bulk put). Fields that are not imported are named. A key that exists with other values stays as it is, unless --existing says otherwise. Values that have expired since the export are left out. No update that is made during the import is lost: if it changes an imported key, both values are kept as a conflict. If the import stops, run the same command again: it writes only what is missing.';
-  static override examples = [
-    { description: "Import an export", command: "<%= config.bin %> import keys.jsonl" },
+  static override examples = examples({
+    "Import an export": "vc import keys.jsonl",
+    "Set the keys back to what an export has": "vc import keys.jsonl --existing replace",
+    "Import all keys of etcd": 'etcdctl get "" --from-key --write-out=json | vc import -',
+  });
+  static override exits = [
+    EXIT.fileFailed,
+    ...REQUEST_EXITS,
     {
-      description: "Set the keys back to what an export has",
-      command: "<%= config.bin %> import keys.jsonl --existing replace",
-    },
-    {
-      description: "Import all keys of etcd",
-      command: 'etcdctl get "" --from-key --write-out=json | <%= config.bin %> import -',
+      code: 6,
+      when: "some keys could not be imported, for example because the file has them twice with different values; the others were",
     },
   ];
+  static override documents = {
+    "--json":
+      '{"written", "unchanged", "kept", "rejected", "expiring", "expired", "conflicts", "errors": [{"line", "key", "message"}], "notes"}, all but errors and notes are numbers of keys',
+  };
+  static override related = ["export", "update"];
   static override args = {
     file: Args.string({
       required: true,

@@ -2,6 +2,7 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags, failOnConflictFlag } from "../cli/flags.js";
 import { listKeys } from "../keys/list-keys.js";
@@ -12,26 +13,19 @@ export default class Keys extends VcCommand {
   static override summary = "List the keys, and mark conflicts.";
   static override description =
     "Prints one key per line, in byte order, as the answering server has them: --consistency has no effect. To ask more servers, use vc read --prefix. A terminal also shows which keys have conflicting values; in a program, use --conflicts or --json. A line break in a key is printed as \\n, like a backslash and an n: use --json for such keys.";
-  static override examples = [
-    { description: "List all keys", command: "<%= config.bin %> keys" },
-    {
-      description: "List the keys that begin with user:",
-      command: "<%= config.bin %> keys user:",
-    },
-    {
-      description: "List the keys in conflict, as JSON",
-      command: "<%= config.bin %> keys --conflicts --json",
-    },
-    {
-      description: "Print the keys that begin with user:, with their values",
-      command: "<%= config.bin %> read --prefix user:",
-    },
-    { description: "List the first ten keys", command: "<%= config.bin %> keys | head" },
-    {
-      description: "Run a command for each key, also for keys with spaces",
-      command: "<%= config.bin %> keys | tr '\\n' '\\0' | xargs -0 -n 1 <%= config.bin %> read --",
-    },
-  ];
+  static override examples = examples({
+    "List all keys": "vc keys",
+    "List the keys that begin with user:": "vc keys user:",
+    "List the keys in conflict, as JSON": "vc keys --conflicts --json",
+    "Print the keys that begin with user:, with their values": "vc read --prefix user:",
+    "List the first ten keys": "vc keys | head",
+    "Run a command for each key, also for keys with spaces":
+      "vc keys | tr '\\n' '\\0' | xargs -0 -n 1 vc read --",
+  });
+  static override exits = [EXIT.failOnConflict, ...REQUEST_EXITS];
+  static override documents = { "--json": 'per line: {"key", "siblings", "conflict"}' };
+  static override synonyms = ["list", "ls", "scan"];
+  static override related = ["read", "watch"];
   static override args = {
     prefix: Args.string({
       ignoreStdin: true,

@@ -2,6 +2,7 @@ import * as Flags from "@oclif/core/flags";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
 import type { ClusterFlags } from "../settings/settings.js";
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import {
   clientFlags,
@@ -20,33 +21,31 @@ export default class Read extends VcCommand {
   static override summary = "Print the value of a key, or all values if they conflict.";
   static override description =
     "A terminal also shows where the value was written, when it expires, and the context for a later update. In a pipe or file, a conflict is an error with exit code 3, so that no program mistakes a list for a value; --json prints all values instead.";
-  static override examples = [
-    { description: "Print a value", command: "<%= config.bin %> read color" },
-    {
-      description: "Print all values, their dots and the context as JSON",
-      command: "<%= config.bin %> read color --json",
-    },
-    {
-      description: "Print what server 2 has, without asking the others",
-      command: "<%= config.bin %> read color --server 2 --consistency one",
-    },
-    {
-      description: "Wait until server 2 has everything that an earlier answer showed",
-      command: "<%= config.bin %> read color --server 2 --context vc1.…",
-    },
-    {
-      description: "Copy a stored file, byte for byte",
-      command: "<%= config.bin %> read photo -o copy.jpg",
-    },
-    {
-      description: "Print all keys that begin with user:, with their values",
-      command: "<%= config.bin %> read --prefix user:",
-    },
-    {
-      description: "Read a key that begins with a dash",
-      command: "<%= config.bin %> read -- -x",
-    },
+  static override examples = examples({
+    "Print a value": "vc read color",
+    "Print all values, their dots and the context as JSON": "vc read color --json",
+    "Print what server 2 has, without asking the others":
+      "vc read color --server 2 --consistency one",
+    "Wait until server 2 has everything that an earlier answer showed":
+      "vc read color --server 2 --context vc1.…",
+    "Copy a stored file, byte for byte": "vc read photo -o copy.jpg",
+    "Print all keys that begin with user:, with their values": "vc read --prefix user:",
+    "Read a key that begins with a dash": "vc read -- -x",
+  });
+  static override exits = [
+    EXIT.fileFailed,
+    EXIT.failOnConflict,
+    EXIT.conflictInPipe,
+    EXIT.noSuchKey,
+    ...REQUEST_EXITS,
   ];
+  static override documents = {
+    "--json":
+      '{"key", "found", "values", "versions": [{"dot": {"node", "counter"}, "value", "ttlMs"?}], "conflict", "context": TOKEN, "clock": {node: counter}, "server", "answered": [names], "unreachable": [names]}; the value is values[0], and a conflict has several. ttlMs is the time left of a value that expires, in milliseconds',
+    "--prefix": "per line: the same as read",
+  };
+  static override synonyms = ["get", "ttl"];
+  static override related = ["resolve", "context", "keys"];
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,

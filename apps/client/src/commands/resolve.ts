@@ -1,6 +1,7 @@
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
+import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clientFlags, failOnConflictFlag, keyArg } from "../cli/flags.js";
@@ -34,18 +35,17 @@ export default class Resolve extends VcCommand {
   static override summary = "Resolve a conflict: keep one value, or write a new one.";
   static override description =
     "Shows the conflicting values, asks which one to keep, and replaces exactly the values that it showed. With --keep, --value or --delete it does not ask, and replaces all values that the key has at that moment, or with --context only those that you have seen. If the servers merge the values by a rule, it writes the merged value without a question. A kept value keeps its TTL, and a new one expires with the last of those that it replaces. A key without a conflict does not change.";
-  static override examples = [
-    { description: "See the values and choose", command: "<%= config.bin %> resolve color" },
-    { description: "Keep the second value", command: "<%= config.bin %> resolve color --keep 2" },
-    {
-      description: "Keep the value with this dot, and replace only what a read returned",
-      command: "<%= config.bin %> resolve color --keep s1~k3q9x7abcdefghij:12 --context vc1.…",
-    },
-    {
-      description: "Write a value that combines all of them",
-      command: `<%= config.bin %> resolve cart --parse --value '["tea","milk"]'`,
-    },
-  ];
+  static override examples = examples({
+    "See the values and choose": "vc resolve color",
+    "Keep the second value": "vc resolve color --keep 2",
+    "Keep the value with this dot, and replace only what a read returned":
+      "vc resolve color --keep s1~k3q9x7abcdefghij:12 --context vc1.…",
+    "Write a value that combines all of them": 'vc resolve cart --parse --value \'["tea","milk"]\'',
+  });
+  static override exits = [EXIT.failOnConflict, EXIT.noSuchKey, ...REQUEST_EXITS];
+  static override documents = { "--json": WRITE_DOCUMENT };
+  static override synonyms = ["merge"];
+  static override related = ["read", "update"];
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,

@@ -20,6 +20,7 @@ import type { ServerAddress } from "../settings/address.js";
 import { connectTimeoutMs } from "../settings/connect.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import type { Settings } from "../settings/settings.js";
+import { examples, EXIT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, UsageError } from "../cli/errors.js";
 import { clusterFlags, jsonFlag } from "../cli/flags.js";
@@ -37,13 +38,16 @@ export default class Restore extends VcCommand {
   static override summary = "Put a backup back, while all servers are stopped.";
   static override description =
     "Resets the whole cluster to a backup: later updates are lost. Run it on the machine of the server that the backup is from. It puts the copy in place, moves the data of this machine's other servers away, and prints the commands for the other machines. The other servers then fetch the data from the restored one. Old data is renamed, never deleted. Nothing changes if a server of the cluster still runs.";
-  static override examples = [
-    { description: "Restore a backup", command: "<%= config.bin %> restore /backup/monday" },
-    {
-      description: "Restore a server that systemd starts",
-      command: "<%= config.bin %> restore /backup/monday --data /var/lib/vclock",
-    },
-  ];
+  static override examples = examples({
+    "Restore a backup": "vc restore /backup/monday",
+    "Restore a server that systemd starts": "vc restore /backup/monday --data /var/lib/vclock",
+  });
+  static override exits = [EXIT.backupFailed];
+  static override documents = {
+    "--json":
+      '{"server", "path", "moved": [{"from", "to"}], "next": [{"on": server or null, "commands"}]}; next is what to run then, and on which server\'s machine: null is this one',
+  };
+  static override related = ["backup", "serve"];
   static override args = {
     folder: Args.string({
       required: true,

@@ -7,6 +7,7 @@ import { list } from "@vclock/toolkit/text";
 
 import { findConfigFile } from "../settings/config-file.js";
 import type { ClusterFlags, Settings } from "../settings/settings.js";
+import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ConfigError, ServeError } from "../cli/errors.js";
 import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../cli/flags.js";
@@ -54,35 +55,31 @@ export default class Serve extends VcCommand {
   static override summary = "Start the servers, and run them until Ctrl-C.";
   static override description =
     "Starts one process per server. Each server keeps its data in its own folder, DIR/NAME, and continues with that data at the next start. Without --access-file, anyone who can connect to a port can read and write.";
-  static override examples = [
-    { description: "Start three servers on this machine", command: "<%= config.bin %> serve" },
+  static override examples = examples({
+    "Start three servers on this machine": "vc serve",
+    "Start five servers": "vc serve --ports 9920 9950 9990 9980 9999",
+    "Start three servers for a test, on any free ports": "vc serve --ports 0 0 0 --memory --json",
+    "Start the second server of three, on its own machine":
+      "vc serve --hosts a.example b.example c.example --ports 9990 --only s2 --data /var/lib/vclock",
+    "Start servers with encryption and users":
+      "vc serve --tls-cert 'certs/{name}.crt' --tls-key 'certs/{name}.key' --tls-ca certs/ca.crt --access-file access.json",
+    "Start one of eight workers of a site on NATS, which vc site init has created":
+      "vc serve --nats nats://localhost:4222 --site eu --worker 2/8",
+    "Try out partitions and failures on the servers' page, without keeping data":
+      "vc serve --memory --playground",
+  });
+  static override exits = [
     {
-      description: "Start five servers",
-      command: "<%= config.bin %> serve --ports 9920 9950 9990 9980 9999",
-    },
-    {
-      description: "Start three servers for a test, on any free ports",
-      command: "<%= config.bin %> serve --ports 0 0 0 --memory --json",
-    },
-    {
-      description: "Start the second server of three, on its own machine",
-      command:
-        "<%= config.bin %> serve --hosts a.example b.example c.example --ports 9990 --only s2 --data /var/lib/vclock",
-    },
-    {
-      description: "Start servers with encryption and users",
-      command:
-        "<%= config.bin %> serve --tls-cert 'certs/{name}.crt' --tls-key 'certs/{name}.key' --tls-ca certs/ca.crt --access-file access.json",
-    },
-    {
-      description: "Start one of eight workers of a site on NATS, which vc site init has created",
-      command: "<%= config.bin %> serve --nats nats://localhost:4222 --site eu --worker 2/8",
-    },
-    {
-      description: "Try out partitions and failures on the servers' page, without keeping data",
-      command: "<%= config.bin %> serve --memory --playground",
+      code: 1,
+      when: "no server could start, all stopped unexpectedly, or one did not stop in time; if others still ran until you stopped them, the code is 0",
     },
   ];
+  static override documents = {
+    "--json":
+      'per line: {"event": "listening", "name", "host", "port", "adminPort", "node", "pid"}, {"event": "ready", "names"}, {"event": "exited", "name", "code", "signal", "expected", "restart"?}, {"event": "stopped"}',
+  };
+  static override synonyms = ["run", "server", "start", "up"];
+  static override related = ["doctor", "status", "trace"];
   static override flags = {
     ...clusterFlags,
     ports: Flags.string({

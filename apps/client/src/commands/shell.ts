@@ -7,6 +7,7 @@ import { formatAddress } from "../settings/address.js";
 import { openClient } from "../settings/connect.js";
 import { mayLackWrite } from "../settings/security.js";
 import type { Settings } from "../settings/settings.js";
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags } from "../cli/flags.js";
 import { standardInput } from "../keys/standard-input.js";
@@ -22,11 +23,14 @@ export default class Shell extends VcCommand {
   static override summary = "Open an interactive shell.";
   static override description =
     "The shell has the commands read, update, add, delete, resolve, keys and status, over one connection. It remembers what you have seen of each key: your next write to that key replaces exactly that. Flags such as --json belong to vc shell, not to its commands. Commands can also come from standard input; the exit code is then that of the last command that failed.";
-  static override examples = [
-    { description: "Open a shell", command: "<%= config.bin %> shell" },
-    { description: "Use only server 2", command: "<%= config.bin %> shell --server 2" },
-    { description: "Run commands from a file", command: "<%= config.bin %> shell < commands.txt" },
-  ];
+  static override examples = examples({
+    "Open a shell": "vc shell",
+    "Use only server 2": "vc shell --server 2",
+    "Run commands from a file": "vc shell < commands.txt",
+  });
+  static override exits = [EXIT.conflictInPipe, EXIT.noSuchKey, ...REQUEST_EXITS, EXIT.notAdded];
+  static override documents = { "--json": "per command: the same as that command" };
+  static override related = ["read", "update", "status"];
   static override flags = clientFlags;
   protected override ifOutputFails = "The commands are carried out all the same.";
 

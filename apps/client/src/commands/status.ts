@@ -1,3 +1,4 @@
+import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags } from "../cli/flags.js";
 import { clusterState, unreachableState, type ClusterState } from "../status/status.js";
@@ -11,13 +12,18 @@ export default class Status extends VcCommand {
   static override summary = "Show the state of every server.";
   static override description =
     "For each server: whether it is up, its clock, and how many keys and conflicts it has. The lag is the number of updates and deletes that other servers have and this one does not. The exit code is 5 if no server answers.";
-  static override examples = [
-    { description: "Show the cluster on this machine", command: "<%= config.bin %> status" },
-    {
-      description: "Show a cluster on other machines",
-      command: "<%= config.bin %> status --hosts a.example b.example c.example --ports 9990",
-    },
-  ];
+  static override examples = examples({
+    "Show the cluster on this machine": "vc status",
+    "Show a cluster on other machines":
+      "vc status --hosts a.example b.example c.example --ports 9990",
+  });
+  static override exits = REQUEST_EXITS;
+  static override documents = {
+    "--json":
+      '{"cluster", "servers": [{"name", "address", "up", "id", "phase", "clock", "keys", "conflicts", "lag", "rememberedDeletes", "waitingOperations", "waitingRequests", "storeFull", "transfer", "peers", "site"?}]}; only workers of a site have "site"; for a server that is down {"name", "address", "up": false, "error": {"code", "message"}}',
+  };
+  static override synonyms = ["info", "ps"];
+  static override related = ["doctor", "trace"];
   static override flags = clientFlags;
 
   async run(): Promise<void> {

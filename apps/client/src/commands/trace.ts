@@ -4,6 +4,7 @@ import type { Execution } from "@vclock/trace";
 import { count, escapeInLine, list } from "@vclock/toolkit/text";
 
 import type { ClusterFlags } from "../settings/settings.js";
+import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../cli/flags.js";
@@ -35,34 +36,31 @@ export default class Trace extends VcCommand {
   static override summary = "Draw events and their causal order, from the cluster or from a log.";
   static override description =
     "Prints a space–time diagram: a line for each host, an arrow for each message, and time from top to bottom. Without FILE, it shows the latest events of the servers. FILE is a log with vector timestamps, as ShiViz, GoVector, TSViz and TLC write it, or JSON lines; the format is detected. Several files are read as one log. Filters hide events, and the order of the others stays the same.";
-  static override examples = [
-    { description: "Show what the servers did lately", command: "<%= config.bin %> trace" },
-    { description: "Draw a log", command: "<%= config.bin %> trace shiviz.log" },
-    {
-      description: "Draw the logs of two processes together",
-      command: "<%= config.bin %> trace alice-Log.txt bob-Log.txt",
-    },
-    {
-      description: "Write a picture, and a page with search",
-      command: "<%= config.bin %> trace shiviz.log --svg run.svg --html run.html",
-    },
-    {
-      description: "Check whether the clocks of a log are consistent",
-      command: "<%= config.bin %> trace shiviz.log --check",
-    },
-    {
-      description: "Show which of two events came first, and how it can have caused the other",
-      command: "<%= config.bin %> trace shiviz.log --between alice:3 bob:7",
-    },
-    {
-      description: "Export the last minute of one key for ShiViz",
-      command: "<%= config.bin %> trace --key color --since 1m --format shiviz",
-    },
-    {
-      description: "Read a log from standard input",
-      command: "<%= config.bin %> trace - --check < govector.log",
-    },
+  static override examples = examples({
+    "Show what the servers did lately": "vc trace",
+    "Draw a log": "vc trace shiviz.log",
+    "Draw the logs of two processes together": "vc trace alice-Log.txt bob-Log.txt",
+    "Write a picture, and a page with search": "vc trace shiviz.log --svg run.svg --html run.html",
+    "Check whether the clocks of a log are consistent": "vc trace shiviz.log --check",
+    "Show which of two events came first, and how it can have caused the other":
+      "vc trace shiviz.log --between alice:3 bob:7",
+    "Export the last minute of one key for ShiViz":
+      "vc trace --key color --since 1m --format shiviz",
+    "Read a log from standard input": "vc trace - --check < govector.log",
+  });
+  static override exits = [
+    { code: 1, when: "with --check: a clock is inconsistent, or the log has no events" },
+    ...REQUEST_EXITS,
   ];
+  static override documents = {
+    "--json":
+      '{"source", "format", "totals", "skipped", "problems", "executions": [{"label", "hosts", "events": [{"host", "index", "clock", "event", "fields", "line"?}]}]}; for servers remarks instead of format to problems',
+    "--check": '{"ok", "source", …, "violations"}',
+    "--between": '{"a", "b", "order": "before"|"after"|"concurrent"|"equal", "path"}',
+    "--follow": "an event per line",
+  };
+  static override synonyms = ["log"];
+  static override related = ["watch", "status"];
   static override args = {
     file: Args.string({
       ignoreStdin: true,

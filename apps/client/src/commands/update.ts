@@ -2,6 +2,7 @@ import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
+import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags, contextFlag, failOnConflictFlag, keyArg, ttlFlag } from "../cli/flags.js";
 import { contextOption } from "../keys/context-option.js";
@@ -17,27 +18,20 @@ export default class Update extends VcCommand {
   static override summary = "Write a value.";
   static override description =
     "An update replaces the values that its context covers, and no others. Without --context, these are the values that the answering server has. With the context of a read, they are the values that the read returned. With --context none, the update replaces nothing and conflicts with the values that exist.";
-  static override examples = [
-    { description: "Write text", command: "<%= config.bin %> update color blue" },
-    { description: "Write JSON", command: `<%= config.bin %> update --parse prices '{"tea": 3}'` },
-    { description: "Write a file", command: "<%= config.bin %> update photo - < photo.jpg" },
-    {
-      description: "Write a value that is deleted after 30 minutes",
-      command: "<%= config.bin %> update session:17 ann --ttl 30m",
-    },
-    {
-      description: "Change that value, and keep its TTL",
-      command: "<%= config.bin %> update session:17 bob --keep-ttl",
-    },
-    {
-      description: "Write as if you had not seen the existing value: this causes a conflict",
-      command: "<%= config.bin %> update color red --context none",
-    },
-    {
-      description: "Write a value that begins with a dash",
-      command: "<%= config.bin %> update -- temperature -x",
-    },
-  ];
+  static override examples = examples({
+    "Write text": "vc update color blue",
+    "Write JSON": "vc update --parse prices '{\"tea\": 3}'",
+    "Write a file": "vc update photo - < photo.jpg",
+    "Write a value that is deleted after 30 minutes": "vc update session:17 ann --ttl 30m",
+    "Change that value, and keep its TTL": "vc update session:17 bob --keep-ttl",
+    "Write as if you had not seen the existing value: this causes a conflict":
+      "vc update color red --context none",
+    "Write a value that begins with a dash": "vc update -- temperature -x",
+  });
+  static override exits = [EXIT.failOnConflict, ...REQUEST_EXITS];
+  static override documents = { "--json": WRITE_DOCUMENT };
+  static override synonyms = ["expire", "put", "set", "write"];
+  static override related = ["read", "resolve", "context", "add"];
   static override args = {
     key: keyArg,
     value: Args.string({

@@ -3,6 +3,7 @@ import * as Flags from "@oclif/core/flags";
 import type { Changes } from "@vclock/sdk";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
+import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { RequestFailedError } from "../cli/errors.js";
 import { toCliError } from "../cli/failure.js";
@@ -19,25 +20,21 @@ export default class Watch extends VcCommand {
   static override summary = "Print changes as they happen, until Ctrl-C.";
   static override description =
     "Prints a line for each key that changes: its value, all its values if they conflict, or that it was deleted. A program needs --json to tell a deleted key or a conflict from a text that looks like it. The changes are those of one server: --consistency has no effect. Updates in quick succession may appear as one. If a server fails, the watch continues at another one; it may then repeat changes, but it never misses one. To continue later, at any server, pass --since the token that the watch prints at its end, on a terminal or with --json. After an error, too: with --json, the line with the token comes before the line with the error. Without --since, changes made while the command starts can be missing. A script that must see them gets a token first, with --once --json.";
-  static override examples = [
-    { description: "Watch all keys", command: "<%= config.bin %> watch" },
-    {
-      description: "Watch the keys that begin with user:",
-      command: "<%= config.bin %> watch user:",
-    },
-    {
-      description: "Print every key first, then the changes, as JSON",
-      command: "<%= config.bin %> watch --since beginning --json",
-    },
-    {
-      description: "Print what has changed since an earlier watch, then end",
-      command: "<%= config.bin %> watch --since vc1.… --once",
-    },
-    {
-      description: "Print a token for --since: a later watch then prints every change from now on",
-      command: "<%= config.bin %> watch --once --json",
-    },
-  ];
+  static override examples = examples({
+    "Watch all keys": "vc watch",
+    "Watch the keys that begin with user:": "vc watch user:",
+    "Print every key first, then the changes, as JSON": "vc watch --since beginning --json",
+    "Print what has changed since an earlier watch, then end": "vc watch --since vc1.… --once",
+    "Print a token for --since: a later watch then prints every change from now on":
+      "vc watch --once --json",
+  });
+  static override exits = REQUEST_EXITS;
+  static override documents = {
+    "--json":
+      'per line: {"type": "changed", "key", "values", "versions", "conflict", "deleted", "context", "token", "server"}, {"type": "gap", "token", "server"} if deletes may be missing, at the end {"type": "end", "token"}',
+  };
+  static override synonyms = ["subscribe"];
+  static override related = ["keys", "trace"];
   static override args = {
     prefix: Args.string({
       ignoreStdin: true,

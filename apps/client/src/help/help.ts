@@ -5,10 +5,13 @@ import { Help, type Command } from "@oclif/core";
 
 import { commandNotFound } from "./command-not-found.js";
 import { failIfOutputFails } from "../cli/ui.js";
-import { COMMON_VARIABLES, exitsOf, EXITS, FILES, nameOf, SEE_ALSO, VARIABLES } from "./facts.js";
-import { documentsOf } from "./json.js";
+import { COMMON_VARIABLES, FILES, VARIABLES } from "./facts.js";
+import { exitTable, JSON_ERROR, type Described } from "./tables.js";
 
 type Rows = [string, string][];
+
+/** For `vc help` itself, which comes from a plugin. */
+const RELATED_TO_HELP = ["doctor", "completion"];
 
 export default class VcHelp extends Help {
   /** Reports an unknown command as `vc` does. */
@@ -39,9 +42,9 @@ export default class VcHelp extends Help {
     this.say("FILES", rows(FILES));
     this.say(
       "EXIT CODES",
-      EXITS.map(({ code, when, of }) => [
+      exitTable(this.config.commands).map(({ code, when, of }) => [
         String(code),
-        of === undefined || of.length > 1 ? when : `${of.join()}: ${when}`,
+        of.length === 1 ? `${of.join()}: ${when}` : when,
       ]),
     );
     this.say("SEE ALSO", [
@@ -55,16 +58,11 @@ export default class VcHelp extends Help {
     await super.showCommandHelp(command);
     this.say(
       "EXIT CODES",
-      exitsOf(nameOf(command.id)).map(({ code, when }) => [String(code), when]),
+      exitTable([command]).map(({ code, when }) => [String(code), when]),
     );
-    const documents = documentsOf(nameOf(command.id));
-    if (documents.length > 0) {
-      this.say(
-        "JSON",
-        documents.map(({ name, about }) => [name, about]),
-      );
-    }
-    const others = (SEE_ALSO[nameOf(command.id)] ?? []).map((name) => `${this.config.bin} ${name}`);
+    const { documents, related = RELATED_TO_HELP }: Described = command;
+    if (documents) this.say("JSON", [...Object.entries(documents), ["after an error", JSON_ERROR]]);
+    const others = related.map((name) => `${this.config.bin} ${name}`);
     this.say("SEE ALSO", [
       [others.join(", "), ""],
       [`${this.config.bin} help`, "environment variables, config file, all exit codes"],

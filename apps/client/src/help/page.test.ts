@@ -3,14 +3,18 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 
 import { COMMANDS } from "../index.js";
-import { EXITS, SEE_ALSO, VARIABLES } from "./facts.js";
+import { VARIABLES } from "./facts.js";
 import { manualPage, type Manifest } from "./page.js";
+import { exitTable } from "./tables.js";
 
 const commands = Object.entries(COMMANDS).map(([id, command]) => {
-  const { summary, description, examples, args, flags } = command;
+  const { args, flags } = command;
   const named = (all: object): object =>
     Object.fromEntries(Object.entries(all).map(([name, one]) => [name, { ...one, name }]));
-  return [id, { id, summary, description, examples, args: named(args), flags: named(flags) }];
+  return [
+    id,
+    { ...Object.fromEntries(Object.entries(command)), id, args: named(args), flags: named(flags) },
+  ];
 });
 const manifest = { version: "1.2.3", commands: Object.fromEntries(commands) } as Manifest;
 const page = manualPage(manifest, "The vc command: does things.", "2026-01-31");
@@ -49,7 +53,8 @@ describe("the manual page", () => {
   it("has JSON documents, environment, files and exit codes", () => {
     expect(read).toContain("the value is values[0]");
     for (const { name } of VARIABLES) expect(read).toContain(`.B "${name}"`);
-    for (const { code } of EXITS) expect(read).toContain(`.B "${code}"`);
+    for (const { code } of exitTable(Object.values(manifest.commands)))
+      expect(read).toContain(`.B "${code}"`);
     expect(read).toContain('.B "vclock.json, .config/vclock.json"');
   });
 
@@ -59,9 +64,9 @@ describe("the manual page", () => {
   });
 
   it("leads from every command on to others that exist", () => {
-    expect(Object.keys(SEE_ALSO).sort()).toEqual([...Object.keys(COMMANDS), "help"].sort());
-    for (const name of Object.values(SEE_ALSO).flat()) {
-      expect([...Object.keys(COMMANDS), "help"]).toContain(name);
+    for (const { id, related = [] } of Object.values(manifest.commands)) {
+      expect(related, id).not.toEqual([]);
+      for (const name of related) expect([...Object.keys(COMMANDS), "help"]).toContain(name);
     }
   });
 

@@ -1,9 +1,9 @@
 /**
  * The manual page vc(1), generated from oclif's manifest and the facts in `facts.ts`.
  */
-import { COMMON_VARIABLES, EXITS, exitsOf, FILES, nameOf, SEE_ALSO, VARIABLES } from "./facts.js";
-import { JSON_DOCUMENTS, JSON_ERROR } from "./json.js";
+import { COMMON_VARIABLES, FILES, VARIABLES } from "./facts.js";
 import { example, line, macro, tagged } from "./roff.js";
+import { documentTable, exitTable, JSON_ERROR, nameOf, type Described } from "./tables.js";
 
 /** The part of oclif's manifest that is used here. */
 export interface Manifest {
@@ -11,15 +11,11 @@ export interface Manifest {
   readonly commands: Readonly<Record<string, ManualCommand>>;
 }
 
-interface ManualCommand {
-  readonly id: string;
+interface ManualCommand extends Described {
   readonly hidden?: boolean;
   readonly summary?: string;
   readonly description?: string;
-  readonly examples?: readonly (
-    | string
-    | { readonly description: string; readonly command: string }
-  )[];
+  readonly examples?: readonly { readonly description: string; readonly command: string }[];
   readonly args: Readonly<Record<string, ManualArg>>;
   readonly flags: Readonly<Record<string, ManualFlag>>;
 }
@@ -85,7 +81,9 @@ export function manualPage(
     ...[...shared.values()].flatMap(flagEntry),
     macro("SH", "JSON"),
     line("What the commands print with --json:"),
-    ...JSON_DOCUMENTS.flatMap(({ of, document }) => tagged(of.join(", "), sentence(document))),
+    ...documentTable(Object.values(commands)).flatMap(({ of, document }) =>
+      tagged(of.join(", "), sentence(document)),
+    ),
     ...tagged("after an error", sentence(JSON_ERROR)),
     macro("SH", "ENVIRONMENT"),
     ...[...VARIABLES, ...COMMON_VARIABLES].flatMap(({ name, about }) =>
@@ -94,8 +92,8 @@ export function manualPage(
     macro("SH", "FILES"),
     ...FILES.flatMap(({ name, about }) => tagged(name, sentence(about))),
     macro("SH", "EXIT STATUS"),
-    ...EXITS.flatMap(({ code, when, of }) =>
-      tagged(String(code), sentence(of === undefined ? when : `${when} (${of.join(", ")})`)),
+    ...exitTable(shown).flatMap(({ code, when, of }) =>
+      tagged(String(code), sentence(of.length === 0 ? when : `${when} (${of.join(", ")})`)),
     ),
     macro("SH", "SEE ALSO"),
     line("vc help COMMAND and vc doctor; https://github.com/vclock/vclock"),
@@ -126,12 +124,12 @@ function commandSection(
   command: ManualCommand,
   shared: ReadonlyMap<string, ManualFlag>,
 ): readonly string[] {
-  const { summary = "", description = "", examples = [], args, flags } = command;
+  const { summary = "", description = "", examples = [], related = [], args, flags } = command;
   const id = nameOf(command.id);
   const own = Object.values(flags).filter(
     (flag) => flag.hidden !== true && !shared.has(flagKey(flag)),
   );
-  const codes = exitsOf(id).map(({ code }) => code);
+  const codes = exitTable([command]).map(({ code }) => code);
   return [
     macro("SS", `vc ${id}`),
     line(synopsis(command)),
@@ -141,22 +139,14 @@ function commandSection(
     ...Object.values(args).flatMap(argEntry),
     ...own.flatMap(flagEntry),
     ...(examples.length === 0 ? [] : [".PP", line("Examples:")]),
-    ...examples.map((each) => exampleEntry(each, id)),
+    ...examples.map((each) =>
+      [".PP", line(each.description.replace(/:?$/, ":")), ...example(each.command)].join("\n"),
+    ),
     ".PP",
     line(
-      `Exit status: ${[...new Set(codes)].join(", ")}. See also: ${(SEE_ALSO[id] ?? []).map((name) => `vc ${name}`).join(", ")}.`,
+      `Exit status: ${[...new Set(codes)].join(", ")}. See also: ${related.map((name) => `vc ${name}`).join(", ")}.`,
     ),
   ];
-}
-
-function exampleEntry(
-  each: string | { readonly description: string; readonly command: string },
-  id: string,
-): string {
-  const { description, command } =
-    typeof each === "string" ? { description: "", command: each } : each;
-  const told = description === "" ? [] : [line(description.replace(/:?$/, ":"))];
-  return [".PP", ...told, ...example(filled(command, id))].join("\n");
 }
 
 function synopsis({ id, args, flags }: ManualCommand): string {
@@ -165,11 +155,11 @@ function synopsis({ id, args, flags }: ManualCommand): string {
   );
   const shown = Object.values(flags)
     .filter(({ hidden }) => hidden !== true)
-    .map((flag) => `[--${flag.name}${valueOf(flag)}]`);
+    .map((flag) => `[--${flag.name}${placeholder(flag)}]`);
   return ["vc", nameOf(id), ...words, ...shown].join(" ");
 }
 
-function valueOf({ type, helpValue, options, multiple, name }: ManualFlag): string {
+function placeholder({ type, helpValue, options, multiple, name }: ManualFlag): string {
   if (type === "boolean") return "";
   const value = helpValue ?? options?.join("|") ?? name.toUpperCase();
   return ` ${String(value)}${multiple === true ? "..." : ""}`;
@@ -178,10 +168,11 @@ function valueOf({ type, helpValue, options, multiple, name }: ManualFlag): stri
 function flagEntry(flag: ManualFlag): readonly string[] {
   const { char, name, description, summary } = flag;
   const about = description ?? summary ?? "";
-  const isTold = flag.default === undefined || flag.default === false || about.includes("[default");
+  const isStated =
+    flag.default === undefined || flag.default === false || about.includes("[default");
   return tagged(
-    `${char === undefined ? "" : `-${char}, `}--${name}${valueOf(flag)}`,
-    sentence(`${about}${isTold ? "" : ` [default: ${String(flag.default)}]`}`),
+    `${char === undefined ? "" : `-${char}, `}--${name}${placeholder(flag)}`,
+    sentence(`${about}${isStated ? "" : ` [default: ${String(flag.default)}]`}`),
   );
 }
 
@@ -197,9 +188,4 @@ function paragraphs(text: string): readonly string[] {
 function sentence(text: string): string {
   const capital = /^(?!vc )[a-z]/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
   return /[.!?\]]$/.test(capital) ? capital : `${capital}.`;
-}
-
-/** Fills in oclif's templates. */
-function filled(template: string, id: string): string {
-  return template.replaceAll(/<%= *config\.bin *%>/g, "vc").replaceAll(/<%= *command\.id *%>/g, id);
 }

@@ -8,6 +8,7 @@ import { accessPath, editAccess } from "../../access/file.js";
 import { accessFlags, userArg } from "../../access/flags.js";
 import { changed, permissionsOf, userDocument, userOf } from "../../access/report.js";
 import { addUser, type Added } from "../../access/users.js";
+import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode, OutputError, UsageError } from "../../cli/errors.js";
 import { commandLine } from "../../cli/suggestions.js";
@@ -35,20 +36,19 @@ export default class AccessAdd extends VcCommand {
   static override summary = "Add a user, or change what a user may do.";
   static override description =
     'Creates the access file if there is none, and prints the token of a new user once, alone, on standard output. The file has only its hash. For a user that exists, each given flag replaces that permission or limit; tokens and all else stay. A permission is for the keys that begin with a PREFIX, and "" stands for all keys. The user anonymous has no token: its permissions are for clients without one.';
-  static override examples = [
-    {
-      description: "Let ci read and write the keys that begin with flags/",
-      command: "<%= config.bin %> access add ci --write flags/ --access-file access.json",
-    },
-    {
-      description: "Add an administrator, and keep the token in a file",
-      command: "<%= config.bin %> access add ann --all | (umask 077; cat > ann.token)",
-    },
-    {
-      description: "Add a second token, to replace the first one without an interruption",
-      command: "<%= config.bin %> access add ci --new-token",
-    },
-  ];
+  static override examples = examples({
+    "Let ci read and write the keys that begin with flags/":
+      "vc access add ci --write flags/ --access-file access.json",
+    "Add an administrator, and keep the token in a file":
+      "vc access add ann --all | (umask 077; cat > ann.token)",
+    "Add a second token, to replace the first one without an interruption":
+      "vc access add ci --new-token",
+  });
+  static override documents = {
+    "--json":
+      '{"user": {"name", "tokens": N, "read": [prefixes], "write", "list", "watch", "administer", "monitor", "requestsPerSecond", "connections"}, "isNew", "token"}; token is null if there is no new one',
+  };
+  static override related = ["access list", "access test", "serve"];
   static override args = { name: userArg };
   static override flags = {
     read: prefixFlag("read these keys"),

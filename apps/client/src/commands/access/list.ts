@@ -1,6 +1,7 @@
 import { accessPath, readAccess } from "../../access/file.js";
 import { accessFlags } from "../../access/flags.js";
 import { usersReport } from "../../access/report.js";
+import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 
 /** `vc access list` */
@@ -8,12 +9,11 @@ export default class AccessList extends VcCommand {
   static override summary = "List the users and what they may do.";
   static override description =
     "Shows the access file as a table: each user, the number of its tokens, its limits and its permissions.";
-  static override examples = [
-    {
-      description: "List the users of a file",
-      command: "<%= config.bin %> access list --access-file access.json",
-    },
-  ];
+  static override examples = examples({
+    "List the users of a file": "vc access list --access-file access.json",
+  });
+  static override documents = { "--json": '{"users": [user]}, each as in access add' };
+  static override related = ["access add", "access test"];
   static override flags = accessFlags;
 
   async run(): Promise<void> {

@@ -10,6 +10,7 @@ import {
   removeUser,
   type Permission,
 } from "../../access/users.js";
+import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode } from "../../cli/errors.js";
 
@@ -34,17 +35,14 @@ export default class AccessRemove extends VcCommand {
   static override summary = "Remove a user, old tokens, or permissions.";
   static override description =
     "Without further flags, removes the user with all tokens. Servers disconnect clients whose token is removed.";
-  static override examples = [
-    { description: "Remove a user", command: "<%= config.bin %> access remove ci" },
-    {
-      description: "Keep only the newest token, when nothing uses the others",
-      command: "<%= config.bin %> access remove ci --other-tokens",
-    },
-    {
-      description: "Let ci write no keys",
-      command: "<%= config.bin %> access remove ci --write",
-    },
-  ];
+  static override examples = examples({
+    "Remove a user": "vc access remove ci",
+    "Keep only the newest token, when nothing uses the others":
+      "vc access remove ci --other-tokens",
+    "Let ci write no keys": "vc access remove ci --write",
+  });
+  static override documents = { "--json": '{"removed", "user"}; user is null if it was removed' };
+  static override related = ["access add", "access list"];
   static override args = { name: userArg };
   static override flags = {
     "other-tokens": Flags.boolean({ description: "remove only the tokens before the newest" }),

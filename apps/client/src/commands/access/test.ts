@@ -6,6 +6,7 @@ import { accessPath, readAccess } from "../../access/file.js";
 import { accessFlags, userArg } from "../../access/flags.js";
 import { permissionsOf } from "../../access/report.js";
 import { userNamed, type Permission } from "../../access/users.js";
+import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode, UsageError } from "../../cli/errors.js";
 
@@ -16,16 +17,13 @@ export default class AccessTest extends VcCommand {
   static override summary = "Tell whether a user may do something.";
   static override description =
     "Answers from the access file, without a server. The exit code is 0 if the user may, and 6 if not.";
-  static override examples = [
-    {
-      description: "May ci write flags/dark?",
-      command: "<%= config.bin %> access test ci write flags/dark",
-    },
-    {
-      description: "May clients without a token see the status?",
-      command: "<%= config.bin %> access test anonymous monitor",
-    },
-  ];
+  static override examples = examples({
+    "May ci write flags/dark?": "vc access test ci write flags/dark",
+    "May clients without a token see the status?": "vc access test anonymous monitor",
+  });
+  static override exits = [{ code: 6, when: "the user may not do this" }];
+  static override documents = { "--json": '{"user", "permission", "key", "allowed"}' };
+  static override related = ["access list", "access add"];
   static override args = {
     name: userArg,
     permission: Args.string({

@@ -6,6 +6,7 @@ import { makeCertificates } from "../../certs/make.js";
 import { certificatesReport } from "../../certs/report.js";
 import { findConfigFile } from "../../settings/config-file.js";
 import { allowedHostsOf } from "../../settings/security.js";
+import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { clusterFlags, jsonFlag } from "../../cli/flags.js";
 
@@ -14,16 +15,16 @@ export default class CertsInit extends VcCommand {
   static override summary = "Make certificates for the servers and for clients, or renew them.";
   static override description =
     "Creates a small certificate authority for this cluster, one certificate for each server, and one for clients. If the authority exists, it is kept, and all certificates are replaced by new ones. Certificates are valid for 825 days, the authority for 10 years.";
-  static override examples = [
-    {
-      description: "Make the certificates of the servers in vclock.json",
-      command: "<%= config.bin %> certs init",
-    },
-    {
-      description: "Make certificates for servers on other machines",
-      command: "<%= config.bin %> certs init --hosts a.example b.example c.example --ports 9990",
-    },
-  ];
+  static override examples = examples({
+    "Make the certificates of the servers in vclock.json": "vc certs init",
+    "Make certificates for servers on other machines":
+      "vc certs init --hosts a.example b.example c.example --ports 9990",
+  });
+  static override documents = {
+    "--json":
+      '{"isNewAuthority", "certificates": [{"name", "role", "cert", "key", "hosts", "validUntil"}], "settings": {"tlsCert", "tlsKey", "tlsCa"}}',
+  };
+  static override related = ["access add", "serve"];
   static override flags = {
     dir: Flags.string({
       default: "certs",

@@ -1,6 +1,7 @@
 import * as Flags from "@oclif/core/flags";
 import type { InitOptions, InitReport, InitStep } from "@vclock/nats";
 
+import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { jsonFlag } from "../../cli/flags.js";
 import { withProgress } from "../../cli/progress.js";
@@ -12,21 +13,23 @@ export default class SiteInit extends VcCommand {
   static override summary = "Create a site on NATS JetStream, or check it.";
   static override description =
     "A site keeps its updates in a log on NATS, and its keys are divided into parts, which any number of servers (workers) share. Use it if the keys do not fit on one disk, or if one server is too slow. Creates the log, the copies of other sites' logs, and a store for snapshots. Run it again at any time: it keeps what exists, and creates or changes only what is missing or different.";
-  static override examples = [
-    {
-      description: "Create a site on the NATS server of this machine",
-      command: "<%= config.bin %> site init --nats nats://localhost:4222 --site eu",
-    },
-    {
-      description: "Store each update on three NATS servers",
-      command:
-        "<%= config.bin %> site init --nats nats://a.example,nats://b.example,nats://c.example --site eu --replicas 3",
-    },
-    {
-      description: "Let the updates of the site us arrive at the site eu, too",
-      command: "<%= config.bin %> site init --nats nats://localhost:4222 --site eu --copy us",
-    },
+  static override examples = examples({
+    "Create a site on the NATS server of this machine":
+      "vc site init --nats nats://localhost:4222 --site eu",
+    "Store each update on three NATS servers":
+      "vc site init --nats nats://a.example,nats://b.example,nats://c.example --site eu --replicas 3",
+    "Let the updates of the site us arrive at the site eu, too":
+      "vc site init --nats nats://localhost:4222 --site eu --copy us",
+  });
+  static override exits = [
+    { code: 5, when: "NATS does not answer" },
+    { code: 6, when: "NATS refused a request" },
   ];
+  static override documents = {
+    "--json":
+      '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
+  };
+  static override related = ["serve", "doctor", "site migrate"];
   static override flags = {
     nats: Flags.string({ ...NATS, required: true }),
     site: Flags.string({ ...SITE, required: true }),

@@ -7,6 +7,7 @@ import { isWorker } from "@vclock/toolkit/workers";
 import { checkServers, parseAddress } from "../../settings/address.js";
 import { openClient } from "../../settings/connect.js";
 import { resolveSettings, type Settings } from "../../settings/settings.js";
+import { examples, EXIT, REQUEST_EXITS } from "../../cli/about.js";
 import { type RequestScope, VcCommand } from "../../cli/command.js";
 import { ExitCode, RequestFailedError, SERVERS_ELSEWHERE, UsageError } from "../../cli/errors.js";
 import { sentence, toCliError } from "../../cli/failure.js";
@@ -32,17 +33,25 @@ export default class SiteMigrate extends VcCommand {
   static override summary = "Copy the keys of a cluster into a site.";
   static override description =
     "Copies all keys, with conflicting values and the times when values expire, and then compares both sides. Applications can use the cluster meanwhile. Run the command again to carry over what has changed since, also deletes: until little is left to copy, and once more when your applications use the site. What they have changed there stays. If a key has changed on both sides, it has both values then, as a conflict. If the command stops, run it again: it continues.";
-  static override examples = [
+  static override examples = examples({
+    "Copy the keys of a cluster on this machine into a site":
+      "vc site migrate --from localhost:9990 localhost:9980 localhost:9999 --to localhost:9970",
+    "The same with tokens and certificates, which two config files name":
+      "vc site migrate --from old/vclock.json --to new/vclock.json",
+  });
+  static override exits = [
+    EXIT.fileFailed,
+    ...REQUEST_EXITS,
     {
-      description: "Copy the keys of a cluster on this machine into a site",
-      command:
-        "<%= config.bin %> site migrate --from localhost:9990 localhost:9980 localhost:9999 --to localhost:9970",
-    },
-    {
-      description: "The same with tokens and certificates, which two config files name",
-      command: "<%= config.bin %> site migrate --from old/vclock.json --to new/vclock.json",
+      code: 6,
+      when: "some keys could not be copied, for example because a value is too large for NATS; the others were",
     },
   ];
+  static override documents = {
+    "--json":
+      '{"site", "copied", "deleted", "conflicts", "same", "changed", "numbers", "rejected", "keys": {"changed": [keys], "conflicts": [keys], "numbers": [keys]}, "errors": [{"key", "message"}], "record"}; the seven numbers are numbers of keys, and the lists have the first 20. same: equal on both sides. changed: other values in the site, because clients changed them there. numbers: whole numbers copied as ordinary values',
+  };
+  static override related = ["site init", "export", "import"];
   static override flags = {
     from: Flags.string({
       ...SIDE,

@@ -1,7 +1,7 @@
 /**
  * The words that can be completed, from oclif's manifest.
  */
-import { nameOf } from "../facts.js";
+import { nameOf } from "../tables.js";
 
 export interface FlagWords {
   readonly name: string;
