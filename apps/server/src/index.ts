@@ -20,7 +20,7 @@ export { LOG_LEVELS, type Log, type LogFormat, type LogLevel } from "./telemetry
 export type { MergeRule, MergeRules } from "@vclock/replica";
 export type { Address, Member, ServerOptions } from "./config/options.js";
 export type { SiteSettings } from "./config/site-options.js";
-export type { ClosedReason } from "./incarnation/closed-reason.js";
+export type { ClosedReason } from "./server.js";
 export { startServer, startTestServer, type RunningServer } from "./start-server.js";
 export type {
   PlaygroundAction,

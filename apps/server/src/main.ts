@@ -10,8 +10,7 @@ import { decodeFile } from "@vclock/trace";
 import { InvalidOptionsError, messageOf, ServerError } from "./errors.js";
 import { openLog, type OpenLog } from "./telemetry/log.js";
 import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
-import type { ClosedReason } from "./incarnation/closed-reason.js";
-import { Server } from "./server.js";
+import { type ClosedReason, Server } from "./server.js";
 
 const FAILED = 1;
 const USAGE = 2;
@@ -72,8 +71,8 @@ async function main(): Promise<void> {
   }
   const { port, adminPort = null, node } = server;
   process.stdout.write(`${JSON.stringify({ event: "listening", name, port, adminPort, node })}\n`);
-  server.untilServing().then(tellParent, () => undefined);
-  exit(codeOf(await server.closed));
+  server.untilServing().then(notifyParent, () => undefined);
+  exit(exitCodeOf(await server.closed));
 }
 
 function stopOnSignals(
@@ -112,11 +111,11 @@ function stopOnSignals(
 }
 
 /** With a channel to its parent, a server says when it is ready for requests: the parent may have no permission to ask. */
-function tellParent(): void {
+function notifyParent(): void {
   if (process.connected) process.send?.({ type: "serving" }, () => undefined);
 }
 
-function codeOf(reason: ClosedReason): number {
+function exitCodeOf(reason: ClosedReason): number {
   return reason.type === "stopped" ? 0 : FAILED;
 }
 

@@ -4,25 +4,21 @@ import type { ServerStatus } from "@vclock/protocol";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
 import { Admin } from "./http/server.js";
-import { Births } from "./incarnation/births.js";
 import { Clients } from "./clients/clients.js";
-import { type ClosedReason, stoppedError } from "./incarnation/closed-reason.js";
 import { Complaints } from "./telemetry/complaints.js";
-import { setAside } from "./incarnation/data-dir.js";
-import { messageOf, ServerError } from "./errors.js";
+import { messageOf, ServerError, ServerStoppedError } from "./errors.js";
 import type { Self } from "./net/handshake.js";
-import type { Edge, Life } from "./incarnation/incarnation.js";
-import { beginLife, lifeOn } from "./incarnation/life.js";
+import { Incarnations } from "./incarnation/incarnation.js";
 import { Listener } from "./net/listener.js";
 import type { Log } from "./telemetry/log.js";
 import type { LoopOutput } from "./incarnation/loop.js";
 import { Metrics } from "./telemetry/metrics/metrics.js";
-import { announce, logNote, tellOfLost } from "./telemetry/news.js";
+import { logListening, logLostBatch, logNote } from "./telemetry/news.js";
 import type { Settings } from "./config/options.js";
 import { LOCAL_CLIENT } from "./clients/local-client.js";
 import { Page } from "./http/page/page.js";
 import { Peers } from "./peers/peers.js";
-import { ServingWaiters } from "./incarnation/serving-waiters.js";
+import { loadWorker } from "./site/load.js";
 import { SteadyClock } from "./incarnation/steady-clock.js";
 import { tracerFor, type EventTracer } from "./telemetry/trace/tracer.js";
 import { TraceAnswers } from "./telemetry/trace/answers.js";
@@ -35,6 +31,15 @@ const PEERS_MS = 500;
 const GOODBYE_MS = 500;
 /** Closing the store takes longer only after many updates. */
 const CLOSE_MS = 1_000;
+
+/** Why a server has stopped. */
+export type ClosedReason =
+  /** `stop` was called. */
+  | { readonly type: "stopped" }
+  /** Another process uses its id, because a data directory was copied. A person decides which one continues. */
+  | { readonly type: "twin"; readonly reason: string }
+  /** The disk or an invariant failed. End the process: it recovers from the disk when it starts again. */
+  | { readonly type: "failed"; readonly error: unknown };
 
 export class Server {
   readonly closed: Promise<ClosedReason>;
@@ -54,11 +59,10 @@ export class Server {
   readonly #page: Page;
   readonly #tracer: EventTracer | undefined;
   readonly #traces: TraceAnswers;
-  readonly #servingWaiters = new ServingWaiters();
-  #life: Life | undefined;
+  readonly #incarnations: Incarnations;
+  /** The callers of `untilServing`. They get a reason if the server stops first. */
+  readonly #servingWaiters: ((closed?: ClosedReason) => void)[] = [];
   #lastStatus: ServerStatus | undefined;
-  readonly #edge: Edge;
-  readonly #births = new Births();
   #starting: Promise<void> | undefined;
   /** The latest change to a new incarnation. */
   #changing: Promise<void> | undefined;
@@ -76,10 +80,10 @@ export class Server {
       log.warn({ event: "stall", gapMs }, `process paused for ${gapMs} ms; timeouts extended`);
     });
     const now = () => this.#clock.now();
-    const put = (input: Input) => this.#life?.front.put(input);
+    const put = (input: Input) => this.#incarnations.current?.front.put(input);
     const { name, limits, tuning, members } = settings;
-    const site = () => this.#life?.describeSite?.();
-    const skewsMs = () => this.#life?.skewsMs?.() ?? this.#wallClocks.skewsMs();
+    const site = () => this.#incarnations.current?.describeSite?.();
+    const skewsMs = () => this.#incarnations.current?.skewsMs?.() ?? this.#wallClocks.skewsMs();
     this.#metrics = new Metrics({
       skewsMs,
       status: () => this.#currentStatus(),
@@ -88,8 +92,21 @@ export class Server {
       processMetrics: ownsProcess,
     });
     const wall = () => this.#wallClocks.read();
-    this.#edge = { now, wall, metrics: this.#metrics, output: this.#output(), ownsProcess };
     this.#tracer = tracerFor(settings);
+    this.#incarnations = new Incarnations({
+      settings,
+      log,
+      edge: { now, wall, metrics: this.#metrics, output: this.#output(), ownsProcess },
+      loadWorker,
+      tracer: this.#tracer,
+      disconnectPeers: (reason, kept) => {
+        this.#peers.hangUpAll(reason);
+        this.#clients.failWaiting(reason, kept);
+      },
+      disconnectAll: (message) => this.#hangUpOnAll(message),
+      isOver: () => this.#over,
+      onStarted: (node) => this.#logListening(node),
+    });
     const complaints = new Complaints(log, this.#metrics, now);
     const shared = { limits, log, complaints, metrics: this.#metrics, put, now };
     const self = () => this.#self();
@@ -102,10 +119,10 @@ export class Server {
       server: name,
       access,
       valueBytesMax: tuning.valueBytesMax,
-      front: () => this.#life?.front,
+      front: () => this.#incarnations.current?.front,
       traces,
     });
-    const workers = () => this.#life?.askWorkers?.();
+    const workers = () => this.#incarnations.current?.askWorkers?.();
     const described = { status, site, skewsMs, workers };
     this.#page = new Page({ ...shared, ...described, settings, access, trust, traces });
     this.#wallClocks = new WallClocks(settings, trust, log);
@@ -137,10 +154,11 @@ export class Server {
         registry: this.#metrics.registry,
         log,
         status,
-        writingMs: () => (this.#over ? undefined : (this.#life?.loop.writingMs ?? 0)),
+        writingMs: () =>
+          this.#over ? undefined : (this.#incarnations.current?.loop.writingMs ?? 0),
         isStopping: () => this.#stopping !== undefined,
         page: this.#page,
-        store: () => this.#life?.store,
+        store: () => this.#incarnations.current?.store,
         isProtected: settings.accessFile !== undefined,
         trust,
         complaints,
@@ -165,7 +183,7 @@ export class Server {
     try {
       await this.#trust.certificates?.verify();
       await this.#wallClocks.start(() => this.#currentStatus()?.peers ?? []);
-      this.#life = await beginLife(this.#settings, this.#edge);
+      await this.#incarnations.open();
       this.port = await this.#listener.listen(this.#settings.listen);
       if (this.#settings.admin !== undefined) {
         this.adminPort = await this.#admin?.listen(this.#settings.admin);
@@ -173,17 +191,18 @@ export class Server {
     } catch (error) {
       this.#over = true;
       this.#listener.close();
-      await this.#life?.close();
+      await this.#incarnations.current?.close();
       this.#finish({ type: "failed", error });
       throw error;
     }
-    const { lostBatch } = this.#life.store;
+    const incarnation = this.#incarnations.opened;
+    const { lostBatch } = incarnation.store;
     if (lostBatch !== undefined)
-      tellOfLost(this.#log, lostBatch, this.#settings.members.length === 1);
+      logLostBatch(this.#log, lostBatch, this.#settings.members.length === 1);
     this.#clock.start();
-    this.#life.start();
+    incarnation.start();
     this.#peers.start();
-    this.#announce(this.#life);
+    this.#logListening(incarnation.node);
   }
 
   status(): ServerStatus {
@@ -194,7 +213,10 @@ export class Server {
 
   async untilServing(): Promise<void> {
     if (this.#isServing()) return;
-    await this.#servingWaiters.wait();
+    const closed = this.#over
+      ? await this.closed
+      : await new Promise<ClosedReason | undefined>((done) => this.#servingWaiters.push(done));
+    if (closed !== undefined) throw stoppedError(this.name, closed);
   }
 
   #isServing(): boolean {
@@ -220,7 +242,7 @@ export class Server {
     await Promise.all([
       this.#clients.dismiss("this server stops", stopGraceMs),
       this.#peers.untilQuiet(Math.min(PEERS_MS, stopGraceMs)),
-      this.#life?.retire?.(stopGraceMs),
+      this.#incarnations.current?.retire?.(stopGraceMs),
     ]);
     await this.#end({ type: "stopped" });
   }
@@ -239,7 +261,7 @@ export class Server {
     await Promise.all([
       this.#clients.dismiss("this server stops", GOODBYE_MS),
       this.#peers.stop(GOODBYE_MS),
-      this.#life?.close(),
+      this.#incarnations.current?.close(),
     ]);
     clearTimeout(slow);
     this.#log.info({ event: "stopped" }, "stopped");
@@ -261,7 +283,7 @@ export class Server {
     this.#wallClocks.stop();
     this.#metrics.close();
     this.#close(reason);
-    this.#servingWaiters.stopped(stoppedError(this.name, reason));
+    for (const done of this.#servingWaiters.splice(0)) done(reason);
   }
 
   /** Stops immediately and sends nothing more: the data in memory cannot be trusted. */
@@ -285,12 +307,10 @@ export class Server {
   /** Closes the store if that is still possible. */
   async #abandon(): Promise<void> {
     try {
-      await this.#life?.close();
+      await this.#incarnations.current?.close();
     } catch (error) {
-      this.#log.error(
-        { event: "close-failed", err: error },
-        `cannot close the store: ${messageOf(error)}`,
-      );
+      const message = `cannot close the store: ${messageOf(error)}`;
+      this.#log.error({ event: "close-failed", err: error }, message);
     }
   }
 
@@ -301,75 +321,32 @@ export class Server {
       reply: (reply) =>
         reply.client === LOCAL_CLIENT ? this.#page.client.reply(reply) : this.#clients.reply(reply),
       note: (note) => logNote(this.#log, note),
-      end: (end) => this.#ended(end),
+      end: (end) => void this.#ended(end),
       failed: (error) => this.#fail(error),
     };
   }
 
   #stepped(effects: Effects): void {
     this.#tracer?.stepped(effects);
-    if (this.#servingWaiters.some && this.#isServing()) this.#servingWaiters.serves();
+    if (this.#servingWaiters.length === 0 || !this.#isServing()) return;
+    for (const done of this.#servingWaiters.splice(0)) done();
   }
 
-  #ended(end: End): void {
+  async #ended(end: End): Promise<void> {
     const { type, reason } = end;
-    if (type === "new-id") {
-      this.#renew(end);
-      return;
-    }
-    const ended = type === "twin" ? this.#twin(reason) : (this.#changing = this.#beginAnew(reason));
-    ended.catch((error: unknown) => this.#fail(error));
-  }
-
-  /** Continues under a new id, with the same store and the same client connections. Peers reconnect. */
-  #renew({ reason, requests = [] }: End): void {
-    const { node, freshNode, store } = this.#alive();
-    const what = "continues under a new id";
-    this.#log.warn({ event: "new-id", node, reason }, `${what}: ${reason}`);
     try {
-      this.#births.count(reason);
-      this.#life = lifeOn(store, this.#settings, this.#edge, freshNode);
+      if (type === "new-id") this.#incarnations.renew(end);
+      else if (type === "new-life") await (this.#changing = this.#incarnations.startOver(reason));
+      else await this.#endAsDuplicate(reason);
     } catch (error) {
       this.#fail(error);
-      return;
     }
-    this.#tracer?.record({ kind: "new-id", node: this.#life.node, former: node, reason });
-    this.#peers.hangUpAll(`this server ${what}`);
-    this.#clients.failWaiting(`this server ${what}`, requests);
-    this.#life.start();
-    for (const request of requests) this.#life.front.put(request);
-    this.#announce(this.#life);
   }
 
-  async #twin(reason: string): Promise<void> {
-    const told = `duplicate id ${this.node}: ${reason}. Stop the server that runs on the copied data directory, and delete that directory`;
-    this.#log.fatal({ event: "twin", node: this.node, reason }, told);
+  async #endAsDuplicate(reason: string): Promise<void> {
+    const message = `duplicate id ${this.node}: ${reason}. Stop the server that runs on the copied data directory, and delete that directory`;
+    this.#log.fatal({ event: "twin", node: this.node, reason }, message);
     await this.#end({ type: "twin", reason });
-  }
-
-  /** Starts a new incarnation. Clients and peers reconnect. */
-  async #beginAnew(reason: string): Promise<void> {
-    const life = this.#alive();
-    const { node } = life;
-    const what = "starts a new incarnation";
-    this.#log.warn({ event: "life-over", node, reason }, `${what}: ${reason}`);
-    this.#births.count(reason);
-    this.#hangUpOnAll(`this server ${what}`);
-    await life.close();
-    await this.#setAside();
-    this.#life = await beginLife(this.#settings, this.#edge);
-    if (this.#over) return;
-    this.#tracer?.record({ kind: "new-life", node: this.#life.node, former: node, reason });
-    // Connections made meanwhile have received the old id.
-    this.#hangUpOnAll(`this server ${what}`);
-    this.#life.start();
-    this.#announce(this.#life);
-  }
-
-  async #setAside(): Promise<void> {
-    if (this.#settings.dataDir === undefined) return;
-    const target = await setAside(this.#settings.dataDir, new Date());
-    this.#log.warn({ event: "set-aside", path: target }, `moved the old data to ${target}`);
   }
 
   #hangUpOnAll(message: string): void {
@@ -379,22 +356,25 @@ export class Server {
     this.#peers.hangUpAll(message);
   }
 
-  #announce({ node }: Life): void {
-    announce(this.#log, this.#settings, { node, port: this.port, adminPort: this.adminPort });
+  #logListening(node: NodeId): void {
+    logListening(this.#log, this.#settings, { node, port: this.port, adminPort: this.adminPort });
   }
 
   #currentStatus(): ServerStatus | undefined {
-    return this.#over ? this.#lastStatus : this.#life?.loop.status();
+    return this.#over ? this.#lastStatus : this.#incarnations.current?.loop.status();
   }
 
   #self(): Self {
     const { cluster, name, members } = this.#settings;
-    const { node, run, parts } = this.#alive();
+    const { node, run, parts } = this.#incarnations.opened;
     return { cluster, name, members: members.map((member) => member.name), node, run, parts };
   }
+}
 
-  #alive(): Life {
-    if (this.#life === undefined) throw new Error(`${this.name} has not started`);
-    return this.#life;
-  }
+/** For callers that wait for a server that has stopped. */
+function stoppedError(name: string, reason: ClosedReason): ServerStoppedError {
+  if (reason.type === "stopped") return new ServerStoppedError(`${name} has stopped`);
+  const why = reason.type === "failed" ? messageOf(reason.error) : reason.reason;
+  const cause = reason.type === "failed" ? { cause: reason.error } : {};
+  return new ServerStoppedError(`${name} has stopped: ${why}`, cause);
 }

@@ -3,8 +3,7 @@ import type { ServerStatus } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
 import { openLog, type Log } from "./telemetry/log.js";
 import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
-import type { ClosedReason } from "./incarnation/closed-reason.js";
-import { Server } from "./server.js";
+import { type ClosedReason, Server } from "./server.js";
 
 const LOOPBACK = "127.0.0.1";
 

@@ -1,13 +1,31 @@
+/** The incarnations of a server: the first at its start, and another whenever the replica needs a new id or a new store. */
 import type { NodeId } from "@vclock/clock";
 import type { KeyParts } from "@vclock/protocol";
-import type { OpenedStore } from "./data-dir.js";
-import type { Front, Loop, LoopOutput, WallTime } from "./loop.js";
-import type { Metrics } from "../telemetry/metrics/metrics.js";
+import { type End, InvalidConfigError, Replica } from "@vclock/replica";
+import type { Settings } from "../config/options.js";
+import type { SiteSettings } from "../config/site-options.js";
+import { InvalidOptionsError, messageOf, TooManyLivesError } from "../errors.js";
 import type { SiteWorkers } from "../site/roll-call.js";
 import type { SiteDocument } from "../site/status.js";
+import type { Log } from "../telemetry/log.js";
+import type { Metrics } from "../telemetry/metrics/metrics.js";
+import type { EventTracer } from "../telemetry/trace/tracer.js";
+import {
+  checkFolder,
+  checkProtected,
+  forgetRestored,
+  isRestored,
+  markProtected,
+  openStore,
+  refused,
+  setAside,
+  type OpenedStore,
+} from "./data-dir.js";
+import { freshNode, randomName } from "./identity.js";
+import { type Front, Loop, type LoopOutput, type WallTime } from "./loop.js";
 
 /** One incarnation of a server: its store, the replica on it, and the loop that drives them. */
-export interface Life {
+export interface Incarnation {
   readonly node: NodeId;
   /** The replica takes this id if it needs a new one. */
   readonly freshNode: NodeId;
@@ -39,4 +57,165 @@ export interface Edge {
   readonly output: LoopOutput;
   /** Whether the process does nothing but run this server. */
   readonly ownsProcess: boolean;
+}
+
+export interface IncarnationsParts {
+  readonly settings: Settings;
+  readonly edge: Edge;
+  readonly loadWorker: () => Promise<
+    (settings: Settings, site: SiteSettings, edge: Edge) => Promise<Incarnation>
+  >;
+  readonly log: Log;
+  readonly tracer: EventTracer | undefined;
+  /** Disconnects the peers, and fails all waiting requests except `kept`. Clients stay connected. */
+  readonly disconnectPeers: (reason: string, kept: NonNullable<End["requests"]>) => void;
+  /** Disconnects peers and clients, and fails all waiting requests. */
+  readonly disconnectAll: (reason: string) => void;
+  readonly isOver: () => boolean;
+  readonly onStarted: (node: NodeId) => void;
+}
+
+/** More restarts than this within {@link RESTARTS_WINDOW_MS} mean that the disk is faulty, and the server gives up. */
+const RESTARTS_MAX = 3;
+const RESTARTS_WINDOW_MS = 60_000;
+
+export class Incarnations {
+  /** `undefined` until the first is open. */
+  current: Incarnation | undefined;
+  readonly #parts: IncarnationsParts;
+  #restartsAtMs: number[] = [];
+
+  constructor(parts: IncarnationsParts) {
+    this.#parts = parts;
+  }
+
+  /** The current incarnation, for callers that run only after {@link open}. */
+  get opened(): Incarnation {
+    if (this.current === undefined) throw new Error(`${this.#parts.settings.name} has not started`);
+    return this.current;
+  }
+
+  /** Opens an incarnation on the data directory. Its loop does not run yet. */
+  async open(): Promise<void> {
+    this.current = await openIncarnation(this.#parts);
+  }
+
+  /** Continues under a new id, with the same store and the same client connections. Peers reconnect. */
+  renew({ reason, requests = [] }: End): void {
+    const { settings, edge, log, tracer, disconnectPeers, onStarted } = this.#parts;
+    const { node: former, freshNode: fresh, store } = this.opened;
+    const what = "continues under a new id";
+    log.warn({ event: "new-id", node: former, reason }, `${what}: ${reason}`);
+    this.#countRestart(reason);
+    const next = (this.current = incarnationOn(store, settings, edge, fresh));
+    tracer?.record({ kind: "new-id", node: next.node, former, reason });
+    disconnectPeers(`this server ${what}`, requests);
+    next.start();
+    for (const request of requests) next.front.put(request);
+    onStarted(next.node);
+  }
+
+  /** Sets the data aside, and starts an incarnation with an empty store. Clients and peers reconnect. */
+  async startOver(reason: string): Promise<void> {
+    const { settings, log, tracer, disconnectAll, isOver, onStarted } = this.#parts;
+    const { node: former } = this.opened;
+    const what = "starts a new incarnation";
+    log.warn({ event: "life-over", node: former, reason }, `${what}: ${reason}`);
+    this.#countRestart(reason);
+    disconnectAll(`this server ${what}`);
+    await this.opened.close();
+    if (settings.dataDir !== undefined) {
+      const path = await setAside(settings.dataDir, new Date());
+      log.warn({ event: "set-aside", path }, `moved the old data to ${path}`);
+    }
+    await this.open();
+    if (isOver()) return;
+    const next = this.opened;
+    tracer?.record({ kind: "new-life", node: next.node, former, reason });
+    // Connections made meanwhile have received the old id.
+    disconnectAll(`this server ${what}`);
+    next.start();
+    onStarted(next.node);
+  }
+
+  /** @throws TooManyLivesError if restarts follow each other too quickly */
+  #countRestart(reason: string): void {
+    const now = performance.now();
+    this.#restartsAtMs = [...this.#restartsAtMs.filter((at) => now - at < RESTARTS_WINDOW_MS), now];
+    if (this.#restartsAtMs.length <= RESTARTS_MAX) return;
+    throw new TooManyLivesError(`${RESTARTS_MAX + 1} new incarnations within a minute: ${reason}`, {
+      hint: "check the disk, and that no other program writes to the data directory",
+    });
+  }
+}
+
+/**
+ * Opens the store and a replica on it. The loop does not run yet.
+ *
+ * @throws InvalidOptionsError when the store belongs to another server or cluster, or lacks its access file
+ * @throws DataDirectoryError when the store, or what is in it, will not do
+ * @throws SiteFailedError when the site of a worker cannot be used
+ */
+async function openIncarnation(parts: IncarnationsParts): Promise<Incarnation> {
+  const { settings, edge, loadWorker } = parts;
+  const { dataDir, accessFile, site } = settings;
+  if (dataDir !== undefined) checkProtected(dataDir, accessFile);
+  if (site !== undefined) {
+    const beginWorker = await loadWorker();
+    return beginWorker(settings, site, edge);
+  }
+  const store = await openStore(dataDir);
+  try {
+    if (dataDir !== undefined && accessFile !== undefined) markProtected(dataDir);
+    return incarnationOn(store, settings, edge, freshNode(settings.name));
+  } catch (error) {
+    await store.close();
+    if (error instanceof InvalidConfigError) {
+      const hint = "give each server its own data directory, and keep its name and cluster";
+      throw new InvalidOptionsError(messageOf(error), { cause: error, hint });
+    }
+    throw refused(dataDir, error);
+  }
+}
+
+/**
+ * Creates a replica on an open store. The loop is not running yet.
+ *
+ * @param fresh the id to use if the replica needs one; after an end of type `new-id`, that of the previous incarnation
+ */
+function incarnationOn(
+  store: OpenedStore,
+  settings: Settings,
+  edge: Edge,
+  fresh: NodeId,
+): Incarnation {
+  const { cluster, name, members, tuning, traceEvents, dataDir, mergeRules } = settings;
+  const run = randomName();
+  const config = {
+    cluster,
+    name,
+    members: members.map((member) => member.name),
+    freshNode: fresh,
+    run,
+    tuning,
+    storeWentBack: store.lostBatch !== undefined || isRestored(dataDir),
+    events: traceEvents > 0,
+    mergeRules,
+  };
+  const replica = Replica.open(config, store);
+  if (replica.node === fresh) forgetRestored(dataDir);
+  const loop = new Loop({ replica, store, ...edge, checkFolder: () => checkFolder(dataDir) });
+  return {
+    node: replica.node,
+    freshNode: fresh,
+    run,
+    store,
+    loop,
+    front: loop,
+    start: () => loop.start(),
+    close: async () => {
+      await loop.halt();
+      await store.close();
+    },
+  };
 }

@@ -3,7 +3,7 @@ import type { Site } from "@vclock/nats";
 import type { PartRange, SiteConfig } from "@vclock/replica/site";
 import { markProtected } from "../incarnation/data-dir.js";
 import { randomName } from "../incarnation/identity.js";
-import type { Edge, Life } from "../incarnation/incarnation.js";
+import type { Edge, Incarnation } from "../incarnation/incarnation.js";
 import type { Settings } from "../config/options.js";
 import { connect, siteFailure } from "./connect.js";
 import { openData, type WorkerData } from "./data.js";
@@ -20,7 +20,7 @@ export async function beginWorker(
   settings: Settings,
   options: SiteSettings,
   edge: Edge,
-): Promise<Life> {
+): Promise<Incarnation> {
   const { name, dataDir, accessFile } = settings;
   const site = await connect(options, name, edge.output);
   let data: WorkerData | undefined;

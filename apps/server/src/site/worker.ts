@@ -7,7 +7,7 @@ import { DamagedValueError } from "@vclock/replica";
 import { type PartRange, type SiteConfig, type SiteInput, SiteReplica } from "@vclock/replica/site";
 import { checkFolder, type OpenedStore } from "../incarnation/data-dir.js";
 import { SiteFailedError } from "../errors.js";
-import type { Edge, Life } from "../incarnation/incarnation.js";
+import type { Edge, Incarnation } from "../incarnation/incarnation.js";
 import { Loop, type WallTime } from "../incarnation/loop.js";
 import { pageAddress, type Settings } from "../config/options.js";
 import { siteFailure } from "./connect.js";
@@ -30,7 +30,7 @@ export interface WorkerParts extends WorkerData {
 
 const SNAPSHOT_MS = 6 * 60 * 60 * 1_000;
 
-export class Worker implements Life {
+export class Worker implements Incarnation {
   readonly node: NodeId;
   readonly freshNode: NodeId;
   readonly run: string;

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { openLog } from "./log.js";
-import { tellOfLost } from "./news.js";
+import { logLostBatch } from "./news.js";
 
 it("names lost keys exactly as they are to be written again", () => {
   const lines: string[] = [];
   const write = (line: string) => void lines.push(line);
   const { log } = openLog({ name: "s1", level: "info", format: "json", write });
   const keys = ["\uFEFFcolor", "é"];
-  tellOfLost(log, { keys: keys.map((key) => Buffer.from(`c${key}`)) }, true);
+  logLostBatch(log, { keys: keys.map((key) => Buffer.from(`c${key}`)) }, true);
   expect(lines.map((line) => JSON.parse(line) as object)).toMatchObject([{ keys, more: 0 }]);
 });

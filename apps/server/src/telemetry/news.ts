@@ -1,4 +1,4 @@
-/** Lines of the log that tell more than one thing. */
+/** Log lines that take more than one call to build. */
 import type { NodeId } from "@vclock/clock";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Note } from "@vclock/replica";
@@ -11,8 +11,8 @@ import { warnIfOpen } from "../trust/protection.js";
 /** How many directories set aside one line names. */
 const NAMED_MAX = 3;
 
-/** A life has begun: says where it serves, and warns of what a person should know. */
-export function announce(
+/** Logs where a new incarnation serves, and warns of open ports and of old data directories. */
+export function logListening(
   log: Log,
   settings: Settings,
   { node, port, adminPort }: { node: NodeId; port: number; adminPort: number | undefined },
@@ -24,10 +24,10 @@ export function announce(
     `${node} of ${cluster} listens at ${at}; data in ${dataDir ?? "memory only"}`,
   );
   warnIfOpen(log, settings);
-  if (dataDir !== undefined) void tellOfSetAside(log, dataDir);
+  if (dataDir !== undefined) void logSetAside(log, dataDir);
 }
 
-async function tellOfSetAside(log: Log, dataDir: string): Promise<void> {
+async function logSetAside(log: Log, dataDir: string): Promise<void> {
   const found = await listSetAside(dataDir);
   if (found.length === 0) return;
   const what = found.length === 1 ? "directory" : "directories";
@@ -44,7 +44,7 @@ const USER_KEY = 0x63;
 const LOST_KEYS_MAX = 100;
 
 /** The last updates before a crash are damaged on disk: says whose, and where they may still be. */
-export function tellOfLost(log: Log, { keys }: LostBatch, isAlone: boolean): void {
+export function logLostBatch(log: Log, { keys }: LostBatch, isAlone: boolean): void {
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   const lost = keys.filter(([first]) => first === USER_KEY);
   const named = lost.slice(0, LOST_KEYS_MAX).map((key) => decoder.decode(key.subarray(1)));
@@ -60,6 +60,6 @@ export function tellOfLost(log: Log, { keys }: LostBatch, isAlone: boolean): voi
 /** Passes a note of the replica on. */
 export function logNote(log: Log, { level, event, fields }: Note): void {
   if (!log.isLevelEnabled(level)) return;
-  const told = Object.entries(fields).map(([field, value]) => `${field}=${String(value)}`);
-  log[level]({ ...fields, event: event.replaceAll(" ", "-") }, [event, ...told].join(" "));
+  const pairs = Object.entries(fields).map(([field, value]) => `${field}=${String(value)}`);
+  log[level]({ ...fields, event: event.replaceAll(" ", "-") }, [event, ...pairs].join(" "));
 }
