@@ -142,7 +142,13 @@ function logWarnings({ name, stream, replicas, copy }: LogHealth): Warning[] {
 
 function unavailable({ stream }: Log, isLost: boolean): Warning {
   const code = "log-unavailable";
-  if (isLost) return { code, message: `NATS has lost the log ${stream}`, hint: LOST_LOG_HINT };
+  if (isLost)
+    return {
+      code,
+      detail: "log-lost",
+      message: `NATS has lost the log ${stream}`,
+      hint: LOST_LOG_HINT,
+    };
   return {
     code,
     message: `the log ${stream} does not answer`,

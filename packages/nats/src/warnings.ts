@@ -25,6 +25,8 @@ export interface Warning {
     | "copy-incomplete"
     | "old-snapshots"
     | "storage-full";
+  /** With `log-unavailable`: the log does not exist any more. */
+  readonly detail?: "log-lost";
   /** What is wrong, for people. */
   readonly message: string;
   /** What to do. */

@@ -22,6 +22,7 @@ export {
   encodePeerMessage,
 } from "./codec.js";
 export * from "./messages/credentials.js";
+export type { DetailCode } from "./messages/detail.js";
 export {
   ForbiddenTypeError,
   FrameTooLargeError,

@@ -3,3 +3,4 @@ export * from "./address.js";
 export * from "./client-requests.js";
 export { replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
+export { withDetail } from "./legacy/details.js";

@@ -44,6 +44,13 @@ export class StoreDamagedError extends StoreError {
 /** The configuration is invalid. The message names the field. */
 export class InvalidConfigError extends ReplicaError {
   readonly code = "VC_REPLICA_CONFIG";
+  /** Whether the configuration is valid, but the store belongs to another site. */
+  readonly isOtherSite: boolean;
+
+  constructor(message?: string, options?: ErrorOptions & { readonly isOtherSite?: boolean }) {
+    super(message, options);
+    this.isOtherSite = options?.isOtherSite ?? false;
+  }
 }
 
 /** An invariant is broken by a bug or by bad memory. Stop the process, before it corrupts data. */

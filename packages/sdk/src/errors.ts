@@ -3,12 +3,39 @@
  * it have been?
  */
 import type { Dot } from "@vclock/clock";
+import type { DetailCode } from "@vclock/protocol";
 import type { ConflictRead } from "./keys/read-result.js";
+
+/**
+ * The reason for an error, where its `code` covers several: one that a server reports, or one of these. Later releases may add names.
+ *
+ * - `connection-refused`: nothing listens at the address.
+ * - `no-answer`: the server did not complete the connection in time.
+ * - `not-signed-in`: the server requires a token, or another one.
+ * - `no-permission`: the user may not make this request.
+ * - `no-tls`: the client uses TLS, but the server's port does not.
+ * - `unknown-authority`, `wrong-host`, `certificate-expired`, `certificate-not-yet-valid`: faults of the server's certificate.
+ * - `tls-failed`: any other fault of TLS.
+ */
+export type ErrorDetailCode =
+  | DetailCode
+  | "connection-refused"
+  | "no-answer"
+  | "not-signed-in"
+  | "no-permission"
+  | "no-tls"
+  | "unknown-authority"
+  | "wrong-host"
+  | "certificate-expired"
+  | "certificate-not-yet-valid"
+  | "tls-failed";
 
 /** The properties of an error. */
 export interface ErrorDetails {
   /** Default `"no"`. */
   readonly applied?: "no" | "unknown" | undefined;
+  readonly detail?: ErrorDetailCode | undefined;
+  readonly user?: string | undefined;
   readonly hint?: string | undefined;
   readonly server?: string | undefined;
   readonly answered?: readonly string[] | undefined;
@@ -21,6 +48,10 @@ export interface ErrorDetails {
 export abstract class VclockError extends Error {
   /** Stable across releases: `"VC_UNAVAILABLE"`, … */
   abstract readonly code: string;
+  /** The reason, where `code` covers several. Decide by these two, never by `message` or `hint`. */
+  declare readonly detail?: ErrorDetailCode;
+  /** With the detail `connection-limit`: the name of the user. */
+  declare readonly user?: string;
   /** `"no"`: nothing was changed. `"unknown"`: the write may have been applied, and may still spread. */
   readonly applied: "no" | "unknown";
   /** What to do next, for people. */
@@ -38,6 +69,8 @@ export abstract class VclockError extends Error {
     super(message, details.cause === undefined ? undefined : { cause: details.cause });
     this.name = new.target.name;
     this.applied = details.applied ?? "no";
+    if (details.detail !== undefined) this.detail = details.detail;
+    if (details.user !== undefined) this.user = details.user;
     this.hint = details.hint;
     this.server = details.server;
     this.answered = details.answered ?? [];
@@ -267,6 +300,7 @@ export class PartlyAppliedError extends VclockError {
   ) {
     super(`${failed.length} of ${count} updates were not confirmed: ${(cause as Error).message}`, {
       applied: "unknown",
+      detail: (cause as VclockError).detail,
       cause,
       hint: "Read the keys in `failed` before you write them again.",
     });

@@ -12,6 +12,7 @@ import { mayLackWrite } from "../settings/security.js";
 import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
 import {
   CliError,
+  ConfigError,
   elsewhere,
   ExitCode,
   INTERRUPTED,
@@ -206,7 +207,7 @@ export abstract class VcCommand extends CheckedCommand {
     if (error.hint === undefined) {
       if (error.exitCode !== ExitCode.usage) return undefined;
       // The help of a command does not describe variables and the config file.
-      const isFlag = error.code !== "VC_CONFIG" || error.message.startsWith("--");
+      const isFlag = !(error instanceof ConfigError) || error.isOfFlag;
       return isFlag
         ? `For help:  ${call.vc} ${id} --help`
         : `To see all settings:  ${call.vc} help`;

@@ -66,6 +66,22 @@ export class UsageError extends CliError {
 export class ConfigError extends CliError {
   readonly code = "VC_CONFIG";
   readonly exitCode: ExitCode = ExitCode.usage;
+  /** Whether the setting is from a flag, and not from a variable or a file. */
+  readonly isOfFlag: boolean;
+
+  constructor(
+    message: string,
+    hint?: string,
+    options?: ErrorOptions & { readonly source?: string | undefined },
+  ) {
+    super(message, hint, options);
+    this.isOfFlag = options?.source?.startsWith("--") === true;
+  }
+
+  /** @param source the flag, the variable, or the config file and its field */
+  static of(source: string | undefined, problem: string, hint?: string): ConfigError {
+    return new ConfigError(`${source}: ${problem}`, hint, { source });
+  }
 }
 
 /** `vc serve` could not start the servers, or they stopped by themselves. */

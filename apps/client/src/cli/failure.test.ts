@@ -53,17 +53,18 @@ describe("not available", () => {
     const slow = "s1 could not reach the log of eu in time";
     expect(hintOf(slow, "quorum")).toContain("--consistency one");
     expect(hintOf(slow, "one")).not.toContain("--consistency one");
-    for (const message of [
-      "part 48 is unavailable: its worker did not answer in time",
-      "part 48 is unavailable: no worker serves it",
-      "the log did not confirm the entry: no time was left",
-    ]) {
-      expect(hintOf(message, "quorum")).toMatch(/To find the cause: {2}`vc doctor`$/);
+    for (const detail of ["part-unavailable", "log-unconfirmed"] as const) {
+      const { hint } = toCliError(sdkError("VC_UNAVAILABLE", slow, { detail }), {
+        consistency: "quorum",
+      });
+      expect(hint).toMatch(/To find the cause: {2}`vc doctor`$/);
     }
   });
 
   it("does not suggest to start servers that are only slow", () => {
-    const slow = sdkError("VC_TIMEOUT", "h:1 did not answer within 500 ms");
+    const slow = sdkError("VC_TIMEOUT", "h:1 did not answer within 500 ms", {
+      detail: "no-answer",
+    });
     const attempts = [{ address: "h:1", name: "s1", error: slow }];
     const { hint } = toCliError(Object.assign(sdkError("VC_NO_SERVER", "none"), { attempts }));
     expect(hint).toContain("--timeout");
@@ -88,7 +89,8 @@ describe("not available", () => {
 
   it("names the limit of connections that a user has reached", () => {
     const message = "h:1 rejected the connection: ci has reached its limit of connections: 2.";
-    const attempts = [{ address: "h:1", name: "s1", error: sdkError("VC_OVERLOADED", message) }];
+    const full = sdkError("VC_OVERLOADED", message, { detail: "connection-limit", user: "ci" });
+    const attempts = [{ address: "h:1", name: "s1", error: full }];
     const error = Object.assign(sdkError("VC_NO_SERVER", "none"), { attempts });
     const { security } = resolveSettings({}, { VC_TOKEN: "secret" }, "/");
     expect(toCliError(error, { security })).toMatchObject({
@@ -118,6 +120,13 @@ it.each([
   ["VC_PROTOCOL_VIOLATION", 1],
 ])("%s exits with %d", (code, exitCode) => {
   expect(toCliError(sdkError(code, "x"))).toMatchObject({ code, exitCode });
+});
+
+it("decides by the detail of an error, not by its text", () => {
+  const quoted = sdkError("VC_BAD_REQUEST", 'no such prefix: "resolve the conflict first"');
+  expect(toCliError(quoted)).toMatchObject({ exitCode: 2, hint: undefined });
+  const reworded = sdkError("VC_BAD_REQUEST", "x", { detail: "in-conflict" });
+  expect(toCliError(reworded).exitCode).toBe(6);
 });
 
 it("an error of ours stays as it is", () => {

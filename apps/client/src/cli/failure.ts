@@ -1,7 +1,7 @@
 /**
  * Turns any error into one that `vc` reports: with a code, an exit code, a message and a hint.
  */
-import type { ServerAttempt, VclockError } from "@vclock/sdk";
+import type { ErrorDetailCode, ServerAttempt, VclockError } from "@vclock/sdk";
 import { usageProblem } from "@vclock/toolkit/command-line";
 import { list } from "@vclock/toolkit/text";
 
@@ -17,7 +17,8 @@ import {
 } from "./errors.js";
 import type { Security } from "../settings/security.js";
 import type { Consistency } from "../settings/settings.js";
-import { howToStart, securityHint } from "../settings/security-hint.js";
+import { howToRenew } from "../settings/new-certificates.js";
+import { howToStart, signInHint, unknownAuthorityHint } from "../settings/security-hint.js";
 import { dotText } from "./report.js";
 
 const EXIT_CODES: Readonly<Record<string, ExitCode>> = {
@@ -62,13 +63,6 @@ const READ_FIRST = "Before you write again, read the key:  `vc read KEY`";
 export const MAY_COUNT_TWICE =
   "If you add again, it may count twice. Read the counter first:  `vc read KEY`";
 
-/** Errors with different codes end with this advice of the servers. The command was right, but the key is in conflict. */
-const RESOLVE_FIRST = "resolve the conflict first";
-const HOW_TO_RESOLVE = "To resolve the conflict:  `vc resolve KEY`";
-
-/** The servers' words for a key that holds something else than a counter. */
-const NOT_COUNTER = "a value that is not a whole number";
-
 /** Replace the SDK's hints, which name options of functions, not flags. */
 const HINTS: Readonly<Record<string, string>> = {
   VC_BEHIND: "Try again, or choose another server with --server.",
@@ -84,15 +78,72 @@ const HINTS: Readonly<Record<string, string>> = {
 
 export const FIND_CAUSE = "To find the cause:  `vc doctor`";
 
-/** What level `one` cannot do without: another worker of a site, or the site's log. */
-const NEEDED_AT_ONE: readonly (readonly [says: RegExp, hint: string])[] = [
-  [/^part \d+ is unavailable/, `Only another worker has this key. ${FIND_CAUSE}`],
-  [/^the log did not confirm| the update back from the log /, FIND_CAUSE],
-];
+/** An error of the SDK, or what `vc status` keeps of it. */
+export interface Trouble {
+  readonly code: string;
+  readonly detail?: ErrorDetailCode | undefined;
+  readonly user?: string | undefined;
+}
 
-function unavailableHint({ message }: Error, consistency: Consistency | undefined): string {
-  const needed = NEEDED_AT_ONE.find(([says]) => says.test(message))?.[1];
-  if (needed !== undefined) return needed;
+/** What the `detail` of an error means to `vc`. It takes precedence over the error's code. */
+interface Meaning {
+  readonly exitCode?: ExitCode;
+  /** `undefined`: no hint, not even that of the code. */
+  readonly hint?: string | undefined;
+  /** The hint if a protected cluster rejects the client, or TLS fails. It names the settings that the user gave. */
+  readonly securityHint?: (security: Security, trouble: Trouble) => string;
+}
+
+const MEANINGS: Readonly<Partial<Record<ErrorDetailCode, Meaning>>> = {
+  // The command was right, but the key is in conflict.
+  "in-conflict": {
+    exitCode: ExitCode.notAllowed,
+    hint: "To resolve the conflict:  `vc resolve KEY`",
+  },
+  "not-a-counter": { hint: "To see its value:  `vc read KEY`" },
+  "counter-overflow": { hint: undefined },
+  // Level `one` would not help with these two.
+  "part-unavailable": { hint: `Only another worker has this key. ${FIND_CAUSE}` },
+  "log-unconfirmed": { hint: FIND_CAUSE },
+  "not-signed-in": { securityHint: ({ token }) => signInHint(token) },
+  "no-permission": {
+    securityHint: () =>
+      "To see what each user may do, run this on a machine with the access file:  `vc access list`",
+  },
+  "client-limit": { securityHint: () => "Close other clients, or use another server." },
+  "connection-limit": {
+    securityHint: (_, { user }) =>
+      `Close other connections of ${user}. To allow more, run this on a machine with the access file:  \`vc access add ${user} --connections N\``,
+  },
+  "tls-required": {
+    securityHint: () =>
+      "Name the certificate of the servers' authority:  --tls-ca FILE, VC_TLS_CA, or tlsCa in vclock.json",
+  },
+  "no-tls": {
+    securityHint: ({ tls }) =>
+      `${tls?.source} turns TLS on. Remove it, or start the servers with TLS.`,
+  },
+  "unknown-authority": { securityHint: ({ tls }) => unknownAuthorityHint(tls) },
+  "wrong-host": {
+    securityHint: ({ tls }) =>
+      `Use one of these names in the address, or add this one. ${howToRenew(tls)}`,
+  },
+  "certificate-expired": { securityHint: ({ tls }) => howToRenew(tls) },
+  "certificate-not-yet-valid": {
+    securityHint: () => "Check the clocks of this machine and the server.",
+  },
+};
+
+function meaningOf({ detail }: Trouble): Meaning {
+  return (detail && MEANINGS[detail]) ?? {};
+}
+
+/** The next step, or `undefined` if the error has nothing to do with protection. */
+export function securityHint(trouble: Trouble, security: Security): string | undefined {
+  return meaningOf(trouble).securityHint?.(security, trouble);
+}
+
+function unavailableHint(consistency: Consistency | undefined): string {
   if (consistency === "one") return WHICH_ARE_UP;
   return `${WHICH_ARE_UP}\nTo continue with a single server, use --consistency one.`;
 }
@@ -165,9 +216,7 @@ function fromSdk(error: VclockError, { isWrite = false, ...failed }: Failed): Cl
   if (code === "VC_NO_SERVER" && "attempts" in error) {
     return noServer(error, error.attempts as readonly ServerAttempt[], security);
   }
-  const exitCode = error.message.includes(RESOLVE_FIRST)
-    ? ExitCode.notAllowed
-    : (EXIT_CODES[code] ?? ExitCode.unexpected);
+  const exitCode = meaningOf(error).exitCode ?? EXIT_CODES[code] ?? ExitCode.unexpected;
   const progress = exitCode === ExitCode.unavailable ? progressOf(error, isWrite) : [];
   const message = [sentence(error.message), ...progress].join(" ");
   const details = { cause: error, applied };
@@ -178,12 +227,11 @@ function hintOf(
   error: VclockError,
   { ifUnknown = READ_FIRST, security, consistency }: Failed,
 ): string | undefined {
-  const { applied, code, hint, message } = error;
+  const { applied, code, hint } = error;
   if (applied === "unknown") return ifUnknown;
-  if (message.includes(RESOLVE_FIRST)) return HOW_TO_RESOLVE;
-  if (message.includes(NOT_COUNTER)) return "To see its value:  `vc read KEY`";
-  if (message.startsWith("a counter ")) return undefined;
-  if (code === "VC_UNAVAILABLE") return unavailableHint(error, consistency);
+  const meaning = meaningOf(error);
+  if ("hint" in meaning) return meaning.hint;
+  if (code === "VC_UNAVAILABLE") return unavailableHint(consistency);
   return (security && securityHint(error, security)) ?? HINTS[code] ?? hint;
 }
 
@@ -206,7 +254,7 @@ function noServer(
   security?: Security,
 ): CliError {
   const refused = attempts.find(
-    (attempt) => EXIT_CODES[attempt.error.code] === ExitCode.notAllowed && !isBusy(attempt.error),
+    (attempt) => EXIT_CODES[attempt.error.code] === ExitCode.notAllowed,
   );
   const each = attempts.map(({ name, address, error: { message } }) =>
     message.includes(address) ? `${name}: ${message}` : `${name} at ${address}: ${message}`,
@@ -234,7 +282,7 @@ function noServer(
     });
   }
   // A server that is only slow would keep its port from a new one.
-  const isSlow = attempts.every((attempt) => attempt.error.message.includes("did not answer"));
+  const isSlow = attempts.every((attempt) => attempt.error.detail === "no-answer");
   const hint = [
     ...(isSlow ? [] : [security === undefined ? START_SERVERS : howToStart(security)]),
     FIND_CAUSE,
@@ -244,11 +292,6 @@ function noServer(
     SERVERS_ELSEWHERE,
   ].join("\n");
   return new RequestFailedError(error.code, ExitCode.unavailable, message, hint, { cause: error });
-}
-
-/** Whether a server rejects connections only temporarily. */
-function isBusy(error: VclockError): boolean {
-  return error.code === "VC_REFUSED" && /busy|stopping/.test(error.message);
 }
 
 /** A message or a hint of another package, which begins with a small letter. */

@@ -321,6 +321,7 @@ describe("vc status", () => {
   it("says that servers have no TLS, and does not suggest to start them", () => {
     const error = Object.assign(new Error("localhost:9990 has no TLS on this port"), {
       code: "VC_CONNECT_FAILED",
+      detail: "no-tls",
     }) as never;
     const state = describeReports(
       [{ ...reports[2], type: "down", error } as ServerReport],

@@ -37,9 +37,7 @@ export function checkCluster(
     }
     const canStart =
       configured.every(isOnThisMachine) &&
-      after.servers.every(
-        (server) => !server.up && server.reason.includes("refused the connection"),
-      );
+      after.servers.every((server) => !server.up && server.detail === "connection-refused");
     const hint = canStart ? "To start all servers:  `vc serve`" : undefined;
     return [finding("answers", "problem", "No server answers.", hint)];
   }

@@ -52,7 +52,7 @@ export function checkConfiguration(flags: ClusterFlags, env: Env, dir: string): 
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const { message, hint = "Correct this, then check again:  `vc doctor`" } = error;
-    if (message.startsWith("--")) throw new UsageError(message, error.hint);
+    if (error.isOfFlag) throw new UsageError(message, error.hint);
     const findings = [finding("config", "problem", message, hint), ...misspelt(env)];
     return { settings: undefined, credentials: {}, configFile, findings };
   }

@@ -7,7 +7,7 @@ import { isWorker } from "@vclock/toolkit/workers";
 
 import { formatAddress, type ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
-import { securityHint } from "../settings/security-hint.js";
+import { securityHint } from "../cli/failure.js";
 import type { Security } from "../settings/security.js";
 import { connectedTo, type ServerState } from "../status/status.js";
 import { elsewhere } from "../cli/errors.js";
@@ -133,16 +133,17 @@ interface Advice {
 
 async function checkDown(
   server: ServerAddress,
-  { code, reason }: Down,
+  down: Down,
   { security, seenBy, start }: Advice,
 ): Promise<Finding> {
+  const { code, detail, reason } = down;
   const { name, port } = server;
   const at = formatAddress(server);
   const problem = (message: string, hint: string): Finding =>
     findingsOf("servers", name)("server", "problem", message, hint);
-  const hint = securityHint({ code, message: reason }, security);
+  const hint = securityHint(down, security);
   if (hint !== undefined) {
-    const isDenied = reason.includes("no permission");
+    const isDenied = detail === "no-permission";
     return findingsOf("servers", name)(
       "server",
       isDenied ? "skipped" : "problem",

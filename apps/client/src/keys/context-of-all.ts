@@ -40,7 +40,7 @@ export async function contextOfAll(
 }
 
 function isDenied(error: unknown): error is VclockError {
-  return isSdkError(error) && error.message.includes("permission");
+  return isSdkError(error) && error.detail === "no-permission";
 }
 
 function onlySome(need: string, cause: VclockError): RequestFailedError {

@@ -28,5 +28,6 @@ export function tokenAsPath(source: string): ConfigError {
   return new ConfigError(
     `${source} must name a file, but its value looks like a token`,
     "The token itself belongs in VC_TOKEN.",
+    { source },
   );
 }

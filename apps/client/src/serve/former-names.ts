@@ -73,8 +73,9 @@ export function checkNames(
   const address = formatAddress(moved);
   const list = withFormerNames(servers, former);
   const isFile = serversSource.endsWith(": servers");
-  throw new ConfigError(
-    `${serversSource}: the server at ${address} was ${former.get(address)}. With this list it would be ${moved.name}, and use the data of another server.`,
+  throw ConfigError.of(
+    serversSource,
+    `the server at ${address} was ${former.get(address)}. With this list it would be ${moved.name}, and use the data of another server.`,
     `Servers without names are called s1, s2, … in the order of the list. Keep the names that they had:\n${
       isFile ? `"servers": ${JSON.stringify(list)}` : howTo(list.join(","))
     }`,

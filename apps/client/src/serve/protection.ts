@@ -40,6 +40,7 @@ function tlsOf(tls: NonNullable<Security["tls"]>, name: string): NonNullable<Pro
     throw new ConfigError(
       `${source} turns TLS on, but the servers have no certificates`,
       `Add --tls-cert and --tls-key. ${howToRenew(tls)}`,
+      { source },
     );
   }
   return {

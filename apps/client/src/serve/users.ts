@@ -15,8 +15,9 @@ import { FIRST_KEY } from "./suggest.js";
 /** @throws ConfigError when the access file does not exist, or is invalid */
 export async function readUsers({ path, source }: NamedFile): Promise<AccessList> {
   if (!existsSync(path)) {
-    throw new ConfigError(
-      `${source}: ${path} does not exist`,
+    throw ConfigError.of(
+      source,
+      `${path} does not exist`,
       `To create it:  \`vc access add NAME --all\``,
     );
   }
@@ -26,7 +27,7 @@ export async function readUsers({ path, source }: NamedFile): Promise<AccessList
     return new List(parseAccess(text));
   } catch (error) {
     if (!(error instanceof AccessFileError)) throw error;
-    throw new ConfigError(`${source}: ${path}: ${error.message}`);
+    throw ConfigError.of(source, `${path}: ${error.message}`);
   }
 }
 

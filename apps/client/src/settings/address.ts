@@ -42,8 +42,9 @@ export function parseAddress(text: string, position: number, source: Source): Se
   const [, name = `s${position}`, rest = ""] = /^(?:([^=]*)=)?([^=]*)$/.exec(text.trim()) ?? [];
   const address = parseHostAndPort(rest);
   if (address === undefined) {
-    throw new ConfigError(
-      `${source}: ${JSON.stringify(text)} is not host:port`,
+    throw ConfigError.of(
+      source,
+      `${JSON.stringify(text)} is not host:port`,
       "Write each server as host:port, for example localhost:9990 or [::1]:9990.",
     );
   }
@@ -53,8 +54,9 @@ export function parseAddress(text: string, position: number, source: Source): Se
 /** @throws ConfigError when a server cannot have this name */
 export function checkName(name: string, source: Source): string {
   if (/^[A-Za-z0-9._-]{1,64}$/.test(name) && !/^\d+$/.test(name)) return name;
-  throw new ConfigError(
-    `${source}: invalid server name ${JSON.stringify(name)}`,
+  throw ConfigError.of(
+    source,
+    `invalid server name ${JSON.stringify(name)}`,
     "A name has 1 to 64 letters, digits, dots, hyphens or underscores, and is not a number.",
   );
 }
@@ -124,11 +126,11 @@ export function checkServers(
   servers: readonly ServerAddress[],
   source: Source,
 ): readonly ServerAddress[] {
-  if (servers.length === 0) throw new ConfigError(`${source}: the list of servers is empty`);
+  if (servers.length === 0) throw ConfigError.of(source, "the list of servers is empty");
   const seen = new Set<string>();
   for (const server of servers) {
     for (const text of [`name ${server.name}`, `address ${formatAddress(server)}`]) {
-      if (seen.has(text)) throw new ConfigError(`${source}: two servers have the ${text}`);
+      if (seen.has(text)) throw ConfigError.of(source, `two servers have the ${text}`);
       seen.add(text);
     }
   }

@@ -20,8 +20,9 @@ export function checkClusterSecret({ path, source }: NamedFile): void {
         ? `has a secret of fewer than ${SECRET_CHARS_MIN} characters`
         : undefined;
   if (problem === undefined) return;
-  throw new ConfigError(
-    `${source}: ${path} ${problem}`,
+  throw ConfigError.of(
+    source,
+    `${path} ${problem}`,
     "Copy the file from another server. For a new cluster, make a secret:  openssl rand -hex 32",
   );
 }

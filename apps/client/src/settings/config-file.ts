@@ -158,7 +158,7 @@ function parseServers(servers: unknown, path: string): readonly ServerAddress[] 
     const { name = `s${i + 1}`, host, port } = isRecord(entry) ? entry : {};
     const portNumber = isWord(port) ? parsePort(String(port)) : undefined;
     if (!isString(host) || host === "" || portNumber === undefined || !isWord(name)) {
-      throw new ConfigError(`${source}: not "host:port" or {"name"?, "host", "port"}`);
+      throw ConfigError.of(source, `not "host:port" or {"name"?, "host", "port"}`);
     }
     return { name: checkName(String(name), source), host, port: portNumber };
   });

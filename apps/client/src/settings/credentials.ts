@@ -64,8 +64,9 @@ function tokenText(token: NonNullable<Security["token"]>): string {
 
 function checkToken(token: string, source: string): string {
   if (/^[!-~]{1,1024}$/.test(token)) return token;
-  throw new ConfigError(
-    `${source}: ${token === "" ? "the token is empty" : "this is not a token"}`,
+  throw ConfigError.of(
+    source,
+    `${token === "" ? "the token is empty" : "this is not a token"}`,
     "A token is one word. `vc access add` prints it.",
   );
 }
@@ -109,6 +110,7 @@ export function readTls({ ca, cert, key }: TlsSettings, name?: string): TlsConte
       return { pem, parsed: parse(pem) };
     } catch (cause) {
       throw new ConfigError(`${file.source}: ${path} is not ${what} in PEM format`, undefined, {
+        source: file.source,
         cause,
       });
     }
@@ -118,8 +120,9 @@ export function readTls({ ca, cert, key }: TlsSettings, name?: string): TlsConte
   const own = read(cert, "a certificate", certificate);
   const secret = read(key, "a private key without a passphrase", (pem) => createPrivateKey(pem));
   if (own !== undefined && secret !== undefined && !own.parsed.checkPrivateKey(secret.parsed)) {
-    throw new ConfigError(
-      `${key?.source}: ${fileOf(key as NamedFile, name)} is not the key of ${fileOf(cert as NamedFile, name)}`,
+    throw ConfigError.of(
+      key?.source,
+      `${fileOf(key as NamedFile, name)} is not the key of ${fileOf(cert as NamedFile, name)}`,
     );
   }
   return {
@@ -144,6 +147,6 @@ export function readText(path: string, source: string): string {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" && mayBeToken(path)) throw tokenAsPath(source);
     const problem = code === undefined ? "is not a text file" : PROBLEMS[code];
-    throw new ConfigError(`${source}: ${path} ${problem ?? `cannot be read (${code})`}`);
+    throw ConfigError.of(source, `${path} ${problem ?? `cannot be read (${code})`}`);
   }
 }

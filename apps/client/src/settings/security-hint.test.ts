@@ -1,35 +1,28 @@
 import { expect, it } from "vitest";
 
-import { howToStart, securityHint } from "./security-hint.js";
+import { securityHint, type Trouble } from "../cli/failure.js";
+import { howToStart } from "./security-hint.js";
 import { resolveSettings, type ClusterFlags } from "./settings.js";
 
 const securityOf = (flags: ClusterFlags, env: Record<string, string> = {}) =>
   resolveSettings(flags, env, "/srv").security;
-const rejected = { code: "VC_NOT_ALLOWED", message: "h:1 rejected the connection: …" };
-const failed = (message: string) => ({ code: "VC_CONNECT_FAILED", message });
+const rejected = { code: "VC_NOT_ALLOWED", detail: "not-signed-in" } as const;
+const failed = (detail: Trouble["detail"]): Trouble => ({ code: "VC_CONNECT_FAILED", detail });
 
 it.each([
   [rejected, securityOf({}), "VC_TOKEN is not set."],
   [rejected, securityOf({}, { VC_TOKEN: "secret" }), "The token is from VC_TOKEN."],
   [rejected, securityOf({ "token-file": "t" }), "from /srv/t, which --token-file names."],
-  [failed("h:1 requires TLS"), securityOf({}), "--tls-ca FILE"],
-  [
-    failed("h:1 has no TLS on this port"),
-    securityOf({}, { VC_TLS_CA: "ca.crt" }),
-    "VC_TLS_CA turns TLS on.",
-  ],
-  [
-    failed("h:1 has a certificate of an unknown authority"),
-    securityOf({ "tls-ca": "ca.crt" }),
-    "--tls-ca names /srv/ca.crt.",
-  ],
+  [failed("tls-required"), securityOf({}), "--tls-ca FILE"],
+  [failed("no-tls"), securityOf({}, { VC_TLS_CA: "ca.crt" }), "VC_TLS_CA turns TLS on."],
+  [failed("unknown-authority"), securityOf({ "tls-ca": "ca.crt" }), "--tls-ca names /srv/ca.crt."],
 ])("%j: the hint is about the setting that is wrong", (error, security, hint) => {
   expect(securityHint(error, security)).toContain(hint);
   expect(securityHint(error, security)).not.toContain("secret");
 });
 
 it("has nothing to say about other errors", () => {
-  expect(securityHint(failed("h:1 refused the connection"), securityOf({}))).toBeUndefined();
+  expect(securityHint(failed("connection-refused"), securityOf({}))).toBeUndefined();
 });
 
 it("suggests no start without the files that protect the servers", () => {

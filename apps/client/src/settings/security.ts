@@ -52,7 +52,7 @@ export function securityOf(pick: Pick, dir: string): Security {
     const picked = pick(field);
     if (picked === undefined) return undefined;
     const { value, source } = picked;
-    if (value.trim() === "") throw new ConfigError(`${source}: the name of the file is empty`);
+    if (value.trim() === "") throw ConfigError.of(source, "the name of the file is empty");
     return { path: resolve(dir, value), source };
   };
   const [cert, key] = [file("tlsCert"), file("tlsKey")];
@@ -61,6 +61,7 @@ export function securityOf(pick: Pick, dir: string): Security {
     throw new ConfigError(
       `${source} also needs the ${cert === undefined ? "certificate" : "key"}`,
       "Give both: --tls-cert and --tls-key, VC_TLS_CERT and VC_TLS_KEY, or tlsCert and tlsKey in vclock.json.",
+      { source },
     );
   }
   const authorities = pick("tlsCa");
@@ -91,8 +92,9 @@ const HOST_NAME = /^\w[\w.-]{0,253}$/;
 function checkHosts(picked: Picked<"allowedHosts"> | undefined): readonly string[] | undefined {
   const wrong = picked?.value.find((host) => !HOST_NAME.test(host.replaceAll("{name}", "s1")));
   if (wrong === undefined) return picked?.value;
-  throw new ConfigError(
-    `${picked?.source}: ${JSON.stringify(wrong)} is not a host name`,
+  throw ConfigError.of(
+    picked?.source,
+    `${JSON.stringify(wrong)} is not a host name`,
     "Give each name in full, without scheme and port, such as kv.example.",
   );
 }

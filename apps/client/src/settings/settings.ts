@@ -76,8 +76,9 @@ export function resolveSettings(
 function checkCluster(picked: Picked<"cluster"> | undefined): string {
   if (picked === undefined) return "vclock";
   if (/^[^\p{Cc}]{1,64}$/u.test(picked.value)) return picked.value;
-  throw new ConfigError(
-    `${picked.source}: invalid cluster name ${JSON.stringify(picked.value)}`,
+  throw ConfigError.of(
+    picked.source,
+    `invalid cluster name ${JSON.stringify(picked.value)}`,
     "A name has 1 to 64 characters, without control characters.",
   );
 }
@@ -86,8 +87,9 @@ function checkConsistency(picked: Picked<"consistency"> | undefined): Consistenc
   if (picked === undefined) return "quorum";
   const known = CONSISTENCIES.find((consistency) => consistency === picked.value);
   if (known !== undefined) return known;
-  throw new ConfigError(
-    `${picked.source}: unknown consistency ${JSON.stringify(picked.value)}`,
+  throw ConfigError.of(
+    picked.source,
+    `unknown consistency ${JSON.stringify(picked.value)}`,
     `Use ${list(CONSISTENCIES, "none", "or")}.`,
   );
 }
@@ -96,7 +98,5 @@ function checkTimeout(picked: Picked<"timeoutMs"> | undefined): number {
   if (picked === undefined) return 5_000;
   const { value, source } = picked;
   if (Number.isSafeInteger(value) && value >= 1 && value <= TIMEOUT_MS_MAX) return value;
-  throw new ConfigError(
-    `${source}: not a whole number of milliseconds from 1 to ${TIMEOUT_MS_MAX}`,
-  );
+  throw ConfigError.of(source, `not a whole number of milliseconds from 1 to ${TIMEOUT_MS_MAX}`);
 }

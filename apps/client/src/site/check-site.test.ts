@@ -21,7 +21,10 @@ function stateOf(sites: readonly (WorkerSite | null | undefined)[], serversSourc
   const servers = DEFAULT_SERVERS;
   const reports = servers.map(({ name, ...address }, index) => {
     const server = { index, address: formatAddress(address), name, node: undefined };
-    const error = new Error("localhost refused the connection") as never;
+    const error = {
+      message: "localhost refused the connection",
+      detail: "connection-refused",
+    } as never;
     if (sites[index] === undefined) return { type: "down" as const, server, error };
     const status = statusOf(EU, { [EU]: 4_999 - 1_000 * index }, { name, conflicts: index });
     return { type: "up" as const, server, status };
@@ -78,7 +81,11 @@ describe("workers of a site", () => {
   it("that do not answer may have the missing parts: no other one takes their place", () => {
     const { state, list } = stateOf([siteOf(0, 31)], "--ports");
     const [first, second, ...others] = state.servers;
-    const paused = { ...second, reason: "localhost:9980 did not answer within 1000 ms" };
+    const paused = {
+      ...second,
+      detail: "no-answer" as const,
+      reason: "localhost:9980 did not answer within 1000 ms",
+    };
     const servers = [first, paused, ...others] as typeof state.servers;
     const found = checkSites({ ...state, servers }, list, DEFAULT_CALL);
     expect(found[0]).toMatchObject({ hint: "s2 may serve them, but does not answer." });

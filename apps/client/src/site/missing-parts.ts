@@ -60,7 +60,9 @@ function serves({ parts }: WorkerStart, { first, last }: Range, count: number): 
 /** A worker that is paused or overloaded still has its parts, and keeps its port from another one. */
 function howToWait({ servers }: ClusterState): string | undefined {
   const silent = servers.flatMap((server) =>
-    !server.up && /(?:did not|no) answer/i.test(server.reason) ? [server.name] : [],
+    !server.up && (server.code === "VC_TIMEOUT" || server.detail === "no-answer")
+      ? [server.name]
+      : [],
   );
   if (silent.length === 0) return undefined;
   return `${list(silent)} may serve them, but ${silent.length === 1 ? "does" : "do"} not answer.`;

@@ -85,9 +85,7 @@ export function describeWorkers(
     return { ...server, site, lag: site.logs.reduce((sum, { lag }) => sum + lag, 0) };
   });
   const isExpected = (server: ServerState): boolean =>
-    serversSource !== FROM_DEFAULT ||
-    server.up ||
-    !server.reason.includes("refused the connection");
+    serversSource !== FROM_DEFAULT || server.up || server.detail !== "connection-refused";
   return { ...state, servers: described.filter(isExpected) };
 }
 

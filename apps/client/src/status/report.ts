@@ -3,7 +3,8 @@ import type { ServerStatus } from "@vclock/sdk";
 import { byteCount, columns, count, escapeInLine, type Cell } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
-import { howToStart, securityHint } from "../settings/security-hint.js";
+import { securityHint } from "../cli/failure.js";
+import { howToStart } from "../settings/security-hint.js";
 import type { Security } from "../settings/security.js";
 import type { Finding } from "../doctor/finding.js";
 import { ExitCode, OTHER_CLUSTER, SERVERS_ELSEWHERE, START_SERVERS } from "../cli/errors.js";
@@ -96,7 +97,7 @@ export function statusDocument(state: ClusterState): unknown {
 function troublesOf({ servers }: ClusterState, security?: Security): Troubles {
   const troubles = servers.flatMap((server): (readonly [string, string])[] => {
     if (server.up || security === undefined) return [];
-    const hint = securityHint({ code: server.code, message: server.reason }, security);
+    const hint = securityHint(server, security);
     return hint === undefined ? [] : [[server.name, hint]];
   });
   return new Map(troubles);

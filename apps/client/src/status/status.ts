@@ -7,7 +7,7 @@ import type { WorkerSite } from "@vclock/toolkit/workers";
 import { formatAddress } from "../settings/address.js";
 import { openClient } from "../settings/connect.js";
 import type { Settings } from "../settings/settings.js";
-import { isSdkError } from "../cli/failure.js";
+import { isSdkError, type Trouble } from "../cli/failure.js";
 
 export type ServerState =
   | {
@@ -20,13 +20,12 @@ export type ServerState =
       /** What a worker of a site says of it. */
       readonly site?: WorkerSite;
     }
-  | {
+  | (Trouble & {
       readonly up: false;
       readonly name: string;
       readonly address: string;
-      readonly code: string;
       readonly reason: string;
-    };
+    });
 
 export interface ClusterState {
   readonly cluster: string;
@@ -85,9 +84,9 @@ export async function statesAlone(settings: Settings): Promise<ClusterState> {
           return unreachableState(error, cluster).servers;
         }
         if (!isSdkError(error)) throw error;
-        const { code, message: reason } = error;
+        const { code, detail, user, message: reason } = error;
         const { name } = server;
-        return [{ up: false, name, address: formatAddress(server), code, reason }];
+        return [{ up: false, name, address: formatAddress(server), code, detail, user, reason }];
       } finally {
         await client?.close();
       }
@@ -119,8 +118,8 @@ export function describeReports(reports: readonly ServerReport[], cluster: strin
     servers: reports.map((report): ServerState => {
       const { name, address } = report.server;
       if (report.type === "down") {
-        const { code, message } = report.error;
-        return { up: false, name, address, code, reason: message };
+        const { code, detail, user, message } = report.error;
+        return { up: false, name, address, code, detail, user, reason: message };
       }
       return { up: true, name, address, status: report.status, lag: lagOf(report.status, newest) };
     }),

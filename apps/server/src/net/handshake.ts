@@ -3,12 +3,14 @@ import type { NodeId } from "@vclock/clock";
 import {
   checkHello,
   PROTOCOL_VERSION,
+  type DetailCode,
   type Hello,
   type HelloExpectation,
   type KeyParts,
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
+import { withDetail } from "@vclock/protocol/internal";
 import { nameOfNode } from "@vclock/replica";
 
 /** Who this server is, to those who call. */
@@ -46,21 +48,19 @@ const ADVICE: Readonly<Record<Refusal["code"], string>> = {
   stopping: "try again",
 };
 
-/** These have no code of their own, which servers of the first release would not know. So the sentence tells. */
-const SENTENCE_ADVICE: readonly (readonly [sentence: RegExp, advice: string])[] = [
-  [/knows the cluster's secret/, "give both servers the same cluster secret"],
-  [
-    /shown a certificate/,
+/** The same, where the code alone would mislead. */
+const DETAIL_ADVICE: Readonly<Partial<Record<DetailCode, string>>> = {
+  "no-secret": "give both servers the same cluster secret",
+  "no-certificate":
     "give that server a certificate for its name, signed by the authority in tls.ca, or give all servers a cluster secret",
-  ],
-  [/(?:does not use|requires) TLS/, "give both servers certificates"],
-  [/is already running as/, "stop one of the two, or give it another name in the members list"],
-];
+  "tls-required": "give both servers certificates",
+  "name-taken": "stop one of the two, or give it another name in the members list",
+};
 
 /** The message of a refusal, and what to do about it. */
-export function explain({ code, message }: Refusal): string {
-  const [, advice = ADVICE[code]] = SENTENCE_ADVICE.find(([each]) => each.test(message)) ?? [];
-  return `${message} To do: ${advice}`;
+export function explain(refusal: Refusal): string {
+  const { code, detail, message } = withDetail(refusal);
+  return `${message} To do: ${(detail && DETAIL_ADVICE[detail]) ?? ADVICE[code]}`;
 }
 
 export function helloOf(self: Self): ServerHello {

@@ -39,7 +39,7 @@ export async function connect(
 export function siteFailure(error: unknown): unknown {
   if (error instanceof ServerError || !(error instanceof Error)) return error;
   // The log was created again after the data of this worker.
-  const isOfOther = error instanceof InvalidConfigError && error.message.startsWith("site: ");
+  const isOfOther = error instanceof InvalidConfigError && error.isOtherSite;
   const hint = isOfOther ? LOST_LOG_HINT : error instanceof SiteError ? error.hint : undefined;
   return new SiteFailedError(messageOf(error), { cause: error, ...(hint && { hint }) });
 }

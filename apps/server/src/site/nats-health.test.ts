@@ -15,7 +15,9 @@ it("does not only say that NATS is back if it has lost the log", () => {
     ({ code: "log-unavailable", message, hint: "do it" }) as const;
   expect(backNote(undefined)).toMatchObject({ level: "info", event: "NATS is back" });
   expect(backNote({ warnings: [warning("the log VC_eu does not answer")] }).level).toBe("info");
-  expect(backNote({ warnings: [warning("NATS has lost the log VC_eu")] })).toEqual({
+  expect(
+    backNote({ warnings: [{ ...warning("NATS has lost the log VC_eu"), detail: "log-lost" }] }),
+  ).toEqual({
     level: "warn",
     event: "NATS is back, but has lost the log VC_eu",
     fields: { hint: "do it" },

@@ -30,7 +30,7 @@ export class NatsHealth {
 
 /** What the log says when the connection is back. NATS may have lost the site's log meanwhile. */
 export function backNote(health: Pick<SiteHealth, "warnings"> | undefined): Note {
-  const lost = health?.warnings.find(({ message }) => message.startsWith("NATS has lost the log"));
+  const lost = health?.warnings.find(({ detail }) => detail === "log-lost");
   if (lost === undefined) return { level: "info", event: "NATS is back", fields: {} };
   const what = lost.message.replace("NATS ", "");
   return { level: "warn", event: `NATS is back, but ${what}`, fields: { hint: lost.hint } };

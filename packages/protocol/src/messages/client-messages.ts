@@ -1,5 +1,6 @@
 /** Messages between clients and servers. Each request carries an `id` that its reply repeats; replies come in any order. */
 import type { CausalContext, Dot, NodeId, VersionVector } from "@vclock/clock";
+import type { DetailCode } from "./detail.js";
 import type { TracedEvent } from "./traced-event.js";
 import type { Value, Version } from "../values/value.js";
 
@@ -256,6 +257,8 @@ export interface ErrorReply extends Participation {
    * others see just a `bad-request`.
    */
   readonly reason?: "not-allowed" | undefined;
+  /** The reason, where `code` covers several. */
+  readonly detail?: DetailCode | undefined;
   readonly message: string;
   /** `no`: the operation was certainly not applied anywhere. `unknown`: it may have been applied, and may still spread. */
   readonly applied: "no" | "unknown";

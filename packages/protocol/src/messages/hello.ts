@@ -1,5 +1,6 @@
 /** The first frame in each direction on every connection. */
 import type { NodeId } from "@vclock/clock";
+import type { DetailCode } from "./detail.js";
 
 export const PROTOCOL_VERSION = 1;
 
@@ -40,6 +41,10 @@ export interface Refusal {
   readonly type: "refusal";
   readonly code: "version" | "cluster" | "role" | "unknown-member" | "self" | "busy" | "stopping";
   readonly message: string;
+  /** The reason, where `code` covers several. */
+  readonly detail?: DetailCode | undefined;
+  /** With `connection-limit`: the name of the user. */
+  readonly user?: string | undefined;
 }
 
 /** The answer to a client without TLS on a port that requires it. Clients recognise it by its message. */

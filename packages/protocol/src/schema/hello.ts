@@ -35,7 +35,7 @@ const workerHello: MessageSpec<PlainHello & { readonly parts: KeyParts }> = {
   },
 };
 
-const refusal: MessageSpec<Omit<Refusal, "type">> = {
+const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {
   code: REFUSAL_CODE,
   fields: {
     code: oneOf(["version", "cluster", "role", "unknown-member", "self", "busy", "stopping"]),

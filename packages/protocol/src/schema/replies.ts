@@ -86,7 +86,7 @@ export interface Denial {
 type PlainReply =
   | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply>
   | Omit<ChangesReply, "unmerged">
-  | Omit<ErrorReply, "reason">
+  | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
   | Omit<WriteReply, "others">;
 

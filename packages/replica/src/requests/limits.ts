@@ -48,6 +48,7 @@ function excessOf(
   if (siblings >= siblingsMax) {
     return {
       code: "too-many-siblings",
+      detail: "in-conflict",
       message: `the key already has ${siblingsMax} siblings, the most allowed: resolve the conflict first`,
     };
   }
@@ -55,6 +56,7 @@ function excessOf(
   if (siblings > 0 && bytes > containerBytesMax) {
     return {
       code: "too-large",
+      detail: "in-conflict",
       message: `the siblings would have ${bytes} bytes, at most ${containerBytesMax} are allowed: resolve the conflict first`,
     };
   }

@@ -1,6 +1,6 @@
 /** What can come of a client's request. */
 import type { CausalContext, Dot } from "@vclock/clock";
-import type { ErrorCode } from "@vclock/protocol";
+import type { DetailCode, ErrorCode } from "@vclock/protocol";
 import type { Container } from "../state/container.js";
 
 /** What came of a client's update or delete. */
@@ -23,6 +23,7 @@ export interface Group {
 /** An update that is not possible, most often because it would leave more behind than allowed. Nothing has changed. */
 export interface Excess {
   readonly code: "too-many-siblings" | "too-large" | "bad-request";
+  readonly detail?: DetailCode | undefined;
   readonly message: string;
   /** Of a retry: an earlier request may have been applied. */
   readonly applied?: "unknown";
@@ -31,6 +32,7 @@ export interface Excess {
 /** Why a request is answered with an error. `applied` says whether anything was changed. */
 export interface Failure {
   readonly code: ErrorCode;
+  readonly detail?: DetailCode | undefined;
   readonly message: string;
   readonly applied: "no" | "unknown";
   readonly dot?: Dot | undefined;

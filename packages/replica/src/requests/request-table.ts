@@ -152,10 +152,11 @@ export class RequestTable {
   }
 
   fail(waiting: WaitingRequest, failure: Failure): void {
-    const { code, message, applied, dot, answered = [] } = failure;
+    const { code, detail, message, applied, dot, answered = [] } = failure;
     const { id } = waiting.request;
     const who = this.participation(answered);
-    this.finish(waiting, { type: "errorReply", id, code, message, applied, dot, ...who });
+    const reply = { type: "errorReply", id, code, message, applied, dot, ...who } as const;
+    this.finish(waiting, detail === undefined ? reply : { ...reply, detail });
   }
 
   failTimedOut(waiting: WaitingRequest): void {

@@ -110,13 +110,16 @@ export function nextPart(
     return { code: "bad-request", message, applied: "unknown" };
   }
   const beginning = beginningOf(before);
-  if (before.length > 0 && parts.length === 0 && beginning === undefined)
-    return { code: "bad-request", message: `the key has ${whatElse(before)}` };
+  if (before.length > 0 && parts.length === 0 && beginning === undefined) return noCounter(before);
   const mine = beginning === undefined ? parts.filter(isMine) : [beginning];
   const others = parts.filter((part) => !isMine(part));
   const part = afterAddition(mine, others, add, node, kept, isNewRetry);
   if (!isExact(part, others, node))
-    return { code: "too-large", message: "a counter cannot go beyond 2^53 - 1" };
+    return {
+      code: "too-large",
+      detail: "counter-overflow",
+      message: "a counter cannot go beyond 2^53 - 1",
+    };
   return {
     part,
     expiry: expiryOfCounter(core, mine, others, ttlMs),
@@ -150,8 +153,10 @@ function expiryAfter(core: Core, ttlMs: number): Expiry {
 }
 
 /** Why a key without a counter is no beginning of one. */
-function whatElse(before: Container): string {
-  return before.length > 1
-    ? "several values: resolve the conflict first"
-    : "a value that is not a whole number up to 2^53 - 1";
+function noCounter(before: Container): Excess {
+  const [detail, what] =
+    before.length > 1
+      ? (["in-conflict", "several values: resolve the conflict first"] as const)
+      : (["not-a-counter", "a value that is not a whole number up to 2^53 - 1"] as const);
+  return { code: "bad-request", detail, message: `the key has ${what}` };
 }

@@ -31,5 +31,7 @@ export function checkSite({ cluster, node }: Identity, config: SiteConfig): void
       `cluster: the store belongs to cluster ${cluster}, not ${config.cluster}`,
     );
   if (node !== config.site)
-    throw new InvalidConfigError(`site: the store belongs to site ${node}, not ${config.site}`);
+    throw new InvalidConfigError(`site: the store belongs to site ${node}, not ${config.site}`, {
+      isOtherSite: true,
+    });
 }

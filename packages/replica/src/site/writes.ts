@@ -113,7 +113,8 @@ export class SiteWrites implements Publisher {
     const { id, applied, message, code = "unavailable" } = input;
     this.#upkeepDone(id);
     const waiting = this.#published.get(id);
-    if (waiting !== undefined) this.#table.fail(waiting, { code, message, applied });
+    const detail = code === "unavailable" ? "log-unconfirmed" : undefined;
+    if (waiting !== undefined) this.#table.fail(waiting, { code, detail, message, applied });
   }
 
   arrived({ id, site, sequence, entry }: EntryInput): boolean {
@@ -261,6 +262,7 @@ export class SiteWrites implements Publisher {
 function unconfirmed({ config, site }: SiteCore): Failure {
   return {
     code: "unavailable",
+    detail: "log-unconfirmed",
     message: `${config.name} did not get the update back from the log of ${nameOfNode(site.site)} in time`,
     applied: "unknown",
   };

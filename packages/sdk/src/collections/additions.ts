@@ -76,7 +76,12 @@ export class Additions {
       if (open === 0 || !(error instanceof VclockError) || error.applied === "unknown") throw error;
       // The error is true of the last request, but another one may be applied.
       if (budget.signal?.aborted === true) throw aborted(budget.signal, UNKNOWN);
-      throw new UnavailableError(error.message, { ...UNKNOWN, server: error.server, cause: error });
+      throw new UnavailableError(error.message, {
+        ...UNKNOWN,
+        detail: error.detail,
+        server: error.server,
+        cause: error,
+      });
     });
     const [node] = nodes;
     if (given === undefined && nodes.length === 1 && node !== undefined)

@@ -31,7 +31,7 @@ import {
   type VclockError,
 } from "../errors.js";
 import { InFlight } from "./in-flight.js";
-import { outdated, outdatedReply } from "../routing/outdated.js";
+import { outdated } from "../routing/outdated.js";
 import { Pending, type Plan, type Recovery } from "./pending.js";
 import { Queue } from "./queue.js";
 import { countRequest, sendSoon } from "./sending.js";
@@ -264,7 +264,7 @@ export class Connection {
     }
     if (reply.type === "errorReply") {
       const { writes, key } = pending.plan;
-      pending.reject(outdatedReply(reply) ?? errorOfReply(reply, writes, key));
+      pending.reject(errorOfReply(reply, writes, key));
     } else if (reply.type === pending.plan.reply) {
       pending.resolve(reply);
     } else {

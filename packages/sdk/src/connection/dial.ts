@@ -85,25 +85,24 @@ function greet(
       socket.on("error", () => {}).destroy();
       reject(error);
     };
-    const unreachable = (what: string, cause?: unknown, hint = HINT): void =>
-      fail(
-        new ConnectFailedError(`${address.text} ${what}`, { server: address.text, cause, hint }),
-      );
-    const onAbort = (): void => unreachable("was abandoned");
-    const stopTimer = onDeadline(deadlineMs, () =>
-      unreachable(`did not answer within ${connectTimeoutMs} ms`),
-    );
+    const server = address.text;
+    const unreachable = ({ what, ...details }: Fault, cause?: unknown): void =>
+      fail(new ConnectFailedError(`${server} ${what}`, { ...details, server, cause }));
+    const onAbort = (): void => unreachable({ what: "was abandoned", hint: HINT });
+    const stopTimer = onDeadline(deadlineMs, () => {
+      const what = `did not answer within ${connectTimeoutMs} ms`;
+      unreachable({ what, detail: "no-answer", hint: HINT });
+    });
     signal.addEventListener("abort", onAbort, { once: true });
 
     socket.on("error", (error: NodeJS.ErrnoException) => {
       const isOfTls = tls !== undefined && !(isReady && error.code === "ECONNRESET");
-      const { what, hint } = faultOf(error, isOfTls);
-      unreachable(what, error, hint);
+      unreachable(faultOf(error, isOfTls), error);
     });
     socket.on("close", () => {
       const hint =
         tls === undefined ? "Check the address, and whether the server requires TLS." : HINT;
-      unreachable("closed the connection before its hello", undefined, hint);
+      unreachable({ what: "closed the connection before its hello", hint });
     });
     // With TLS, the server's certificate has been checked by then.
     socket.on(tls === undefined ? "connect" : "secureConnect", () => {
@@ -164,7 +163,7 @@ function faultOf(error: NodeJS.ErrnoException, isOfTls: boolean): Fault {
   const fault = isOfTls ? tlsFault(error) : undefined;
   if (fault !== undefined) return fault;
   const reason = error.message !== "" ? error.message : (error.code ?? error.name);
-  const isRefused = error.code === "ECONNREFUSED";
-  const what = isRefused ? "refused the connection" : `cannot be reached: ${reason}`;
-  return { what, hint: HINT };
+  return error.code === "ECONNREFUSED"
+    ? { what: "refused the connection", detail: "connection-refused", hint: HINT }
+    : { what: `cannot be reached: ${reason}`, hint: HINT };
 }

@@ -2,13 +2,19 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { TlsOptions } from "../client.js";
-import { ConnectFailedError, InvalidOptionError, type VclockError } from "../errors.js";
+import {
+  ConnectFailedError,
+  type ErrorDetailCode,
+  InvalidOptionError,
+  type VclockError,
+} from "../errors.js";
 
 /** What is wrong with a connection, and what to do. */
 export interface Fault {
   /** Continues a sentence that begins with the server's address. */
   readonly what: string;
   readonly hint: string;
+  readonly detail?: ErrorDetailCode;
 }
 
 type Field = keyof TlsOptions;
@@ -65,11 +71,13 @@ function parsed<T>(
 
 const NO_TLS: Fault = {
   what: "has no TLS on this port",
+  detail: "no-tls",
   hint: "Connect without `tls`, or check the port.",
 };
 
 const UNKNOWN_AUTHORITY: Fault = {
   what: "has a certificate of an unknown authority",
+  detail: "unknown-authority",
   hint: "Pass the certificate of the servers' authority as `tls.ca`.",
 };
 
@@ -78,10 +86,12 @@ const FAULTS: Readonly<Record<string, Fault>> = {
   ERR_SSL_PACKET_LENGTH_TOO_LONG: NO_TLS,
   CERT_HAS_EXPIRED: {
     what: "has an expired certificate",
+    detail: "certificate-expired",
     hint: "Renew the server's certificate.",
   },
   CERT_NOT_YET_VALID: {
     what: "has a certificate that is not valid yet",
+    detail: "certificate-not-yet-valid",
     hint: "Check the clocks of this machine and the server.",
   },
   CERT_SIGNATURE_FAILURE: UNKNOWN_AUTHORITY,
@@ -104,6 +114,7 @@ export function tlsFault(
     const names = cert?.subjectaltname?.replaceAll(/DNS:|IP Address:/g, "");
     return {
       what: `has a certificate for other names: ${names ?? "none"}`,
+      detail: "wrong-host",
       hint: "Use an address with one of these names, or add this one to the server's certificate.",
     };
   }
@@ -115,21 +126,24 @@ export function tlsFault(
     };
   }
   const isOfTls = code.startsWith("ERR_SSL_") && reason !== undefined;
-  const other = { what: `failed to use TLS: ${reason}`, hint: "Check the certificates." };
+  const other: Fault = {
+    what: `failed to use TLS: ${reason}`,
+    detail: "tls-failed",
+    hint: "Check the certificates.",
+  };
   return FAULTS[code] ?? (isOfTls ? other : undefined);
 }
 
-const REQUIRED_HINT =
-  "Pass `tls` to connect, with the certificate of the servers' authority as `ca`.";
-
 /** The server's port requires TLS, and the client has not used it. */
 export function tlsRequired(server: string): ConnectFailedError {
-  return new ConnectFailedError(`${server} requires TLS`, { server, hint: REQUIRED_HINT });
+  return new ConnectFailedError(`${server} requires TLS`, {
+    server,
+    detail: "tls-required",
+    hint: "Pass `tls` to connect, with the certificate of the servers' authority as `ca`.",
+  });
 }
 
 /** Whether a connection failed because of a certificate, or because only one side uses TLS. */
-export function isOfTls({ cause, hint }: VclockError): boolean {
-  if (hint === REQUIRED_HINT) return true;
-  const { code } = (cause ?? {}) as NodeJS.ErrnoException;
-  return code !== "ECONNRESET" && tlsFault((cause ?? {}) as Error) !== undefined;
+export function isOfTls({ cause, detail }: VclockError): boolean {
+  return detail === "tls-required" || tlsFault((cause ?? {}) as Error)?.detail !== undefined;
 }

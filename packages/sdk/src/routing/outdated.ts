@@ -1,21 +1,13 @@
-import type { ClientRequest, ErrorReply } from "@vclock/protocol";
+import type { ClientRequest } from "@vclock/protocol";
 import { valueKeepingTtl } from "@vclock/protocol/internal";
 import { OutdatedServerError } from "../errors.js";
 
 /** The error of a request that the server's release does not know. */
 export function outdated(request: ClientRequest, server: string): OutdatedServerError {
-  return without(featureOf(request), server);
+  return outdatedWithout(featureOf(request), server);
 }
 
-/** What the release with TTLs but without `keepTtl` answers to it. No later release says so. */
-const NO_KEEP_TTL = "servers keep values of this form for themselves";
-
-/** The error of a reply that shows an earlier release; `undefined` for any other. */
-export function outdatedReply({ message, server }: ErrorReply): OutdatedServerError | undefined {
-  return message === NO_KEEP_TTL ? without("keepTtl", server) : undefined;
-}
-
-function without(feature: string, server: string): OutdatedServerError {
+export function outdatedWithout(feature: string, server: string): OutdatedServerError {
   return new OutdatedServerError(`${server} runs an earlier release, without ${feature}`, {
     server,
     hint: "Nothing was changed. Update all servers of the cluster, and try again.",

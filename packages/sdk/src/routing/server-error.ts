@@ -1,8 +1,10 @@
 /** Converts servers' errors, and decides whether another server may do better. */
-import { TLS_REQUIRED, type ErrorCode, type ErrorReply, type Refusal } from "@vclock/protocol";
+import type { ErrorCode, ErrorReply, Refusal } from "@vclock/protocol";
+import { withDetail } from "@vclock/protocol/internal";
 import * as errors from "../errors.js";
 import type { ErrorDetails, VclockError } from "../errors.js";
 import { isOfTls, tlsRequired } from "../connection/tls.js";
+import { outdatedWithout } from "./outdated.js";
 
 interface Meaning {
   readonly Error: new (message: string, details: ErrorDetails) => VclockError;
@@ -41,8 +43,7 @@ const meanings = {
   stopped: { Error: errors.StoppedError, hint: "Ask another server." },
 } satisfies Record<ErrorCode, Meaning>;
 
-/** Errors of workers of a site, which no level of consistency avoids: only one worker has the key, or NATS does not answer. */
-const OF_SITE = /^part \d+ is unavailable|^the log did not confirm| the update back from the log /;
+/** For errors of workers that no consistency level avoids: only one worker has the key, or NATS does not answer. */
 const SITE_HINT = "Try again when all workers of the site are up, and NATS.";
 
 const denial: Meaning = {
@@ -52,23 +53,27 @@ const denial: Meaning = {
 
 /** Converts an error reply. @param writes whether the request was a write @param key that of the request */
 export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): VclockError {
-  const { Error, hint }: Meaning = reply.reason === "not-allowed" ? denial : meanings[reply.code];
   const { server, answered, unreachable, dot } = reply;
+  const isDenial = reply.reason === "not-allowed";
+  const detail = isDenial ? "no-permission" : withDetail(reply).detail;
+  if (detail === "no-keep-ttl") return outdatedWithout("keepTtl", server);
+  const { Error, hint }: Meaning = isDenial ? denial : meanings[reply.code];
   const applied = writes ? reply.applied : "no";
   const spread =
     "The update may have been applied, and may still spread. Read the key before you write again.";
-  const usual = OF_SITE.test(reply.message) ? SITE_HINT : hint;
+  const usual = detail === "part-unavailable" || detail === "log-unconfirmed" ? SITE_HINT : hint;
   const advice = applied === "unknown" ? spread : usual;
   const message =
     key === undefined
       ? reply.message
       : reply.message.replace(/^the key(?= has )/, () => JSON.stringify(key));
-  return new Error(message, { applied, server, answered, unreachable, dot, hint: advice });
+  return new Error(message, { applied, detail, server, answered, unreachable, dot, hint: advice });
 }
 
 /** Converts a refusal. */
 export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
   const message = `${server} rejected the connection: ${refusal.message}`;
+  const { detail, user } = withDetail(refusal);
   switch (refusal.code) {
     case "cluster":
       return new errors.WrongClusterError(message, {
@@ -83,11 +88,12 @@ export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
     case "stopping":
       return new errors.StoppedError(message, { server });
     case "busy":
-      return new errors.OverloadedError(message, { server });
+      return new errors.OverloadedError(message, { server, detail, user });
     case "role":
-      if (refusal.message.startsWith(TLS_REQUIRED.message)) return tlsRequired(server);
+      if (detail === "tls-required") return tlsRequired(server);
       return new errors.NotAllowedError(message, {
         server,
+        detail: "not-signed-in",
         hint: "Pass the `token` of a user in the servers' access file.",
       });
     case "unknown-member":

@@ -1,0 +1,34 @@
+/**
+ * Recognises the errors of older servers, which send no `detail`. This is the only code that reads the text of our own errors.
+ *
+ * Older clients match the same sentences, so servers must keep them.
+ */
+import type { ErrorReply } from "../messages/client-messages.js";
+import type { DetailCode } from "../messages/detail.js";
+import type { Refusal } from "../messages/hello.js";
+
+/** Each is anchored at the start, because a message may quote a key, which can be any text. */
+const SENTENCES: Readonly<Record<DetailCode, RegExp>> = {
+  "in-conflict": /^(?:merged )?the (?:key|siblings) [^"]*: resolve the conflict first$/,
+  "not-a-counter": /^the key has a value that is not a whole number/,
+  "counter-overflow": /^a counter cannot go beyond/,
+  "part-unavailable": /^part \d+ is unavailable/,
+  "log-unconfirmed": /^the log did not confirm|^\S+ did not get the update back from the log /,
+  "no-keep-ttl": /^servers keep values of this form for themselves$/,
+  "tls-required": /^This port requires TLS|^\S+ does not use TLS/,
+  "client-limit": /^\S+ has reached its limit of clients/,
+  "connection-limit": /^(?<user>[\w.@-]+) has reached its limit of connections/,
+  "no-secret": /^\S+ has not proved that it knows the cluster's secret/,
+  "no-certificate": /^\S+ has not shown a certificate/,
+  "name-taken": /^\S+ is already running as/,
+};
+
+/** Adds the `detail` that a server of this release would have sent, unless the error has one. */
+export function withDetail<E extends ErrorReply | Refusal>(error: E): E {
+  if (error.detail !== undefined) return error;
+  for (const [detail, sentence] of Object.entries(SENTENCES)) {
+    const match = sentence.exec(error.message);
+    if (match !== null) return { ...error, detail, ...match.groups };
+  }
+  return error;
+}

@@ -1,0 +1,33 @@
+/**
+ * The reason for an error or a refusal, where its `code` covers several. Programs decide by these names, never by the message.
+ * Later releases may add names.
+ *
+ * Of error replies:
+ * - `in-conflict`: the request cannot succeed until the key's conflict is resolved.
+ * - `not-a-counter`: the key holds a value that cannot be incremented.
+ * - `counter-overflow`: the sum would not be a safe integer.
+ * - `part-unavailable`: only another worker of the site has the key, and it does not answer.
+ * - `log-unconfirmed`: the site's log did not confirm the write in time.
+ * - `no-keep-ttl`: the server has TTLs, but cannot keep one across an update.
+ *
+ * Of refusals:
+ * - `tls-required`: the caller does not use TLS.
+ * - `client-limit`: the server has no room for another client.
+ * - `connection-limit`: the user has as many connections as allowed.
+ * - `no-secret`: a server has not proved that it knows the cluster's secret.
+ * - `no-certificate`: a server has not shown a certificate for its name.
+ * - `name-taken`: another process runs under the caller's name.
+ */
+export type DetailCode =
+  | "in-conflict"
+  | "not-a-counter"
+  | "counter-overflow"
+  | "part-unavailable"
+  | "log-unconfirmed"
+  | "no-keep-ttl"
+  | "tls-required"
+  | "client-limit"
+  | "connection-limit"
+  | "no-secret"
+  | "no-certificate"
+  | "name-taken";
