@@ -2,23 +2,20 @@
  * The questions of `vc ask`: what to do, with which key, and what to do about a conflict. After each answer, it names the command
  * that does the same.
  */
+import { confirm, select, text } from "@clack/prompts";
 import type { Access, Client, Data, ReadResult } from "@vclock/sdk";
-import { count } from "@vclock/toolkit/text";
 
 import { formatAddress } from "../settings/address.js";
 import type { Settings } from "../settings/settings.js";
-import type { CliError } from "../cli/errors.js";
 import { toCliError } from "../cli/failure.js";
-import { askForChoice, type Terminal } from "../keys/ask-which.js";
-import { listKeys } from "../keys/list-keys.js";
-import { isForJson, resolveKey, typedValue } from "../keys/resolve.js";
+import * as actions from "../keys/actions.js";
+import { askForChoice, problemOf, type Terminal } from "../keys/ask-which.js";
+import { listedText, listKeys } from "../keys/list-keys.js";
+import { isForJson, typedValue } from "../keys/resolve.js";
 import { ttlLeft } from "../keys/ttl.js";
 import { commandLine, withFlag } from "../cli/suggestions.js";
-import { readReport } from "../keys/reports/read-report.js";
 import type { Report } from "../cli/report.js";
-import type { View } from "../cli/style.js";
 import type { Ui } from "../cli/ui.js";
-import { deleteReport, resolvedReport, writeReport } from "../keys/reports/write-report.js";
 
 const ANY = "any";
 
@@ -33,7 +30,6 @@ export class Conversation {
   readonly #ui: Ui;
   readonly #terminal: Terminal;
   #access: Access;
-  #view: View;
 
   constructor(client: Client, settings: Settings, ui: Ui, terminal: Terminal) {
     this.#client = client;
@@ -41,7 +37,6 @@ export class Conversation {
     this.#ui = ui;
     this.#terminal = terminal;
     this.#access = client;
-    this.#view = ui.view;
   }
 
   /** Asks until the user leaves. */
@@ -54,10 +49,12 @@ export class Conversation {
         try {
           await this.#do(action);
         } catch (error) {
-          if (!(error instanceof Cancelled))
-            this.#report(
-              toCliError(error, { isWrite: action === "update" || action === "delete" }),
-            );
+          if (error instanceof Cancelled) continue;
+          const { code, message, hint } = toCliError(error, {
+            isWrite: action === "update" || action === "delete",
+          });
+          this.#ui.error({ code, message, hint });
+          this.#ui.note("");
         }
       }
     } catch (error) {
@@ -68,7 +65,6 @@ export class Conversation {
   async #chooseServer(): Promise<void> {
     const { servers } = this.#settings;
     if (servers.length < 2) return;
-    const { select } = await import("@clack/prompts");
     const name = await answered(
       select<string>({
         ...this.#terminal,
@@ -85,11 +81,11 @@ export class Conversation {
     );
     if (name === ANY) return;
     this.#access = this.#client.at(name);
-    this.#view = { ...this.#view, call: withFlag(this.#view.call, "server", name) };
+    const { view } = this.#ui;
+    this.#ui.view = { ...view, call: withFlag(view.call, "server", name) };
   }
 
   async #askForAction(): Promise<Action> {
-    const { select } = await import("@clack/prompts");
     return answered(
       select<Action>({
         ...this.#terminal,
@@ -107,25 +103,19 @@ export class Conversation {
 
   async #do(action: Exclude<Action, "leave">): Promise<void> {
     if (action === "keys") {
-      const { keys, conflicts } = await listKeys(this.#access.keys(), this.#ui, () => undefined);
-      this.#ui.note(`${count(keys, "key")}, ${count(conflicts, "conflict")}`);
+      this.#ui.note(listedText(await listKeys(this.#access.keys(), this.#ui, () => undefined)));
       this.#sayCommand("keys", []);
       return;
     }
     const key = await this.#askForText("Which key?", checkKey);
-    const startedAt = performance.now();
-    const read = await this.#access.read(key);
-    const answer = { elapsedMs: performance.now() - startedAt, withoutContext: true };
     if (action === "delete") {
-      const written = await this.#access.delete(key, {
-        context: read.context,
-        returnVersions: true,
-      });
-      this.#ui.report(deleteReport(written, answer, this.#view));
+      const scope = this.#scope();
+      const { context } = await this.#access.read(key);
+      this.#ui.report((await actions.remove(scope, key, { context })).report);
       this.#sayCommand("delete", [key]);
       return;
     }
-    const report = readReport(read, answer, this.#view);
+    const { answer: read, report } = await actions.read(this.#scope(), key);
     if (action === "update") await this.#update(read, report);
     else {
       const isConflict = read.versions.length > 1;
@@ -141,69 +131,52 @@ export class Conversation {
     const readMs = performance.now();
     if (versions.length > 0) this.#ui.report({ ...present, notes: [], remarks: [] });
     const isJson = versions.length > 0 && isForJson(versions);
-    const parse = (text: string): Data => (isJson ? typedValue(text, versions) : text);
+    const parse = (typed: string): Data => (isJson ? typedValue(typed, versions) : typed);
     const typed = await this.#askForText(isJson ? "New value, as JSON:" : "New value:", parse);
-    const startedAt = performance.now();
     const ttlMs = ttlLeft(versions, readMs);
-    const written = await this.#access.update(key, parse(typed), {
+    const { answer, report } = await actions.update(this.#scope(), key, parse(typed), {
       context,
       ttlMs,
-      returnVersions: true,
     });
-    const answer = { elapsedMs: performance.now() - startedAt, withoutContext: true };
-    const report = writeReport("updated", written, answer, this.#view);
-    this.#ui.report(written.conflict ? withoutCommand(report) : report);
+    this.#ui.report(answer.conflict ? withoutCommand(report) : report);
     const flags = [...(isJson ? ["--parse"] : []), ...(ttlMs === undefined ? [] : ["--keep-ttl"])];
     this.#sayCommand("update", [key, typed], flags);
-    if (written.conflict) await this.#offerToResolve(key);
+    if (answer.conflict) await this.#offerToResolve(key);
   }
 
   async #offerToResolve(key: string): Promise<void> {
-    const { confirm } = await import("@clack/prompts");
     const message = "Do you want to resolve the conflict?";
     if (!(await answered(confirm({ ...this.#terminal, message })))) return;
-    let startedAt = performance.now();
-    const resolution = await resolveKey(
-      this.#access,
-      key,
-      async (conflict) => {
-        const choice = await askForChoice(conflict, this.#terminal);
-        // The user's time does not count.
-        startedAt = performance.now();
-        return choice;
-      },
-      { signal: new AbortController().signal },
+    const { type, report } = await actions.resolve(this.#scope(), key, (conflict) =>
+      askForChoice(conflict, this.#terminal),
     );
-    if (resolution.type === "unchanged") return;
-    const answer = { elapsedMs: performance.now() - startedAt, withoutContext: true };
-    this.#ui.report(resolvedReport(resolution, answer, this.#view));
+    if (type === "read") return;
+    this.#ui.report(report);
     this.#sayCommand("resolve", [key]);
   }
 
   /** @param check throws if the text cannot be used */
-  async #askForText(message: string, check: (text: string) => unknown): Promise<string> {
-    const { text } = await import("@clack/prompts");
-    const validate = (typed = ""): string | undefined => {
-      try {
-        check(typed);
-        return undefined;
-      } catch (error) {
-        return (error as Error).message;
-      }
-    };
+  async #askForText(message: string, check: (typed: string) => unknown): Promise<string> {
+    const validate = (typed = ""): string | undefined => problemOf(() => check(typed));
     return (await answered(text({ ...this.#terminal, message, validate }))) ?? "";
   }
 
   #sayCommand(command: string, words: readonly string[], flags: readonly string[] = []): void {
-    const { call, err } = this.#view;
+    const { call, err } = this.#ui.view;
     this.#ui.note(
       `The same as a command:  ${err.bold(commandLine(call, command, words, flags))}\n`,
     );
   }
 
-  #report({ code, message, hint }: CliError): void {
-    this.#ui.error({ code, message, hint }, this.#view.call);
-    this.#ui.note("");
+  #scope(): actions.Scope {
+    const { signal } = new AbortController();
+    return {
+      client: this.#access,
+      signal,
+      ui: this.#ui,
+      startedAt: performance.now(),
+      withoutContext: true,
+    };
   }
 }
 

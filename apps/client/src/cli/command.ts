@@ -4,9 +4,11 @@
 import type { Config } from "@oclif/core/config";
 import type { Client } from "@vclock/sdk";
 import { CheckedCommand } from "@vclock/toolkit/command-line";
+import { isUtf8 } from "node:buffer";
+import { readFileSync } from "node:fs";
 
+import type { Scope, Outcome } from "../keys/actions.js";
 import type { About } from "./about.js";
-import { checkArguments } from "./check-arguments.js";
 import { openClient } from "../settings/connect.js";
 import { mayLackWrite } from "../settings/security.js";
 import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
@@ -18,9 +20,10 @@ import {
   INTERRUPTED,
   SERVERS_ELSEWHERE,
   START_SERVERS,
+  UsageError,
 } from "./errors.js";
 import { toCliError } from "./failure.js";
-import { startProgress } from "./progress.js";
+import { startProgress, withProgress } from "./progress.js";
 import { callOf, withKey, type Call } from "./suggestions.js";
 import type { Report } from "./report.js";
 import { failIfOutputFails, Ui } from "./ui.js";
@@ -30,7 +33,7 @@ import { withoutTokens } from "../keys/tokens.js";
 const READER_GRACE_MS = 2_000;
 
 /** What the work of a request gets. */
-export interface RequestScope {
+export interface RequestScope extends Scope {
   readonly client: Client;
   readonly settings: Settings;
   /** Fires on Ctrl-C. */
@@ -39,7 +42,7 @@ export interface RequestScope {
   readonly quiet: () => void;
   /** Changes the text of the progress line. */
   readonly progress: (doing: string) => void;
-  /** Runs a question to the user without the progress line. The user's time does not count as elapsed. */
+  /** Runs a question to the user without the progress line. */
   readonly asking: <T>(question: () => Promise<T>) => Promise<T>;
 }
 
@@ -117,12 +120,10 @@ export abstract class VcCommand extends CheckedCommand {
       `connecting to ${settings.server?.name ?? "the cluster"}`,
       process.stderr,
     );
-    let startedAt = performance.now();
+    const startedAt = performance.now();
     const asking = async <A>(question: () => Promise<A>): Promise<A> => {
       progress.stop();
-      const askedAt = performance.now();
       const answer = await question();
-      startedAt += performance.now() - askedAt;
       progress = startProgress(doing, process.stderr);
       return answer;
     };
@@ -132,11 +133,41 @@ export abstract class VcCommand extends CheckedCommand {
       progress.update(doing);
       const quiet = (): void => progress.stop();
       const update = (text: string): void => progress.update(text);
-      const result = await work({ client, settings, signal, quiet, progress: update, asking });
+      const scope = { client, settings, signal, ui: this.ui, startedAt };
+      const result = await work({ ...scope, quiet, progress: update, asking });
       return { result, elapsedMs: performance.now() - startedAt };
     } finally {
       progress.stop();
       await client?.close();
+    }
+  }
+
+  /** Runs an action on one key. @returns its report */
+  protected async act(
+    settings: Settings,
+    { "fail-on-conflict": failOnConflict }: { readonly "fail-on-conflict": boolean },
+    doing: string,
+    action: (scope: RequestScope) => Promise<Outcome>,
+  ): Promise<Report> {
+    const { result } = await this.request(settings, doing, (scope) =>
+      action({ ...scope, failOnConflict }),
+    );
+    return result.report;
+  }
+
+  /** Connects for a whole session, in which Ctrl-C does not end the command. */
+  protected async session(
+    settings: Settings,
+    work: (client: Client) => Promise<void>,
+  ): Promise<void> {
+    this.asked = settings;
+    const client = await withProgress("connecting", process.stderr, () =>
+      openClient(settings, new AbortController().signal),
+    );
+    try {
+      await work(client);
+    } finally {
+      await client.close();
     }
   }
 
@@ -243,4 +274,24 @@ function stackOf(error: unknown): string {
 /** A reader that takes nothing must not keep a command alive after SIGTERM. */
 function endIfUnread(): void {
   if (process.stdout.writableLength > 0) process.exit(ExitCode.terminated);
+}
+
+/**
+ * Rejects arguments that are not valid UTF-8. Node replaces their invalid bytes, so different keys would become the same one.
+ * Only Linux shows the bytes of the arguments. Elsewhere, all are accepted.
+ */
+function checkArguments(argv: readonly string[]): void {
+  // What Node puts in place of invalid bytes. It may also be what the user typed.
+  if (!argv.some((word) => word.includes("\uFFFD"))) return;
+  let line: Buffer;
+  try {
+    line = readFileSync("/proc/self/cmdline");
+  } catch {
+    return;
+  }
+  if (isUtf8(line)) return;
+  throw new UsageError(
+    "The arguments are not valid UTF-8.",
+    "Keys are UTF-8 text. To write a value of any bytes, use standard input:  vc update KEY - < FILE",
+  );
 }

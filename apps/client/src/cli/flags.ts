@@ -140,11 +140,16 @@ export const readContextFlag = {
   }),
 };
 
-export const keyArg = Args.string({
-  required: true,
-  ignoreStdin: true,
-  description: "the key: text of 1 to 1,024 bytes",
-});
+/** oclif would fill a missing argument from standard input, which may hold a value or a script. */
+export function optionalArg(description: string) {
+  return Args.string({ ignoreStdin: true, description });
+}
+
+export function requiredArg(description: string) {
+  return Args.string({ required: true, ignoreStdin: true, description });
+}
+
+export const keyArg = requiredArg("the key: text of 1 to 1,024 bytes");
 
 /** Whether the words of a command have `--prefix`, which stands in place of the key. */
 export function hasPrefix(argv: readonly string[]): boolean {

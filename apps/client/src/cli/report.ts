@@ -3,7 +3,7 @@
  * standard error, and the exit code.
  */
 import type { Dot } from "@vclock/clock";
-import type { Participation } from "@vclock/sdk";
+import type { Participation, ReadResult, WriteBase } from "@vclock/sdk";
 import { duration, list } from "@vclock/toolkit/text";
 
 import { ExitCode } from "./errors.js";
@@ -58,4 +58,14 @@ export function origin(
 /** The exit code of an answer that may show a conflict. */
 export function conflictExit(conflict: boolean, failOnConflict = false): ExitCode {
   return conflict && failOnConflict ? ExitCode.conflict : ExitCode.done;
+}
+
+/** The remarks on an answer: its origin and, unless the shell remembers it, its context. */
+export function answerRemarks(
+  answer: ReadResult | WriteBase,
+  options: AnswerOptions,
+  style: Style,
+): string[] {
+  const context = options.withoutContext ? [] : [style.dim(`context ${answer.context.toToken()}`)];
+  return [origin(answer, options, style), ...context];
 }

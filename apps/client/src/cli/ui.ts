@@ -5,9 +5,8 @@ import { reportOutputFailure } from "@vclock/toolkit/command-line";
 import { escapeControls } from "@vclock/toolkit/text";
 
 import { withoutTokens } from "../keys/tokens.js";
+import type { Applied } from "./errors.js";
 import { DEFAULT_CALL, withCommands, type Call } from "./suggestions.js";
-import { errorDocument, type Problem } from "../keys/reports/documents.js";
-import { harmless } from "./harmless.js";
 import type { Report } from "./report.js";
 import { makeStyle, wantsColour, type View } from "./style.js";
 
@@ -21,6 +20,16 @@ export function failIfOutputFails(lost: () => string = () => ""): void {
     const hint = escapeControls(lost()).replaceAll(/^(?=.)/gm, "  ");
     process.stderr.write(`error: ${[message, hint].filter(Boolean).join("\n")}\n`);
   });
+}
+
+/** What users learn of an error. */
+interface Problem {
+  readonly code: string;
+  readonly message: string;
+  /** May have commands in backticks: see `withCommands`. */
+  readonly hint?: string | undefined;
+  /** Only of commands that change keys. */
+  readonly applied?: Applied | undefined;
 }
 
 /** The part of a writable stream that is used here. */
@@ -121,7 +130,8 @@ export class Ui {
     const message = withoutTokens(problem.message);
     const hint = problem.hint && withoutTokens(withCommands(problem.hint, call));
     if (this.json) {
-      this.line(JSON.stringify(errorDocument({ ...problem, message, hint })));
+      const { code, applied } = problem;
+      this.line(JSON.stringify({ error: { code, message, hint, applied } }));
       return;
     }
     const { err } = this.view;
@@ -129,4 +139,19 @@ export class Ui {
     this.note(`${err.red("error:")} ${escapeControls(message)}`);
     if (hint !== undefined) this.note(escapeControls(hint).replace(/^/gm, "  "));
   }
+}
+
+/** One of the colours that `vc` prints itself, or a character that a terminal would obey. */
+const CONTROL =
+  // oxlint-disable-next-line no-control-regex -- they are what this looks for
+  /\u001b\[(?:0;)?(?:[012]|22|3[1-69]|9[2-6])m|(?![\n\t])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+
+/**
+ * Makes output safe for a terminal: `JSON.stringify` leaves DEL, C1 and changes of text direction as they are.
+ * Escapes as JSON does, so a JSON text keeps its value. Keeps line breaks, tabs and our colours.
+ */
+export function harmless(text: string): string {
+  return text.replace(CONTROL, (found) =>
+    found.length > 1 ? found : `\\u${found.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }

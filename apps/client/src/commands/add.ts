@@ -1,15 +1,14 @@
-import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
-import { clientFlags, failOnConflictFlag, keyArg, ttlFlag } from "../cli/flags.js";
-import { amountOf, flagsFirst } from "../keys/amount.js";
+import { clientFlags, failOnConflictFlag, keyArg, ttlFlag, optionalArg } from "../cli/flags.js";
+import * as actions from "../keys/actions.js";
+import { parseAmount } from "../keys/input.js";
 import { ttlOption } from "../keys/ttl.js";
 import { commandLine } from "../cli/suggestions.js";
-import { addReport } from "../keys/reports/write-report.js";
 
 /** `vc add KEY [AMOUNT]` */
 export default class Add extends VcCommand {
@@ -28,10 +27,7 @@ export default class Add extends VcCommand {
   static override related = ["update", "read"];
   static override args = {
     key: keyArg,
-    amount: Args.string({
-      ignoreStdin: true,
-      description: "a whole number; a negative one subtracts [default: 1]",
-    }),
+    amount: optionalArg("a whole number; a negative one subtracts [default: 1]"),
   };
   static override flags = {
     ...clientFlags,
@@ -55,15 +51,21 @@ export default class Add extends VcCommand {
       const again = commandLine(this.ui.view.call, "add", [key, args.amount ?? "1"]);
       this.ifUnknown = `Run the same command again, with the same id. It counts once, unless the counter has had 256 other ids since:  ${again}`;
     }
-    const amount = amountOf(args.amount);
-    const time = ttlOption(flags.ttl);
-    const options = { ...time, id: flags.id };
-    const { result, elapsedMs } = await this.request(
+    const amount = parseAmount(args.amount);
+    const options = { ...ttlOption(flags.ttl), id: flags.id };
+    const report = await this.act(
       this.settings(flags),
+      flags,
       `adding to ${escapeInLine(key)}`,
-      ({ client, signal }) => client.counter(key).add(amount, { ...options, signal }),
+      (scope) => actions.add(scope, key, amount, options),
     );
-    const answer = { elapsedMs, failOnConflict: flags["fail-on-conflict"], ...time };
-    this.print(addReport(result, answer, this.ui.view));
+    this.print(report);
   }
+}
+
+/** Puts a negative number last, after a double dash: otherwise it would be taken for a flag. */
+function flagsFirst(argv: readonly string[]): string[] {
+  const at = argv.findIndex((word) => /^-\d+$/.test(word));
+  if (at === -1 || argv.includes("--")) return [...argv];
+  return [...argv.toSpliced(at, 1), "--", argv[at] as string];
 }

@@ -1,9 +1,7 @@
-import { openClient } from "../settings/connect.js";
 import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clientFlags } from "../cli/flags.js";
-import { withProgress } from "../cli/progress.js";
 
 const { json: _, ...flags } = clientFlags;
 
@@ -26,15 +24,9 @@ export default class Ask extends VcCommand {
     if (!input.isTTY || !output.isTTY || !stdout.isTTY) {
       throw new UsageError("vc ask needs a terminal.", "In a script:  `vc read KEY`");
     }
-    this.asked = settings;
-    const client = await withProgress("connecting", output, () =>
-      openClient(settings, new AbortController().signal),
+    const { Conversation } = await import("../ask/conversation.js");
+    await this.session(settings, (client) =>
+      new Conversation(client, settings, this.ui, { input, output }).run(),
     );
-    try {
-      const { Conversation } = await import("../ask/conversation.js");
-      await new Conversation(client, settings, this.ui, { input, output }).run();
-    } finally {
-      await client.close();
-    }
   }
 }

@@ -1,9 +1,7 @@
-import * as Args from "@oclif/core/args";
-
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { jsonFlag } from "../cli/flags.js";
-import { readToken } from "../keys/context-option.js";
+import { jsonFlag, requiredArg } from "../cli/flags.js";
+import { readToken } from "../keys/input.js";
 import { contextReport } from "../keys/reports/context-report.js";
 
 /** `vc context TOKEN` */
@@ -19,11 +17,7 @@ export default class Context extends VcCommand {
   };
   static override related = ["read", "update"];
   static override args = {
-    token: Args.string({
-      required: true,
-      ignoreStdin: true,
-      description: "a token that vc has printed",
-    }),
+    token: requiredArg("a token that vc has printed"),
   };
   static override flags = jsonFlag;
 

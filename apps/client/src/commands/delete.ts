@@ -6,11 +6,11 @@ import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, interrupted, UsageError } from "../cli/errors.js";
 import { clientFlags, contextFlag, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
-import { contextOption } from "../keys/context-option.js";
+import * as actions from "../keys/actions.js";
+import { contextOption } from "../keys/input.js";
 import { deleteKeys, type KeysToDelete, listToDelete } from "../keys/delete-keys.js";
 import { commandLine } from "../cli/suggestions.js";
 import { showKey } from "../keys/reports/siblings.js";
-import { deleteReport } from "../keys/reports/write-report.js";
 
 /** The keys that a question names. */
 const KEYS_NAMED = 3;
@@ -58,13 +58,12 @@ export default class Delete extends VcCommand {
     const { args, flags } = await this.parse(Delete);
     this.key = args.key;
     const context = await contextOption(flags.context);
-    const { result, elapsedMs } = await this.request(
-      this.settings(flags),
-      `deleting ${escapeInLine(args.key)}`,
-      ({ client, signal }) => client.delete(args.key, { ...context, returnVersions: true, signal }),
+    const doing = `deleting ${escapeInLine(args.key)}`;
+    this.print(
+      await this.act(this.settings(flags), flags, doing, (scope) =>
+        actions.remove(scope, args.key, context),
+      ),
     );
-    const options = { elapsedMs, failOnConflict: flags["fail-on-conflict"] };
-    this.print(deleteReport(result, options, this.ui.view));
   }
 
   private async deleteAll(

@@ -1,12 +1,11 @@
-import * as Args from "@oclif/core/args";
 import { count } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { interrupted } from "../cli/errors.js";
-import { clientFlags } from "../cli/flags.js";
+import { clientFlags, optionalArg } from "../cli/flags.js";
 import { commandLine } from "../cli/suggestions.js";
-import { harmless } from "../cli/harmless.js";
+import { harmless } from "../cli/ui.js";
 
 const CHUNK_BYTES = 65_536;
 
@@ -27,10 +26,7 @@ export default class Export extends VcCommand {
   };
   static override related = ["import", "backup", "watch"];
   static override args = {
-    prefix: Args.string({
-      ignoreStdin: true,
-      description: "export only keys that begin with this text",
-    }),
+    prefix: optionalArg("export only keys that begin with this text"),
   };
   static override flags = clientFlags;
 

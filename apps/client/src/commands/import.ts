@@ -1,6 +1,5 @@
 import { createReadStream, statSync } from "node:fs";
 
-import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
@@ -8,8 +7,8 @@ import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand, type RequestScope } from "../cli/command.js";
 import { ExitCode, FileError, interrupted, RequestFailedError } from "../cli/errors.js";
 import { sentence, toCliError } from "../cli/failure.js";
-import { clientFlags } from "../cli/flags.js";
-import { standardInput } from "../keys/standard-input.js";
+import { clientFlags, requiredArg } from "../cli/flags.js";
+import { standardInput } from "../keys/input.js";
 import { importReport } from "../import/report.js";
 import type { Existing, Importer } from "../import/importer.js";
 import { untilStopped } from "../import/parallel.js";
@@ -44,11 +43,7 @@ export default class Import extends VcCommand {
   };
   static override related = ["export", "update"];
   static override args = {
-    file: Args.string({
-      required: true,
-      ignoreStdin: true,
-      description: "the file to import; - reads standard input",
-    }),
+    file: requiredArg("the file to import; - reads standard input"),
   };
   static override flags = {
     ...clientFlags,

@@ -5,7 +5,7 @@ import { count } from "@vclock/toolkit/text";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags, failOnConflictFlag } from "../cli/flags.js";
-import { listKeys } from "../keys/list-keys.js";
+import { listKeys, remarkOn } from "../keys/list-keys.js";
 import { conflictExit } from "../cli/report.js";
 
 /** `vc keys [PREFIX]` */
@@ -48,11 +48,7 @@ export default class Keys extends VcCommand {
       ({ client, signal, quiet }) =>
         listKeys(client.keys(args.prefix, { conflictsOnly: flags.conflicts, signal }), ui, quiet),
     );
-    if (!ui.json && !ui.outputClosed) {
-      const conflicts = count(listed.conflicts, "conflict");
-      const summary = flags.conflicts ? conflicts : `${count(listed.keys, "key")}, ${conflicts}`;
-      ui.remark(ui.view.err.dim(summary));
-    }
+    remarkOn(listed, ui, flags.conflicts ? count(listed.conflicts, "conflict") : undefined);
     process.exitCode = conflictExit(listed.conflicts > 0, flags["fail-on-conflict"]);
   }
 }

@@ -1,5 +1,5 @@
 import * as Flags from "@oclif/core/flags";
-import { count, escapeInLine } from "@vclock/toolkit/text";
+import { escapeInLine } from "@vclock/toolkit/text";
 
 import type { ClusterFlags } from "../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
@@ -11,10 +11,9 @@ import {
   keyArg,
   readContextFlag,
 } from "../cli/flags.js";
-import { contextOption } from "../keys/context-option.js";
-import { readKey } from "../keys/read-key.js";
-import { readReport } from "../keys/reports/read-report.js";
-import { conflictExit, type Report } from "../cli/report.js";
+import * as actions from "../keys/actions.js";
+import { contextOption } from "../keys/input.js";
+import { conflictExit } from "../cli/report.js";
 
 /** `vc read KEY` */
 export default class Read extends VcCommand {
@@ -88,19 +87,17 @@ export default class Read extends VcCommand {
     const { args, flags } = await this.parse(Read);
     const { key } = args;
     const { context = "none" } = await contextOption(flags.context);
-    const { result, elapsedMs } = await this.request(
+    const { output, quiet } = flags;
+    const options = { unmerged: flags.versions, raw: flags.raw || output !== undefined };
+    let report = await this.act(
       this.settings(flags),
+      flags,
       `reading ${escapeInLine(key)}`,
-      ({ client, signal }) => {
-        const access = context === "none" ? client : client.session(context);
-        return readKey(access, key, { signal, unmerged: flags.versions }, this.ui);
+      (scope) => {
+        const client = context === "none" ? scope.client : scope.client.session(context);
+        return actions.read({ ...scope, client }, key, options);
       },
     );
-    const { output, quiet } = flags;
-    const { read, about } = result;
-    const raw = flags.raw || output !== undefined;
-    const options = { elapsedMs, failOnConflict: flags["fail-on-conflict"], raw, ...about };
-    let report: Report = readReport(read, options, this.ui.view);
     if (output !== undefined && report.bytes !== undefined) {
       const { saveBytes } = await import("../files/save-bytes.js");
       await saveBytes(output, report.bytes);
@@ -114,18 +111,15 @@ export default class Read extends VcCommand {
     flags: ClusterFlags & { readonly quiet: boolean; readonly "fail-on-conflict": boolean },
   ): Promise<void> {
     const { ui } = this;
-    const { printKeys, readKeys } = await import("../keys/read-keys.js");
+    const { printKeys, readKeys, remarkOn } = await import("../keys/list-keys.js");
     const { result: found } = await this.request(
       this.settings(flags),
       "reading keys",
       ({ client, signal, quiet }) =>
         printKeys(readKeys(client, prefix, signal), ui, { quiet, silent: flags.quiet }),
     );
-    const { keys, conflicts } = found;
-    if (!ui.json && !ui.outputClosed && !flags.quiet) {
-      ui.remark(ui.view.err.dim(`${count(keys, "key")}, ${count(conflicts, "conflict")}`));
-    }
+    if (!flags.quiet) remarkOn(found, ui);
     const isError = flags["fail-on-conflict"] || (!ui.view.terminal && !ui.json);
-    process.exitCode = conflictExit(conflicts > 0, isError);
+    process.exitCode = conflictExit(found.conflicts > 0, isError);
   }
 }

@@ -5,23 +5,20 @@ import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clientFlags, failOnConflictFlag, keyArg } from "../cli/flags.js";
+import * as actions from "../keys/actions.js";
 import { askForChoice } from "../keys/ask-which.js";
-import { contextOption } from "../keys/context-option.js";
+import { contextOption, standardInput, valueFrom } from "../keys/input.js";
 import {
   isForJson,
-  resolveKey,
   SEE_VALUES,
   siblingNamed,
   type Choice,
   type Conflict,
 } from "../keys/resolve.js";
-import { standardInput } from "../keys/standard-input.js";
-import { valueFrom } from "../keys/value-input.js";
 import { commandLine } from "../cli/suggestions.js";
 import { dotText } from "../cli/report.js";
 import { siblingList } from "../keys/reports/siblings.js";
 import { PLAIN_VIEW } from "../cli/style.js";
-import { resolvedReport, unresolvedReport } from "../keys/reports/write-report.js";
 
 interface ChoiceFlags {
   readonly keep?: string | undefined;
@@ -83,24 +80,20 @@ export default class Resolve extends VcCommand {
       );
     }
     const choose = await this.chooser(flags);
-    const { result, elapsedMs } = await this.request(
+    const report = await this.act(
       settings,
+      flags,
       `resolving ${escapeInLine(args.key)}`,
-      ({ client, signal, asking }) =>
-        resolveKey(
-          context === undefined || context === "none" ? client : client.session(context),
-          args.key,
-          (conflict) => asking(() => choose(conflict)),
-          { signal, context },
-        ),
+      (scope) => {
+        const client =
+          context === undefined || context === "none"
+            ? scope.client
+            : scope.client.session(context);
+        const ask = (conflict: Conflict): Promise<Choice> => scope.asking(() => choose(conflict));
+        return actions.resolve({ ...scope, client }, args.key, ask, { context });
+      },
     );
-    const options = { elapsedMs, failOnConflict: flags["fail-on-conflict"] };
-    const { view } = this.ui;
-    this.print(
-      result.type === "written"
-        ? resolvedReport(result, options, view)
-        : unresolvedReport(result.read, options, view),
-    );
+    this.print(report);
   }
 
   /** Chooses by the flags, or asks if there is a terminal. */

@@ -3,15 +3,14 @@ import { callbackify } from "node:util";
 
 import type { Client } from "@vclock/sdk";
 
+import { ExitCode } from "../cli/errors.js";
 import { formatAddress } from "../settings/address.js";
-import { openClient } from "../settings/connect.js";
 import { mayLackWrite } from "../settings/security.js";
 import type { Settings } from "../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags } from "../cli/flags.js";
-import { standardInput } from "../keys/standard-input.js";
-import { withProgress } from "../cli/progress.js";
+import { standardInput } from "../keys/input.js";
 import { Ui } from "../cli/ui.js";
 import { SHELL_COMMANDS } from "../shell/commands.js";
 import { complete } from "../shell/complete.js";
@@ -38,19 +37,12 @@ export default class Shell extends VcCommand {
     const { flags } = await this.parse(Shell);
     const settings = this.settings(flags);
     // The client knows all servers, so that the command `use` can choose another one.
-    const all = { ...settings, server: undefined };
-    this.asked = all;
-    const client = await withProgress("connecting", process.stderr, () =>
-      openClient(all, new AbortController().signal),
+    await this.session({ ...settings, server: undefined }, (client) =>
+      this.serve(client, settings),
     );
-    try {
-      process.exitCode = await this.serve(client, settings);
-    } finally {
-      await client.close();
-    }
   }
 
-  private async serve(client: Client, settings: Settings): Promise<number> {
+  private async serve(client: Client, settings: Settings): Promise<void> {
     const { stdout, stderr, env } = process;
     const stdin = standardInput();
     const interactive = stdin.isTTY && stderr.isTTY && !this.ui.json;
@@ -92,7 +84,7 @@ export default class Shell extends VcCommand {
     }
     lines.close();
     if (interactive) this.ui.note("");
-    return interactive ? 0 : session.exitCode;
+    process.exitCode = interactive ? ExitCode.done : session.exitCode;
   }
 
   private greet({ client, settings }: ShellSession): void {
@@ -126,7 +118,7 @@ function askOn(lines: Interface): Ask {
 
 function interrupt(session: ShellSession, lines: Interface): void {
   if (session.interrupt()) return;
-  if (!lines.terminal) process.exit(130);
+  if (!lines.terminal) process.exit(ExitCode.interrupted);
   process.stderr.write("^C\n");
   lines.write(null, { ctrl: true, name: "u" });
   lines.setPrompt(session.prompt);

@@ -11,7 +11,7 @@ import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../cli/flags.
 import { withProgress } from "../cli/progress.js";
 import { wantsColour } from "../cli/style.js";
 import { whileRead } from "../cli/while-read.js";
-import { separateValues } from "../trace/arguments.js";
+import { separateValues, type OutputPlan, planOutput } from "../trace/plan.js";
 import { type Between, between } from "../trace/between.js";
 import { checkReport } from "../trace/check-report.js";
 import { betweenDocument, traceDocument } from "../trace/documents.js";
@@ -19,13 +19,11 @@ import { type FilterFlags, filterOf, filterSource, onlyEvents } from "../trace/f
 import { followServers } from "../trace/follow.js";
 import { type Drawing, FORMATS, write } from "../trace/formats.js";
 import { readServers } from "../trace/live.js";
-import type { LogFiles } from "../trace/log-files.js";
-import { eventsThatFit, newestOf } from "../trace/newest.js";
+import { newestThatFit } from "../trace/newest.js";
 import { printPieces, writePieces } from "../trace/output.js";
-import { type OutputPlan, planOutput } from "../trace/plan.js";
 import { LOG_FORMATS, type LogFlags, readLogFiles } from "../trace/read-log.js";
 import { labelsOf, summaryOf, warningsOf } from "../trace/remarks.js";
-import type { Source } from "../trace/source.js";
+import { type Source, eventCount } from "../trace/source.js";
 import { parseDuration } from "../trace/times.js";
 
 const OUTPUT = { helpGroup: "OUTPUT" };
@@ -186,12 +184,22 @@ export default class Trace extends VcCommand {
     if (output.print !== "check" && shown.length === 0 && !isEmptyList(output, source)) {
       throw noEvents(source);
     }
-    const highlight = found?.path ?? [];
-    await this.draw(output, source, shown, {
-      found,
-      drawing: { ...drawing, highlight },
-      isCut: !flags.all,
-    });
+    const highlighted = { ...drawing, highlight: found?.path ?? [] };
+    for (const { format, file } of output.files) {
+      await writePieces(write(shown, format, highlighted), file);
+      if (!ui.json) ui.remark(`Wrote ${escapeInLine(file)}`);
+    }
+    const { print } = output;
+    if (print === undefined || print === "check") return;
+    if (print === "document") await printPieces(traceDocument(source, shown), ui);
+    else if (print === "between") {
+      if (found !== undefined) await this.explain(found, source, drawing);
+    } else if (print === "text" && !flags.all && ui.view.terminal)
+      await this.newest(shown, highlighted);
+    else {
+      if (found !== undefined) ui.note(found.text);
+      await printPieces(write(shown, print, highlighted), ui);
+    }
   }
 
   private async servers(flags: ClusterFlags): Promise<Source> {
@@ -230,7 +238,7 @@ export default class Trace extends VcCommand {
     );
   }
 
-  /** Tells what was read, and what may be wrong with it. */
+  /** Reports what was read, and what may be wrong with it. */
   private introduce(source: Source): void {
     const { ui } = this;
     const { executions, log } = source;
@@ -238,47 +246,16 @@ export default class Trace extends VcCommand {
     for (const warning of warningsOf(source, ui.view.err)) ui.note(warning);
   }
 
-  private async draw(
-    { print, files }: OutputPlan,
-    source: Source,
-    shown: readonly Execution[],
-    options: {
-      readonly found: Between | undefined;
-      readonly drawing: Drawing;
-      readonly isCut: boolean;
-    },
-  ): Promise<void> {
-    const { found, drawing, isCut } = options;
-    const { ui } = this;
-    for (const { format, file } of files) {
-      await writePieces(write(shown, format, drawing), file);
-      if (!ui.json) ui.remark(`Wrote ${escapeInLine(file)}`);
-    }
-    if (print === undefined || print === "check") return;
-    if (print === "document") await printPieces(traceDocument(source, shown), ui);
-    else if (print === "between") {
-      if (found !== undefined) await this.explain(found, source.files, drawing);
-    } else if (print === "text" && isCut && ui.view.terminal) await this.newest(shown, drawing);
-    else {
-      if (found !== undefined) ui.note(found.text);
-      await printPieces(write(shown, print, drawing), ui);
-    }
-  }
-
   /** Shows as many events as fit on a terminal. */
   private async newest(shown: readonly Execution[], drawing: Drawing): Promise<void> {
-    const newest = newestOf(shown, eventsThatFit(process.stdout.rows));
+    const newest = newestThatFit(shown, process.stdout.rows);
     await printPieces(write(newest, "text", drawing), this.ui);
-    const hidden = sizeOf(shown) - sizeOf(newest);
+    const hidden = eventCount(shown) - eventCount(newest);
     if (hidden === 0) return;
     this.ui.note(`${count(hidden, "older event")} not shown. To show all events, add --all.`);
   }
 
-  private async explain(
-    found: Between,
-    files: LogFiles | undefined,
-    drawing: Drawing,
-  ): Promise<void> {
+  private async explain(found: Between, { files }: Source, drawing: Drawing): Promise<void> {
     const { ui } = this;
     if (ui.json) {
       ui.line(JSON.stringify(betweenDocument(found, files)));
@@ -287,12 +264,8 @@ export default class Trace extends VcCommand {
     const { execution, a, b, path, text } = found;
     ui.line(`${text}\n`);
     const connected = onlyEvents(execution, path.length > 0 ? path : [a, b]);
-    await printPieces(write([connected], "text", { ...drawing, fold: false, highlight: [] }), ui);
+    await printPieces(write([connected], "text", { ...drawing, fold: false }), ui);
   }
-}
-
-function sizeOf(executions: readonly Execution[]): number {
-  return executions.reduce((sum, { size }) => sum + size, 0);
 }
 
 /**

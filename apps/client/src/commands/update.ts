@@ -1,15 +1,19 @@
-import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { clientFlags, contextFlag, failOnConflictFlag, keyArg, ttlFlag } from "../cli/flags.js";
-import { contextOption } from "../keys/context-option.js";
+import {
+  clientFlags,
+  contextFlag,
+  failOnConflictFlag,
+  keyArg,
+  ttlFlag,
+  requiredArg,
+} from "../cli/flags.js";
+import * as actions from "../keys/actions.js";
+import { contextOption, standardInput, valueFrom } from "../keys/input.js";
 import { ttlOption } from "../keys/ttl.js";
-import { standardInput } from "../keys/standard-input.js";
-import { valueFrom } from "../keys/value-input.js";
-import { writeReport } from "../keys/reports/write-report.js";
 
 const EMPTY_INPUT = "Standard input was empty, and so is the value.";
 
@@ -34,11 +38,7 @@ export default class Update extends VcCommand {
   static override related = ["read", "resolve", "context", "add"];
   static override args = {
     key: keyArg,
-    value: Args.string({
-      required: true,
-      ignoreStdin: true,
-      description: "the text to write, in quotes if it has spaces; - reads standard input",
-    }),
+    value: requiredArg("the text to write, in quotes if it has spaces; - reads standard input"),
   };
   static override flags = {
     ...clientFlags,
@@ -63,14 +63,9 @@ export default class Update extends VcCommand {
       keepTtl: flags["keep-ttl"],
     };
     const value = await valueFrom(args.value, flags.parse, standardInput);
-    const { result, elapsedMs } = await this.request(
-      settings,
-      `updating ${escapeInLine(args.key)}`,
-      ({ client, signal }) =>
-        client.update(args.key, value, { ...options, returnVersions: true, signal }),
+    const report = await this.act(settings, flags, `updating ${escapeInLine(args.key)}`, (scope) =>
+      actions.update(scope, args.key, value, options),
     );
-    const answer = { elapsedMs, failOnConflict: flags["fail-on-conflict"] };
-    const report = writeReport("updated", result, answer, this.ui.view);
     // The command before the pipe may have failed.
     const empty = value === "" && args.value === "-" ? [EMPTY_INPUT] : [];
     this.print({ ...report, remarks: [...(report.remarks ?? []), ...empty] });

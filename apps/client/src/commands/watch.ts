@@ -1,4 +1,3 @@
-import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import type { Changes } from "@vclock/sdk";
 import { count, escapeInLine } from "@vclock/toolkit/text";
@@ -7,8 +6,8 @@ import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { RequestFailedError } from "../cli/errors.js";
 import { toCliError } from "../cli/failure.js";
-import { clientFlags } from "../cli/flags.js";
-import { tellOfOutages, watchChanges } from "../keys/watch.js";
+import { clientFlags, optionalArg } from "../cli/flags.js";
+import { reportOutages, watchChanges } from "../keys/watch.js";
 import { commandLine } from "../cli/suggestions.js";
 import { whileRead } from "../cli/while-read.js";
 
@@ -36,10 +35,7 @@ export default class Watch extends VcCommand {
   static override synonyms = ["subscribe"];
   static override related = ["keys", "trace"];
   static override args = {
-    prefix: Args.string({
-      ignoreStdin: true,
-      description: "watch only keys that begin with this text",
-    }),
+    prefix: optionalArg("watch only keys that begin with this text"),
   };
   static override flags = {
     ...clientFlags,
@@ -65,7 +61,7 @@ export default class Watch extends VcCommand {
           whileRead(ui, signal, (whileSignal) => {
             changes = client.changes(prefix, { since, once, signal: whileSignal });
             quiet();
-            if (!ui.json) void tellOfOutages(client, ui, whileSignal);
+            if (!ui.json) void reportOutages(client, ui, whileSignal);
             if (!ui.json && !once) {
               const which =
                 prefix === "" ? "all keys" : `keys that begin with ${escapeInLine(prefix)}`;
@@ -76,11 +72,11 @@ export default class Watch extends VcCommand {
       );
       if (watched?.token === undefined) return;
       if (!ui.json) ui.remark(ui.view.err.dim(count(watched.changes, "change")));
-      this.tellToken(prefix, watched.token, process.exitCode !== undefined);
+      this.printToken(prefix, watched.token, process.exitCode !== undefined);
     } catch (error) {
       const { code, exitCode, message } = toCliError(error);
       const token = changes?.token ?? since;
-      if (token !== undefined && !USELESS_TOKEN.has(code)) this.tellToken(prefix, token, true);
+      if (token !== undefined && !USELESS_TOKEN.has(code)) this.printToken(prefix, token, true);
       if (code !== "VC_LOST") throw error;
       const again = this.commandSince("beginning", prefix);
       const hint = `The token is from before a restore or a lost disk. To print every key again:  ${again}`;
@@ -89,7 +85,7 @@ export default class Watch extends VcCommand {
   }
 
   /** @param isCutShort an error or a signal ended the watch: then a log gets the command, too */
-  private tellToken(prefix: string, token: string, isCutShort: boolean): void {
+  private printToken(prefix: string, token: string, isCutShort: boolean): void {
     const { ui } = this;
     if (ui.json) {
       ui.line(JSON.stringify({ type: "end", token }));

@@ -1,6 +1,8 @@
 /**
  * The manual page vc(1), generated from oclif's manifest and the facts in `facts.ts`.
  */
+import type { Command } from "@oclif/core";
+
 import { COMMON_VARIABLES, FILES, VARIABLES } from "./facts.js";
 import { example, line, macro, tagged } from "./roff.js";
 import { documentTable, exitTable, JSON_ERROR, nameOf, type Described } from "./tables.js";
@@ -11,34 +13,14 @@ export interface Manifest {
   readonly commands: Readonly<Record<string, ManualCommand>>;
 }
 
-interface ManualCommand extends Described {
+interface ManualCommand extends Described, Pick<Command.Cached, "args" | "flags"> {
   readonly hidden?: boolean;
   readonly summary?: string;
   readonly description?: string;
   readonly examples?: readonly { readonly description: string; readonly command: string }[];
-  readonly args: Readonly<Record<string, ManualArg>>;
-  readonly flags: Readonly<Record<string, ManualFlag>>;
 }
 
-interface ManualArg {
-  readonly name: string;
-  readonly required?: boolean;
-  readonly description?: string;
-  readonly options?: readonly string[];
-}
-
-interface ManualFlag {
-  readonly name: string;
-  readonly char?: string;
-  readonly type: string;
-  readonly hidden?: boolean;
-  readonly multiple?: boolean;
-  readonly helpValue?: string | readonly string[];
-  readonly description?: string;
-  readonly summary?: string;
-  readonly default?: string | number | boolean;
-  readonly options?: readonly string[];
-}
+type ManualFlag = Command.Flag.Cached;
 
 /** Flags that this many commands share are described once. */
 const SHARED_BY = 3;
@@ -159,8 +141,9 @@ function synopsis({ id, args, flags }: ManualCommand): string {
   return ["vc", nameOf(id), ...words, ...shown].join(" ");
 }
 
-function placeholder({ type, helpValue, options, multiple, name }: ManualFlag): string {
-  if (type === "boolean") return "";
+function placeholder(flag: ManualFlag): string {
+  if (flag.type === "boolean") return "";
+  const { helpValue, options, multiple, name } = flag;
   const value = helpValue ?? options?.join("|") ?? name.toUpperCase();
   return ` ${String(value)}${multiple === true ? "..." : ""}`;
 }
@@ -176,7 +159,7 @@ function flagEntry(flag: ManualFlag): readonly string[] {
   );
 }
 
-function argEntry({ name, description = "", options }: ManualArg): readonly string[] {
+function argEntry({ name, description = "", options }: Command.Arg.Cached): readonly string[] {
   const choice = options === undefined ? "" : `: ${options.join(", ")}`;
   return tagged(name.toUpperCase(), sentence(`${description}${choice}`));
 }

@@ -5,7 +5,7 @@ import type { Readable, Writable } from "node:stream";
 
 import { escapeInLine } from "@vclock/toolkit/text";
 
-import { ExitCode, RequestFailedError } from "../cli/errors.js";
+import { INTERRUPTED, interrupted } from "../cli/errors.js";
 import { writtenAt } from "./reports/siblings.js";
 import { showValueInLine } from "../values/value.js";
 import { isForJson, typedValue, type Choice, type Conflict } from "./resolve.js";
@@ -44,7 +44,7 @@ export async function askForChoice(
       /^\d+$/.test(typed) ? value === typed : label.toLowerCase().includes(typed.toLowerCase()),
     validate: (value) => (value === undefined ? "Choose one of the options." : undefined),
   });
-  if (isCancel(answer)) throw interrupted();
+  if (isCancel(answer)) throw interrupted(INTERRUPTED.no);
   if (answer === "leave" || answer === "delete") return { type: answer };
   if (answer === "value") {
     const typed = await text({
@@ -53,19 +53,15 @@ export async function askForChoice(
       message: isForJson(versions) ? "New value, as JSON:" : "New value, as text:",
       validate: (value = "") => problemOf(() => typedValue(value, versions)),
     });
-    if (isCancel(typed)) throw interrupted();
+    if (isCancel(typed)) throw interrupted(INTERRUPTED.no);
     return { type: "value", value: typedValue(typed ?? "", versions) };
   }
   const version = versions[Number(answer) - 1];
   return version === undefined ? { type: "leave" } : { type: "keep", version };
 }
 
-function interrupted(): RequestFailedError {
-  const message = "Interrupted. Nothing was changed.";
-  return new RequestFailedError("VC_ABORTED", ExitCode.interrupted, message);
-}
-
-function problemOf(parse: () => unknown): string | undefined {
+/** For `validate` of a question: the message of the error that `parse` throws. */
+export function problemOf(parse: () => unknown): string | undefined {
   try {
     parse();
     return undefined;

@@ -16,7 +16,6 @@ import type {
 import { UsageError } from "../cli/errors.js";
 import { dotText } from "../cli/report.js";
 import { kindOf, parseJsonValue } from "../values/value.js";
-import { mergedFrom } from "./read-key.js";
 import { ttlLeft } from "./ttl.js";
 
 export const SEE_VALUES = "To see the values:  `vc read KEY`";
@@ -106,6 +105,17 @@ export async function resolveKey(
     merged: isMerge ? merged : undefined,
     replaced: versions.filter((version) => version !== chosen),
   };
+}
+
+/** Reads the values that a merge rule shows as one. `undefined` if the key has one value, or none, or a conflict. */
+export async function mergedFrom(
+  access: Access,
+  { key, versions }: ReadResult,
+  signal: AbortSignal,
+): Promise<ReadResult | undefined> {
+  if (versions.length !== 1) return undefined;
+  const read = await access.read(key, { signal, unmerged: true });
+  return read.versions.length > 1 ? read : undefined;
 }
 
 /** The value of a version. One that the SDK cannot decode is written back byte for byte. */

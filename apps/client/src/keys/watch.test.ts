@@ -4,7 +4,7 @@ import type { ClientEvent, ServerInfo } from "@vclock/sdk";
 import { expect, it } from "vitest";
 
 import { Ui } from "../cli/ui.js";
-import { tellOfOutages } from "./watch.js";
+import { reportOutages } from "./watch.js";
 
 const server = (index: number): ServerInfo => ({
   index,
@@ -31,7 +31,7 @@ async function told(events: readonly ClientEvent[]): Promise<string> {
       yield* events;
     },
   };
-  await tellOfOutages(client, ui, AbortSignal.any([]));
+  await reportOutages(client, ui, AbortSignal.any([]));
   return String(stderr.read() ?? "");
 }
 

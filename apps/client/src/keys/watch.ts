@@ -30,8 +30,8 @@ export async function watchChanges(changes: Changes, ui: Ui): Promise<Watched> {
   return { changes: count, token: changes.token };
 }
 
-/** Tells a terminal that no server can be reached, and when one answers again. Ends with the client, or when the signal fires. */
-export async function tellOfOutages(
+/** Reports on a terminal that no server can be reached, and when one answers again. Ends with the client, or when the signal fires. */
+export async function reportOutages(
   client: Pick<Client, "events" | "servers">,
   ui: Ui,
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 
-import { parseArguments, valueOfFlag } from "./arguments.js";
+import { parseArguments, flagValue } from "./arguments.js";
 
 const command = { name: "add", usage: "add KEY", flags: ["--parse", "--ttl="] };
 
@@ -22,7 +22,7 @@ describe("a flag with a value", () => {
   ])("stands anywhere before a double dash: %j", (line, words) => {
     const parsed = parseArguments(command, line, false);
     expect(parsed.words).toEqual(words);
-    expect(valueOfFlag(parsed.flags, "--ttl")).toBe("30m");
+    expect(flagValue(parsed.flags, "--ttl")).toBe("30m");
   });
 
   it("needs its value", () => {

@@ -76,7 +76,7 @@ export function parseArguments(
 }
 
 /** The value of a flag: `--ttl` of `--ttl=30m`. */
-export function valueOfFlag(flags: ReadonlySet<string>, name: string): string | undefined {
+export function flagValue(flags: ReadonlySet<string>, name: string): string | undefined {
   const found = [...flags].findLast((flag) => flag.startsWith(`${name}=`));
   return found?.slice(name.length + 1);
 }

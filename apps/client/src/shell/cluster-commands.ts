@@ -1,11 +1,10 @@
 /**
  * The commands of the shell that show or choose servers, and those that show what the shell remembers.
  */
-import { count } from "@vclock/toolkit/text";
 
 import { serverNamed } from "../settings/address.js";
 import { UsageError } from "../cli/errors.js";
-import { listKeys } from "../keys/list-keys.js";
+import { listKeys, remarkOn } from "../keys/list-keys.js";
 import { clusterState } from "../status/status.js";
 import { contextReport } from "../keys/reports/context-report.js";
 import { showKey } from "../keys/reports/siblings.js";
@@ -41,10 +40,7 @@ export const keys: ShellCommand = {
   async run(session, [prefix = ""], signal, flags) {
     const { access, ui } = session;
     const entries = access.keys(prefix, { conflictsOnly: flags.has("--conflicts"), signal });
-    const listed = await listKeys(entries, ui, () => session.quiet());
-    if (ui.json) return;
-    const summary = `${count(listed.keys, "key")}, ${count(listed.conflicts, "conflict")}`;
-    ui.remark(ui.view.err.dim(summary));
+    remarkOn(await listKeys(entries, ui, () => session.quiet()), ui);
   },
 };
 

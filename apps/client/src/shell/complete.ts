@@ -21,9 +21,7 @@ export async function complete(
     word,
   ];
   if (before === "") return startingWith(commands.map(({ name }) => name));
-  const command = commands.find(
-    ({ name, aliases }) => name === before || aliases?.includes(before),
-  );
+  const command = session.commandNamed(before);
   if (command?.name === "use") {
     return startingWith([...settings.servers.map(({ name }) => name), "any"]);
   }

@@ -2,35 +2,25 @@
  * The commands of the shell that read or write a key.
  */
 import type { CausalContext } from "@vclock/clock";
-import type { WriteBase } from "@vclock/sdk";
 import { shellWord } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
-import { amountOf } from "../keys/amount.js";
-import { readKey } from "../keys/read-key.js";
+import * as actions from "../keys/actions.js";
+import { parseAmount } from "../keys/input.js";
 import {
   isForJson,
-  resolveKey,
   siblingNamed,
   typedValue,
   type Choice,
   type Conflict,
 } from "../keys/resolve.js";
 import { ttlOption } from "../keys/ttl.js";
-import { readReport } from "../keys/reports/read-report.js";
-import { dotText, type AnswerOptions } from "../cli/report.js";
+import { dotText } from "../cli/report.js";
 import { siblingList } from "../keys/reports/siblings.js";
 import { PLAIN_VIEW } from "../cli/style.js";
 import { parseJsonValue } from "../values/value.js";
-import {
-  addReport,
-  deleteReport,
-  resolvedReport,
-  unresolvedReport,
-  writeReport,
-} from "../keys/reports/write-report.js";
-import { valueOfFlag } from "./arguments.js";
+import { flagValue } from "./arguments.js";
 import type { Remembered } from "./contexts.js";
 import type { ShellCommand, ShellSession } from "./session.js";
 
@@ -49,19 +39,6 @@ function seen(session: ShellSession, key: string): { context?: CausalContext | "
   return { context: remembered.context };
 }
 
-/** Remembers what an answer showed of a key. */
-function remember(
-  { contexts }: ShellSession,
-  origin: "read" | "write",
-  { key, context, versions = [] }: Pick<WriteBase, "key" | "context" | "versions">,
-): void {
-  contexts.set(key, { origin, context, shown: versions.map(({ dot }) => dot) });
-}
-
-function since(startedAt: number): AnswerOptions {
-  return { elapsedMs: performance.now() - startedAt, withoutContext: true };
-}
-
 export const read: ShellCommand = {
   name: "read",
   aliases: ["get"],
@@ -72,12 +49,8 @@ export const read: ShellCommand = {
   takesKey: true,
   async run(session, words, signal, flags) {
     const key = await session.word(words, 0, "key", read);
-    const startedAt = performance.now();
-    const { access, ui } = session;
-    const asked = { signal, unmerged: flags.has("--versions") };
-    const { read: result, about } = await readKey(access, key, asked, ui);
-    remember(session, "read", result);
-    session.print(readReport(result, { ...since(startedAt), ...about }, ui.view));
+    const options = { unmerged: flags.has("--versions") };
+    await session.act(signal, (scope) => actions.read(scope, key, options));
   },
 };
 
@@ -94,13 +67,9 @@ export const update: ShellCommand = {
     const text =
       words.length > 1 ? words.slice(1).join(" ") : await session.word(words, 1, "value", update);
     const data = flags.has("--parse") ? parseJsonValue(text) : text;
-    const time = ttlOption(valueOfFlag(flags, "--ttl"));
-    const keepTtl = flags.has("--keep-ttl");
-    const options = { ...seen(session, key), ...time, keepTtl, returnVersions: true, signal };
-    const startedAt = performance.now();
-    const result = await session.access.update(key, data, options);
-    remember(session, "write", result);
-    session.print(writeReport("updated", result, since(startedAt), session.ui.view));
+    const time = ttlOption(flagValue(flags, "--ttl"));
+    const options = { ...seen(session, key), ...time, keepTtl: flags.has("--keep-ttl") };
+    await session.act(signal, (scope) => actions.update(scope, key, data, options));
   },
 };
 
@@ -116,12 +85,9 @@ export const add: ShellCommand = {
   ifUnknown: MAY_COUNT_TWICE,
   async run(session, words, signal, flags) {
     const key = await session.word(words, 0, "key", add);
-    const amount = amountOf(words[1]);
-    const time = ttlOption(valueOfFlag(flags, "--ttl"));
-    const startedAt = performance.now();
-    const result = await session.access.counter(key).add(amount, { ...time, signal });
-    remember(session, "write", result);
-    session.print(addReport(result, { ...since(startedAt), ...time }, session.ui.view));
+    const amount = parseAmount(words[1]);
+    const time = ttlOption(flagValue(flags, "--ttl"));
+    await session.act(signal, (scope) => actions.add(scope, key, amount, time));
   },
 };
 
@@ -135,11 +101,7 @@ export const remove: ShellCommand = {
   isWrite: true,
   async run(session, words, signal) {
     const key = await session.word(words, 0, "key", remove);
-    const options = { ...seen(session, key), returnVersions: true, signal };
-    const startedAt = performance.now();
-    const result = await session.access.delete(key, options);
-    remember(session, "write", result);
-    session.print(deleteReport(result, since(startedAt), session.ui.view));
+    await session.act(signal, (scope) => actions.remove(scope, key, seen(session, key)));
   },
 };
 
@@ -155,7 +117,6 @@ export const resolve: ShellCommand = {
     const [, name] = words;
     // A name stands for a value on the screen, so nothing else may be replaced.
     const seen = name === undefined ? undefined : session.contexts.get(key);
-    let startedAt = performance.now();
     const choose = async (conflict: Conflict): Promise<Choice> => {
       if (name !== undefined) {
         const dot = /^\d+$/.test(name) ? seen?.shown[Number(name) - 1] : undefined;
@@ -163,21 +124,10 @@ export const resolve: ShellCommand = {
         return { type: "keep", version };
       }
       if (conflict.merged !== undefined) return { type: "keep", version: conflict.merged };
-      const askedAt = performance.now();
-      const chosen = await choice(session, conflict);
-      startedAt += performance.now() - askedAt;
-      return chosen;
+      return choice(session, conflict);
     };
-    const options = { signal, context: seen && contextOfShown(seen) };
-    const result = await resolveKey(session.access, key, choose, options);
-    const { view } = session.ui;
-    if (result.type === "written") {
-      remember(session, "write", result.written);
-      session.print(resolvedReport(result, since(startedAt), view));
-    } else {
-      remember(session, "read", result.read);
-      session.print(unresolvedReport(result.read, since(startedAt), view));
-    }
+    const context = seen && contextOfShown(seen);
+    await session.act(signal, (scope) => actions.resolve(scope, key, choose, { context }));
   },
 };
 
@@ -188,7 +138,7 @@ function contextOfShown({ context, shown }: Remembered): CausalContext | "none" 
 async function choice(session: ShellSession, conflict: Conflict): Promise<Choice> {
   const { key, versions } = conflict;
   if (!session.canAsk) {
-    remember(session, "read", conflict);
+    session.contexts.remember("read", conflict);
     throw new UsageError(
       `Choose which value to keep.\n${siblingList(key, versions, PLAIN_VIEW)}`,
       `To keep the first:  resolve ${shellWord(key)} 1`,

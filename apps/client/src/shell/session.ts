@@ -5,6 +5,7 @@ import type { Access, Client } from "@vclock/sdk";
 import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine } from "@vclock/toolkit/text";
 
+import type { Outcome, Scope } from "../keys/actions.js";
 import { formatAddress } from "../settings/address.js";
 import type { Settings } from "../settings/settings.js";
 import { ExitCode, INTERRUPTED, UsageError } from "../cli/errors.js";
@@ -118,6 +119,14 @@ export class ShellSession {
     if (report.exitCode !== ExitCode.done) this.exitCode = report.exitCode;
   }
 
+  /** Runs an action on one key, remembers what its answer shows, and prints it. */
+  async act(signal: AbortSignal, action: (scope: Scope) => Promise<Outcome>): Promise<void> {
+    const scope = { client: this.access, signal, ui: this.ui, withoutContext: true };
+    const { type, answer, report } = await action({ ...scope, startedAt: performance.now() });
+    this.contexts.remember(type, answer);
+    this.print(report);
+  }
+
   /** Removes the progress line. Call it before printing. */
   quiet(): void {
     this.progress?.stop();
@@ -149,10 +158,12 @@ export class ShellSession {
     return given;
   }
 
+  commandNamed(word: string): ShellCommand | undefined {
+    return this.commands.find(({ name, aliases }) => name === word || aliases?.includes(word));
+  }
+
   private find(name: string): ShellCommand {
-    const found = this.commands.find(
-      (command) => command.name === name || command.aliases?.includes(name),
-    );
+    const found = this.commandNamed(name);
     if (found !== undefined) return found;
     const names = this.commands.map((command) => command.name);
     const like = closest(name, names);

@@ -6,8 +6,10 @@ import { type Execution, isUnseenUpdate, type TraceEvent, updateDot } from "@vcl
 import { count, escapeInLine, shellWord } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
+import { serverOfNode } from "../cli/report.js";
 import { hostHint } from "./filter.js";
-import { updateOf } from "./updates.js";
+
+type EventName = Pick<TraceEvent, "host" | "index">;
 
 export interface Between {
   readonly execution: Execution;
@@ -33,8 +35,10 @@ export function between(executions: readonly Execution[], names: readonly string
     const a = execution.event(first.host, first.index);
     const b = execution.event(second.host, second.index);
     if (a === undefined || b === undefined) continue;
-    const found = answer(execution, a, b);
-    return { ...found, text: `${found.text}${dotHint(found, names)}` };
+    const order = execution.compare(a, b);
+    const path = (order === "after" ? execution.path(b, a) : execution.path(a, b)) ?? [];
+    const found = { execution, a, b, order, path };
+    return { ...found, text: `${explain(found)}${dotHint(found, names)}` };
   }
   for (const name of [first, second]) {
     if (executions.some((execution) => execution.event(name.host, name.index))) continue;
@@ -46,23 +50,11 @@ export function between(executions: readonly Execution[], names: readonly string
 }
 
 /** `s1:3`. */
-export function nameOf({ host, index }: Pick<TraceEvent, "host" | "index">): string {
+export function nameOf({ host, index }: EventName): string {
   return `${escapeInLine(host)}:${index}`;
 }
 
-function answer(execution: Execution, a: TraceEvent, b: TraceEvent): Between {
-  const order = execution.compare(a, b);
-  const path = (order === "after" ? execution.path(b, a) : execution.path(a, b)) ?? [];
-  return { execution, a, b, order, path, text: explain(execution, a, b, order, path) };
-}
-
-function explain(
-  execution: Execution,
-  a: TraceEvent,
-  b: TraceEvent,
-  order: CausalOrder,
-  path: readonly TraceEvent[],
-): string {
+function explain({ execution, a, b, order, path }: Omit<Between, "text">): string {
   const [nameA, nameB] = [withDot(a), withDot(b)];
   if (order === "equal") return `Both are the same event: ${nameA}.`;
   if (order === "concurrent") {
@@ -97,7 +89,7 @@ function withDot(event: TraceEvent): string {
 }
 
 /** For a user who gave the dots of two updates of one key, which are also the numbers of other events. */
-function dotHint({ execution, a, b }: Between, names: readonly string[]): string {
+function dotHint({ execution, a, b }: Omit<Between, "text">, names: readonly string[]): string {
   const [first, second] = names.map((name) => updateOf(execution, name));
   if (updateDot(a) !== undefined && updateDot(b) !== undefined) return "";
   if (first === undefined || second === undefined) return "";
@@ -106,7 +98,7 @@ function dotHint({ execution, a, b }: Between, names: readonly string[]): string
   return `\nIf these are the dots of two updates, use --between ${events.join(" ")}`;
 }
 
-function parseEvent(text: string): { host: string; index: number } {
+function parseEvent(text: string): EventName {
   const at = text.lastIndexOf(":");
   const index = Number(text.slice(at + 1));
   if (at < 1 || !/^\d+$/.test(text.slice(at + 1)) || !Number.isSafeInteger(index) || index < 1) {
@@ -118,10 +110,7 @@ function parseEvent(text: string): { host: string; index: number } {
   return { host: text.slice(0, at), index };
 }
 
-function hintFor(
-  name: { readonly host: string; readonly index: number },
-  executions: readonly Execution[],
-): string {
+function hintFor(name: EventName, executions: readonly Execution[]): string {
   const { host } = name;
   for (const execution of executions) {
     const update = updateOf(execution, `${host}:${name.index}`);
@@ -134,4 +123,16 @@ function hintFor(
     }
   }
   return hostHint(host, [...new Set(executions.flatMap(({ hosts }) => hosts))]);
+}
+
+/** Finds an update by its dot: `s1~k3q9x7:84`, or `s1:84` as the page shows it. The latest, if a server had several ids. */
+function updateOf(execution: Execution, name: string): TraceEvent | undefined {
+  return [...execution.all()].findLast((event) => {
+    const dot = updateDot(event);
+    return dot !== undefined && (dot === name || shortDot(dot) === name);
+  });
+}
+
+function shortDot(dot: string): string {
+  return `${serverOfNode(dot)}${dot.slice(dot.lastIndexOf(":"))}`;
 }

@@ -9,7 +9,7 @@ import type { Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
 import { checkDocument } from "./documents.js";
 import { doubtsOf, skippedText, summaryOf } from "./remarks.js";
-import type { Source } from "./source.js";
+import { type Source, eventCount } from "./source.js";
 
 /** Skipped lines are not a failure, but a log without events is. */
 export function checkReport(source: Source, { out, err }: View): Report {
@@ -19,15 +19,10 @@ export function checkReport(source: Source, { out, err }: View): Report {
     executions.flatMap((execution) => checkExecution(execution, { partial: true }));
   const problems = log?.problems ?? [];
   const found = log === undefined ? violations.length : log.totals.violations + log.totals.problems;
-  const events = executions.reduce((sum, { size }) => sum + size, 0);
+  const events = eventCount(executions);
   const ok = found === 0 && events > 0;
   const lines = [
-    ...problems.map(({ line, code, message }) => ({
-      line,
-      rule: code as string,
-      message,
-      hint: "",
-    })),
+    ...problems.map(({ line, code, message }) => ({ line, rule: code, message, hint: "" })),
     ...violations.map(({ line = 0, rule, message, hint = "" }) => ({ line, rule, message, hint })),
   ].sort((a, b) => a.line - b.line);
   const text = lines.map(({ line, rule, message, hint }) => {

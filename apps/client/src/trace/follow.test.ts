@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 
-import { separateValues } from "./arguments.js";
+import { separateValues } from "./plan.js";
 import { GrowingDiagram } from "./follow.js";
 import type { LiveEvent } from "./live.js";
 import { parseDuration, timeOf } from "./times.js";

@@ -95,6 +95,5 @@ export async function readServers(
   }
   const executions = [...builders.values()].map((builder) => builder.build());
   if (executions.length > 1) remarks.push(NO_ORDER);
-  const { nowMs } = options;
-  return { name: "the cluster", executions, log: undefined, files: undefined, nowMs, remarks };
+  return { name: "the cluster", executions, nowMs: options.nowMs, remarks };
 }

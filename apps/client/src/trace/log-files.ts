@@ -49,6 +49,6 @@ export class LogFiles {
   }
 }
 
-function nameOf(file: string): string {
+export function nameOf(file: string): string {
   return file === "-" ? "standard input" : escapeInLine(file);
 }

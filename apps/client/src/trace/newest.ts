@@ -11,14 +11,13 @@ const OTHER_LINES = 8;
 const EVENTS_MIN = 10;
 const ROWS_DEFAULT = 40;
 
-export function eventsThatFit(rows: number = ROWS_DEFAULT): number {
-  return Math.max(EVENTS_MIN, rows - OTHER_LINES);
-}
-
-/** The last `max` events over all executions. */
-export function newestOf(executions: readonly Execution[], max: number): readonly Execution[] {
+/** The last events over all executions, for a terminal with these rows. */
+export function newestThatFit(
+  executions: readonly Execution[],
+  rows = ROWS_DEFAULT,
+): readonly Execution[] {
   const newest: Execution[] = [];
-  let room = max;
+  let room = Math.max(EVENTS_MIN, rows - OTHER_LINES);
   for (const execution of executions.toReversed()) {
     if (room <= 0) break;
     newest.unshift(

@@ -2,8 +2,12 @@
  * Works out what `vc trace` prints and writes, before it reads anything.
  */
 import { UsageError } from "../cli/errors.js";
-import { STDOUT } from "./arguments.js";
 import { type Format, FORMATS } from "./formats.js";
+
+/** The file name that stands for standard output. */
+const STDOUT = "-";
+
+const PICTURES: Readonly<Record<string, RegExp>> = { "--svg": /\.svg$/i, "--html": /\.html?$/i };
 
 export interface OutputFlags {
   readonly svg?: string | undefined;
@@ -56,4 +60,33 @@ function printOf(
   if (between !== undefined && (named === undefined || named === "text")) return "between";
   if (json) return "document";
   return named ?? (isWritten ? undefined : "text");
+}
+
+/**
+ * Rewrites the flags that oclif cannot parse, so that each has exactly one value: those for pictures, and `--between`.
+ *
+ * A picture is written only to a file with its extension: `vc trace --svg run.log` must not overwrite the log.
+ *
+ * @example
+ * separateValues(["--svg", "run.log"]) //=> ["--svg=-", "run.log"]
+ * separateValues(["--between", "a:1", "b:2", "run.log"]) //=> ["--between=a:1", "--between=b:2", "run.log"]
+ */
+export function separateValues(words: readonly string[]): string[] {
+  const separate: string[] = [];
+  for (let at = 0; at < words.length; at += 1) {
+    const word = words[at] ?? "";
+    const picture = PICTURES[word];
+    if (word === "--") return [...separate, ...words.slice(at)];
+    if (picture !== undefined) {
+      const next = words[at + 1] ?? "";
+      const isGiven = next === STDOUT || picture.test(next);
+      separate.push(`${word}=${isGiven ? next : STDOUT}`);
+      if (isGiven) at += 1;
+    } else if (word === "--between") {
+      const events = words.slice(at + 1, at + 3);
+      separate.push(...(events.length === 0 ? [word] : events.map((event) => `${word}=${event}`)));
+      at += events.length;
+    } else separate.push(word);
+  }
+  return separate;
 }

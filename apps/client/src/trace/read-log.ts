@@ -5,11 +5,10 @@ import { createReadStream } from "node:fs";
 import type { Readable } from "node:stream";
 
 import { LogReader, TraceError, type FormatName, type ReadOptions } from "@vclock/trace";
-import { escapeInLine } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
 import { interruptible, isInterrupt } from "./interruptible.js";
-import { LogFiles } from "./log-files.js";
+import { LogFiles, nameOf } from "./log-files.js";
 import type { Source } from "./source.js";
 
 /** The names that `--parser` accepts. Any other value is a regular expression. */
@@ -44,7 +43,7 @@ export async function readLogFiles(
   try {
     const reader = new LogReader(readOptions(flags));
     for (const [i, name] of names.entries()) {
-      current = name === "-" ? "standard input" : escapeInLine(name);
+      current = nameOf(name);
       files.add(name, i === 0 ? 1 : interruptible(() => reader.nextFile()));
       const stream = name === "-" ? stdin : createReadStream(name, { highWaterMark: 1 << 20 });
       for await (const chunk of stream) {
@@ -54,17 +53,11 @@ export async function readLogFiles(
     }
     const log = interruptible(() => reader.end());
     const { executions } = log;
-    return { name: files.name, executions, log, files, nowMs: undefined, remarks: [] };
+    return { name: files.name, executions, log, files, remarks: [] };
   } catch (error) {
     if (signal.aborted) throw signal.reason;
-    if (isInterrupt(error)) {
-      throw new UsageError(
-        `Interrupted while reading ${current}.`,
-        "A regular expression that can match a text in many ways may never finish. To use another one, add --parser.",
-        { cause: error },
-      );
-    }
-    throw readable(error, current);
+    const problem = problemOf(error, current);
+    throw problem === undefined ? error : new UsageError(problem[0], problem[1], { cause: error });
   }
 }
 
@@ -77,29 +70,27 @@ function readOptions({ parser, delimiter, partial }: LogFlags): ReadOptions {
   };
 }
 
-function readable(error: unknown, name: string): unknown {
+/** @returns `undefined` if the error is a bug */
+function problemOf(error: unknown, name: string): [message: string, hint?: string] | undefined {
+  if (isInterrupt(error)) {
+    return [
+      `Interrupted while reading ${name}.`,
+      "A regular expression that can match a text in many ways may never finish. To use another one, add --parser.",
+    ];
+  }
   if (error instanceof TraceError) {
-    return new UsageError(
+    return [
       error.message,
       "The regular expression for an event needs the named groups host, clock and event, as in ShiViz.",
-      { cause: error },
-    );
+    ];
   }
-  const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  const { code = "", message } = error as NodeJS.ErrnoException;
   if (code === "ENOENT") {
-    return new UsageError(
+    return [
       `File not found: ${name}`,
       "Without FILE, vc trace shows the events of the running cluster. With -, it reads standard input.",
-      { cause: error },
-    );
+    ];
   }
-  if (code === "EISDIR") {
-    return new UsageError(`${name} is a folder.`, "Give the log files in it.", { cause: error });
-  }
-  if (/^E[A-Z]+$/.test(code)) {
-    return new UsageError(`${name} cannot be read: ${(error as Error).message}`, undefined, {
-      cause: error,
-    });
-  }
-  return error;
+  if (code === "EISDIR") return [`${name} is a folder.`, "Give the log files in it."];
+  return /^E[A-Z]+$/.test(code) ? [`${name} cannot be read: ${message}`] : undefined;
 }

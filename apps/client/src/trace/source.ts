@@ -10,11 +10,15 @@ export interface Source {
   readonly name: string;
   readonly executions: readonly Execution[];
   /** How the log was read; `undefined` for the cluster. */
-  readonly log: ReadResult | undefined;
+  readonly log?: ReadResult;
   /** `undefined` for the cluster. */
-  readonly files: LogFiles | undefined;
+  readonly files?: LogFiles;
   /** Where `--since` starts to count back; `undefined` for a log, whose newest event counts. */
-  readonly nowMs: number | undefined;
+  readonly nowMs?: number;
   /** Messages about servers that did not answer. */
   readonly remarks: readonly string[];
+}
+
+export function eventCount(executions: readonly Execution[]): number {
+  return executions.reduce((sum, { size }) => sum + size, 0);
 }

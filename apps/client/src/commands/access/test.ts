@@ -9,6 +9,7 @@ import { userNamed, type Permission } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode, UsageError } from "../../cli/errors.js";
+import { optionalArg } from "../../cli/flags.js";
 
 const PERMISSIONS = ["read", "write", "list", "watch", "administer", "monitor"] as const;
 
@@ -32,10 +33,7 @@ export default class AccessTest extends VcCommand {
       options: [...PERMISSIONS],
       description: "what the user wants to do",
     }),
-    key: Args.string({
-      ignoreStdin: true,
-      description: "the key; not for administer and monitor",
-    }),
+    key: optionalArg("the key; not for administer and monitor"),
   };
   static override flags = accessFlags;
 

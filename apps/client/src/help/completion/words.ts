@@ -1,6 +1,8 @@
 /**
  * The words that can be completed, from oclif's manifest.
  */
+import type { Command } from "@oclif/core";
+
 import { nameOf } from "../tables.js";
 
 export interface FlagWords {
@@ -25,15 +27,9 @@ export interface CommandWords {
 }
 
 /** The part of oclif's command table that is used here. */
-export interface CommandTable {
-  readonly commands: readonly {
-    readonly id: string;
-    readonly hidden?: boolean | undefined;
-    readonly summary?: string | undefined;
-    readonly flags: Readonly<Record<string, TableFlag>>;
-    readonly args?: Readonly<Record<string, { readonly options?: readonly string[] | undefined }>>;
-  }[];
-}
+type TableCommand = Pick<Command.Cached, "id" | "summary" | "flags" | "args"> & {
+  readonly hidden?: boolean;
+};
 
 /** What can follow `vc`: a command, or a topic with commands of its own. */
 export interface FirstWord {
@@ -47,21 +43,16 @@ const HELP = "Show help for vc or for a command.";
 
 const SERVER_FLAGS = new Set(["server", "only"]);
 
-interface TableFlag {
-  readonly type: string;
-  readonly char?: string | undefined;
-  readonly hidden?: boolean | undefined;
-  readonly summary?: string | undefined;
-  readonly description?: string | undefined;
-  readonly options?: readonly string[] | undefined;
-}
-
 /** Commands and flags, sorted by name, without hidden ones. */
-export function wordsOf({ commands }: CommandTable): CommandWords[] {
+export function wordsOf({
+  commands,
+}: {
+  readonly commands: readonly TableCommand[];
+}): CommandWords[] {
   const shown = commands.filter(({ hidden }) => hidden !== true);
   const names = [...new Set(shown.map(({ id }) => id.replace(/:.*/, "")))].sort();
   return shown
-    .map(({ id, summary, flags, args = {} }) => ({
+    .map(({ id, summary, flags, args }) => ({
       name: nameOf(id),
       summary: summary ?? HELP,
       values: id === "help" ? names : Object.values(args).flatMap(({ options = [] }) => options),
@@ -90,13 +81,13 @@ export function firstWords(commands: readonly CommandWords[]): readonly FirstWor
   return [...words.values()];
 }
 
-function flagWords(name: string, flag: TableFlag): FlagWords {
+function flagWords(name: string, flag: Command.Flag.Cached): FlagWords {
   return {
     name,
     char: flag.char,
     summary: flag.summary ?? flag.description ?? "",
     takesValue: flag.type === "option",
-    values: flag.options ?? [],
+    values: (flag.type === "option" && flag.options) || [],
     isServer: SERVER_FLAGS.has(name),
   };
 }

@@ -4,18 +4,7 @@
 import type { CausalContext, Dot } from "@vclock/clock";
 import type { Change, KeyEntry, ReadResult, Version, WriteBase } from "@vclock/sdk";
 
-import type { Applied } from "../../cli/errors.js";
 import { versionToJson } from "../../values/value.js";
-
-/** What users learn of an error. */
-export interface Problem {
-  readonly code: string;
-  readonly message: string;
-  /** May have commands in backticks: see `withCommands`. */
-  readonly hint?: string | undefined;
-  /** Only of commands that change keys. */
-  readonly applied?: Applied | undefined;
-}
 
 function dotDocument({ node, counter }: Dot) {
   return { node, counter };
@@ -111,17 +100,5 @@ export function contextDocument(context: CausalContext) {
     empty: context.isEmpty,
     cut: context.cut.toJSON(),
     dots: context.dots.map(dotDocument),
-  };
-}
-
-/** Any command that fails */
-export function errorDocument({ code, message, hint, applied }: Problem) {
-  return {
-    error: {
-      code,
-      message,
-      ...(hint === undefined ? {} : { hint }),
-      ...(applied === undefined ? {} : { applied }),
-    },
   };
 }

@@ -4,7 +4,7 @@ import type { ReadResult, Version } from "@vclock/sdk";
 import { ExitCode } from "../../cli/errors.js";
 import { commandLine } from "../../cli/suggestions.js";
 import { readDocument } from "./documents.js";
-import { conflictExit, origin, type AnswerOptions, type Report } from "../../cli/report.js";
+import { answerRemarks, conflictExit, type AnswerOptions, type Report } from "../../cli/report.js";
 import {
   conflictLesson,
   howToResolve,
@@ -33,10 +33,7 @@ export function readReport(read: ReadResult, options: ReadReportOptions, view: V
   const { key, versions } = read;
   const { raw = false } = options;
   const document = readDocument(read);
-  const details = [
-    origin(read, options, err),
-    ...(options.withoutContext ? [] : [err.dim(`context ${read.context.toToken()}`)]),
-  ];
+  const details = answerRemarks(read, options, err);
   const [first] = versions;
   if (first === undefined) {
     const next = options.hasMembers

@@ -6,6 +6,7 @@ import type { Resolved } from "../resolve.js";
 import { commandLine } from "../../cli/suggestions.js";
 import { resolveDocument, writeDocument } from "./documents.js";
 import {
+  answerRemarks,
   conflictExit,
   dotText,
   origin,
@@ -70,10 +71,7 @@ export function writeReport(
       ...(terminal ? [] : siblings),
       ...(conflict ? conflictLesson(key, versions, view) : kept),
     ],
-    remarks: [
-      origin(result, options, err),
-      ...(options.withoutContext ? [] : [err.dim(`context ${result.context.toToken()}`)]),
-    ],
+    remarks: answerRemarks(result, options, err),
     exitCode: conflictExit(conflict, options.failOnConflict),
   };
 }

@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 
 import { expect, it } from "vitest";
 
-import { valueFrom } from "./value-input.js";
+import { valueFrom } from "./input.js";
 
 const input = (...chunks: Uint8Array[]): Readable => Readable.from(chunks);
 

@@ -1,0 +1,153 @@
+/**
+ * The actions on one key, for the commands, the shell and `vc ask`. Each sends its requests and returns the report.
+ */
+import type { CausalContext } from "@vclock/clock";
+import type { Access, Data, ReadResult, WriteBase } from "@vclock/sdk";
+
+import type { AnswerOptions, Report } from "../cli/report.js";
+import type { Ui } from "../cli/ui.js";
+import { readReport } from "./reports/read-report.js";
+import {
+  addReport,
+  deleteReport,
+  resolvedReport,
+  unresolvedReport,
+  writeReport,
+} from "./reports/write-report.js";
+import { mergedFrom, resolveKey, type Choice, type Conflict } from "./resolve.js";
+
+/** Where an action sends its requests, and how it reports. */
+export interface Scope extends Omit<AnswerOptions, "elapsedMs"> {
+  readonly client: Access;
+  readonly signal: AbortSignal;
+  readonly ui: Ui;
+  /** By `performance.now()`. */
+  readonly startedAt: number;
+}
+
+/** An answer of the cluster, with its report. */
+export type Outcome = ReadOutcome | WriteOutcome;
+
+interface WriteOutcome {
+  readonly type: "write";
+  readonly answer: WriteBase;
+  readonly report: Report;
+}
+
+interface ReadOutcome {
+  readonly type: "read";
+  readonly answer: ReadResult;
+  readonly report: Report;
+}
+
+interface ContextOption {
+  /** What the user has seen. Other values stay. */
+  readonly context?: CausalContext | "none" | undefined;
+}
+
+interface TtlOption {
+  readonly ttlMs?: number | undefined;
+}
+
+/**
+ * @param unmerged reads the values that a merge rule merges
+ * @param raw reports only the bytes of the value
+ */
+export async function read(
+  scope: Scope,
+  key: string,
+  { unmerged = false, raw = false } = {},
+): Promise<ReadOutcome> {
+  const { client, signal, ui } = scope;
+  const answer = await client.read(key, { signal, unmerged });
+  const about = {
+    mergedFrom: await countMerged(scope, answer),
+    hasMembers: !ui.json && (await hasMembers(scope, answer)),
+  };
+  const report = readReport(answer, { ...timed(scope), ...about, unmerged, raw }, ui.view);
+  return { type: "read", answer, report };
+}
+
+export async function update(
+  scope: Scope,
+  key: string,
+  value: Data,
+  options: ContextOption & TtlOption & { readonly keepTtl?: boolean },
+): Promise<WriteOutcome> {
+  const { client, signal, ui } = scope;
+  const answer = await client.update(key, value, { ...options, returnVersions: true, signal });
+  return { type: "write", answer, report: writeReport("updated", answer, timed(scope), ui.view) };
+}
+
+export async function add(
+  scope: Scope,
+  key: string,
+  amount: number,
+  options: TtlOption & { readonly id?: string | undefined },
+): Promise<WriteOutcome> {
+  const { client, signal, ui } = scope;
+  const answer = await client.counter(key).add(amount, { ...options, signal });
+  const report = addReport(answer, { ...timed(scope), ttlMs: options.ttlMs }, ui.view);
+  return { type: "write", answer, report };
+}
+
+export async function remove(
+  scope: Scope,
+  key: string,
+  options: ContextOption,
+): Promise<WriteOutcome> {
+  const { client, signal, ui } = scope;
+  const answer = await client.delete(key, { ...options, returnVersions: true, signal });
+  return { type: "write", answer, report: deleteReport(answer, timed(scope), ui.view) };
+}
+
+/** @param choose called only if there is a conflict. Its time is the user's, and does not count as elapsed */
+export async function resolve(
+  scope: Scope,
+  key: string,
+  choose: (conflict: Conflict) => Promise<Choice>,
+  { context }: ContextOption = {},
+): Promise<Outcome> {
+  const { client, signal, ui } = scope;
+  let { startedAt } = scope;
+  const chooseUntimed = async (conflict: Conflict): Promise<Choice> => {
+    const askedAt = performance.now();
+    const choice = await choose(conflict);
+    startedAt += performance.now() - askedAt;
+    return choice;
+  };
+  const result = await resolveKey(client, key, chooseUntimed, { signal, context });
+  const options = timed({ ...scope, startedAt });
+  return result.type === "written"
+    ? { type: "write", answer: result.written, report: resolvedReport(result, options, ui.view) }
+    : {
+        type: "read",
+        answer: result.read,
+        report: unresolvedReport(result.read, options, ui.view),
+      };
+}
+
+function timed(scope: Scope): AnswerOptions {
+  return { ...scope, elapsedMs: performance.now() - scope.startedAt };
+}
+
+/** How many values a rule has merged into the one that a person is about to see, if any. */
+async function countMerged(
+  { client, signal, ui }: Scope,
+  shown: ReadResult,
+): Promise<number | undefined> {
+  if (ui.json || ui.stderr.isTTY !== true) return undefined;
+  const merged = await mergedFrom(client, shown, signal).catch(() => undefined);
+  return merged?.versions.length;
+}
+
+/** Whether a key without a value has members, as sets and maps do: keys that continue it after a slash. */
+async function hasMembers(
+  { client, signal }: Scope,
+  { key, versions }: ReadResult,
+): Promise<boolean> {
+  if (versions.length > 0) return false;
+  const members = client.keys(`${key}/`, { pageSize: 1, signal })[Symbol.asyncIterator]();
+  const first = await members.next().catch(() => undefined);
+  return first?.done === false;
+}
