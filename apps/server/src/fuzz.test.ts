@@ -4,19 +4,21 @@ import { it } from "vitest";
 import { AccessFileError, hashOf, parseAccess } from "./access/access-list.js";
 import { PageError } from "./http/http-error.js";
 import { acceptedContentOf, extract, valueOf } from "./http/v1/content.js";
-import { queryOf, tokenOf } from "./http/v1/parameters.js";
-import { routeOf } from "./http/v1/routes.js";
+import { TOKEN } from "./http/fields.js";
+import { findRoute } from "./http/router.js";
+import { PUBLIC_API } from "./http/v1/api.js";
+import { parseQuery } from "./http/v1/route.js";
 
 const body = Buffer.from('"a"');
 const value = valueOf("application/json", body);
 const token = CausalContext.of(VersionVector.of({ a: 1 })).toToken();
 
 it.each<[string, (text: string) => unknown, ...string[]]>([
-  ["a path", (path) => routeOf("GET", path), "/v1/keys/a%2Fb/%C3%A4"],
-  ["a query", (url) => queryOf(url, ["prefix", "limit"]), "/v1/keys?prefix=a%2F+&limit=1"],
+  ["a path", (path) => findRoute(PUBLIC_API.routes, "GET", path), "/v1/keys/a%2Fb/%C3%A4"],
+  ["a query", (url) => parseQuery(url, ["prefix", "limit"]), "/v1/keys?prefix=a%2F+&limit=1"],
   ["Content-Type", (type) => valueOf(type, body), 'text/a; charset="utf-8"', "a/b; tag=2"],
   ["Accept", (accept) => acceptedContentOf(value, accept), "text/*;q=0.5, */*"],
-  ["Vclock-Context", (text) => tokenOf("Vclock-Context", text), token],
+  ["Vclock-Context", (text) => TOKEN.parse(text, "Vclock-Context"), token],
   ["base64", (text) => extract("application/octet-stream", text), "YWJjZA=="],
 ])("%s survives fuzzing", async (_, parse, ...samples) => {
   await fuzz(parse, { samples, fragments: [";p{n}=1"], errors: [PageError], rounds: 100 });

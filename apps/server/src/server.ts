@@ -3,7 +3,7 @@ import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
-import { Admin } from "./http/server.js";
+import { HttpServer } from "./http/server.js";
 import { Clients } from "./clients/clients.js";
 import { Complaints } from "./telemetry/complaints.js";
 import { messageOf, ServerError, ServerStoppedError } from "./errors.js";
@@ -15,8 +15,7 @@ import type { LoopOutput } from "./incarnation/loop.js";
 import { Metrics } from "./telemetry/metrics/metrics.js";
 import { logListening, logLostBatch, logNote } from "./telemetry/news.js";
 import type { Settings } from "./config/options.js";
-import { LOCAL_CLIENT } from "./clients/local-client.js";
-import { Page } from "./http/page/page.js";
+import { LOCAL_CLIENT, LocalClient } from "./clients/local-client.js";
 import { Peers } from "./peers/peers.js";
 import { loadWorker } from "./site/load.js";
 import { SteadyClock } from "./incarnation/steady-clock.js";
@@ -55,8 +54,8 @@ export class Server {
   readonly #trust: Trust;
   readonly #access: Access;
   readonly #listener: Listener;
-  readonly #admin: Admin | undefined;
-  readonly #page: Page;
+  readonly #admin: HttpServer | undefined;
+  readonly #local: LocalClient;
   readonly #tracer: EventTracer | undefined;
   readonly #traces: TraceAnswers;
   readonly #incarnations: Incarnations;
@@ -122,9 +121,7 @@ export class Server {
       front: () => this.#incarnations.current?.front,
       traces,
     });
-    const workers = () => this.#incarnations.current?.askWorkers?.();
-    const described = { status, site, skewsMs, workers };
-    this.#page = new Page({ ...shared, ...described, settings, access, trust, traces });
+    this.#local = new LocalClient(put, this.#metrics);
     this.#wallClocks = new WallClocks(settings, trust, log);
     this.#peers = new Peers({
       ...shared,
@@ -149,19 +146,21 @@ export class Server {
     });
     this.#admin =
       settings.admin &&
-      new Admin({
-        name,
-        registry: this.#metrics.registry,
-        log,
+      new HttpServer({
+        ...shared,
+        settings,
+        access,
+        trust,
+        traces,
+        client: this.#local,
         status,
+        site,
+        skewsMs,
+        workers: () => this.#incarnations.current?.askWorkers?.(),
         writingMs: () =>
           this.#over ? undefined : (this.#incarnations.current?.loop.writingMs ?? 0),
         isStopping: () => this.#stopping !== undefined,
-        page: this.#page,
         store: () => this.#incarnations.current?.store,
-        isProtected: settings.accessFile !== undefined,
-        trust,
-        complaints,
       });
   }
 
@@ -253,7 +252,7 @@ export class Server {
     await this.#changing?.catch(() => undefined);
     this.#listener.close();
     this.#clients.failWaiting("this server stops");
-    this.#page.client.failAll("this server stops");
+    this.#local.failAll("this server stops");
     const slow = setTimeout(() => {
       const what = "still writing the latest updates from the journal to the data file";
       this.#log.info({ event: "closing-store" }, what);
@@ -298,7 +297,7 @@ export class Server {
     );
     this.#listener.close();
     this.#clients.destroyAll("this server has failed");
-    this.#page.client.failAll("this server has failed");
+    this.#local.failAll("this server has failed");
     this.#peers.destroy("this server has failed");
     this.#finish({ type: "failed", error });
     void this.#abandon();
@@ -319,7 +318,7 @@ export class Server {
       stepped: (effects) => this.#stepped(effects),
       messages: (envelopes) => this.#peers.send(envelopes),
       reply: (reply) =>
-        reply.client === LOCAL_CLIENT ? this.#page.client.reply(reply) : this.#clients.reply(reply),
+        reply.client === LOCAL_CLIENT ? this.#local.reply(reply) : this.#clients.reply(reply),
       note: (note) => logNote(this.#log, note),
       end: (end) => void this.#ended(end),
       failed: (error) => this.#fail(error),
@@ -351,7 +350,7 @@ export class Server {
 
   #hangUpOnAll(message: string): void {
     this.#clients.failWaiting(message);
-    this.#page.client.failAll(message);
+    this.#local.failAll(message);
     void this.#clients.dismiss(message, 0);
     this.#peers.hangUpAll(message);
   }

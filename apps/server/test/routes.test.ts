@@ -2,12 +2,11 @@
 import { createServer, type IncomingHttpHeaders, request } from "node:http";
 import { freePorts } from "@vclock/toolkit/ports";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { ROUTE_NEEDS } from "../src/access/rules.js";
 import type { RunningServer } from "../src/start-server.js";
 import { TestAccess } from "./support/access.js";
 import { TestAuthority } from "./support/certificates.js";
 import { startMember } from "./support/cluster.js";
-import { alone, type Answer, ask, OURS, post, three, value } from "./support/http.js";
+import { alone, type Answer, ask, OURS, post, ROUTE_NEEDS, three, value } from "./support/http.js";
 import { collectLog } from "./support/log-lines.js";
 import { waitFor } from "./support/wait-for.js";
 
@@ -52,7 +51,7 @@ class Visit {
 /** The answer's status, without waiting for its end: the stream of news has none. */
 function statusOf(server: RunningServer, route: string, headers: Record<string, string>) {
   const [method = "", template = ""] = route.split(" ");
-  const path = template.replace("{key}", "a%2Fx");
+  const path = template.replace("{key}", "a%2Fx").replace("{file}", "");
   return new Promise<number>((resolve, reject) => {
     const query = method === "GET" && path.startsWith("/api/") ? "?key=a/x" : "";
     const options = { host: "127.0.0.1", port: server.adminPort, path: path + query, method };
@@ -74,6 +73,7 @@ const ALLOWED: Readonly<Record<string, readonly Role[]>> = {
   "GET /clock": ALL,
   "GET /status": ["monitor", "administrator"],
   "GET /metrics": ["monitor", "administrator"],
+  "GET /{file}": ALL,
   "GET /api/me": USERS_ONLY,
   "GET /api/cluster": ["monitor", "administrator"],
   "GET /api/self": ["monitor", "administrator"],

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { type Need, REQUEST_NEEDS, ROUTE_NEEDS } from "../src/access/rules.js";
+import { type Need, REQUEST_NEEDS } from "../src/access/rules.js";
+import { ROUTE_NEEDS } from "./support/http.js";
 
 const FILE = new URL("../../../SECURITY.md", import.meta.url);
 const TABLE = /(?<=<!-- permissions -->\n\n)\|.*?(?=\n\n)/s;

@@ -2,8 +2,7 @@
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, it } from "vitest";
-import { ROUTE_NEEDS } from "../src/access/rules.js";
-import { alone, ask } from "./support/http.js";
+import { alone, ask, ROUTE_NEEDS } from "./support/http.js";
 
 const TEXT = { "content-type": "text/plain" };
 
@@ -13,11 +12,14 @@ it("the document is valid, and has every route", async () => {
   const described = Object.entries(body.paths).flatMap(([path, operations]) =>
     Object.keys(operations as object).map((method) => `${method.toUpperCase()} ${path}`),
   );
-  // A backup has a format of its own, for `vc backup` only.
-  const routes = Object.keys(ROUTE_NEEDS).filter(
-    (route) => route.includes(" /v1/") && route !== "GET /v1/backup",
-  );
+  const routes = Object.keys(ROUTE_NEEDS).filter((route) => route.includes(" /v1/"));
   expect(described.sort()).toEqual([...routes, "HEAD /v1/keys/{key}"].sort());
+  const ids = Object.values(body.paths).flatMap((operations) =>
+    Object.values(operations as object).map(({ operationId }) => operationId),
+  );
+  expect(new Set(ids.filter((id) => /^[a-z][A-Za-z]+$/.test(id ?? ""))).size).toBe(
+    described.length,
+  );
 });
 
 it("real answers are as the document describes them", async () => {

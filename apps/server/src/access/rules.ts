@@ -1,6 +1,4 @@
-/**
- * What each request and each route needs. The server asks this table, a test walks it, and SECURITY.md shows it.
- */
+/** What each request and each route needs. SECURITY.md shows it. */
 import type { ClientRequest } from "@vclock/protocol";
 import { type KeyPermission, may, type User, visibleParts } from "./user.js";
 
@@ -26,47 +24,16 @@ export const REQUEST_NEEDS: Readonly<Record<ClientRequest["type"], Need>> = {
   trace: "administer",
 };
 
-/** Routes on the port of the page. Every other path is one of the page's files, which need nothing. */
-export const ROUTE_NEEDS: Readonly<Record<string, Need>> = {
-  "GET /healthz": "nothing",
-  "GET /readyz": "nothing",
-  "GET /clock": "nothing",
-  "GET /status": "monitor",
-  "GET /metrics": "monitor",
-  "GET /api/me": "user",
-  "GET /api/cluster": "monitor",
-  "GET /api/self": "monitor",
-  "GET /api/events": "user",
-  "GET /api/keys": "list",
-  "GET /api/key": "read",
-  "GET /api/trace": "administer",
-  "POST /api/update": "write",
-  "POST /api/delete": "write",
-  "POST /api/resolve": "write",
-  "POST /api/playground/cut": "administer",
-  "POST /api/playground/heal": "administer",
-  "POST /api/playground/pause": "administer",
-  "POST /api/playground/resume": "administer",
-  "POST /api/playground/restart": "administer",
-  "GET /v1/keys/{key}": "read",
-  "PUT /v1/keys/{key}": "write",
-  "DELETE /v1/keys/{key}": "write",
-  "POST /v1/counters/{key}": "write",
-  "GET /v1/keys": "list",
-  "POST /v1/batch": "read",
-  "GET /v1/changes": "watch",
-  "GET /v1/status": "monitor",
-  "GET /v1/openapi.json": "nothing",
-  "GET /v1/backup": "administer",
-};
+const routeNeeds: Record<string, Need> = {};
+/** Routes on the HTTP port, by name. Their declarations fill this table. */
+export const ROUTE_NEEDS: Readonly<Record<string, Need>> = routeNeeds;
 
-const ADMINISTRATIVE: ReadonlySet<string> = new Set(
-  Object.entries({ ...REQUEST_NEEDS, ...ROUTE_NEEDS })
-    .filter(([, need]) => need === "monitor" || need === "administer")
-    .map(([operation]) => operation),
-);
+export function declareNeed(route: string, need: Need): void {
+  routeNeeds[route] = need;
+}
 
-/** Whether only operators need this. @param operation a request or a route of the tables above */
+/** Whether only operators need this. @param operation the type of a request, or the name of a route */
 export function isAdministrative(operation: string): boolean {
-  return ADMINISTRATIVE.has(operation);
+  const need = REQUEST_NEEDS[operation as ClientRequest["type"]] ?? ROUTE_NEEDS[operation];
+  return need === "monitor" || need === "administer";
 }

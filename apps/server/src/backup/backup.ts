@@ -50,8 +50,6 @@ export class Backup {
     if (this.#isBusy) throw new PageError(503, "busy", `${name} is being backed up already`);
     response.writeHead(200, {
       "content-type": "application/octet-stream",
-      "cache-control": "no-store",
-      "x-content-type-options": "nosniff",
       "vclock-server": name,
       "vclock-protected": String(isProtected),
     });

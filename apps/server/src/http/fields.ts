@@ -1,11 +1,111 @@
-/** Reads what clients send over HTTP: bodies of bounded length, fields of the right type. */
-import type { IncomingMessage } from "node:http";
+/** Reads what clients send over HTTP: bodies of bounded length, and fields of the right type. */
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { CausalContext } from "@vclock/clock";
-import { checkKey, type Consistency, type Value } from "@vclock/protocol";
+import { checkKey, type Consistency, TTL_MS_MAX } from "@vclock/protocol";
 import { messageOf } from "../errors.js";
 import { PageError } from "./http-error.js";
 
-export type Fields = Readonly<Record<string, unknown>>;
+/** A JSON schema. */
+export type Schema = Readonly<Record<string, unknown>>;
+
+/** A query parameter, a header or a member of a body: how to parse it, and how OpenAPI describes it. */
+export interface Field<T> {
+  readonly schema: Schema;
+  /** @param given `undefined` if the field is missing @throws PageError */
+  readonly parse: (given: unknown, name: string) => T;
+  /** The name of the header, if it is one. */
+  readonly header?: string;
+}
+
+export type Fields = Readonly<Record<string, Field<unknown>>>;
+/** A query or a body, before it is parsed. */
+export type Given = Readonly<Record<string, unknown>>;
+/** The same afterwards. */
+export type Input<F extends Fields> = { readonly [Name in keyof F]: ReturnType<F[Name]["parse"]> };
+
+/** @throws PageError for the first field that is wrong */
+export function parseFields<F extends Fields>(
+  fields: F,
+  given: Given,
+  headers: IncomingHttpHeaders = {},
+): Input<F> {
+  const input: Record<string, unknown> = {};
+  for (const [name, { parse, header }] of Object.entries(fields)) {
+    input[name] = header ? parse(headers[header.toLowerCase()], header) : parse(given[name], name);
+  }
+  return input as Input<F>;
+}
+
+export function described<T>(field: Field<T>, description: string): Field<T> {
+  return { ...field, schema: { ...field.schema, description } };
+}
+
+export const OPTIONAL_STRING: Field<string | undefined> = {
+  schema: { type: "string" },
+  parse(given, name) {
+    if (given === undefined || given === null) return undefined;
+    if (typeof given === "string") return given;
+    throw PageError.badRequest(`${name} is not a text`);
+  },
+};
+
+export const KEY: Field<string> = {
+  schema: { type: "string" },
+  parse: (given) => orBadRequest("", () => checkKey(given)),
+};
+
+export const CONSISTENCY: Field<Consistency> = {
+  schema: {
+    enum: ["one", "quorum", "all"],
+    default: "quorum",
+    description: "How many servers take part.",
+  },
+  parse(given, name) {
+    const level = OPTIONAL_STRING.parse(given, name) ?? "quorum";
+    if (level === "one" || level === "quorum" || level === "all") return level;
+    const message = `Unknown consistency ${JSON.stringify(level)}. Use one, quorum or all`;
+    throw PageError.badRequest(message);
+  },
+};
+
+/** The token of a context, or `none` for nothing seen. */
+export const TOKEN: Field<CausalContext | undefined> = {
+  schema: { type: "string" },
+  parse(given, name) {
+    const token = OPTIONAL_STRING.parse(given, name);
+    if (token === undefined) return undefined;
+    if (token === "none") return CausalContext.empty;
+    return orBadRequest(`${name}: `, () => CausalContext.fromToken(token));
+  },
+};
+
+export const TTL: Field<number | undefined> = {
+  schema: { type: "integer", minimum: 1, description: "After this time, the value is deleted." },
+  parse(given, name) {
+    if (given === undefined) return undefined;
+    const ms = typeof given === "string" && /^\d{1,15}$/.test(given) ? Number(given) : given;
+    if (typeof ms === "number" && Number.isInteger(ms) && ms >= 1 && ms <= TTL_MS_MAX) return ms;
+    throw PageError.badRequest(`${name} is not a whole number from 1 to ${TTL_MS_MAX}`);
+  },
+};
+
+/** Turns any error of a parser into a bad request. @param prefix of the message */
+export function orBadRequest<T>(prefix: string, parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    throw PageError.badRequest(`${prefix}${messageOf(error)}`);
+  }
+}
+
+/** @throws PageError for text that is not percent-encoded UTF-8 */
+export function decode(text: string, what: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw PageError.badRequest(`${what} is not percent-encoded UTF-8`);
+  }
+}
 
 /** Beside the value in base64. */
 const BODY_SLACK_BYTES = 65_536;
@@ -40,76 +140,13 @@ export async function readBytes(request: IncomingMessage, valueBytesMax: number)
 }
 
 /** @throws PageError when the body is too long for such a value, or no JSON object */
-export async function readBody(request: IncomingMessage, valueBytesMax: number): Promise<Fields> {
+export async function readBody(request: IncomingMessage, valueBytesMax: number): Promise<Given> {
   const bytes = await readBytes(request, valueBytesMax);
   try {
     const body: unknown = JSON.parse(bytes.toString("utf8"));
-    if (typeof body === "object" && body !== null && !Array.isArray(body)) return body as Fields;
+    if (typeof body === "object" && body !== null && !Array.isArray(body)) return body as Given;
   } catch {
     // Rejected below.
   }
   throw PageError.badRequest("the body is not a JSON object");
-}
-
-export function text(fields: Fields, name: string): string {
-  const value = optionalText(fields, name);
-  if (value === undefined) throw PageError.badRequest(`${name} is missing`);
-  return value;
-}
-
-export function optionalText(fields: Fields, name: string): string | undefined {
-  const value = fields[name];
-  if (value === undefined || value === null || typeof value === "string") return value ?? undefined;
-  throw PageError.badRequest(`${name} is not a text`);
-}
-
-/** A whole number from a text or a number; `fallback` where there is none. */
-export function count(fields: Fields, name: string, fallback: number, max: number): number {
-  const value = fields[name];
-  if (value === undefined || value === null) return fallback;
-  const number = typeof value === "string" && value !== "" ? Number(value) : value;
-  if (Number.isSafeInteger(number) && (number as number) >= 0) {
-    return Math.min(number as number, max);
-  }
-  throw PageError.badRequest(`${name} is not a whole number`);
-}
-
-export function keyOf(fields: Fields): string {
-  const key = text(fields, "key");
-  try {
-    checkKey(key);
-  } catch (error) {
-    throw PageError.badRequest(messageOf(error));
-  }
-  return key;
-}
-
-export function consistencyOf(fields: Fields): Consistency {
-  const value = optionalText(fields, "consistency") ?? "quorum";
-  if (value === "one" || value === "quorum" || value === "all") return value;
-  throw PageError.badRequest(
-    `Unknown consistency ${JSON.stringify(value)}. Use one, quorum or all`,
-  );
-}
-
-/** A read's token; `none` for nothing seen; left out for what the server holds. */
-export function contextOf(fields: Fields): CausalContext | undefined {
-  const token = optionalText(fields, "context");
-  if (token === undefined) return undefined;
-  if (token === "none") return CausalContext.empty;
-  try {
-    return CausalContext.fromToken(token);
-  } catch (error) {
-    throw PageError.badRequest(`context: ${messageOf(error)}`);
-  }
-}
-
-/** `{ tag, base64 }`: servers never look into values. */
-export function valueOf(fields: Fields): Value {
-  const { tag, base64 } = (fields["value"] ?? {}) as Fields;
-  const isTag = Number.isInteger(tag) && (tag as number) >= 0 && (tag as number) <= 255;
-  if (!isTag || typeof base64 !== "string") throw PageError.badRequest("value is missing");
-  const bytes = Buffer.from(base64, "base64");
-  if (bytes.toString("base64") !== base64) throw PageError.badRequest("value is not base64");
-  return { tag: tag as number, bytes: new Uint8Array(bytes) };
 }

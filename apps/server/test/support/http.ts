@@ -2,9 +2,16 @@
 import { request } from "node:http";
 import { freePorts } from "@vclock/toolkit/ports";
 import type { Member, ServerOptions } from "../../src/config/options.js";
+import type { Need } from "../../src/access/rules.js";
+import { FAMILIES } from "../../src/http/server.js";
 import type { RunningServer } from "../../src/start-server.js";
 import { startMember } from "./cluster.js";
 import { waitFor } from "./wait-for.js";
+
+/** What each route needs, by its name. */
+export const ROUTE_NEEDS: Readonly<Record<string, Need>> = Object.fromEntries(
+  FAMILIES.flatMap(({ routes }) => routes.map(({ name, need }) => [name, need])),
+);
 
 /** Three servers that know each other's second ports. */
 export async function three(

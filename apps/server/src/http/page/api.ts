@@ -1,51 +1,32 @@
-/** What the page asks and has done, as JSON: of this server, or handed on to another member's page with `server`. */
-import { CausalContext, formatDot, type VersionVector } from "@vclock/clock";
-import type {
-  KeyEntry,
-  Participation,
-  TraceReply,
-  TraceRequest,
-  TracedEvent,
-  Version,
-  WriteReply,
-} from "@vclock/protocol";
+/** The routes under `/api/`, for the dashboard only. With the field `server`, a request about keys is forwarded to that member. */
+import { formatDot } from "@vclock/clock";
+import type { KeyEntry, Value, Version, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
-import { type CounterVersion, type MergeRules, mergeSiblings, nameOfNode } from "@vclock/replica";
-import type { Asker } from "../../access/access.js";
-import { isAllowed } from "../../access/rules.js";
-import { may, UNRESTRICTED, type User } from "../../access/user.js";
-import { visible, visibleEvent } from "../../access/visible.js";
-import {
-  consistencyOf,
-  contextOf,
-  count,
-  type Fields,
-  keyOf,
-  optionalText,
-  text,
-  valueOf,
-} from "../fields.js";
+import { type CounterVersion, mergeSiblings, nameOfNode } from "@vclock/replica";
+import type { Need } from "../../access/rules.js";
+import { may, type User } from "../../access/user.js";
+import { CONSISTENCY, type Field, type Given, KEY, OPTIONAL_STRING } from "../fields.js";
+import { parseFields, readBody, TOKEN, TTL } from "../fields.js";
 import { PageError } from "../http-error.js";
-import type { TraceAnswers } from "../../telemetry/trace/answers.js";
-import { checkTtl } from "../v1/parameters.js";
-import type { LocalClient } from "../../clients/local-client.js";
-import type { Members } from "./members.js";
-import type { Neighbours } from "./neighbours.js";
-import type { Playground } from "./playground.js";
-
-export interface ApiParts {
-  readonly name: string;
-  readonly mergeRules: MergeRules;
-  readonly members: Members;
-  readonly client: LocalClient;
-  readonly traces: TraceAnswers;
-  readonly neighbours: Neighbours;
-  readonly playground: Playground | undefined;
-}
+import {
+  type Call,
+  type Family,
+  json,
+  jsonError,
+  type Route,
+  route,
+  type RouteName,
+} from "../router.js";
+import { participation, sessionToken } from "../v1/documents.js";
+import { openEvents } from "./events.js";
+import { PAGE_HEADERS } from "./files.js";
+import { clusterDocument, selfDocument, userDocument } from "./members.js";
+import type { PlaygroundAction } from "./playground.js";
+import { readTrace, type TraceQuery } from "./trace.js";
 
 const REQUEST_MS = 5_000;
 /** How long another member may take: its own time limit, and some more for the way. */
-const HANDED_ON_MS = REQUEST_MS + 3_000;
+const FORWARDED_MS = REQUEST_MS + 3_000;
 const PAGE_KEYS_MAX = 500;
 /** A search looks through so many keys, and then says where to go on. */
 const SEARCHED_KEYS_MAX = 20_000;
@@ -55,180 +36,232 @@ const KNOWN_MAX = 100;
 /** Values up to this length are never left out: the value of a counter can change while its dot stays. */
 const COUNTER_BYTES_MAX = 9;
 
-/** @param gone aborted when the asker has left */
-type Read = (asker: Asker, fields: Fields, gone: AbortSignal) => Promise<unknown>;
-type Write = (asker: Asker, body: Fields) => Promise<unknown>;
+const STRING: Field<string> = {
+  ...OPTIONAL_STRING,
+  parse(given, name) {
+    const text = OPTIONAL_STRING.parse(given, name);
+    if (text === undefined) throw PageError.badRequest(`${name} is missing`);
+    return text;
+  },
+};
 
-export class Api {
-  readonly #parts: ApiParts;
-  readonly reads: Readonly<Record<string, Read>>;
-  readonly writes: Readonly<Record<string, Write>>;
+const KEY_TERMS = {
+  key: { ...KEY, parse: (given: unknown) => KEY.parse(STRING.parse(given, "key"), "key") },
+  consistency: CONSISTENCY,
+};
 
-  constructor(parts: ApiParts) {
-    this.#parts = parts;
-    const { members, playground } = parts;
-    this.reads = {
-      "/api/me": ({ user }) => Promise.resolve(this.me(user)),
-      "/api/cluster": (asker) => members.cluster(asker),
-      "/api/self": () => Promise.resolve(members.self()),
-      "/api/keys": this.#handedOn("/api/keys", (user, fields) => this.#keys(user, fields)),
-      "/api/key": this.#handedOn("/api/key", (user, fields) => this.#key(user, fields)),
-      "/api/trace": ({ user }, fields, gone) => this.trace(user, traceQuery(fields), gone),
-    };
-    const write = (path: string, here: (user: User, body: Fields) => Promise<unknown>) =>
-      this.#handedOn(path, here, true);
-    this.writes = {
-      "/api/update": write("/api/update", (user, body) => this.#update(user, body)),
-      "/api/delete": write("/api/delete", (user, body) => this.#delete(user, body)),
-      "/api/resolve": write("/api/resolve", (user, body) => this.#resolve(user, body)),
-      ...playgroundWrites(playground),
-    };
-  }
+/** Returns the document of the response. @param given the query of a GET, or the body of a POST */
+type Handler = (call: Call, given: Given) => unknown;
 
-  /** Who is signed in, and what they may do. */
-  me(user: User): unknown {
-    const { name, read, write, list, watch, administer } = user;
-    const may = { read, write, list, watch, administer, monitor: isAllowed(user, "monitor") };
-    return { user: name, isProtected: user !== UNRESTRICTED, may };
-  }
+export const PAGE_API: Family = {
+  owns: (path) => path.startsWith("/api/"),
+  routes: [
+    pageRoute("GET /api/me", "user", ({ asker }) => userDocument(asker.user)),
+    pageRoute("GET /api/cluster", "monitor", (call) => clusterDocument(call.services, call.asker)),
+    pageRoute("GET /api/self", "monitor", ({ services }) => selfDocument(services)),
+    route("GET /api/events", { need: "user", run: openEvents }),
+    pageRoute("GET /api/keys", "list", forwardable(searchKeys)),
+    pageRoute("GET /api/key", "read", forwardable(readKey)),
+    pageRoute("GET /api/trace", "administer", trace),
+    pageRoute("POST /api/update", "write", forwardable(updateKey)),
+    pageRoute("POST /api/delete", "write", forwardable(deleteKey)),
+    pageRoute("POST /api/resolve", "write", forwardable(resolveKey)),
+    playgroundRoute("cut", "a", "b"),
+    playgroundRoute("heal", "a", "b"),
+    playgroundRoute("pause", "server"),
+    playgroundRoute("resume", "server"),
+    playgroundRoute("restart", "server"),
+  ],
+  headers: PAGE_HEADERS,
+  guard({ services: { guard }, request, method }) {
+    if (method === "GET") guard.checkRead(request.headers);
+    else if (method === "POST") guard.checkWrite(request.headers);
+    else throw new PageError(405, "bad-request", "Use GET or POST");
+  },
+  noRoute({ services, request, method, path }) {
+    // Only administrators learn which paths exist. All others have one name in logs and metrics.
+    services.gate.enter(request, `${method} /api/{unknown}`);
+    throw unknownPath(path);
+  },
+  formatError: jsonError,
+};
 
-  /** Events of this process, as a client's request `trace` gives them. @param gone aborted when the asker has left */
-  async trace(user: User, query: TraceQuery, gone: AbortSignal): Promise<TraceDocument> {
-    let leave: (() => void) | undefined;
-    const answer = new Promise<TraceDocument>((answered, failed) => {
-      const request: TraceRequest = { ...query, type: "trace", id: 0 };
-      const giveUp = this.#parts.traces.ask(request, (reply) => {
-        if (reply.type === "errorReply") failed(PageError.ofReply(reply));
-        else answered(traceDocument(visible(user, request, reply) as TraceReply));
-      });
-      leave = () => {
-        giveUp?.();
-        failed(new PageError(503, "stopped", "the request was cancelled"));
-      };
-      gone.addEventListener("abort", leave);
-    });
-    try {
-      return await answer;
-    } finally {
-      if (leave !== undefined) gone.removeEventListener("abort", leave);
-    }
-  }
+function pageRoute(name: RouteName, need: Need, handle: Handler): Route {
+  const run = async (call: Call) => {
+    const { services, asker, request, method } = call;
+    const given =
+      method === "POST"
+        ? await readBody(request, services.settings.tuning.valueBytesMax)
+        : Object.fromEntries(new URL(request.url ?? "/", "http://page").searchParams);
+    services.gate.checkKey(asker, name, given["key"]);
+    return json(200, await handle(call, given));
+  };
+  return route(name, { need, run });
+}
 
-  /** Answers here, or lets the member answer that the field `server` names. */
-  #handedOn(
-    path: string,
-    here: (user: User, fields: Fields) => Promise<unknown>,
-    isWrite = false,
-  ): Write {
-    const { name, neighbours } = this.#parts;
-    return async ({ user, caller }, { server, ...fields }) => {
-      if (server === undefined || server === null || server === name) return here(user, fields);
-      const neighbour = neighbours.of(text({ server }, "server"));
-      const asking = { timeoutMs: HANDED_ON_MS, token: caller.token };
-      if (isWrite) return neighbours.ask(neighbour, path, { ...asking, body: fields });
-      const query = new URLSearchParams(fields as Record<string, string>);
-      const answer = await neighbours.ask(neighbour, `${path}?${query.toString()}`, asking);
-      return path === "/api/keys" ? visibleKeys(user, answer as KeysDocument) : answer;
-    };
-  }
+/** @param fields that name the servers */
+function playgroundRoute(action: PlaygroundAction, ...fields: readonly string[]): Route {
+  return pageRoute(`POST /api/playground/${action}`, "administer", ({ services, path }, body) => {
+    if (services.playground === undefined) throw unknownPath(path);
+    return services.playground.do(action, ...fields.map((name) => STRING.parse(body[name], name)));
+  });
+}
 
-  /** Keys that contain a text, or all: a page of them. */
-  async #keys(user: User, fields: Fields): Promise<KeysDocument> {
-    const search = (optionalText(fields, "search") ?? "").toLowerCase();
-    const conflictsOnly = optionalText(fields, "conflicts") === "1";
-    const limit = Math.max(1, count(fields, "limit", 100, PAGE_KEYS_MAX));
-    const found: KeyEntry[] = [];
-    let after = optionalText(fields, "after");
-    let searched = 0;
-    do {
-      const asked = search === "" ? limit - found.length : PAGE_KEYS_MAX;
-      const reply = await this.#parts.client.ask(user, {
-        type: "keys",
-        prefix: "",
-        after,
-        limit: asked,
-        conflictsOnly,
-        timeoutMs: REQUEST_MS,
-      });
-      after = reply.after;
-      searched += asked;
-      for (const entry of reply.keys) {
-        if (!entry.key.toLowerCase().includes(search)) continue;
-        found.push(entry);
-        if (found.length < limit || entry === reply.keys.at(-1)) continue;
-        after = entry.key;
-        break;
-      }
-    } while (after !== undefined && found.length < limit && searched < SEARCHED_KEYS_MAX);
-    return { keys: found, after: after ?? null };
-  }
+function unknownPath(path: string): PageError {
+  return new PageError(404, "bad-request", `Unknown path: ${path}`);
+}
 
-  /**
-   * The answer has the dots of the siblings in `merged` if its value was merged.
-   *
-   * @param fields with the dots of versions that the reader has in `known`: their values are left out of the answer
-   */
-  async #key(user: User, fields: Fields): Promise<unknown> {
-    const key = keyOf(fields);
-    const { mergeRules } = this.#parts;
-    const known = new Set(optionalText(fields, "known")?.split(",", KNOWN_MAX));
-    const reply = await this.#parts.client.ask(user, {
-      type: "read",
-      key,
-      consistency: consistencyOf(fields),
-      session: undefined,
-      timeoutMs: count(fields, "timeoutMs", REQUEST_MS, REQUEST_MS),
-      // A server that is catching up forwards only requests that every release knows.
-      unmerged: Object.keys(mergeRules).length > 0 || undefined,
-    });
-    const siblings = reply.versions;
-    const isUnmerged = optionalText(fields, "unmerged") === "1";
-    const versions = isUnmerged ? siblings : mergeSiblings(mergeRules, key, siblings);
-    const merged = versions === siblings ? undefined : siblings.map(({ dot }) => formatDot(dot));
-    return {
-      key,
-      versions: versions.map((version) => versionDocument(version, merged ? new Set() : known)),
-      merged,
-      context: tokenOf(reply.clock),
-      clock: reply.clock,
-      ...participation(reply),
-    };
-  }
+/** Handles a request here, or forwards it to the member that the field `server` names. */
+function forwardable(handle: Handler): Handler {
+  return async (call, { server, ...given }) => {
+    const {
+      services: { settings, neighbours },
+      asker,
+      method,
+      path,
+    } = call;
+    const name = OPTIONAL_STRING.parse(server, "server") ?? settings.name;
+    if (name === settings.name) return handle(call, given);
+    const neighbour = neighbours.of(name);
+    const asking = { timeoutMs: FORWARDED_MS, token: asker.caller.token };
+    if (method === "POST") return neighbours.ask(neighbour, path, { ...asking, body: given });
+    const query = new URLSearchParams(given as Record<string, string>);
+    const answer = await neighbours.ask(neighbour, `${path}?${query.toString()}`, asking);
+    return path === "/api/keys" ? visibleKeys(asker.user, answer as KeysDocument) : answer;
+  };
+}
 
-  /** A value with a TTL is inside `expiring`, so that a member of an earlier release rejects it, and does not drop the TTL. */
-  async #update(user: User, body: Fields): Promise<unknown> {
-    const content = (body["expiring"] ?? body) as Fields;
-    const value = valueOf(content);
-    const reply = await this.#parts.client.ask(user, {
-      type: "update",
-      ...this.#write(body),
-      value: content["keepTtl"] === true ? keepingTtl(value) : value,
-      ttlMs: checkTtl(content["ttlMs"]),
-      returnVersions: false,
-    });
-    return writeDocument(reply);
-  }
+/** An integer that is lowered to `max`. */
+function capped(fallback: number, max: number): Field<number> {
+  return {
+    schema: { type: "integer" },
+    parse(given = fallback, name) {
+      const number = given === "" ? Number.NaN : Number(given);
+      if (Number.isSafeInteger(number) && number >= 0) return Math.min(number, max);
+      throw PageError.badRequest(`${name} is not a whole number`);
+    },
+  };
+}
 
-  async #delete(user: User, body: Fields): Promise<unknown> {
-    const request = { type: "delete", ...this.#write(body), returnVersions: false } as const;
-    return writeDocument(await this.#parts.client.ask(user, request));
-  }
-
-  /** An update that needs the context of a read: it replaces the siblings of that read. */
-  async #resolve(user: User, body: Fields): Promise<unknown> {
-    text(body, "context");
-    return this.#update(user, body);
-  }
-
-  #write(body: Fields) {
-    return {
-      key: keyOf(body),
-      context: contextOf(body),
-      consistency: consistencyOf(body),
-      session: undefined,
+/** Keys that contain a text, or all: a page of them. */
+async function searchKeys(
+  { services, asker: { user } }: Call,
+  query: Given,
+): Promise<KeysDocument> {
+  const search = OPTIONAL_STRING.parse(query["search"], "search")?.toLowerCase() ?? "";
+  const conflictsOnly = query["conflicts"] === "1";
+  const limit = Math.max(1, capped(100, PAGE_KEYS_MAX).parse(query["limit"], "limit"));
+  const found: KeyEntry[] = [];
+  let after = OPTIONAL_STRING.parse(query["after"], "after");
+  let searched = 0;
+  do {
+    const asked = search === "" ? limit - found.length : PAGE_KEYS_MAX;
+    const reply = await services.client.ask(user, {
+      type: "keys",
+      prefix: "",
+      after,
+      limit: asked,
+      conflictsOnly,
       timeoutMs: REQUEST_MS,
-    };
-  }
+    });
+    after = reply.after;
+    searched += asked;
+    for (const entry of reply.keys) {
+      if (!entry.key.toLowerCase().includes(search)) continue;
+      found.push(entry);
+      if (found.length < limit || entry === reply.keys.at(-1)) continue;
+      after = entry.key;
+      break;
+    }
+  } while (after !== undefined && found.length < limit && searched < SEARCHED_KEYS_MAX);
+  return { keys: found, after: after ?? null };
+}
+
+/**
+ * The response has the dots of the siblings in `merged` if its value was merged.
+ *
+ * @param query with the dots of versions that the reader has in `known`: their values are left out of the response
+ */
+async function readKey({ services, asker }: Call, query: Given): Promise<unknown> {
+  const { mergeRules } = services.settings;
+  const fields = {
+    ...KEY_TERMS,
+    known: OPTIONAL_STRING,
+    timeoutMs: capped(REQUEST_MS, REQUEST_MS),
+  };
+  const { key, known, ...terms } = parseFields(fields, query);
+  const reply = await services.client.ask(asker.user, {
+    type: "read",
+    key,
+    ...terms,
+    session: undefined,
+    // A server that is catching up forwards only requests that every release knows.
+    unmerged: Object.keys(mergeRules).length > 0 || undefined,
+  });
+  const siblings = reply.versions;
+  const versions = query["unmerged"] === "1" ? siblings : mergeSiblings(mergeRules, key, siblings);
+  const merged = versions === siblings ? undefined : siblings.map(({ dot }) => formatDot(dot));
+  const dots = new Set(merged ? [] : known?.split(",", KNOWN_MAX));
+  return {
+    key,
+    versions: versions.map((version) => versionDocument(version, dots)),
+    merged,
+    context: sessionToken(reply.clock),
+    clock: reply.clock,
+    ...participation(reply),
+  };
+}
+
+/** A value with a TTL is inside `expiring`, so that a member of an earlier release rejects it, and does not drop the TTL. */
+async function updateKey({ services, asker }: Call, body: Given): Promise<unknown> {
+  const content = (body["expiring"] ?? body) as Given;
+  const value = parseValue(content["value"]);
+  const reply = await services.client.ask(asker.user, {
+    type: "update",
+    ...parseWrite(body),
+    value: content["keepTtl"] === true ? keepingTtl(value) : value,
+    ttlMs: TTL.parse(content["ttlMs"], "ttlMs"),
+  });
+  return writeDocument(reply);
+}
+
+async function deleteKey({ services, asker }: Call, body: Given): Promise<unknown> {
+  const request = { type: "delete", ...parseWrite(body) } as const;
+  return writeDocument(await services.client.ask(asker.user, request));
+}
+
+/** An update that needs the context of a read: it replaces the siblings of that read. */
+function resolveKey(call: Call, body: Given): Promise<unknown> {
+  STRING.parse(body["context"], "context");
+  return updateKey(call, body);
+}
+
+function parseWrite(body: Given) {
+  const write = parseFields({ ...KEY_TERMS, context: TOKEN }, body);
+  return { ...write, session: undefined, timeoutMs: REQUEST_MS, returnVersions: false };
+}
+
+/** `{ tag, base64 }`: servers never look into values. */
+function parseValue(given: unknown): Value {
+  const { tag, base64 } = (given ?? {}) as Given;
+  const isTag = typeof tag === "number" && Number.isInteger(tag) && tag >= 0 && tag <= 255;
+  if (!isTag || typeof base64 !== "string") throw PageError.badRequest("value is missing");
+  const bytes = Buffer.from(base64, "base64");
+  if (bytes.toString("base64") !== base64) throw PageError.badRequest("value is not base64");
+  return { tag, bytes: new Uint8Array(bytes) };
+}
+
+function trace({ services, asker, response }: Call, given: Given): Promise<unknown> {
+  const fields = {
+    host: OPTIONAL_STRING,
+    after: capped(0, Number.MAX_SAFE_INTEGER),
+    limit: capped(1_000, 1_000),
+    waitMs: capped(0, TRACE_WAIT_MS_MAX),
+  };
+  const gone = new AbortController();
+  response.on("close", () => gone.abort());
+  const query = parseFields(fields, given) as TraceQuery;
+  return readTrace(services.traces, asker.user, query, gone.signal);
 }
 
 interface KeysDocument {
@@ -244,65 +277,6 @@ function visibleKeys(user: User, { keys, after }: KeysDocument): KeysDocument {
     keys: keys.filter(({ key }) => isVisible(key)),
     after: after !== null && isVisible(after) ? after : null,
   };
-}
-
-export interface TraceQuery {
-  readonly host: TraceRequest["host"];
-  readonly after: number;
-  readonly limit: number;
-  readonly waitMs: number;
-}
-
-function traceQuery(fields: Fields): TraceQuery {
-  return {
-    host: optionalText(fields, "host") as TraceRequest["host"],
-    after: count(fields, "after", 0, Number.MAX_SAFE_INTEGER),
-    limit: count(fields, "limit", 1_000, 1_000),
-    waitMs: count(fields, "waitMs", 0, TRACE_WAIT_MS_MAX),
-  };
-}
-
-function playgroundWrites(playground: Playground | undefined): Api["writes"] {
-  if (playground === undefined) return {};
-  const two = (body: Fields) => [text(body, "a"), text(body, "b")] as const;
-  const one = (body: Fields) => [text(body, "server")] as const;
-  return {
-    "/api/playground/cut": (_, body) => playground.do("cut", ...two(body)),
-    "/api/playground/heal": (_, body) => playground.do("heal", ...two(body)),
-    "/api/playground/pause": (_, body) => playground.do("pause", ...one(body)),
-    "/api/playground/resume": (_, body) => playground.do("resume", ...one(body)),
-    "/api/playground/restart": (_, body) => playground.do("restart", ...one(body)),
-  };
-}
-
-export interface TraceDocument extends Omit<TraceReply, "type" | "id" | "newest" | "events"> {
-  readonly events: readonly EventDocument[];
-}
-
-type EventDocument = Omit<TracedEvent, "fields"> & {
-  readonly fields: Readonly<Record<string, string>>;
-};
-
-/** Events that another member has told. That member may know no users yet. */
-export function visibleTrace(user: User, document: TraceDocument): TraceDocument {
-  const events = document.events.map((event) =>
-    eventDocument(visibleEvent(user, { ...event, fields: Object.entries(event.fields) })),
-  );
-  return { ...document, events };
-}
-
-function traceDocument({ server, host, events, next, dropped }: TraceReply): TraceDocument {
-  return {
-    server,
-    host,
-    next,
-    dropped,
-    events: events.map(eventDocument),
-  };
-}
-
-function eventDocument(event: TracedEvent): EventDocument {
-  return { ...event, fields: Object.fromEntries(event.fields) };
 }
 
 function versionDocument(
@@ -326,12 +300,4 @@ function writeDocument(reply: WriteReply): unknown {
     siblings,
     ...participation(reply),
   };
-}
-
-function participation({ server, answered, unreachable }: Participation): Participation {
-  return { server, answered, unreachable };
-}
-
-function tokenOf(clock: VersionVector): string {
-  return CausalContext.of(clock).toToken();
 }

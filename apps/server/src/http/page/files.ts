@@ -5,13 +5,29 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join } from "node:path";
+import { PageError } from "../http-error.js";
+import { type Family, type Headers, jsonError, type Reply, route } from "../router.js";
 
-export interface PageFile {
-  readonly type: string;
-  readonly body: Buffer;
-  /** Whether its name changes with its content. */
-  readonly isHashed: boolean;
-}
+/** The page comes from here and asks here; nothing else is loaded, and no other page shows it in a frame. */
+const CONTENT_SECURITY_POLICY = [
+  "default-src 'none'",
+  "script-src 'self'",
+  "style-src 'self'",
+  "img-src 'self' data: blob:",
+  "connect-src 'self'",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'none'",
+].join("; ");
+
+export const PAGE_HEADERS: Headers = {
+  "content-security-policy": CONTENT_SECURITY_POLICY,
+  "referrer-policy": "no-referrer",
+  "cross-origin-opener-policy": "same-origin",
+  "cross-origin-resource-policy": "same-origin",
+  "x-content-type-options": "nosniff",
+  "cache-control": "no-store",
+};
 
 const TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -26,21 +42,33 @@ const PUBLIC_DIR = join(
   "public",
 );
 
+let files: ReadonlyMap<string, Reply> | undefined;
+
+export const FILES: Family = {
+  owns: (path) => (files ??= readFiles()).has(path),
+  routes: [route("GET /{file}", { need: "nothing", run: ({ path }) => files?.get(path) })],
+  headers: PAGE_HEADERS,
+  guard: ({ services, request }) => services.guard.checkVisit(request.headers),
+  noRoute() {
+    throw new PageError(405, "bad-request", "Use GET or HEAD");
+  },
+  formatError: jsonError,
+};
+
 /** By path: `/`, `/assets/index-1a2b.js`. Files of other types are left out. */
-export function readPageFiles(dir: string = PUBLIC_DIR): ReadonlyMap<string, PageFile> {
-  const files = new Map<string, PageFile>();
-  for (const name of namesIn(dir)) {
+function readFiles(): ReadonlyMap<string, Reply> {
+  const replies = new Map<string, Reply>();
+  for (const name of namesIn(PUBLIC_DIR)) {
     const type = TYPES[extname(name)];
     if (type === undefined) continue;
     const path = `/${name.replaceAll("\\", "/")}`;
-    const isHashed = path.startsWith("/assets/");
-    files.set(path === "/index.html" ? "/" : path, {
-      type,
-      body: readFileSync(join(dir, name)),
-      isHashed,
-    });
+    // The name of an asset changes with its content.
+    const caching = path.startsWith("/assets/") ? "max-age=31536000, immutable" : "no-store";
+    const headers = { "content-type": type, "cache-control": caching };
+    const body = readFileSync(join(PUBLIC_DIR, name));
+    replies.set(path === "/index.html" ? "/" : path, { status: 200, headers, body });
   }
-  return files;
+  return replies;
 }
 
 function namesIn(dir: string): string[] {

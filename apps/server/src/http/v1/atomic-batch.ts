@@ -1,12 +1,23 @@
 /** A batch with `"atomic": true`: updates and deletes that happen together, or reads of one moment. */
-import type { VersionVector } from "@vclock/clock";
-import type { KeyChange, KeyOutcome, ReadReply, WriteReply } from "@vclock/protocol";
+import type { CausalContext, VersionVector } from "@vclock/clock";
+import type { KeyChange, KeyOutcome, ReadReply, Value, WriteReply } from "@vclock/protocol";
 import type { User } from "../../access/user.js";
 import { PageError } from "../http-error.js";
-import type { ApiParts } from "./call.js";
+import type { Services } from "../services.js";
 import { readDocument, readProblem, writeDocument } from "./documents.js";
-import type { Operation } from "./operation.js";
 import type { Terms } from "./parameters.js";
+
+/** One operation of a batch. */
+export type Operation = { readonly key: string } & (
+  | { readonly method: "GET" }
+  | {
+      readonly method: "PUT";
+      readonly value: Value;
+      readonly context: CausalContext | undefined;
+      readonly ttlMs: number | undefined;
+    }
+  | { readonly method: "DELETE"; readonly context: CausalContext | undefined }
+);
 
 export interface Results {
   readonly documents: readonly object[];
@@ -15,7 +26,7 @@ export interface Results {
 
 /** @throws PageError if one of them fails: then nothing was changed, or the error says that it is unknown */
 export async function runGroup(
-  { client }: Pick<ApiParts, "client">,
+  { client }: Pick<Services, "client">,
   user: User,
   [first, ...others]: readonly Operation[],
   terms: Terms,

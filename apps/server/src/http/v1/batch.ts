@@ -1,42 +1,89 @@
 /** `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless they are to be atomic. */
 import { VersionVector } from "@vclock/clock";
-import { checkKey } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
 import type { User } from "../../access/user.js";
-import { messageOf } from "../../errors.js";
-import { bodyBytesOf, readBytes } from "../fields.js";
+import { bodyBytesOf, described, type Field, type Given, KEY, orBadRequest } from "../fields.js";
+import { parseFields, readBytes, type Schema, TOKEN, TTL } from "../fields.js";
 import { PageError } from "../http-error.js";
+import type { Call, Reply } from "../router.js";
+import type { Services } from "../services.js";
 import { Stream } from "../stream.js";
-import { type ApiParts, type Call, sendJson } from "./call.js";
+import { type Operation, readResult, runGroup } from "./atomic-batch.js";
 import { extract, JSON_TYPE } from "./content.js";
-import { writeDocument } from "./documents.js";
-import { readResult, runGroup } from "./atomic-batch.js";
+import { sessionToken, writeDocument } from "./documents.js";
 import { parseJson, writeJson } from "./json.js";
-import type { Operation } from "./operation.js";
-import { checkTtl, contextIn, sessionToken, type Terms, termsOf, tokenOf } from "./parameters.js";
+import { flag, type Terms, TERMS } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, problemOf } from "./problem.js";
+import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
+import * as is from "./schemas.js";
 
-export const OPERATIONS_MAX = 1_000;
+const OPERATIONS_MAX = 1_000;
 /** How many are under way at once, which bounds the memory for their results. */
 const AT_ONCE = 64;
 /** A body may have as many bytes as a few of the longest values. */
 const VALUES = 4;
 
-const MEMBERS: ReadonlySet<string> = new Set([
-  "method",
-  "key",
-  "value",
-  "type",
-  "context",
-  "ttlMs",
-  "keepTtl",
-]);
+/** A member whose meaning depends on the others. */
+const unparsed = (schema: Schema): Field<unknown> => ({ schema, parse: (given) => given });
 
-export async function runBatch(parts: ApiParts, call: Call): Promise<void> {
-  const { asker, request, response, query } = call;
-  const { memory, gate, valueBytesMax } = parts;
-  const terms = termsOf(query, request);
-  if (contextIn(request) !== undefined) {
+const OPERATION = {
+  method: unparsed({ enum: ["GET", "PUT", "DELETE"] }),
+  key: KEY,
+  value: unparsed({}),
+  type: unparsed(is.string),
+  context: unparsed(is.string),
+  ttlMs: described(TTL, "For a PUT."),
+  keepTtl: flag("For a PUT.", [false, true]),
+};
+
+const BATCH = {
+  operations: {
+    schema: {
+      ...is.listOf(is.component("Operation", is.objectOf(OPERATION, ["method", "key"]))),
+      maxItems: OPERATIONS_MAX,
+    },
+    parse: parseOperations,
+  },
+  atomic: flag(
+    "Carry out all updates and deletes together, or none; or read all keys at the same moment.",
+    [false, true],
+  ),
+};
+
+const RESULT = is.object(
+  { status: is.count, key: is.string },
+  {
+    versions: is.about(is.versions, "Of a GET: the value of the key, or several with status 300."),
+    context: is.context,
+    dot: is.about(is.stringOrNull, "Of a PUT or DELETE, as in Written."),
+    siblings: is.about(is.count, "Of a PUT or DELETE, as in Written."),
+    code: is.about(is.string, "Of an error. Its other members are those of Problem."),
+    ...is.participation,
+  },
+);
+
+const RESULTS = is.object({
+  results: is.about(is.listOf(is.component("Result", RESULT)), "In the order of the operations."),
+  session: is.about(is.string, "For Vclock-Session."),
+});
+
+export const batch: PublicRoute = publicRoute("POST /v1/batch", {
+  id: "runBatch",
+  summary: "Several operations on different keys",
+  description:
+    "Each succeeds or fails by itself, and has the status that it would have alone. An atomic batch fails as a whole.",
+  need: "read",
+  input: TERMS,
+  body: is.asJson(is.component("Batch", is.objectOf(BATCH, ["operations"]))),
+  reply: is.asJson(is.component("Results", RESULTS)),
+  run: runBatch,
+});
+
+async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
+  const { services, asker, request, response } = call;
+  const { memory, gate } = services;
+  const { valueBytesMax } = services.settings.tuning;
+  if (request.headers["vclock-context"] !== undefined) {
     throw PageError.badRequest(
       "Vclock-Context is for one key. Give each operation its own context",
     );
@@ -44,13 +91,13 @@ export async function runBatch(parts: ApiParts, call: Call): Promise<void> {
   await memory.room();
   memory.hold(response, bodyBytesOf(request, VALUES * valueBytesMax));
   const body = await readBytes(request, VALUES * valueBytesMax);
-  const { operations, isAtomic } = operationsIn(parseJson(body.toString("utf8")));
+  const given = membersOf(parseJson(body.toString("utf8")), BATCH, "Unknown member");
+  const { operations, atomic } = parseFields(BATCH, given);
   gate.count(asker.user, operations.length - 1);
-  if (isAtomic) {
+  if (atomic) {
     for (const { method, key } of operations) gate.checkKey(asker, `${method} /v1/keys/{key}`, key);
-    const { documents, clock } = await runGroup(parts, asker.user, operations, terms);
-    sendJson(call, 200, {}, { results: documents, session: sessionToken(clock) });
-    return;
+    const { documents, clock } = await runGroup(services, asker.user, operations, terms);
+    return jsonReply({ results: documents, session: sessionToken(clock) });
   }
   let seen = terms.session ?? VersionVector.empty;
   const stream = new Stream(asker, response);
@@ -59,7 +106,7 @@ export async function runBatch(parts: ApiParts, call: Call): Promise<void> {
     const { method, key } = operation;
     try {
       gate.checkKey(asker, `${method} /v1/keys/{key}`, key);
-      const [document, clock] = await carryOut(parts, asker.user, operation, terms);
+      const [document, clock] = await carryOut(services, asker.user, operation, terms);
       seen = seen.merge(clock);
       return document;
     } catch (error) {
@@ -77,7 +124,7 @@ export async function runBatch(parts: ApiParts, call: Call): Promise<void> {
 }
 
 async function carryOut(
-  { client }: ApiParts,
+  { client }: Services,
   user: User,
   operation: Operation,
   terms: Terms,
@@ -100,22 +147,16 @@ async function carryOut(
   return [{ status: 200, ...writeDocument(key, reply) }, reply.clock];
 }
 
+/** @throws PageError for a member that is not known */
+function membersOf(value: unknown, known: object, complaint: string): Given {
+  const given = (value ?? {}) as Given;
+  const unknown = Object.keys(given).find((name) => !Object.hasOwn(known, name));
+  if (unknown !== undefined) throw PageError.badRequest(`${complaint} ${JSON.stringify(unknown)}`);
+  return given;
+}
+
 /** Checks all operations before the first is carried out. @throws PageError */
-function operationsIn(body: unknown): {
-  readonly operations: readonly Operation[];
-  readonly isAtomic: boolean;
-} {
-  const {
-    operations,
-    atomic = false,
-    ...others
-  } = (body ?? {}) as {
-    readonly operations?: unknown;
-    readonly atomic?: unknown;
-  };
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined)
-    throw PageError.badRequest(`Unknown member ${JSON.stringify(unknown)}`);
+function parseOperations(operations: unknown): readonly Operation[] {
   if (!Array.isArray(operations)) {
     throw PageError.badRequest('Send {"operations": [{"method": "GET", "key": "…"}, …]}');
   }
@@ -123,40 +164,31 @@ function operationsIn(body: unknown): {
   if (operations.length > OPERATIONS_MAX) {
     throw PageError.badRequest(`Too many operations: at most ${OPERATIONS_MAX}`);
   }
-  if (typeof atomic !== "boolean") throw PageError.badRequest("atomic is neither true nor false");
   const keys = new Set<string>();
-  const checked = operations.map((given: unknown, index) => {
-    try {
-      const operation = operationOf((given ?? {}) as Readonly<Record<string, unknown>>);
+  return operations.map((given: unknown, index) =>
+    orBadRequest(`operations[${index}]: `, () => {
+      const operation = parseOperation(membersOf(given, OPERATION, "unknown member"));
       if (keys.has(operation.key)) throw PageError.badRequest("the key is there twice");
       keys.add(operation.key);
       return operation;
-    } catch (error) {
-      throw PageError.badRequest(`operations[${index}]: ${messageOf(error)}`);
-    }
-  });
-  return { operations: checked, isAtomic: atomic };
+    }),
+  );
 }
 
-function operationOf(given: Readonly<Record<string, unknown>>): Operation {
-  const unknown = Object.keys(given).find((name) => !MEMBERS.has(name));
-  if (unknown !== undefined)
-    throw PageError.badRequest(`unknown member ${JSON.stringify(unknown)}`);
-  const key = checkKey(given["key"]);
-  const { method, type, value, keepTtl = false } = given;
+function parseOperation(given: Given): Operation {
+  const { method, key, type, value, ttlMs, keepTtl } = parseFields(OPERATION, given);
   const ofPut = ["ttlMs", "keepTtl"].find((name) => given[name] !== undefined);
   if (method !== "PUT" && ofPut !== undefined)
     throw PageError.badRequest(`only a PUT can have ${ofPut}`);
-  if (typeof keepTtl !== "boolean") throw PageError.badRequest("keepTtl is neither true nor false");
   if (method === "GET") return { method, key };
-  const context = tokenOf("context", given["context"]);
+  const context = TOKEN.parse(given["context"], "context");
   if (method === "DELETE") return { method, key, context };
   if (method === "PUT") {
     const extracted = extract(type, value);
     const text = typeof value === "string" ? value : writeJson(value);
     if (isProblem(Buffer.from(text))) throw PageError.badRequest(NOT_A_VALUE);
     const sent = keepTtl ? keepingTtl(extracted) : extracted;
-    return { method, key, context, value: sent, ttlMs: checkTtl(given["ttlMs"]) };
+    return { method, key, context, value: sent, ttlMs };
   }
   throw PageError.badRequest("method is not GET, PUT or DELETE");
 }

@@ -1,15 +1,16 @@
 /** `GET /v1/changes`: a stream of changes, as JSON lines or server-sent events. */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
-import type { Access, Asker } from "../../access/access.js";
-import { optionalText } from "../fields.js";
+import { described, type Input, OPTIONAL_STRING, TOKEN } from "../fields.js";
 import { PageError } from "../http-error.js";
+import type { Call } from "../router.js";
 import { Stream, UNBUFFERED } from "../stream.js";
-import type { ApiParts, Call } from "./call.js";
 import { accepts } from "./content.js";
 import { contextFor, type VersionDocument, versionDocument } from "./documents.js";
 import { writeJson } from "./json.js";
-import { flag, sessionIn, tokenOf } from "./parameters.js";
+import { flag, PREFIX, TERMS, TIMEOUT_MS, UNMERGED } from "./parameters.js";
+import { type PublicRoute, publicRoute } from "./route.js";
+import * as is from "./schemas.js";
 
 const EVENTS = "text/event-stream";
 const LINES = "application/x-ndjson";
@@ -17,7 +18,6 @@ const LINES = "application/x-ndjson";
 const STREAMS_MAX = 512;
 /** After such a pause, a stream tells its progress: proxies close silent connections. */
 const WAIT_MS = 10_000;
-const TIMEOUT_MS = 5_000;
 const LIMIT = 256;
 
 interface ChangeEvent {
@@ -30,87 +30,97 @@ interface ChangeEvent {
   readonly context?: string;
 }
 
-export class Changes {
-  readonly #parts: ApiParts;
-  readonly #access: Access;
-  readonly #open = new Set<Stream>();
+const INPUT = {
+  prefix: PREFIX,
+  since: described(
+    OPTIONAL_STRING,
+    "The token of a change, or beginning for all keys. Default: from now on.",
+  ),
+  once: flag("End the stream when all present changes are told."),
+  unmerged: UNMERGED,
+  session: TERMS.session,
+};
 
-  constructor(parts: ApiParts, access: Access) {
-    this.#parts = parts;
-    this.#access = access;
+const CHANGE = is.component(
+  "Change",
+  is.object(
+    {
+      type: { enum: ["changed", "gap", "progress"] },
+      token: is.about(is.string, "A later stream can continue here: for since."),
+      server: is.string,
+    },
+    { key: is.string, versions: is.versions, context: is.context },
+  ),
+);
+
+export const followChanges: PublicRoute = publicRoute("GET /v1/changes", {
+  id: "followChanges",
+  summary: "Follow changes",
+  need: "watch",
+  input: INPUT,
+  reply: { [LINES]: { schema: CHANGE }, [EVENTS]: { schema: CHANGE } },
+  run: follow,
+});
+
+/**
+ * Goes on until the reader leaves. If something else ends it, the connection breaks, so that a part of the changes is not taken
+ * for all of them.
+ */
+async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
+  const { services, asker, request, response } = call;
+  const { prefix, once: isOnce, unmerged } = input;
+  const { accept = "" } = request.headers;
+  const isEvents = accept.includes(EVENTS) && accepts(accept, EVENTS);
+  const resumed = request.headers["last-event-id"];
+  const position = new Position(sinceOf(resumed ?? input.since), input.session);
+  response.setHeader("content-type", `${isEvents ? EVENTS : LINES}; charset=utf-8`);
+  for (const [name, value] of Object.entries(UNBUFFERED)) response.setHeader(name, value);
+  if (request.method === "HEAD") {
+    response.end();
+    return;
   }
-
-  /**
-   * Goes on until the reader leaves. If something else ends it, the connection breaks, so that a part of the changes is not taken
-   * for all of them.
-   */
-  async follow(call: Call): Promise<void> {
-    const { asker, request, response, query } = call;
-    const { accept = "" } = request.headers;
-    const isEvents = accept.includes(EVENTS) && accepts(accept, EVENTS);
-    const isOnce = flag(query, "once");
-    const prefix = optionalText(query, "prefix") ?? "";
-    const unmerged = flag(query, "unmerged");
-    const resumed = request.headers["last-event-id"];
-    const position = new Position(sinceOf(resumed ?? query["since"]), sessionIn(request));
-    response.setHeader("content-type", `${isEvents ? EVENTS : LINES}; charset=utf-8`);
-    for (const [name, value] of Object.entries(UNBUFFERED)) response.setHeader(name, value);
-    if (request.method === "HEAD") {
-      response.end();
-      return;
-    }
-    const stream = this.#admit(asker, call);
-    let waitMs = 0;
-    while (!stream.isOver) {
-      await this.#parts.memory.room();
-      const { since, session } = position;
-      const timeoutMs = waitMs + TIMEOUT_MS;
-      const asked = { type: "changes", prefix, since, session, limit: LIMIT, waitMs } as const;
-      const asking = this.#parts.client.ask(asker.user, { ...asked, timeoutMs, unmerged });
-      const reply = await asking.catch((error: unknown) => {
-        // EventSource reconnects after a broken answer, but gives up after an error.
-        if (isEvents && isPassing(error)) response.flushHeaders();
-        throw error;
-      });
-      const isAll = reply.next.dominates(reply.clock);
-      for (const event of position.take(reply, isAll, isOnce)) {
-        const line = writeJson(event);
-        await stream.write(isEvents ? `id: ${event.token}\ndata: ${line}\n\n` : `${line}\n`);
-      }
-      if (isAll && isOnce) stream.end();
-      waitMs = isOnce ? 0 : WAIT_MS;
-    }
-  }
-
-  /** Ends the streams of readers whose permissions have changed. */
-  review(isCurrent: (asker: Asker) => boolean): void {
-    for (const stream of this.#open) if (!isCurrent(stream.asker)) stream.break();
-  }
-
-  close(): void {
-    for (const stream of this.#open) stream.break();
-  }
-
-  /** @throws PageError if there are too many streams, or the user has too many connections */
-  #admit(asker: Asker, { response }: Call): Stream {
-    const { limits } = this.#access;
-    const { user } = asker;
-    if (this.#open.size >= STREAMS_MAX) {
-      throw new PageError(503, "overloaded", `${STREAMS_MAX} streams of changes are open`);
-    }
-    if (limits.isFull(user)) {
-      const message = `${user.name} has reached its limit of connections: ${user.connections}`;
-      throw new PageError(429, "busy", message, { retryAfterS: 1 });
-    }
-    const stream = new Stream(asker, response);
-    this.#open.add(stream);
-    limits.connected(user);
-    response.once("close", () => {
-      this.#open.delete(stream);
-      limits.disconnected(user);
+  const stream = openStream(call);
+  let waitMs = 0;
+  while (!stream.isOver) {
+    await services.memory.room();
+    const { since, session } = position;
+    const timeoutMs = waitMs + TIMEOUT_MS;
+    const asked = { type: "changes", prefix, since, session, limit: LIMIT, waitMs } as const;
+    const asking = services.client.ask(asker.user, { ...asked, timeoutMs, unmerged });
+    const reply = await asking.catch((error: unknown) => {
+      // EventSource reconnects after a broken answer, but gives up after an error.
+      if (isEvents && isPassing(error)) response.flushHeaders();
+      throw error;
     });
-    return stream;
+    const isAll = reply.next.dominates(reply.clock);
+    for (const event of position.take(reply, isAll, isOnce)) {
+      const line = writeJson(event);
+      await stream.write(isEvents ? `id: ${event.token}\ndata: ${line}\n\n` : `${line}\n`);
+    }
+    if (isAll && isOnce) stream.end();
+    waitMs = isOnce ? 0 : WAIT_MS;
   }
+}
+
+/** @throws PageError if there are too many streams, or the user has too many connections */
+function openStream({ services, asker, response }: Call): Stream {
+  const { limits } = services.access;
+  const { user } = asker;
+  if (services.changes.size >= STREAMS_MAX) {
+    throw new PageError(503, "overloaded", `${STREAMS_MAX} streams of changes are open`);
+  }
+  if (limits.isFull(user)) {
+    const message = `${user.name} has reached its limit of connections: ${user.connections}`;
+    throw new PageError(429, "busy", message, { retryAfterS: 1 });
+  }
+  const stream = new Stream(asker, response);
+  services.changes.add(stream);
+  limits.connected(user);
+  response.once("close", () => {
+    services.changes.delete(stream);
+    limits.disconnected(user);
+  });
+  return stream;
 }
 
 /** How far a stream has come. */
@@ -166,5 +176,5 @@ function isPassing(error: unknown): boolean {
 
 /** `beginning`, a token, or `undefined` for changes from now on. */
 function sinceOf(since: unknown): VersionVector | undefined {
-  return since === "beginning" ? VersionVector.empty : tokenOf("since", since)?.cut;
+  return since === "beginning" ? VersionVector.empty : TOKEN.parse(since, "since")?.cut;
 }

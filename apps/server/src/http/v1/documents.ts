@@ -21,10 +21,13 @@ export function contextFor(versions: readonly Version[], clock: VersionVector): 
   return newer.reduce((all, { dot }) => all.add(dot), CausalContext.of(clock));
 }
 
+export function sessionToken(clock: VersionVector): string {
+  return CausalContext.of(clock).toToken();
+}
+
 export function readDocument(key: string, reply: ReadReply): object {
   const versions = reply.versions.map(versionDocument);
-  const context = CausalContext.of(reply.clock).toToken();
-  return { key, versions, context, ...participation(reply) };
+  return { key, versions, context: sessionToken(reply.clock), ...participation(reply) };
 }
 
 /** A read without a value, or with several. */
@@ -55,7 +58,7 @@ export function additionDocument(key: string, reply: WriteReply): object {
   return ttlMs === undefined ? document : { ...document, ttlMs };
 }
 
-function participation({ server, answered, unreachable }: Participation): Participation {
+export function participation({ server, answered, unreachable }: Participation): Participation {
   return { server, answered, unreachable };
 }
 

@@ -1,32 +1,79 @@
-/** `/v1/keys/{key}`: reads, updates and deletes one key. */
+/** `/v1/keys/{key}` and `/v1/counters/{key}`: the operations on one key. */
 import type { IncomingHttpHeaders } from "node:http";
-import { checkKey, type ReadReply, type WriteReply } from "@vclock/protocol";
+import type { ReadReply, WriteReply } from "@vclock/protocol";
 import { addRequest, keepingTtl } from "@vclock/protocol/internal";
-import { messageOf } from "../../errors.js";
-import { bodyBytesOf, type Fields, optionalText, readBytes } from "../fields.js";
+import { bodyBytesOf, described, type Field, readBytes, TOKEN, TTL } from "../fields.js";
 import { PageError } from "../http-error.js";
-import { type ApiParts, type Call, type Headers, send, sendJson } from "./call.js";
-import { acceptedContentOf, valueOf } from "./content.js";
-import { additionDocument, readProblem, writeDocument } from "./documents.js";
-import { checkTtl, contextIn, flag, sessionToken, termsOf } from "./parameters.js";
+import type { Call, Headers } from "../router.js";
+import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, valueOf } from "./content.js";
+import { additionDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
+import { flag, TERMS, UNMERGED } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, PROBLEM_TYPE } from "./problem.js";
+import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
+import * as is from "./schemas.js";
 
 /** With an update that is rejected if the key has changed, no side of a partition could write. */
 const CONDITIONS = ["if-match", "if-none-match", "if-modified-since", "if-unmodified-since"];
 
-export class Keys {
-  readonly #parts: ApiParts;
+const CONTEXT = described(
+  { ...TOKEN, header: "Vclock-Context" },
+  "The update replaces what this covers: the context of an earlier answer, or none. Without it, the update replaces every value.",
+);
 
-  constructor(parts: ApiParts) {
-    this.#parts = parts;
-  }
+const AMOUNT: Field<number> = {
+  schema: { type: "integer", default: 1, description: "What to add. Negative to subtract." },
+  parse(given = 1) {
+    const amount = Number(given);
+    if (/^[+-]?\d{1,16}$/.test(String(given)) && Number.isSafeInteger(amount)) return amount;
+    throw PageError.badRequest("amount is not a whole number, or too large");
+  },
+};
 
-  async read(call: Call): Promise<void> {
-    const { asker, request, response, query } = call;
-    const key = validKey(call.key);
-    const { client, memory } = this.#parts;
-    const unmerged = flag(query, "unmerged");
-    const asked = { type: "read", key, ...termsOf(query, request), others: [], unmerged } as const;
+const IDEMPOTENCY_KEY: Field<string | undefined> = {
+  header: "Idempotency-Key",
+  schema: is.about(
+    is.string,
+    "A random text of 8 to 64 characters. Requests with the same one count once, whichever servers they go to, as long as it is among the last 256 for this counter.",
+  ),
+  parse(id, name) {
+    if (id === undefined || (typeof id === "string" && /^[ -~]{8,64}$/.test(id))) return id;
+    throw PageError.badRequest(`${name}: send 8 to 64 ASCII characters`);
+  },
+};
+
+const VALUE = {
+  [TEXT]: { schema: is.string },
+  [JSON_TYPE]: { schema: {} },
+  [BYTES]: {},
+  [MSGPACK]: {},
+};
+
+const WRITTEN = is.component(
+  "Written",
+  is.object(
+    {
+      key: is.string,
+      dot: is.about(is.stringOrNull, "Null if there was nothing to delete."),
+      siblings: is.about(is.count, "How many values the key has. More than one is a conflict."),
+      context: is.context,
+      ...is.participation,
+    },
+    {
+      value: { type: "integer", description: "Of an addition: the counter's value." },
+      ttlMs: is.about(is.count, "Of an addition: how long the counter stays, if it expires."),
+    },
+  ),
+);
+
+export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
+  id: "readKey",
+  summary: "Read a value",
+  need: "read",
+  input: { ...TERMS, unmerged: UNMERGED },
+  reply: VALUE,
+  statuses: { 300: "The key has several values, in versions.", 404: "There is no such key." },
+  async run({ services: { client, memory }, asker, request, response, key }, input) {
+    const asked = { type: "read", key, ...input, others: [] } as const;
     await memory.room();
     const reply = await client.ask(asker.user, asked);
     const bytes = reply.versions.reduce((sum, { value }) => sum + value.bytes.length, 0);
@@ -34,79 +81,104 @@ export class Keys {
     const headers = tokens(reply);
     const [version, ...others] = reply.versions;
     if (version === undefined || others.length > 0) {
-      const document = readProblem(key, reply);
-      sendJson(call, document.status, { ...headers, "content-type": PROBLEM_TYPE }, document);
-      return;
+      const problem = readProblem(key, reply);
+      return jsonReply(problem, { ...headers, "content-type": PROBLEM_TYPE }, problem.status);
     }
     const { type, body } = acceptedContentOf(version.value, request.headers.accept);
     const ttl = version.ttlMs === undefined ? {} : { "vclock-ttl": String(version.ttlMs) };
-    send(call, 200, { ...headers, ...ttl, "content-type": type }, body);
-  }
+    return { status: 200, headers: { ...headers, ...ttl, "content-type": type }, body };
+  },
+});
 
-  async update(call: Call): Promise<void> {
-    const { asker, request, query } = call;
-    const write = this.#write(call);
-    const body = await this.#body(call);
-    const given = valueOf(request.headers["content-type"], body);
-    const value = flag(query, "keepTtl") ? keepingTtl(given) : given;
-    const ttlMs = checkTtl(query["ttlMs"]);
-    const asked = { type: "update", ...write, ...termsOf(query, request), value, ttlMs } as const;
-    this.#answer(call, await this.#parts.client.ask(asker.user, asked));
-  }
+export const updateKey: PublicRoute = publicRoute("PUT /v1/keys/{key}", {
+  id: "updateKey",
+  summary: "Update a value",
+  need: "write",
+  input: {
+    context: CONTEXT,
+    ...TERMS,
+    ttlMs: TTL,
+    keepTtl: flag("Keep the key's TTL. ttlMs then applies only if the key has no value."),
+  },
+  body: VALUE,
+  reply: is.asJson(WRITTEN),
+  async run(call, { keepTtl, ...input }) {
+    const { services, asker, request, key } = call;
+    checkUnconditional(request.headers);
+    const given = valueOf(request.headers["content-type"], await readValue(call));
+    const value = keepTtl ? keepingTtl(given) : given;
+    const asked = { type: "update", key, ...input, value, returnVersions: false } as const;
+    const reply = await services.client.ask(asker.user, asked);
+    return jsonReply(writeDocument(key, reply), tokens(reply));
+  },
+});
 
-  /** Adds to a counter. */
-  async add(call: Call): Promise<void> {
-    const { asker, request, query } = call;
-    const write = this.#write(call);
-    if (write.context !== undefined) {
+export const deleteKey: PublicRoute = publicRoute("DELETE /v1/keys/{key}", {
+  id: "deleteKey",
+  summary: "Delete a key",
+  need: "write",
+  input: { context: CONTEXT, ...TERMS },
+  reply: is.asJson(WRITTEN),
+  async run({ services, asker, request, key }, input) {
+    checkUnconditional(request.headers);
+    const asked = { type: "delete", key, ...input, returnVersions: false } as const;
+    const reply = await services.client.ask(asker.user, asked);
+    return jsonReply(writeDocument(key, reply), tokens(reply));
+  },
+});
+
+export const addToCounter: PublicRoute = publicRoute("POST /v1/counters/{key}", {
+  id: "addToCounter",
+  summary: "Add to a counter",
+  description: "GET /v1/keys/{key} reads it. Additions are never lost, and never in conflict.",
+  need: "write",
+  input: {
+    id: IDEMPOTENCY_KEY,
+    ...TERMS,
+    amount: AMOUNT,
+    ttlMs: TTL,
+    retry: flag(
+      "This Idempotency-Key was sent before. The increment counts once, or the request fails because the server cannot tell whether it was counted.",
+    ),
+  },
+  reply: is.asJson(WRITTEN),
+  async run({ services, asker, request: { headers }, key }, { id, amount, retry, ...input }) {
+    checkUnconditional(headers);
+    if (headers["vclock-context"] !== undefined) {
       throw PageError.badRequest("Vclock-Context does not concern counters. Leave it out");
     }
-    if (Number(request.headers["content-length"] ?? 0) > 0 || request.headers["transfer-encoding"])
+    if (Number(headers["content-length"] ?? 0) > 0 || headers["transfer-encoding"])
       throw PageError.badRequest("Send what to add in the path: ?amount=5");
-    const add = { amount: amountOf(query), id: additionId(request.headers), settled: undefined };
-    const isRetry = flag(query, "retry");
-    if (isRetry && add.id === undefined)
+    if (retry && id === undefined)
       throw PageError.badRequest("retry needs the Idempotency-Key of the first request");
-    const ttlMs = checkTtl(query["ttlMs"]);
-    const reply = await this.#parts.client.ask(asker.user, {
+    const reply = await services.client.ask(asker.user, {
       type: "update",
-      ...write,
-      ...termsOf(query, request),
-      ...addRequest(add, isRetry),
-      ttlMs,
+      key,
+      ...input,
+      context: undefined,
+      ...addRequest({ amount, id, settled: undefined }, retry),
       returnVersions: true,
     });
-    sendJson(call, 200, tokens(reply), additionDocument(call.key, reply));
-  }
+    return jsonReply(additionDocument(key, reply), tokens(reply));
+  },
+});
 
-  async delete(call: Call): Promise<void> {
-    const { asker, request, query } = call;
-    const asked = { type: "delete", ...this.#write(call), ...termsOf(query, request) } as const;
-    this.#answer(call, await this.#parts.client.ask(asker.user, asked));
-  }
+function checkUnconditional(headers: IncomingHttpHeaders): void {
+  const condition = CONDITIONS.find((name) => headers[name] !== undefined);
+  if (condition === undefined) return;
+  const message = `${condition} is not supported. Send Vclock-Context instead: the update then keeps values that you have not seen`;
+  throw PageError.badRequest(message);
+}
 
-  #write({ key, request }: Call) {
-    const condition = CONDITIONS.find((name) => request.headers[name] !== undefined);
-    if (condition !== undefined) {
-      const message = `${condition} is not supported. Send Vclock-Context instead: the update then keeps values that you have not seen`;
-      throw PageError.badRequest(message);
-    }
-    return { key: validKey(key), context: contextIn(request), returnVersions: false };
-  }
-
-  async #body({ request, response }: Call): Promise<Uint8Array> {
-    const { memory, valueBytesMax } = this.#parts;
-    checkWhole(request.headers);
-    await memory.room();
-    memory.hold(response, bodyBytesOf(request, valueBytesMax));
-    const body = await readBytes(request, valueBytesMax);
-    if (isProblem(body)) throw PageError.badRequest(NOT_A_VALUE);
-    return body;
-  }
-
-  #answer(call: Call, reply: WriteReply): void {
-    sendJson(call, 200, tokens(reply), writeDocument(call.key, reply));
-  }
+async function readValue({ services, request, response }: Call): Promise<Uint8Array> {
+  const { memory, settings } = services;
+  const { valueBytesMax } = settings.tuning;
+  checkWhole(request.headers);
+  await memory.room();
+  memory.hold(response, bodyBytesOf(request, valueBytesMax));
+  const body = await readBytes(request, valueBytesMax);
+  if (isProblem(body)) throw PageError.badRequest(NOT_A_VALUE);
+  return body;
 }
 
 /** Nothing, a part or a compressed form of a value must not be stored in its place. @throws PageError */
@@ -122,28 +194,6 @@ function checkWhole(headers: IncomingHttpHeaders): void {
     const message = `Content-Encoding ${encoding} is not supported. Send the value as it is`;
     throw new PageError(415, "unsupported-type", message);
   }
-}
-
-function validKey(key: string): string {
-  try {
-    return checkKey(key);
-  } catch (error) {
-    throw PageError.badRequest(messageOf(error));
-  }
-}
-
-function amountOf(query: Fields): number {
-  const text = optionalText(query, "amount") ?? "1";
-  const amount = Number(text);
-  if (/^[+-]?\d{1,16}$/.test(text) && Number.isSafeInteger(amount)) return amount;
-  throw PageError.badRequest("amount is not a whole number, or too large");
-}
-
-/** With an id, an increment counts once as long as the counter remembers the id. */
-function additionId(headers: IncomingHttpHeaders): string | undefined {
-  const id = headers["idempotency-key"];
-  if (id === undefined || (typeof id === "string" && /^[ -~]{8,64}$/.test(id))) return id;
-  throw PageError.badRequest("Idempotency-Key: send 8 to 64 ASCII characters");
 }
 
 function tokens(reply: ReadReply | WriteReply): Headers {

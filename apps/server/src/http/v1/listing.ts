@@ -1,14 +1,12 @@
 /** `GET /v1/keys`: one page of keys, with their values or as one level of a tree if requested. */
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
-import { optionalText } from "../fields.js";
+import { keysOfAll } from "../../site/status.js";
+import { described, type Input, OPTIONAL_STRING } from "../fields.js";
 import { PageError } from "../http-error.js";
-import { keysOfAll, type WorkerStatus } from "../../site/status.js";
-import { type ApiParts, type Call, send } from "./call.js";
-import { JSON_TYPE } from "./content.js";
+import type { Call, Reply } from "../router.js";
+import type { Services } from "../services.js";
 import { versionDocument } from "./documents.js";
-import { writeJson } from "./json.js";
-import type { KnownKeys } from "./known-keys.js";
 import { checkDelimiters, type Level, levelOf, type LevelRequest, within } from "./key-tree.js";
 import {
   changesOf,
@@ -18,46 +16,86 @@ import {
   readAndCorrect,
   readAtOnce,
 } from "./page-values.js";
-import { flag, sessionIn, wholeNumber } from "./parameters.js";
+import { flag, integer, PREFIX, TERMS, TIMEOUT_MS } from "./parameters.js";
+import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
+import * as is from "./schemas.js";
 
-const LIMIT = 100;
-export const KEYS_MAX = 1_000;
-const TIMEOUT_MS = 5_000;
+const INPUT = {
+  prefix: PREFIX,
+  after: described(OPTIONAL_STRING, "The member after of the previous page."),
+  limit: integer("The most keys of a page. Pages can be shorter.", 1, 1_000, 100),
+  conflicts: flag("Only keys with several values."),
+  values: flag("Also the values."),
+  delimiters: described(
+    { ...OPTIONAL_STRING, schema: { ...is.string, examples: ["/"] } },
+    "Count all keys that have one of these characters after the prefix in branches.",
+  ),
+  session: TERMS.session,
+};
 
-export interface ListingParts extends ApiParts {
-  readonly known: KnownKeys;
-  readonly status: () => Pick<WorkerStatus, "keys" | "site" | "phase">;
-}
+const KEY = is.object(
+  { key: is.string, siblings: is.count },
+  { versions: is.versions, context: is.context },
+);
 
-export async function listKeys(parts: ListingParts, call: Call): Promise<void> {
-  const { client, memory } = parts;
-  const { asker, request, response, query } = call;
-  const { user } = asker;
-  const session = sessionIn(request);
-  const hasValues = flag(query, "values");
+const BRANCH = is.object({
+  prefix: is.string,
+  keys: is.count,
+  conflicts: is.about(is.count, "How many of the keys have several values."),
+  first: is.string,
+  last: is.string,
+});
+
+const PAGE = is.object(
+  {
+    keys: is.listOf(is.component("Key", KEY)),
+    after: is.about(is.stringOrNull, "For the next page. Null on the last page."),
+  },
+  {
+    branches: is.listOf(
+      is.component("Branch", BRANCH, "Keys that begin alike, up to a delimiter."),
+    ),
+    total: is.about(
+      is.object({ keys: is.count, conflicts: is.count }),
+      "Of all keys with the prefix.",
+    ),
+  },
+);
+
+export const listKeys: PublicRoute = publicRoute("GET /v1/keys", {
+  id: "listKeys",
+  summary: "List keys",
+  need: "list",
+  input: INPUT,
+  reply: is.asJson(is.component("KeyPage", PAGE)),
+  run: list,
+});
+
+async function list(
+  { services, asker: { user }, response }: Call,
+  { conflicts, values, delimiters, session, ...range }: Input<typeof INPUT>,
+): Promise<Reply> {
+  const { client, memory } = services;
   const asked = {
     type: "keys",
-    prefix: optionalText(query, "prefix") ?? "",
-    after: optionalText(query, "after"),
-    limit: wholeNumber(query, "limit", { fallback: LIMIT, min: 1, max: KEYS_MAX }),
-    conflictsOnly: flag(query, "conflicts"),
+    ...range,
+    conflictsOnly: conflicts,
     timeoutMs: TIMEOUT_MS,
   } as const;
-  const delimiters = optionalText(query, "delimiters");
   let level: Level | undefined;
   const listLevel =
     delimiters === undefined
       ? undefined
       : async (): Promise<Level> =>
-          (level = await readLevel(parts, user, {
+          (level = await readLevel(services, user, {
             ...asked,
             delimiters: checkDelimiters(delimiters),
           }));
   const reading: PageRequest = { client, user, asked, session };
   let page: Page<object>;
-  if (hasValues) {
+  if (values) {
     await memory.room();
-    const { site, phase } = parts.status();
+    const { site, phase } = services.describe();
     const isRange = listLevel === undefined && site === undefined && phase === "serving";
     const { keys, after } = await (isRange
       ? readAtOnce(reading)
@@ -68,9 +106,9 @@ export async function listKeys(parts: ListingParts, call: Call): Promise<void> {
     page = await (listLevel?.() ?? client.ask(user, asked));
   }
   const { branches, total } = level ?? {};
-  const body = `${writeJson({ keys: page.keys, branches, total, after: page.after ?? null })}\n`;
-  memory.hold(response, body.length);
-  send(call, 200, { "content-type": JSON_TYPE }, body);
+  const reply = jsonReply({ keys: page.keys, branches, total, after: page.after ?? null });
+  memory.hold(response, reply.body.length);
+  return reply;
 }
 
 function entryDocument(user: User, { key, versions, context }: KeyValues): object {
@@ -81,12 +119,12 @@ function entryDocument(user: User, { key, versions, context }: KeyValues): objec
 
 /** @throws PageError */
 async function readLevel(
-  { known, status }: ListingParts,
+  { known, describe }: Services,
   user: User,
   request: LevelRequest,
 ): Promise<Level> {
   const { prefix } = request;
   const parts = visibleParts(user, "list", prefix);
   if (parts.length === 0) throw PageError.notAllowed(user, denial(user, "list", prefix));
-  return levelOf(within(await known.read(prefix, keysOfAll(status())), parts), request);
+  return levelOf(within(await known.read(prefix, keysOfAll(describe())), parts), request);
 }

@@ -1,0 +1,151 @@
+/**
+ * Finds the route of a request, lets it pass the gate, runs it and sends its reply.
+ *
+ * A route is one declaration, from which dispatch, `Allow`, permissions and OpenAPI are derived. It belongs to a family, which
+ * has the guard, the headers and the error format that its routes share.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Asker } from "../access/access.js";
+import { declareNeed, type Need } from "../access/rules.js";
+import { messageOf } from "../errors.js";
+import { decode } from "./fields.js";
+import { PageError } from "./http-error.js";
+import type { Services } from "./services.js";
+
+export type Headers = Readonly<Record<string, string>>;
+
+export interface Reply {
+  readonly status: number;
+  readonly headers: Headers;
+  readonly body: string | Uint8Array;
+}
+
+/** `undefined` from a handler that has written the response itself. */
+export type Outcome = Reply | void | Promise<Reply | void>;
+
+/** A request whose route is not known yet. */
+export interface Exchange {
+  readonly services: Services;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+  readonly method: string;
+  readonly path: string;
+}
+
+/** A request that has passed the gate. */
+export interface Call extends Exchange {
+  readonly asker: Asker;
+  /** The rest of the path after the route's folder; empty in routes without a placeholder. */
+  readonly key: string;
+}
+
+/** A placeholder at the end, such as `{key}`, matches the rest of the path, whether its slashes are encoded or not. */
+export type RouteName = `${"GET" | "PUT" | "DELETE" | "POST"} /${string}`;
+
+export interface Route {
+  /** Also its label in logs and metrics, which must never contain a path that a client has sent. */
+  readonly name: RouteName;
+  readonly path: string;
+  /** With `GET` comes `HEAD`. */
+  readonly methods: readonly string[];
+  /** The path before the placeholder, if there is one. */
+  readonly folder: string | undefined;
+  readonly need: Need;
+  readonly run: (call: Call) => Outcome;
+}
+
+export interface Family {
+  readonly owns: (path: string) => boolean;
+  readonly routes: readonly Route[];
+  /** Of every response. */
+  readonly headers: Headers;
+  /** Runs before the route is looked up. @throws PageError */
+  readonly guard: (exchange: Exchange) => void | Promise<void>;
+  /** Answers a request without a route. @param methods of the path; empty if it is unknown */
+  readonly noRoute: (exchange: Exchange, methods: readonly string[]) => Outcome;
+  readonly formatError: (error: PageError, method: string) => Reply;
+}
+
+export function route(name: RouteName, { need, run }: Pick<Route, "need" | "run">): Route {
+  const [method = "", path = ""] = name.split(" ");
+  const methods = method === "GET" ? ["HEAD", method] : [method];
+  const folder = path.endsWith("}") ? path.slice(0, path.indexOf("{")) : undefined;
+  declareNeed(name, need);
+  return { name, path, methods, folder, need, run };
+}
+
+/** The asker in routes that need no user. */
+const NOBODY: Asker = {
+  user: { name: "", read: [], write: [], list: [], watch: [], monitor: false, administer: false },
+  caller: { token: undefined, certificate: undefined, address: "" },
+};
+
+/** Never throws. */
+export async function respond(family: Family, exchange: Exchange): Promise<void> {
+  const { services, request, response, method } = exchange;
+  for (const [name, value] of Object.entries(family.headers)) response.setHeader(name, value);
+  try {
+    await family.guard(exchange);
+    const reply = await dispatch(family, exchange);
+    if (reply !== undefined) send(exchange, reply);
+  } catch (error) {
+    // The client has left in the middle of its request.
+    if (!request.complete && request.socket.destroyed) return;
+    const isExpected = error instanceof PageError;
+    if (!isExpected) {
+      services.log.warn({ event: "admin-failed", err: error }, `admin page: ${messageOf(error)}`);
+    }
+    // The rest of the response is missing, and the client must notice.
+    if (response.headersSent) response.destroy();
+    else
+      send(exchange, isExpected ? family.formatError(error, method) : text(500, messageOf(error)));
+  }
+}
+
+function dispatch(family: Family, exchange: Exchange): Outcome {
+  const { services, request, method, path } = exchange;
+  const { found, key, methods } = findRoute(family.routes, method, path);
+  if (found === undefined) return family.noRoute(exchange, methods);
+  if (found.need === "nothing") return found.run({ ...exchange, asker: NOBODY, key });
+  const asker = services.gate.enter(request, found.name);
+  if (key !== "") services.gate.checkKey(asker, found.name, key);
+  return found.run({ ...exchange, asker, key });
+}
+
+/** @throws PageError for a key that is not percent-encoded UTF-8 */
+export function findRoute(
+  routes: readonly Route[],
+  method: string,
+  path: string,
+): { found: Route | undefined; key: string; methods: readonly string[] } {
+  const ofPath = routes.filter((each) =>
+    each.folder === undefined ? path === each.path : path.startsWith(each.folder),
+  );
+  const found = ofPath.find(({ methods }) => methods.includes(method));
+  const rest = found?.folder === undefined ? "" : path.slice(found.folder.length);
+  const methods = ofPath.flatMap((each) => each.methods);
+  return { found, key: decode(rest, "The key in the path"), methods };
+}
+
+function send({ response, method }: Exchange, { status, headers, body }: Reply): void {
+  response.writeHead(status, { ...headers, "content-length": Buffer.byteLength(body) });
+  response.end(method === "HEAD" ? undefined : body);
+}
+
+export function text(status: number, line: string, headers: Headers = {}): Reply {
+  const type = "text/plain; charset=utf-8";
+  return { status, headers: { ...headers, "content-type": type }, body: `${line}\n` };
+}
+
+export function json(status: number, document: unknown, headers: Headers = {}): Reply {
+  const type = "application/json; charset=utf-8";
+  return {
+    ...text(status, JSON.stringify(document)),
+    headers: { ...headers, "content-type": type },
+  };
+}
+
+/** The error format outside `/v1`. */
+export function jsonError({ status, document, headers }: PageError): Reply {
+  return json(status, document, headers);
+}

@@ -1,0 +1,90 @@
+/** What the handlers of routes work with. Routes are constants, so all state of the HTTP port is here. */
+import type { ServerStatus } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
+import type { Access } from "../access/access.js";
+import { Backup, type BackupParts } from "../backup/backup.js";
+import type { LocalClient } from "../clients/local-client.js";
+import type { Settings } from "../config/options.js";
+import type { SiteWorkers } from "../site/roll-call.js";
+import type { SiteDocument, WorkerStatus } from "../site/status.js";
+import type { Complaints } from "../telemetry/complaints.js";
+import type { Metrics } from "../telemetry/metrics/metrics.js";
+import type { TraceAnswers } from "../telemetry/trace/answers.js";
+import { protectionOf } from "../trust/protection.js";
+import type { Trust } from "../trust/trust.js";
+import { Gate } from "./gate.js";
+import { Guard } from "./guard.js";
+import { Neighbours } from "./page/neighbours.js";
+import { parentPlayground, type Playground } from "./page/playground.js";
+import type { Stream } from "./stream.js";
+import { KnownKeys } from "./v1/known-keys.js";
+import { Memory } from "./v1/memory.js";
+
+/** What the HTTP port gets from its server. */
+export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
+  readonly settings: Settings;
+  readonly access: Access;
+  readonly trust: Trust;
+  readonly metrics: Metrics;
+  readonly complaints: Complaints;
+  readonly client: LocalClient;
+  readonly traces: TraceAnswers;
+  readonly status: () => ServerStatus;
+  /** `undefined` if this server is no worker of a site. */
+  readonly site: () => SiteDocument | undefined;
+  /** Asks the workers of this server's site; `undefined` if it has none. */
+  readonly workers: () => Promise<SiteWorkers> | undefined;
+  readonly skewsMs: () => Record<string, number>;
+  /** How long the disk has been writing the current batch. `undefined` once the server has stopped. */
+  readonly writingMs: () => number | undefined;
+  readonly isStopping: () => boolean;
+}
+
+export interface Services extends HttpParts {
+  readonly guard: Guard;
+  readonly gate: Gate;
+  readonly memory: Memory;
+  readonly known: KnownKeys;
+  /** The open streams of `/v1/changes` and of `/api/events`. */
+  readonly changes: Set<Stream>;
+  readonly events: Set<Stream>;
+  readonly backup: Backup;
+  readonly neighbours: Neighbours;
+  readonly playground: Playground | undefined;
+  /** The status, with the settings that should be the same at all servers. */
+  readonly describe: () => WorkerStatus;
+}
+
+export function createServices(parts: HttpParts): Services {
+  const { settings, access, trust, client } = parts;
+  const { name, members, mergeRules } = settings;
+  const guard = new Guard(settings, trust.certificates);
+  const gate = new Gate(guard, access);
+  const changes = new Set<Stream>();
+  const events = new Set<Stream>();
+  access.onChange(() => {
+    for (const stream of [...changes, ...events]) if (!gate.isCurrent(stream.asker)) stream.break();
+  });
+  const describe = () => ({
+    ...parts.status(),
+    site: parts.site(),
+    protection: protectionOf(settings, access),
+    mergeRules,
+    members: members.map((member) => ({ name: member.name, address: formatAddress(member) })),
+    clockSkewMs: parts.skewsMs(),
+  });
+  const isProtected = settings.accessFile !== undefined;
+  return {
+    ...parts,
+    guard,
+    gate,
+    changes,
+    events,
+    describe,
+    memory: new Memory(settings.limits.clientBytesMax),
+    known: new KnownKeys(client),
+    backup: new Backup({ ...parts, name, isProtected, status: describe }),
+    neighbours: new Neighbours(members, name, trust),
+    playground: settings.playground ? parentPlayground() : undefined,
+  };
+}
