@@ -1,5 +1,4 @@
 import { clientBytesOf } from "../clients/memory-budget.js";
-import { InvalidOptionsError } from "../errors.js";
 
 /** How much the edge takes on. Sizes are bytes, times are milliseconds. */
 export interface Limits {
@@ -49,18 +48,3 @@ export const DEFAULT_LIMITS: Limits = {
   backoffMaxMs: 2_000,
   stopGraceMs: 5_000,
 };
-
-/** @throws InvalidOptionsError for a limit that is unknown or not a whole number of 1 or more. */
-export function checkLimits(given: Partial<Limits>): Limits {
-  for (const [field, value] of Object.entries(given)) {
-    if (!Object.hasOwn(DEFAULT_LIMITS, field)) {
-      throw new InvalidOptionsError(`limits.${field}: no such limit`);
-    }
-    if (!Number.isSafeInteger(value) || value < 1) {
-      throw new InvalidOptionsError(
-        `limits.${field}: ${String(value)} is not a whole number of 1 or more`,
-      );
-    }
-  }
-  return { ...DEFAULT_LIMITS, ...given };
-}

@@ -27,7 +27,25 @@ describe("checkOptions", () => {
     expect(checkOptions({ ...good, dataDir: "data/s1/" }).dataDir).toBe(resolve("data/s1"));
   });
 
+  it("keeps merge rules for any prefix", () => {
+    const mergeRules = { constructor: "union", "cart:": "union" } as const;
+    expect(Object.entries(checkOptions({ ...good, mergeRules }).mergeRules)).toEqual(
+      Object.entries(mergeRules),
+    );
+  });
+
   it.each([
+    [
+      "a misspelt field before the missing one",
+      { name: "s1", members, datadir: "x" },
+      "datadir: no such option",
+    ],
+    ["a missing port", { ...good, listen: {} }, "listen.port: undefined is not a port"],
+    [
+      "an unknown rule",
+      { ...good, mergeRules: { "a.b": "x" } },
+      'mergeRules: "a.b": "x" is none of',
+    ],
     ["no object", null, "the configuration: not an object"],
     ["an unknown option", { ...good, datadir: "x" }, "datadir: no such option"],
     ["no name", { ...good, name: undefined }, "name: undefined is not a text"],

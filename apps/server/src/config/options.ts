@@ -1,11 +1,12 @@
 import { resolve } from "node:path";
 import { formatAddress } from "@vclock/protocol/internal";
 import { DEFAULT_TUNING, MERGE_RULES, type MergeRules, type Tuning } from "@vclock/replica";
-import { isHostName, oneOf, port, record, text } from "./checks.js";
+import * as v from "valibot";
+import * as check from "./checks.js";
 import { InvalidOptionsError } from "../errors.js";
-import { checkLimits, type Limits } from "./limits.js";
+import { DEFAULT_LIMITS, type Limits } from "./limits.js";
 import { LOG_LEVELS, type Log, type LogFormat, type LogLevel } from "../telemetry/log.js";
-import { checkSite, type SiteSettings } from "./site-options.js";
+import { parseParts, type SiteSettings } from "./site-options.js";
 
 /** A member of the cluster, and where this server dials it. */
 export interface Member {
@@ -91,54 +92,19 @@ export interface ServerOptions {
   readonly site?: SiteSettings;
 }
 
-/** {@link ServerOptions} with every default filled in. */
-export interface Settings {
-  readonly cluster: string;
-  readonly name: string;
-  readonly members: readonly Member[];
+/** {@link ServerOptions} with every default filled in, and absolute paths. */
+export type Settings = Required<Omit<ServerOptions, WithoutDefault | keyof Completed>> &
+  Completed & { readonly [Field in WithoutDefault]?: ServerOptions[Field] | undefined };
+
+type WithoutDefault = "log" | "tls" | "clusterSecretFile" | "accessFile" | "site";
+
+interface Completed {
   readonly listen: Required<Address>;
   readonly admin: Required<Address> | undefined;
   readonly dataDir: string | undefined;
-  readonly logLevel: LogLevel;
-  readonly logFormat: LogFormat;
-  readonly log: Log | undefined;
   readonly tuning: Tuning;
   readonly limits: Limits;
-  readonly traceEvents: number;
-  readonly playground: boolean;
-  readonly tls: TlsFiles | undefined;
-  readonly clusterSecretFile: string | undefined;
-  readonly accessFile: string | undefined;
-  readonly allowedOrigins: readonly string[];
-  readonly allowedHosts: readonly string[];
-  readonly allowUnprotected: boolean;
-  readonly mergeRules: MergeRules;
-  readonly site: SiteSettings | undefined;
 }
-
-const FIELDS: ReadonlySet<string> = new Set<keyof ServerOptions>([
-  "cluster",
-  "name",
-  "members",
-  "listen",
-  "admin",
-  "dataDir",
-  "logLevel",
-  "logFormat",
-  "log",
-  "tuning",
-  "limits",
-  "traceEvents",
-  "playground",
-  "tls",
-  "clusterSecretFile",
-  "accessFile",
-  "allowedOrigins",
-  "allowedHosts",
-  "allowUnprotected",
-  "mergeRules",
-  "site",
-]);
 
 /** An event takes about 200 bytes, and its keys. */
 const TRACE_EVENTS = 8_192;
@@ -148,53 +114,122 @@ const LOOPBACK = "127.0.0.1";
 /** The admin port lies this far below the port that it belongs to. */
 const ADMIN_PORT_BELOW = 1_000;
 
+const text = check.is<string>((value) => typeof value === "string" && value !== "", "a text");
+const path = v.pipe(
+  text,
+  v.transform((given) => resolve(given)),
+);
+const isPort = (value: unknown): boolean => v.is(check.wholeNumber(0, 65_535), value);
+const portNumber = check.is<number>(isPort, "a port from 0 to 65535");
+const flag = v.optional(v.fallback(v.boolean(), false), false);
+const address = check.fields({ host: v.optional(text, LOOPBACK), port: portNumber }, null);
+
+const NAME = v.pipe(
+  text,
+  v.regex(
+    /^[\w.-]{1,64}$/,
+    ({ input }) => `${JSON.stringify(input)} is not 1 to 64 of A-Z a-z 0-9 . _ -`,
+  ),
+);
+const MEMBER = v.pipe(
+  check.fields(
+    { name: NAME, host: text, port: portNumber, adminPort: v.nullish(portNumber) },
+    null,
+  ),
+  v.transform(({ adminPort, ...rest }): Member =>
+    typeof adminPort === "number" ? { ...rest, adminPort } : rest,
+  ),
+);
+
+const isOrigin = (url: string): boolean => URL.canParse(url) && new URL(url).origin === url;
+const ORIGINS = check.strings(isOrigin, "an origin such as https://app.example", "not a list");
+const HOSTS = check.strings(check.isHostName, "a host name such as kv.example", "not an array");
+
+const RULES = v.pipe(
+  check.record,
+  v.rawTransform(({ dataset: { value: rules }, addIssue }) => {
+    for (const [prefix, rule] of Object.entries(rules)) {
+      const problem = check.problemOf(check.oneOf(MERGE_RULES), rule);
+      if (problem !== undefined) addIssue({ message: `${JSON.stringify(prefix)}: ${problem}` });
+    }
+    return { ...rules } as MergeRules;
+  }),
+);
+
+const TLS = v.pipe(
+  check.fields({ ca: v.optional(path), cert: path, key: path }),
+  v.transform(({ ca, ...own }): TlsFiles => (ca === undefined ? own : { ...own, ca })),
+);
+
+const pem = v.exactOptional(path);
+const isPositive = (value: unknown): boolean => v.is(check.wholeNumber(1), value);
+const SITE = check.fields({
+  nats: check.listOf(text, "address"),
+  name: text,
+  // Checked by `parseParts`.
+  parts: v.optional(v.any()),
+  credentialsFile: v.optional(path),
+  tls: v.optional(check.fields({ ca: pem, cert: pem, key: pem })),
+  snapshotMs: v.optional(v.custom<number>(isPositive, "expected a whole number of 1 or more")),
+} satisfies Record<keyof SiteSettings, unknown>);
+
+/** Any value without fields, such as `false`, stands for the defaults. */
+const LIMITS = v.pipe(
+  v.optional(v.any(), {}),
+  v.transform((given: object): unknown => ({ ...given })),
+  check.numbers(DEFAULT_LIMITS, 1, "no such limit"),
+);
+
+const usualFormat = (): LogFormat => (process.stderr.isTTY ? "pretty" : "json");
+const OPTIONS = check.fields({
+  name: text,
+  members: check.listOf(MEMBER, "member"),
+  cluster: v.optional(text, "vclock"),
+  listen: v.nullish(address),
+  admin: v.nullish(address),
+  dataDir: v.nullable(path),
+  logLevel: v.nullish(check.oneOf(LOG_LEVELS), "info"),
+  logFormat: v.nullish(check.oneOf(["json", "pretty"]), usualFormat),
+  log: v.optional(v.any()),
+  tuning: check.numbers(DEFAULT_TUNING, 0, "no such setting"),
+  limits: LIMITS,
+  traceEvents: v.nullish(check.wholeNumber(0, TRACE_EVENTS_MAX), TRACE_EVENTS),
+  playground: flag,
+  tls: v.optional(TLS),
+  clusterSecretFile: v.optional(path),
+  accessFile: v.optional(path),
+  allowedOrigins: v.nullish(ORIGINS, []),
+  allowedHosts: v.nullish(HOSTS, []),
+  allowUnprotected: flag,
+  mergeRules: v.nullish(RULES, {}),
+  site: v.optional(SITE),
+} satisfies Record<keyof ServerOptions, unknown>);
+
 /**
  * Checks options, from TypeScript or from a JSON file, and fills in the defaults.
  *
  * @throws InvalidOptionsError naming the first field that cannot be honoured
  */
 export function checkOptions(options: ServerOptions): Settings {
-  record(options, "the configuration");
-  for (const field of Object.keys(options)) {
-    if (!FIELDS.has(field)) throw new InvalidOptionsError(`${field}: no such option`);
-  }
-  const name = text(options.name, "name");
-  const members = checkMembers(options.members);
-  const self = members.find((member) => member.name === name);
+  const { listen, admin, dataDir, ...settings } = check.parse(OPTIONS, options);
+  const names = settings.members.map(({ name }) => name);
+  const twice = names.findIndex((name, index) => names.indexOf(name) < index);
+  if (twice >= 0)
+    throw new InvalidOptionsError(`members[${twice}].name: ${names[twice]} is used twice`);
+  const self = settings.members.find(({ name }) => name === settings.name);
   if (self === undefined) {
-    throw new InvalidOptionsError(
-      `name: ${name} is not a member. The members are ${members.map((member) => member.name).join(", ")}`,
-    );
+    const message = `name: ${settings.name} is not a member. The members are ${names.join(", ")}`;
+    throw new InvalidOptionsError(message);
   }
+  if (settings.site !== undefined && names.length > 1)
+    throw new InvalidOptionsError("members: a worker of a site has no other members");
+  // Whether the site has these parts is known only when NATS has answered.
+  if (settings.site?.parts !== undefined) parseParts(settings.site.parts);
   return {
-    cluster: options.cluster === undefined ? "vclock" : text(options.cluster, "cluster"),
-    name,
-    members,
-    listen: address(options.listen ?? { port: self.port }, "listen"),
-    admin:
-      options.admin === null
-        ? undefined
-        : address(options.admin ?? { port: adminPortOf(self) }, "admin"),
-    dataDir: options.dataDir === null ? undefined : resolve(text(options.dataDir, "dataDir")),
-    logLevel: oneOf(options.logLevel ?? "info", LOG_LEVELS, "logLevel"),
-    logFormat: oneOf(
-      options.logFormat ?? (process.stderr.isTTY ? "pretty" : "json"),
-      ["json", "pretty"] as const,
-      "logFormat",
-    ),
-    log: options.log,
-    tuning: checkTuning(options.tuning ?? {}),
-    limits: checkLimits(options.limits ?? {}),
-    traceEvents: checkTraceEvents(options.traceEvents ?? TRACE_EVENTS),
-    playground: options.playground === true,
-    tls: options.tls === undefined ? undefined : checkTls(options.tls),
-    clusterSecretFile: path(options.clusterSecretFile, "clusterSecretFile"),
-    accessFile: path(options.accessFile, "accessFile"),
-    allowedOrigins: checkOrigins(options.allowedOrigins ?? []),
-    allowedHosts: checkHosts(options.allowedHosts ?? []),
-    allowUnprotected: options.allowUnprotected === true,
-    mergeRules: checkMergeRules(options.mergeRules ?? {}),
-    site: options.site === undefined ? undefined : checkSite(options.site, members.length),
+    ...settings,
+    listen: listen ?? { host: LOOPBACK, port: self.port },
+    admin: admin === null ? undefined : (admin ?? { host: LOOPBACK, port: adminPortOf(self) }),
+    dataDir: dataDir ?? undefined,
   };
 }
 
@@ -210,102 +245,4 @@ export function pageAddress(member: Member): string {
 
 export function adminPortOf({ adminPort, port }: Member): number {
   return adminPort ?? Math.max(0, port - ADMIN_PORT_BELOW);
-}
-
-function checkMembers(given: unknown): readonly Member[] {
-  if (!Array.isArray(given) || given.length === 0) {
-    throw new InvalidOptionsError("members: expected a list of at least one member");
-  }
-  const names = new Set<string>();
-  return given.map((member: unknown, index) => {
-    const at = `members[${index}]`;
-    record(member, at);
-    const name = text(member["name"], `${at}.name`);
-    if (!/^[A-Za-z0-9._-]{1,64}$/.test(name)) {
-      throw new InvalidOptionsError(
-        `${at}.name: ${JSON.stringify(name)} is not 1 to 64 of A-Z a-z 0-9 . _ -`,
-      );
-    }
-    if (names.has(name)) throw new InvalidOptionsError(`${at}.name: ${name} is used twice`);
-    names.add(name);
-    const host = text(member["host"], `${at}.host`);
-    const checked = { name, host, port: port(member["port"], `${at}.port`) };
-    const adminPort = member["adminPort"];
-    return adminPort === undefined || adminPort === null
-      ? checked
-      : { ...checked, adminPort: port(adminPort, `${at}.adminPort`) };
-  });
-}
-
-function checkTls(given: TlsFiles): TlsFiles {
-  record(given, "tls");
-  for (const field of Object.keys(given)) {
-    if (!["cert", "key", "ca"].includes(field)) {
-      throw new InvalidOptionsError(`tls.${field}: no such option`);
-    }
-  }
-  const ca = path(given.ca, "tls.ca");
-  const [cert, key] = [resolve(text(given.cert, "tls.cert")), resolve(text(given.key, "tls.key"))];
-  return { cert, key, ...(ca === undefined ? {} : { ca }) };
-}
-
-function checkOrigins(given: unknown): readonly string[] {
-  if (!Array.isArray(given)) throw new InvalidOptionsError("allowedOrigins: not a list");
-  return given.map((origin: unknown) => {
-    if (typeof origin === "string" && URL.canParse(origin) && new URL(origin).origin === origin) {
-      return origin;
-    }
-    throw new InvalidOptionsError(
-      `allowedOrigins: ${JSON.stringify(origin)} is not an origin such as https://app.example`,
-    );
-  });
-}
-
-function checkHosts(given: unknown): readonly string[] {
-  if (!Array.isArray(given)) throw new InvalidOptionsError("allowedHosts: not an array");
-  return given.map((host: unknown) => {
-    if (typeof host === "string" && isHostName(host)) return host;
-    throw new InvalidOptionsError(
-      `allowedHosts: ${JSON.stringify(host)} is not a host name such as kv.example`,
-    );
-  });
-}
-
-function path(given: string | undefined, field: string): string | undefined {
-  return given === undefined ? undefined : resolve(text(given, field));
-}
-
-function checkTuning(given: Partial<Tuning>): Tuning {
-  record(given, "tuning");
-  for (const [field, value] of Object.entries(given)) {
-    if (!Object.hasOwn(DEFAULT_TUNING, field)) {
-      throw new InvalidOptionsError(`tuning.${field}: no such setting`);
-    }
-    if (!Number.isSafeInteger(value) || value < 0) {
-      throw new InvalidOptionsError(
-        `tuning.${field}: ${String(value)} is not a whole number of 0 or more`,
-      );
-    }
-  }
-  return { ...DEFAULT_TUNING, ...given };
-}
-
-function checkMergeRules(given: MergeRules): MergeRules {
-  record(given, "mergeRules");
-  for (const [prefix, rule] of Object.entries(given))
-    oneOf(rule, MERGE_RULES, `mergeRules: ${JSON.stringify(prefix)}`);
-  return { ...given };
-}
-
-function checkTraceEvents(given: number): number {
-  if (Number.isSafeInteger(given) && given >= 0 && given <= TRACE_EVENTS_MAX) return given;
-  throw new InvalidOptionsError(
-    `traceEvents: ${String(given)} is not a whole number from 0 to ${TRACE_EVENTS_MAX}`,
-  );
-}
-
-function address(given: Address, field: string): Required<Address> {
-  record(given, field);
-  const host = given.host === undefined ? LOOPBACK : text(given.host, `${field}.host`);
-  return { host, port: port(given.port, `${field}.port`) };
 }
