@@ -6,15 +6,13 @@ import { readFileSync } from "node:fs";
 import { AccessFileError, parseAccess, type AccessDocument } from "@vclock/server/access";
 import { shellWord } from "@vclock/toolkit/text";
 
-import { pickFrom, type ClusterFlags } from "../settings/layers.js";
+import { pickFrom } from "../settings/layers.js";
+import type { ClusterFlags, Env } from "../settings/table.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
 import { NextFile } from "../files/next-file.js";
 
 /** The path of the access file, as given. @throws UsageError if no setting names one */
-export function accessPath(
-  flags: ClusterFlags,
-  env: Readonly<Record<string, string | undefined>>,
-): string {
+export function accessPath(flags: ClusterFlags, env: Env): string {
   const path = pickFrom(flags, env, process.cwd())("accessFile")?.value;
   if (path) return path;
   throw new UsageError(

@@ -1,10 +1,21 @@
 /**
  * The flags that commands share.
  */
+import type { Interfaces } from "@oclif/core";
 import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 
-import { CONSISTENCIES } from "../settings/settings.js";
+import { SETTINGS, type Field, type FlagOf } from "../settings/table.js";
+
+type Described = { [F in Field]: (typeof SETTINGS)[F] extends { help: object } ? F : never }[Field];
+
+/** The flags of these settings. */
+function flagsOf<F extends Described>(
+  ...fields: readonly F[]
+): Record<FlagOf<F>, Interfaces.OptionFlag<string | undefined>> {
+  const flags = fields.map((field) => [SETTINGS[field].flag, Flags.string(SETTINGS[field].help)]);
+  return Object.fromEntries(flags) as ReturnType<typeof flagsOf<F>>;
+}
 
 /** The flags that choose the cluster. */
 export const clusterFlags = {
@@ -20,11 +31,7 @@ export const clusterFlags = {
     helpValue: "PORT",
     description: "the servers' ports, s1 first [default: 9990 9980 9999 on localhost]",
   }),
-  cluster: Flags.string({
-    helpGroup: "CLUSTER",
-    helpValue: "NAME",
-    description: "name of the cluster; servers of other clusters reject requests [default: vclock]",
-  }),
+  ...flagsOf("cluster"),
   config: Flags.string({
     helpGroup: "CLUSTER",
     helpValue: "FILE",
@@ -34,62 +41,16 @@ export const clusterFlags = {
 };
 
 /** The flags that say how to send requests. */
-export const requestFlags = {
-  server: Flags.string({
-    helpGroup: "CLUSTER",
-    helpValue: "N|NAME",
-    description:
-      "use only this server: its number, from 1, or its name [default: the first that answers]",
-  }),
-  consistency: Flags.string({
-    options: [...CONSISTENCIES],
-    helpGroup: "REQUEST",
-    description: "how many servers must confirm the request [default: quorum]",
-  }),
-  timeout: Flags.string({
-    helpGroup: "REQUEST",
-    helpValue: "MS",
-    description: "time limit in milliseconds [default: 5000]",
-  }),
-};
-
-const SECURITY = { helpGroup: "SECURITY", helpValue: "FILE" };
+export const requestFlags = flagsOf("server", "consistency", "timeoutMs");
 
 /** The flags for encrypted connections. */
-export const tlsFlags = {
-  "tls-ca": Flags.string({
-    ...SECURITY,
-    helpValue: "FILE|system",
-    description:
-      "use TLS, and accept only certificates of this authority; system: those that Node accepts",
-  }),
-  "tls-cert": Flags.string({
-    ...SECURITY,
-    description: "certificate; {name} stands for the server's name, or for client",
-  }),
-  "tls-key": Flags.string({ ...SECURITY, description: "private key of the certificate" }),
-};
+export const tlsFlags = flagsOf("tlsCa", "tlsCert", "tlsKey");
 
 /** The flags of clients of a protected cluster. */
-export const signInFlags = {
-  ...tlsFlags,
-  "token-file": Flags.string({
-    ...SECURITY,
-    description: "file with your token, if it is not in VC_TOKEN",
-  }),
-};
+export const signInFlags = { ...tlsFlags, ...flagsOf("tokenFile") };
 
 /** The files that protect servers. */
-export const protectionFlags = {
-  "access-file": Flags.string({
-    ...SECURITY,
-    description: "file with users and their permissions; vc access writes it",
-  }),
-  "cluster-secret-file": Flags.string({
-    ...SECURITY,
-    description: "file with a secret of at least 32 characters, by which servers know each other",
-  }),
-};
+export const protectionFlags = flagsOf("accessFile", "clusterSecretFile");
 
 export const jsonFlag = {
   json: Flags.boolean({

@@ -9,7 +9,8 @@ import { readCredentials, type Credentials } from "../settings/credentials.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
-import { VARIABLES } from "../help/facts.js";
+import { namedConfigFile } from "../settings/layers.js";
+import { VARIABLES, type Env } from "../settings/table.js";
 import { checkNames } from "../serve/former-names.js";
 import { findingsOf, type Finding } from "./finding.js";
 
@@ -21,8 +22,6 @@ export interface Configuration {
   readonly findings: readonly Finding[];
 }
 
-type Env = Readonly<Record<string, string | undefined>>;
-
 const finding = findingsOf("machine");
 
 /**
@@ -31,8 +30,7 @@ const finding = findingsOf("machine");
  * @throws UsageError when a flag is invalid
  */
 export function checkConfiguration(flags: ClusterFlags, env: Env, dir: string): Configuration {
-  const named = flags.config ?? (env["VC_CONFIG"]?.trim() ? env["VC_CONFIG"] : undefined);
-  const configFile = named ?? findConfigFile(dir);
+  const configFile = namedConfigFile(flags, env) ?? findConfigFile(dir);
   try {
     const settings = resolveSettings(flags, env, dir);
     const credentials = readCredentials(settings.security);

@@ -7,36 +7,6 @@ export interface Entry {
   readonly about: string;
 }
 
-/** The variables for settings. */
-export const VARIABLES = [
-  {
-    name: "VC_SERVERS",
-    about:
-      "the servers, as host:port,host:port,… or with names as a=host:port,b=host:port,…; like --hosts and --ports",
-  },
-  { name: "VC_CLUSTER", about: "the name of the cluster, like --cluster" },
-  { name: "VC_SERVER", about: "the server to use, like --server" },
-  { name: "VC_CONSISTENCY", about: "one, quorum or all, like --consistency" },
-  { name: "VC_TIMEOUT_MS", about: "the time limit in milliseconds, like --timeout" },
-  { name: "VC_CONFIG", about: "the config file, like --config" },
-  {
-    name: "VC_TOKEN",
-    about: "the token that says who you are. There is no flag for it, because others can see flags",
-  },
-  { name: "VC_TOKEN_FILE", about: "a file with the token, like --token-file" },
-  {
-    name: "VC_TLS_CA, VC_TLS_CERT, VC_TLS_KEY",
-    about: "files for encrypted connections, like --tls-ca, --tls-cert and --tls-key",
-  },
-  {
-    name: "VC_CLUSTER_SECRET_FILE, VC_ACCESS_FILE",
-    about:
-      "files that protect the servers of vc serve, like --cluster-secret-file and --access-file",
-  },
-  { name: "VC_ALLOW_UNPROTECTED", about: "1 has the effect of --allow-unprotected" },
-  { name: "VC_ALLOWED_HOSTS", about: "host names, separated by commas, like --allow-host" },
-] as const satisfies readonly Entry[];
-
 /** Variables that are not only for `vc`. */
 export const COMMON_VARIABLES: readonly Entry[] = [
   { name: "NO_COLOR", about: "turns off colour when set" },

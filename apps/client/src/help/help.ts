@@ -5,7 +5,8 @@ import { Help, type Command } from "@oclif/core";
 
 import { commandNotFound } from "./command-not-found.js";
 import { failIfOutputFails } from "../cli/ui.js";
-import { COMMON_VARIABLES, FILES, VARIABLES } from "./facts.js";
+import { VARIABLES } from "../settings/table.js";
+import { COMMON_VARIABLES, FILES } from "./facts.js";
 import { exitTable, JSON_ERROR, type Described } from "./tables.js";
 
 type Rows = [string, string][];

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 
 import { COMMANDS } from "../index.js";
-import { VARIABLES } from "./facts.js";
+import { VARIABLES } from "../settings/table.js";
 import { manualPage, type Manifest } from "./page.js";
 import { exitTable } from "./tables.js";
 

@@ -1,9 +1,10 @@
 /**
  * The manual page vc(1), generated from oclif's manifest and the facts in `facts.ts`.
  */
+import { VARIABLES } from "../settings/table.js";
 import type { Command } from "@oclif/core";
 
-import { COMMON_VARIABLES, FILES, VARIABLES } from "./facts.js";
+import { COMMON_VARIABLES, FILES } from "./facts.js";
 import { example, line, macro, tagged } from "./roff.js";
 import { documentTable, exitTable, JSON_ERROR, nameOf, type Described } from "./tables.js";
 

@@ -12,60 +12,7 @@ import { decodeFile, NotUtf8Error } from "@vclock/trace";
 import { list } from "@vclock/toolkit/text";
 
 import { ConfigError } from "../cli/errors.js";
-import { checkName, parseAddress, parsePort, type ServerAddress } from "./address.js";
-
-/** The fields of a config file; all optional. */
-export interface FileSettings {
-  readonly cluster?: string;
-  readonly servers?: readonly ServerAddress[];
-  readonly server?: string;
-  readonly consistency?: string;
-  readonly timeoutMs?: number;
-  /** Where servers keep their data; relative to the file's folder, like all paths in this file. */
-  readonly data?: string;
-  readonly tlsCert?: string;
-  readonly tlsKey?: string;
-  readonly tlsCa?: string;
-  readonly clusterSecretFile?: string;
-  readonly accessFile?: string;
-  readonly allowUnprotected?: boolean;
-  readonly allowedHosts?: readonly string[];
-  readonly token?: string;
-  readonly tokenFile?: string;
-}
-
-/** Fields that name a file for a protected cluster, and their flags. */
-export const FILE_FLAGS = {
-  tlsCert: "tls-cert",
-  tlsKey: "tls-key",
-  tlsCa: "tls-ca",
-  clusterSecretFile: "cluster-secret-file",
-  accessFile: "access-file",
-  tokenFile: "token-file",
-} as const;
-export type FileField = keyof typeof FILE_FLAGS;
-export const FILE_FIELDS = Object.keys(FILE_FLAGS) as readonly FileField[];
-
-/** Stands for the authorities that Node knows, in the place of a path. */
-const SYSTEM = "system";
-
-export function isSystem(field: FileField, value: string | undefined): boolean {
-  return field === "tlsCa" && value === SYSTEM;
-}
-
-const TEXTS = ["cluster", "consistency", "data", "token", ...FILE_FIELDS] as const;
-const FIELDS = [
-  "cluster",
-  "servers",
-  "server",
-  "consistency",
-  "timeoutMs",
-  "data",
-  ...FILE_FIELDS,
-  "token",
-  "allowUnprotected",
-  "allowedHosts",
-];
+import { FIELDS, SETTINGS, type Field, type Values } from "./table.js";
 
 /** The path of the nearest config file at or above `dir`. */
 export function findConfigFile(dir: string): string | undefined {
@@ -91,38 +38,22 @@ function isMissing(error: unknown): boolean {
 }
 
 /** @throws ConfigError when the file cannot be read, or has an unknown or invalid field */
-export function readConfigFile(path: string): FileSettings {
+export function readConfigFile(path: string): Values {
   const parsed = parseFile(path);
-  if (!isRecord(parsed)) throw new ConfigError(`${path}: not a JSON object`);
-  for (const field of Object.keys(parsed)) {
-    if (FIELDS.includes(field)) continue;
-    throw new ConfigError(
-      `${path}: unknown field ${JSON.stringify(field)}`,
-      `The fields are ${list(FIELDS)}.`,
-    );
+  if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) {
+    throw new ConfigError(`${path}: not a JSON object`);
   }
-  const { servers, server, timeoutMs, allowUnprotected, allowedHosts } = parsed;
-  const texts = TEXTS.map((field) => optional(field, parsed[field], isString, path, "a string"));
-  return {
-    ...Object.assign({}, ...texts),
-    ...(servers === undefined ? {} : { servers: parseServers(servers, path) }),
-    ...optional(
-      "server",
-      typeof server === "number" ? String(server) : server,
-      isString,
-      path,
-      "a number or a name",
-    ),
-    ...optional("timeoutMs", timeoutMs, (v) => typeof v === "number", path, "a number"),
-    ...optional(
-      "allowUnprotected",
-      allowUnprotected,
-      (v) => typeof v === "boolean",
-      path,
-      "true or false",
-    ),
-    ...optional("allowedHosts", allowedHosts, isStrings, path, "an array of strings"),
-  };
+  const values = Object.entries(parsed).map(([field, given]) => {
+    if (!Object.hasOwn(SETTINGS, field)) {
+      const hint = `The fields are ${list(FIELDS)}.`;
+      throw new ConfigError(`${path}: unknown field ${JSON.stringify(field)}`, hint);
+    }
+    const { type } = SETTINGS[field as Field];
+    const value = type.fromJson(given, `${path}: ${field}`);
+    if (value === undefined) throw new ConfigError(`${path}: ${field}: not ${type.name}`);
+    return [field, value];
+  });
+  return Object.fromEntries(values) as Values;
 }
 
 function parseFile(path: string): unknown {
@@ -135,59 +66,17 @@ function parseFile(path: string): unknown {
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
     // These messages quote a part of the file.
-    const told = text.includes("token")
+    const safe = text.includes("token")
       ? message.replace(/(?:, (?:\.{3})?"| In Latin).*$/s, "")
       : message;
     const why =
       error instanceof NotUtf8Error
-        ? told
+        ? safe
         : error instanceof SyntaxError
-          ? `not JSON: ${told}`
+          ? `not JSON: ${safe}`
           : isMissing(error)
             ? "the config file does not exist"
             : `the config file cannot be read (${code})`;
     throw new ConfigError(`${path}: ${why}`);
   }
-}
-
-function parseServers(servers: unknown, path: string): readonly ServerAddress[] {
-  if (!Array.isArray(servers)) throw new ConfigError(`${path}: servers: not a list`);
-  return servers.map((entry: unknown, i) => {
-    const source = `${path}: servers[${i}]`;
-    if (isString(entry)) return parseAddress(entry, i + 1, source);
-    const { name = `s${i + 1}`, host, port } = isRecord(entry) ? entry : {};
-    const portNumber = isWord(port) ? parsePort(String(port)) : undefined;
-    if (!isString(host) || host === "" || portNumber === undefined || !isWord(name)) {
-      throw ConfigError.of(source, `not "host:port" or {"name"?, "host", "port"}`);
-    }
-    return { name: checkName(String(name), source), host, port: portNumber };
-  });
-}
-
-function optional<K extends string, T>(
-  field: K,
-  value: unknown,
-  is: (value: unknown) => value is T,
-  path: string,
-  wanted: string,
-): { readonly [P in K]?: T } {
-  if (value === undefined) return {};
-  if (is(value)) return { [field]: value } as { [P in K]: T };
-  throw new ConfigError(`${path}: ${field}: not ${wanted}`);
-}
-
-function isString(value: unknown): value is string {
-  return typeof value === "string";
-}
-
-function isStrings(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every(isString);
-}
-
-function isWord(value: unknown): value is string | number | boolean | null {
-  return typeof value !== "object" || value === null;
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

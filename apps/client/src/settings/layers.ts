@@ -3,166 +3,91 @@
  */
 import { dirname, resolve } from "node:path";
 
-import { ConfigError } from "../cli/errors.js";
 import { hasToken, tokenAsPath } from "../keys/tokens.js";
-import { joinHostsAndPorts, parseAddress, type Source } from "./address.js";
-import {
-  FILE_FIELDS,
-  FILE_FLAGS,
-  findConfigFile,
-  isSystem,
-  readConfigFile,
-  type FileField,
-  type FileSettings,
-} from "./config-file.js";
-
-/** The flags for these settings, as given. A command has some of them. */
-export interface ClusterFlags {
-  readonly hosts?: readonly string[] | undefined;
-  readonly ports?: readonly string[] | undefined;
-  readonly cluster?: string | undefined;
-  readonly server?: string | undefined;
-  readonly consistency?: string | undefined;
-  readonly timeout?: string | undefined;
-  readonly config?: string | undefined;
-  readonly data?: string | undefined;
-  readonly "tls-cert"?: string | undefined;
-  readonly "tls-key"?: string | undefined;
-  readonly "tls-ca"?: string | undefined;
-  readonly "cluster-secret-file"?: string | undefined;
-  readonly "access-file"?: string | undefined;
-  readonly "allow-unprotected"?: boolean | undefined;
-  readonly "allow-host"?: readonly string[] | undefined;
-  readonly "token-file"?: string | undefined;
-}
+import { joinHostsAndPorts, type Source } from "./address.js";
+import { findConfigFile, readConfigFile } from "./config-file.js";
+import { FIELDS, isSystem, SETTINGS } from "./table.js";
+import type { ClusterFlags, Env, Field, Setting, ValueOf } from "./table.js";
 
 /** Takes the first of these settings that a layer has. */
-export type Pick = <K extends keyof FileSettings>(...fields: readonly K[]) => Picked<K> | undefined;
+export type Pick = <F extends Field>(...fields: readonly F[]) => Picked<F> | undefined;
 
 /** A setting, and where it comes from. */
-export interface Picked<K extends keyof FileSettings> {
-  readonly field: K;
-  readonly value: NonNullable<FileSettings[K]>;
+export interface Picked<F extends Field> {
+  readonly field: F;
+  readonly value: ValueOf<F>;
   readonly source: Source;
   /** A variable that would have replaced this setting, but is empty. */
   readonly emptyVariable: string | undefined;
 }
 
-type Values = { readonly [K in keyof FileSettings]: FileSettings[K] | undefined };
-
-/** The flags, the variables or the config file. */
-interface Layer {
-  readonly values: Values;
-  readonly source: (field: keyof FileSettings) => Source;
+/** What the flags, the variables or the config file say about a setting. */
+interface Given {
+  readonly value: unknown;
+  readonly source: Source;
 }
 
 /** Takes each setting from the first of flags, variables and config file that has it. */
-export function pickFrom(
-  flags: ClusterFlags,
-  env: Readonly<Record<string, string | undefined>>,
-  dir: string,
-): Pick {
-  const variables = envLayer(env);
-  const file = fileLayer(flags.config ?? nonEmpty(env["VC_CONFIG"]), dir);
-  const layers = [flagLayer(flags), variables, file];
-  return (...fields) => {
+export function pickFrom(flags: ClusterFlags, env: Env, dir: string): Pick {
+  const variables = layerOf((_, setting) => fromVariable(setting, env));
+  const file = fileLayer(namedConfigFile(flags, env) ?? findConfigFile(dir), dir);
+  const layers = [layerOf((field, setting) => fromFlag(field, setting, flags)), variables, file];
+  return <F extends Field>(...fields: readonly F[]) => {
     const passed: string[] = [];
     for (const layer of layers) {
       if (layer === file && flags.config === undefined) passed.push("VC_CONFIG");
       for (const field of fields) {
-        if (layer === variables) passed.push(variableOf(field));
-        const value = layer.values[field];
-        if (value === undefined) continue;
-        const source = layer.source(field);
-        const isPath = typeof value === "string" && Object.hasOwn(FILE_FLAGS, field);
-        if (isPath && hasToken(value)) throw tokenAsPath(source);
+        const { type, variable }: Setting = SETTINGS[field];
+        if (layer === variables && variable !== undefined) passed.push(variable);
+        const given = layer.get(field);
+        if (given?.value === undefined) continue;
+        const { value, source } = given;
+        if (type.path === "file" && hasToken(value as string)) throw tokenAsPath(source);
         const emptyVariable = passed.find((name) => env[name]?.trim() === "");
-        return { field, value, source, emptyVariable };
+        return { field, value: value as ValueOf<F>, source, emptyVariable };
       }
     }
     return undefined;
   };
 }
 
-const IRREGULAR_FLAGS: Partial<Record<keyof FileSettings, Source>> = {
-  servers: "--hosts and --ports",
-  timeoutMs: "--timeout",
-  allowedHosts: "--allow-host",
-};
-
-function flagLayer(flags: ClusterFlags): Layer {
-  const { hosts, ports, cluster, server, consistency, timeout, data } = flags;
-  return {
-    values: {
-      data,
-      cluster,
-      server,
-      consistency,
-      servers:
-        hosts === undefined && ports === undefined ? undefined : joinHostsAndPorts(hosts, ports),
-      timeoutMs: timeout === undefined ? undefined : Number(timeout || Number.NaN),
-      ...fileValues((field) => flags[FILE_FLAGS[field]]),
-      allowUnprotected: flags["allow-unprotected"] || undefined,
-      allowedHosts: flags["allow-host"],
-    },
-    source: (field) => IRREGULAR_FLAGS[field] ?? `--${flagOf(field)}`,
-  };
+/** The config file that the user names. Without one, `vc` looks for it. */
+export function namedConfigFile({ config }: ClusterFlags, env: Env): string | undefined {
+  return config ?? nonEmpty(env["VC_CONFIG"]);
 }
 
-function envLayer(env: Readonly<Record<string, string | undefined>>): Layer {
-  const servers = nonEmpty(env["VC_SERVERS"]);
-  const timeout = nonEmpty(env["VC_TIMEOUT_MS"]);
-  return {
-    values: {
-      data: undefined,
-      servers: servers?.split(",").map((text, i) => parseAddress(text, i + 1, "VC_SERVERS")),
-      cluster: nonEmpty(env["VC_CLUSTER"]),
-      server: nonEmpty(env["VC_SERVER"]),
-      consistency: nonEmpty(env["VC_CONSISTENCY"]),
-      timeoutMs: timeout === undefined ? undefined : Number(timeout),
-      ...fileValues((field) => nonEmpty(env[variableOf(field)])),
-      token: nonEmpty(env["VC_TOKEN"]),
-      allowUnprotected: isOn(nonEmpty(env["VC_ALLOW_UNPROTECTED"])),
-      allowedHosts: nonEmpty(env["VC_ALLOWED_HOSTS"])
-        ?.split(",")
-        .map((host) => host.trim()),
-    },
-    source: variableOf,
-  };
+type Layer = ReadonlyMap<Field, Given | undefined>;
+
+function layerOf(read: (field: Field, setting: Setting) => Given | undefined): Layer {
+  return new Map(FIELDS.map((field) => [field, read(field, SETTINGS[field])]));
 }
 
-function fileValues(valueOf: (field: FileField) => string | undefined): Values {
-  return Object.fromEntries(FILE_FIELDS.map((field) => [field, valueOf(field)]));
+function fromFlag(field: Field, { type, flag }: Setting, flags: ClusterFlags): Given | undefined {
+  const { hosts, ports } = flags;
+  if (field === "servers" && (hosts ?? ports) !== undefined) {
+    return { value: joinHostsAndPorts(hosts, ports), source: "--hosts and --ports" };
+  }
+  const given = flag === undefined ? undefined : flags[flag as keyof ClusterFlags];
+  if (given === undefined || given === false) return undefined;
+  const source = `--${flag}`;
+  return { value: typeof given === "string" ? type.fromText(given, source) : given, source };
 }
 
-/** `tls-cert` of `tlsCert` */
-function flagOf(field: string): string {
-  return field.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+function fromVariable({ type, variable }: Setting, env: Env): Given | undefined {
+  if (variable === undefined) return undefined;
+  const text = nonEmpty(env[variable]);
+  return { value: text && type.fromText(text, variable), source: variable };
 }
 
-/** `VC_TLS_CERT` of `tlsCert` */
-function variableOf(field: string): string {
-  return `VC_${flagOf(field).replaceAll("-", "_").toUpperCase()}`;
-}
-
-function isOn(text: string | undefined): boolean | undefined {
-  if (text === undefined) return undefined;
-  if (/^(?:1|true)$/i.test(text.trim())) return true;
-  if (/^(?:0|false)$/i.test(text.trim())) return false;
-  throw new ConfigError(`VC_ALLOW_UNPROTECTED: ${JSON.stringify(text)} is not 1 or 0`);
-}
-
-function fileLayer(named: string | undefined, dir: string): Layer {
-  const path = named ?? findConfigFile(dir);
-  if (path === undefined) return { values: {}, source: String };
-  const settings = readConfigFile(path);
-  const inFolder = (file: string | undefined): string | undefined =>
-    file && resolve(dir, dirname(path), file);
-  const files = fileValues((field) =>
-    isSystem(field, settings[field]) ? settings[field] : inFolder(settings[field]),
-  );
-  const values = { ...settings, ...files, data: inFolder(settings.data) };
-  return { values, source: (field) => `${path}: ${field}` };
+function fileLayer(path: string | undefined, dir: string): Layer {
+  if (path === undefined) return new Map();
+  const values = readConfigFile(path);
+  return layerOf((field, { type }) => {
+    const value = values[field];
+    const isPath = type.path !== undefined && Boolean(value) && !isSystem(field, value);
+    const source = `${path}: ${field}`;
+    return { value: isPath ? resolve(dir, dirname(path), value as string) : value, source };
+  });
 }
 
 /** Without the end of a Windows line, which scripts leave when they read a value from a file. */

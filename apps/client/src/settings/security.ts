@@ -6,8 +6,10 @@ import { resolve } from "node:path";
 
 import { ConfigError } from "../cli/errors.js";
 import type { Source } from "./address.js";
-import { isSystem, type FileField } from "./config-file.js";
 import type { Pick, Picked } from "./layers.js";
+import { isSystem } from "./table.js";
+
+type FileField = "tlsCert" | "tlsKey" | "tlsCa" | "clusterSecretFile" | "accessFile";
 
 /** A file, and the setting that names it. */
 export interface NamedFile {

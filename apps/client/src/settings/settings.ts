@@ -14,12 +14,12 @@ import {
   type ServerAddress,
   type Source,
 } from "./address.js";
-import { pickFrom, type ClusterFlags, type Picked } from "./layers.js";
+import { pickFrom, type Picked } from "./layers.js";
 import { securityOf, type Security } from "./security.js";
+import { CONSISTENCIES, type ClusterFlags, type Env } from "./table.js";
 
-export type { ClusterFlags } from "./layers.js";
+export type { ClusterFlags } from "./table.js";
 
-export const CONSISTENCIES = ["one", "quorum", "all"] as const;
 /** How many servers must confirm a request before it succeeds. */
 export type Consistency = (typeof CONSISTENCIES)[number];
 
@@ -52,11 +52,7 @@ const TIMEOUT_MS_MAX = 3_600_000;
  * @param dir where the search for a config file starts
  * @throws UsageError, ConfigError naming the flag, variable or file with the invalid setting
  */
-export function resolveSettings(
-  flags: ClusterFlags,
-  env: Readonly<Record<string, string | undefined>>,
-  dir: string,
-): Settings {
+export function resolveSettings(flags: ClusterFlags, env: Env, dir: string): Settings {
   const pick = pickFrom(flags, env, dir);
   const listed = pick("servers") ?? { value: DEFAULT_SERVERS, source: FROM_DEFAULT };
   const servers = checkServers(listed.value, listed.source);

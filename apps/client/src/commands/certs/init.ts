@@ -5,6 +5,7 @@ import * as Flags from "@oclif/core/flags";
 import { makeCertificates } from "../../certs/make.js";
 import { certificatesReport } from "../../certs/report.js";
 import { findConfigFile } from "../../settings/config-file.js";
+import { namedConfigFile } from "../../settings/layers.js";
 import { allowedHostsOf } from "../../settings/security.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
@@ -48,8 +49,7 @@ export default class CertsInit extends VcCommand {
     const { dir } = flags;
     const { servers, security } = this.settings(flags);
     const made = await makeCertificates(dir, servers, (name) => allowedHostsOf(security, name));
-    const named = flags.config ?? process.env["VC_CONFIG"]?.trim();
-    const configFile = named || findConfigFile(process.cwd());
+    const configFile = namedConfigFile(flags, process.env) ?? findConfigFile(process.cwd());
     const isInUse = security.tls?.cert?.path === resolve(dir, "{name}.crt");
     this.print(certificatesReport(made, { dir, servers, configFile, isInUse }, this.ui.view));
   }

@@ -1,0 +1,245 @@
+/**
+ * Every setting, once: its field in the config file, its flag with help text, its variable, and the type of its value.
+ */
+import { list } from "@vclock/toolkit/text";
+
+import { ConfigError } from "../cli/errors.js";
+import { checkName, parseAddress, parsePort, type ServerAddress, type Source } from "./address.js";
+
+export type Env = Readonly<Record<string, string | undefined>>;
+
+export const CONSISTENCIES = ["one", "quorum", "all"] as const;
+
+/** How to read a value. Both functions may throw a `ConfigError` that names the source. */
+interface Type<T> {
+  /** Completes "not …" if `fromJson` returns `undefined`. */
+  readonly name: string;
+  readonly fromJson: (value: unknown, source: Source) => T | undefined;
+  /** Reads a variable, or the word after a flag. */
+  readonly fromText: (text: string, source: Source) => T;
+  /** In the config file, a path is relative to that file. */
+  readonly path?: "file" | "folder";
+}
+
+const STRING: Type<string> = {
+  name: "a string",
+  fromJson: (value) => (isString(value) ? value : undefined),
+  fromText: (text) => text,
+};
+const FILE: Type<string> = { ...STRING, path: "file" };
+const FOLDER: Type<string> = { ...STRING, path: "folder" };
+const NUMBER_OR_NAME: Type<string> = {
+  ...STRING,
+  name: "a number or a name",
+  fromJson: (value) => (isString(value) || typeof value === "number" ? String(value) : undefined),
+};
+const NUMBER: Type<number> = {
+  name: "a number",
+  fromJson: (value) => (typeof value === "number" ? value : undefined),
+  fromText: Number,
+};
+const BOOLEAN: Type<boolean> = {
+  name: "true or false",
+  fromJson: (value) => (typeof value === "boolean" ? value : undefined),
+  fromText: (text, source) => {
+    if (/^(?:0|1|false|true)$/i.test(text.trim())) return /1|true/i.test(text);
+    throw new ConfigError(`${source}: ${JSON.stringify(text)} is not 1 or 0`);
+  },
+};
+const STRINGS: Type<readonly string[]> = {
+  name: "an array of strings",
+  fromJson: (value) => (Array.isArray(value) && value.every(isString) ? value : undefined),
+  fromText: (text) => text.split(",").map((word) => word.trim()),
+};
+const SERVERS: Type<readonly ServerAddress[]> = {
+  name: "a list",
+  fromJson: (value, source) =>
+    Array.isArray(value) ? value.map((each, i) => serverIn(each, i, `${source}[${i}]`)) : undefined,
+  fromText: (text, source) => text.split(",").map((each, i) => parseAddress(each, i + 1, source)),
+};
+
+const SECURITY = { helpGroup: "SECURITY", helpValue: "FILE" };
+
+/** By field. A flag has no `help` here if commands describe it in different words. */
+export const SETTINGS = {
+  cluster: {
+    type: STRING,
+    variable: "VC_CLUSTER",
+    flag: "cluster",
+    help: {
+      helpGroup: "CLUSTER",
+      helpValue: "NAME",
+      description:
+        "name of the cluster; servers of other clusters reject requests [default: vclock]",
+    },
+  },
+  /** Two flags give it together: `--hosts` and `--ports`. */
+  servers: { type: SERVERS, variable: "VC_SERVERS" },
+  server: {
+    type: NUMBER_OR_NAME,
+    variable: "VC_SERVER",
+    flag: "server",
+    help: {
+      helpGroup: "CLUSTER",
+      helpValue: "N|NAME",
+      description:
+        "use only this server: its number, from 1, or its name [default: the first that answers]",
+    },
+  },
+  consistency: {
+    type: STRING,
+    variable: "VC_CONSISTENCY",
+    flag: "consistency",
+    help: {
+      options: CONSISTENCIES,
+      helpGroup: "REQUEST",
+      description: "how many servers must confirm the request [default: quorum]",
+    },
+  },
+  timeoutMs: {
+    type: NUMBER,
+    variable: "VC_TIMEOUT_MS",
+    flag: "timeout",
+    help: {
+      helpGroup: "REQUEST",
+      helpValue: "MS",
+      description: "time limit in milliseconds [default: 5000]",
+    },
+  },
+  data: { type: FOLDER, flag: "data" },
+  tlsCert: {
+    type: FILE,
+    variable: "VC_TLS_CERT",
+    flag: "tls-cert",
+    help: {
+      ...SECURITY,
+      description: "certificate; {name} stands for the server's name, or for client",
+    },
+  },
+  tlsKey: {
+    type: FILE,
+    variable: "VC_TLS_KEY",
+    flag: "tls-key",
+    help: { ...SECURITY, description: "private key of the certificate" },
+  },
+  tlsCa: {
+    type: FILE,
+    variable: "VC_TLS_CA",
+    flag: "tls-ca",
+    help: {
+      ...SECURITY,
+      helpValue: "FILE|system",
+      description:
+        "use TLS, and accept only certificates of this authority; system: those that Node accepts",
+    },
+  },
+  clusterSecretFile: {
+    type: FILE,
+    variable: "VC_CLUSTER_SECRET_FILE",
+    flag: "cluster-secret-file",
+    help: {
+      ...SECURITY,
+      description: "file with a secret of at least 32 characters, by which servers know each other",
+    },
+  },
+  accessFile: {
+    type: FILE,
+    variable: "VC_ACCESS_FILE",
+    flag: "access-file",
+    help: {
+      ...SECURITY,
+      description: "file with users and their permissions; vc access writes it",
+    },
+  },
+  tokenFile: {
+    type: FILE,
+    variable: "VC_TOKEN_FILE",
+    flag: "token-file",
+    help: { ...SECURITY, description: "file with your token, if it is not in VC_TOKEN" },
+  },
+  token: { type: STRING, variable: "VC_TOKEN" },
+  allowUnprotected: { type: BOOLEAN, variable: "VC_ALLOW_UNPROTECTED", flag: "allow-unprotected" },
+  allowedHosts: { type: STRINGS, variable: "VC_ALLOWED_HOSTS", flag: "allow-host" },
+} as const satisfies Readonly<Record<string, Setting>>;
+
+export interface Setting {
+  readonly type: Type<unknown>;
+  readonly variable?: string;
+  readonly flag?: string;
+  /** Options of the flag for oclif. */
+  readonly help?: object;
+}
+
+export type Field = keyof typeof SETTINGS;
+export const FIELDS = Object.keys(SETTINGS) as readonly Field[];
+
+export type FlagOf<F extends Field> = Extract<(typeof SETTINGS)[F], { flag: string }>["flag"];
+export type ValueOf<F extends Field> = ReturnType<(typeof SETTINGS)[F]["type"]["fromText"]>;
+export type Values = { readonly [F in Field]?: ValueOf<F> | undefined };
+
+/** The flags for these settings, as given. A command has some of them. */
+export type ClusterFlags = {
+  readonly [F in Field as FlagOf<F>]?: (F extends "timeoutMs" ? string : ValueOf<F>) | undefined;
+} & {
+  readonly hosts?: readonly string[] | undefined;
+  readonly ports?: readonly string[] | undefined;
+  readonly config?: string | undefined;
+};
+
+/** The variables, as the help lists them. */
+export const VARIABLES: readonly { readonly name: string; readonly about: string }[] = [
+  {
+    name: SETTINGS.servers.variable,
+    about:
+      "the servers, as host:port,host:port,… or with names as a=host:port,b=host:port,…; like --hosts and --ports",
+  },
+  likeFlags("the name of the cluster", SETTINGS.cluster),
+  likeFlags("the server to use", SETTINGS.server),
+  likeFlags("one, quorum or all", SETTINGS.consistency),
+  likeFlags("the time limit in milliseconds", SETTINGS.timeoutMs),
+  likeFlags("the config file", { variable: "VC_CONFIG", flag: "config" }),
+  {
+    name: SETTINGS.token.variable,
+    about: "the token that says who you are. There is no flag for it, because others can see flags",
+  },
+  likeFlags("a file with the token", SETTINGS.tokenFile),
+  likeFlags("files for encrypted connections", SETTINGS.tlsCa, SETTINGS.tlsCert, SETTINGS.tlsKey),
+  likeFlags(
+    "files that protect the servers of vc serve",
+    SETTINGS.clusterSecretFile,
+    SETTINGS.accessFile,
+  ),
+  { name: SETTINGS.allowUnprotected.variable, about: "1 has the effect of --allow-unprotected" },
+  likeFlags("host names, separated by commas", SETTINGS.allowedHosts),
+];
+
+function likeFlags(
+  about: string,
+  ...settings: readonly { readonly variable: string; readonly flag: string }[]
+): (typeof VARIABLES)[number] {
+  const name = settings.map(({ variable }) => variable).join(", ");
+  return { name, about: `${about}, like ${list(settings.map(({ flag }) => `--${flag}`))}` };
+}
+
+/** Whether a value stands for the authorities that Node knows, in the place of a path. */
+export function isSystem(field: Field, value: unknown): boolean {
+  return field === "tlsCa" && value === "system";
+}
+
+function serverIn(entry: unknown, index: number, source: Source): ServerAddress {
+  if (isString(entry)) return parseAddress(entry, index + 1, source);
+  const { name = `s${index + 1}`, host, port } = Object(entry) as Record<string, unknown>;
+  const portNumber = isWord(port) ? parsePort(String(port)) : undefined;
+  if (!isString(host) || host === "" || portNumber === undefined || !isWord(name)) {
+    throw new ConfigError(`${source}: not "host:port" or {"name"?, "host", "port"}`);
+  }
+  return { name: checkName(String(name), source), host, port: portNumber };
+}
+
+function isString(value: unknown): value is string {
+  return typeof value === "string";
+}
+
+function isWord(value: unknown): value is string | number | boolean | null {
+  return typeof value !== "object" || value === null;
+}
