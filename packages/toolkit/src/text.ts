@@ -66,6 +66,11 @@ export function list(words: readonly string[], none = "none", before = "and"): s
   return `${words.slice(0, -1).join(", ")} ${before} ${words.at(-1)}`;
 }
 
+/** `s1 is`, `s1 and s2 are` */
+export function areOrIs(names: readonly string[]): string {
+  return `${list(names)} ${names.length === 1 ? "is" : "are"}`;
+}
+
 /** Cuts `text` to at most `columns` code points, the last of which is then an ellipsis. */
 export function shorten(text: string, columns: number): string {
   if (text.length <= columns) return text;

@@ -256,12 +256,8 @@ export abstract class VcCommand extends CheckedCommand {
   protected async startCall(): Promise<Call> {
     const { call } = this.ui.view;
     if (this.asked === undefined) return call;
-    const [{ startOf }, { workerStarts }] = await Promise.all([
-      import("../settings/local-servers/start-call.js"),
-      import("../settings/local-servers/former-workers.js"),
-    ]);
-    const workers = workerStarts(call, this.asked, process.env);
-    return { ...startOf(call, this.asked, process.env).call, workers };
+    const { startOf } = await import("../settings/local-servers/start-call.js");
+    return startOf(call, this.asked).call;
   }
 }
 

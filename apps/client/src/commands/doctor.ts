@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 
 import * as Flags from "@oclif/core/flags";
-import { list, shellWord } from "@vclock/toolkit/text";
+import { list } from "@vclock/toolkit/text";
 
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
@@ -36,10 +36,15 @@ import {
 import { doctorReport } from "../doctor/report.js";
 import type { View } from "../cli/style.js";
 import { dataElsewhere } from "../settings/local-servers/former-data.js";
-import { formerFlags, wordsOf, type Flag } from "../settings/local-servers/former-flags.js";
-import { workerStarts } from "../settings/local-servers/former-workers.js";
+import { readRecords } from "../settings/local-servers/records.js";
 import { adminPortsOf } from "../serve/plan.js";
-import { startOf } from "../settings/local-servers/start-call.js";
+import {
+  flagText,
+  formerFlags,
+  hasFlag,
+  startOf,
+  workerStarts,
+} from "../settings/local-servers/start-call.js";
 import { checkSites } from "../site/check-site.js";
 import { describeWorkers, onlyWorkers, serversIn, workersIn } from "../site/workers.js";
 
@@ -120,9 +125,7 @@ export default class Doctor extends VcCommand {
       const up = after.servers.filter((server) => server.up);
       const isUp = up.length > 0;
       const starts =
-        isUp && workersIn(after).length === 0
-          ? []
-          : workerStarts(this.ui.view.call, listed, process.env);
+        isUp && workersIn(after).length === 0 ? [] : workerStarts(this.ui.view.call, listed);
       const workers = starts.filter(({ name }) => up.every((server) => server.name !== name));
       view = { ...view, call: { ...view.call, workers } };
       const described = describeWorkers(after, listed, sites);
@@ -162,18 +165,18 @@ export default class Doctor extends VcCommand {
     view: View;
     findings: readonly Finding[];
   }> {
-    const { env } = process;
     const names = settings.servers.filter(isOnThisMachine).map(({ name }) => name);
     if (names.length === 0) {
       return { servers: settings.servers, view, findings: [] };
     }
-    const { call, former, last } = startOf(view.call, settings, env);
-    const data = former?.dir ?? settings.data;
-    const other = isGiven || former !== undefined ? undefined : dataElsewhere(settings, names, env);
-    const flagsFor = (dir: string): string[] => {
-      const { flags } = formerFlags({ ...settings, data: dir }, names, call, env);
-      const isNew = ([name]: Flag): boolean => call.flags.every((flag) => flag.name !== name);
-      return ["--data", dir, ...wordsOf(flags.filter(isNew))];
+    const records = readRecords();
+    const { call, data, last } = startOf(view.call, settings, records);
+    const other =
+      isGiven || data !== settings.data ? undefined : dataElsewhere(settings, names, records);
+    const flagsFor = (dir: string): string => {
+      const { flags } = formerFlags({ ...settings, data: dir }, names, call, records);
+      const missing = flags.filter(([name]) => !hasFlag(call, name));
+      return [flagText(["data", dir]), ...missing.map(flagText)].join(" ");
     };
     return {
       servers: last ?? settings.servers,
@@ -187,7 +190,7 @@ export default class Doctor extends VcCommand {
                 "other-data",
                 "ok",
                 `There is also data of ${list(other.names)} in ${other.dir}`,
-                `To start with that data:  \`vc serve ${flagsFor(other.dir).map(shellWord).join(" ")}\``,
+                `To start with that data:  \`vc serve ${flagsFor(other.dir)}\``,
               ),
             ]),
         ...checkFormerNames({ ...settings, data }, (value) =>

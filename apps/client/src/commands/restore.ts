@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import type { RestoreStep } from "@vclock/server/backup";
-import { list } from "@vclock/toolkit/text";
+import { areOrIs, list } from "@vclock/toolkit/text";
 
 import { copyIn, type ServerCopy } from "../backup/copy-in.js";
 import { BackupError, toBackupError } from "../backup/errors.js";
@@ -16,7 +16,7 @@ import {
   type ServerHere,
 } from "../backup/next-steps.js";
 import { findRunning } from "../backup/running.js";
-import type { ServerAddress } from "../settings/address.js";
+import { formatAddress, type ServerAddress } from "../settings/address.js";
 import { connectTimeoutMs } from "../settings/connect.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import type { Settings } from "../settings/settings.js";
@@ -25,8 +25,9 @@ import { VcCommand } from "../cli/command.js";
 import { ExitCode, UsageError } from "../cli/errors.js";
 import { clusterFlags, jsonFlag } from "../cli/flags.js";
 import { withProgress } from "../cli/progress.js";
-import { rememberData } from "../settings/local-servers/former-data.js";
-import { dataOf, startOf } from "../settings/local-servers/start-call.js";
+import { dataOf, lastStartIn } from "../settings/local-servers/former-data.js";
+import { readRecords, writeRecords } from "../settings/local-servers/records.js";
+import { startOf } from "../settings/local-servers/start-call.js";
 
 interface Moved {
   readonly from: string;
@@ -68,24 +69,29 @@ export default class Restore extends VcCommand {
   async run(): Promise<void> {
     const { args, flags } = await this.parse(Restore);
     const given = this.settings(flags);
-    const start = startOf(this.ui.view.call, given, process.env);
+    const records = readRecords();
+    const start = startOf(this.ui.view.call, given, records);
     const settings = { ...given, servers: start.last ?? given.servers };
     const copy = copyIn(
       resolve(args.folder),
       settings.servers.map(({ name }) => name),
     );
     const local = this.serversHere(settings, copy);
-    const former = start.former?.dir ?? given.data;
     // Each server may have a folder of its own. The user may also restore a copy of the cluster, in a new folder.
     const folderOf = (name: string): string =>
-      flags.data === undefined ? (dataOf(given, name, process.env) ?? former) : given.data;
+      flags.data === undefined ? (dataOf(given, name, records) ?? start.data) : given.data;
     const here = local.map((server) => ({ ...server, data: folderOf(server.name) }));
     await this.checkStopped(settings);
     const data = folderOf(copy.server);
     const moved = await this.restore(copy, data, here);
     // The data of the others was moved away, or is older than the backup's cluster.
-    for (const each of here)
-      rememberData({ ...settings, data: each.data }, [each.name], process.env);
+    writeRecords(
+      here.map(({ name, data, ...address }) => {
+        const { protection, mergeRules } = lastStartIn(data, name, records) ?? {};
+        const { cluster } = settings;
+        return { cluster, name, address: formatAddress(address), data, protection, mergeRules };
+      }),
+    );
     const elsewhere = settings.servers.filter((server) => !local.includes(server));
     const restored: Restored = { server: copy.server, data, here, elsewhere };
     const next = nextSteps(restored, start.call);
@@ -121,9 +127,8 @@ export default class Restore extends VcCommand {
       findRunning(servers, waitMs),
     );
     if (up.length === 0) return;
-    const names = list(up.map(({ name }) => name));
     throw new BackupError(
-      `${names} ${up.length === 1 ? "is" : "are"} still running. Nothing was changed.`,
+      `${areOrIs(up.map(({ name }) => name))} still running. Nothing was changed.`,
       "Stop all servers first: any that runs keeps the newer data, and the others would fetch it.",
     );
   }

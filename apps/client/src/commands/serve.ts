@@ -1,54 +1,28 @@
-import { join } from "node:path";
-
 import * as Flags from "@oclif/core/flags";
 
 import type { PlaygroundRequest } from "@vclock/server";
 import { list } from "@vclock/toolkit/text";
 
-import { findConfigFile } from "../settings/config-file.js";
-import type { ClusterFlags, Settings } from "../settings/settings.js";
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { ConfigError, ServeError } from "../cli/errors.js";
+import { ServeError } from "../cli/errors.js";
 import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../cli/flags.js";
-import { NATS, NATS_CREDS, SITE, WITH_NATS } from "../site/flags.js";
-import { checkNotRunning } from "../serve/already-running.js";
 import { callOf, inAnyFolder, variablesElsewhere } from "../cli/suggestions.js";
-import { askForData, formerDataNote } from "../serve/ask-for-data.js";
-import {
-  dataElsewhere,
-  formerData,
-  hasData,
-  rememberData,
-} from "../settings/local-servers/former-data.js";
-import { withFreePorts } from "../serve/free-ports.js";
-import { formerFlags, rememberFlags, wordsOf } from "../settings/local-servers/former-flags.js";
-import { checkNames, rememberNames } from "../serve/former-names.js";
-import {
-  checkNoWorkers,
-  rememberWorkers,
-  type ServeCall,
-} from "../settings/local-servers/former-workers.js";
-import { warningLine } from "../serve/log-line.js";
+import { checkNotRunning } from "../serve/already-running.js";
+import { chooseData, rememberStart, type ChosenData } from "../serve/choose-data.js";
+import { planServers } from "../serve/plan.js";
 import { checkPlayground, Playground } from "../serve/playground.js";
-import { planServers, type ServerPlan } from "../serve/plan.js";
-import { checkProtection } from "../serve/protection.js";
-import { checkPorts } from "../serve/ports.js";
-import { ServePresenter, type LogFormat } from "../serve/present.js";
-import { untilServing } from "../serve/ready.js";
-import {
-  firstCommands,
-  forClients,
-  howToSeeMore,
-  restartCommand,
-  serveAgain,
-} from "../serve/suggest.js";
+import { checkPorts, withFreePorts } from "../serve/ports.js";
+import { ServePresenter } from "../serve/present.js";
+import { checkProtection, signInCommand } from "../serve/protection.js";
 import { stopSignals } from "../serve/stop-signals.js";
+import { firstCommands, forClients, howToSeeMore, restartCommand } from "../serve/suggest.js";
 import { Supervisor } from "../serve/supervise.js";
-import { signInCommand } from "../serve/users.js";
 import { checkSite, planWorker, withPort, type WorkerFlags } from "../serve/worker.js";
-
-type FlagsOfServe = ClusterFlags & WorkerFlags & { readonly "log-format": string };
+import { findConfigFile } from "../settings/config-file.js";
+import { namedConfigFile } from "../settings/layers.js";
+import type { ClusterFlags } from "../settings/settings.js";
+import { NATS, NATS_CREDS, SITE, WITH_NATS } from "../site/flags.js";
 
 /** `vc serve` */
 export default class Serve extends VcCommand {
@@ -183,57 +157,56 @@ export default class Serve extends VcCommand {
     }),
   };
 
-  /** Servers that start empty, perhaps by mistake, although they have data in another folder. That folder stays on record. */
-  private startedEmpty: readonly string[] = [];
-
   async run(): Promise<void> {
     this.argv = await withFreePorts(this.argv);
     const { flags } = await this.parse(Serve);
-    const { settings, planned } = await this.plan(flags);
+    const { ui } = this;
+    const { nats, memory } = flags;
+    const argv = this.wordsAnywhere(flags);
+    const restart = (names: readonly string[]): string =>
+      restartCommand(ui.view.call, argv, nats === undefined ? names : [], memory ? null : data);
+    const presenter = new ServePresenter(ui, flags["log-format"], restart, flags.playground);
+    const chosen = await this.chooseData(flags, presenter);
+    const { settings } = chosen;
+    const { data, security } = settings;
+    const planned =
+      nats === undefined ? planServers(settings, flags) : planWorker(settings, nats, flags);
     if (flags.playground) checkPlayground(flags, planned);
-    const warnOf = (event: string) => (message: string, hint: string) =>
-      this.ui.note(warningLine(event, message, hint, flags["log-format"]));
-    const protection = await checkProtection(
-      settings.security,
-      planned.map(({ name }) => name),
-    );
+    const protection = await checkProtection(security, planned);
     await checkPorts(planned);
-    if (flags.nats === undefined)
-      await checkNotRunning(settings, planned, warnOf("already-running"));
+    if (nats === undefined)
+      await checkNotRunning(settings, planned, presenter.warnOf("already-running"));
     const playground = flags.playground ? await Playground.open(planned) : undefined;
     const { stop, hurry } = stopSignals();
-    await checkSite(planned, stop, warnOf("no-nats"));
+    await checkSite(planned, stop, presenter.warnOf("no-nats"));
     if (stop.aborted) return;
-    const plans = playground?.plans ?? planned;
-    const restart = (names: readonly string[]): string =>
-      restartCommand(
-        this.ui.view.call,
-        this.wordsAnywhere(flags),
-        flags.nats === undefined ? names : [],
-        flags.memory ? null : settings.data,
-      );
-    const presenter = new ServePresenter(
-      this.ui,
-      flags["log-format"] as LogFormat,
-      restart,
-      flags.playground,
-    );
     presenter.protection(protection);
-    const supervisor = new Supervisor(plans, presenter, (server, message) => {
-      const request = message as PlaygroundRequest | undefined;
-      if (request?.type !== "playground") return;
-      void playground?.answer(request, supervisor).then((reply) => server.send(reply));
-    });
+    const supervisor = new Supervisor(
+      playground?.plans ?? planned,
+      presenter,
+      (server, message) => {
+        const request = message as PlaygroundRequest | undefined;
+        if (request?.type !== "playground") return;
+        void playground?.answer(request, supervisor).then((reply) => server.send(reply));
+      },
+    );
     const asked = new Promise<void>((resolve) => {
       stop.addEventListener("abort", () => resolve(), { once: true });
     });
-    const more = howToSeeMore(flags["log-level"], process.env["npm_lifecycle_event"]);
-    const gone = new AbortController();
-    void supervisor.gone.then(() => gone.abort());
-    const over = AbortSignal.any([stop, gone.signal]);
-    const argv = this.wordsAnywhere(flags);
-    const call = withPort(callOf(argv, process.env), settings, plans);
-    void this.announce(supervisor, settings, plans, presenter, { call, argv, more }, over);
+    const announce = async (): Promise<void> => {
+      if (!(await supervisor.listening)) return;
+      const call = withPort(callOf(argv, process.env), settings, planned);
+      rememberStart(chosen, planned, { call, argv }, process.env);
+      const serving = await supervisor.untilServing(asked);
+      if (serving.length === 0) return;
+      // The access file may have become invalid meanwhile. The servers' logs say so.
+      const signIn = await signInCommand(call, security).catch(() => undefined);
+      const client = forClients(call);
+      const first = [variablesElsewhere(client), signIn].filter((line) => line !== undefined);
+      const more = howToSeeMore(flags["log-level"], process.env["npm_lifecycle_event"]);
+      presenter.ready(serving, firstCommands(client), first, more);
+    };
+    void announce();
     try {
       await Promise.race([asked, supervisor.gone]);
       if (!stop.aborted) await supervisor.checkAsked();
@@ -246,110 +219,20 @@ export default class Serve extends VcCommand {
     }
   }
 
-  private async plan(flags: FlagsOfServe) {
-    if (flags.nats !== undefined) {
-      const settings = this.settings(flags);
-      const planned = planWorker(settings, flags.nats, flags);
-      return { settings, planned };
-    }
-    const settings = flags.memory ? this.settings(flags) : await this.settingsWithData(flags);
-    return { settings, planned: planServers(settings, flags) };
-  }
-
-  /**
-   * Makes sure that each server starts with its own data. Asks before a server starts empty although it has data in another
-   * folder; without a terminal, warns in the log.
-   *
-   * @throws ConfigError when a server would get the data of another one
-   */
-  private async settingsWithData(flags: FlagsOfServe): Promise<Settings> {
-    const { call } = this.ui.view;
-    const settings = this.settings(flags);
-    const asked = { call, argv: this.argv };
-    checkNoWorkers(settings, flags.data !== undefined, asked, process.env);
-    const checked = (chosen: Settings): Settings => {
-      const data = chosen === settings ? [] : ["--data", chosen.data];
-      const without = ["--hosts", "--ports", ...data.slice(0, 1)];
-      checkNames(chosen, flags.only === undefined, (servers) =>
-        serveAgain(call, this.argv, without, data, [`VC_SERVERS=${servers}`]),
-      );
-      return chosen;
-    };
-    checked(settings);
-    const names = planServers(settings, flags).map(({ name }) => name);
-    const former = formerData(settings, names, process.env);
-    if (former === undefined) return settings;
-    const there = { ...settings, data: former.dir };
-    const { flags: formerly, isProtected } = formerFlags(there, names, call, process.env);
-    const more = wordsOf(formerly);
-    const command = serveAgain(call, this.argv, ["--data"], ["--data", former.dir, ...more], []);
-    const here = names.filter((name) => hasData(join(settings.data, name)));
-    // If those here have newer data elsewhere, too, it is that of another cluster.
-    if (here.length > 0 && dataElsewhere(settings, here, process.env) === undefined) {
-      const only = ["--data", former.dir, ...more, "--only", ...former.names];
-      throw new ConfigError(
-        `The data of ${list(former.names)} is in ${former.dir}, but other servers have theirs in ${settings.data}. Started together, they could lose updates.`,
-        `To start ${list(former.names)}:  ${serveAgain(call, this.argv, ["--data", "--only"], only, [])}`,
-      );
-    }
-    if (process.stdin.isTTY && process.stderr.isTTY && !this.ui.json) {
-      const terminal = { input: process.stdin, output: process.stderr };
-      const answer = await askForData(former, settings.data, terminal);
-      if (answer === "none") throw new ServeError("Cancelled: no server was started.");
-      if (answer === "former") {
-        if (!isProtected) return checked(there);
-        throw new ServeError(
-          "That data was protected, and this start has no protection.",
-          `To start it as before:  ${command}`,
-        );
-      }
-    } else {
-      this.ui.note(formerDataNote(former, settings.data, command, flags["log-format"]));
-      // With --data, the user has chosen the folder.
-      if (flags.data === undefined) this.startedEmpty = former.names;
-    }
-    return settings;
-  }
-
-  /** Waits until all servers are ready, and suggests what to do then. */
-  private async announce(
-    supervisor: Supervisor,
-    settings: Settings,
-    plans: readonly ServerPlan[],
+  private async chooseData(
+    flags: ClusterFlags & WorkerFlags,
     presenter: ServePresenter,
-    { call, argv, more }: ServeCall & { readonly more: string | undefined },
-    signal: AbortSignal,
-  ): Promise<void> {
-    if (!(await supervisor.listening)) return;
-    this.remember(settings, plans, { call, argv });
-    const isWorker = plans.some(({ options }) => options.site !== undefined);
-    const waiting = (names: readonly string[]): void => presenter.waiting(names, isWorker);
-    const serving = await untilServing(supervisor, waiting, signal);
-    if (serving.length === 0) return;
-    // The access file may have become invalid meanwhile. The servers' logs say so.
-    const signIn = await signInCommand(call, settings.security).catch(() => undefined);
-    const client = forClients(call);
-    const first = [variablesElsewhere(client), signIn].filter((line) => line !== undefined);
-    presenter.ready(serving, firstCommands(client), first, more);
-  }
-
-  /** Records names, data folders and workers for the next start. */
-  private remember(settings: Settings, plans: readonly ServerPlan[], served: ServeCall): void {
-    rememberWorkers(settings.data, plans, served, process.env);
-    const names = plans.flatMap(({ name, dataDir, options }) =>
-      dataDir === null || options.site !== undefined ? [] : [name],
-    );
-    if (names.length === 0) return;
-    rememberNames(settings);
-    const known = names.filter((name) => !this.startedEmpty.includes(name));
-    rememberData(settings, known, process.env);
-    rememberData(settings, this.startedEmpty, process.env, true);
-    rememberFlags(settings, names, plans[0]?.options.mergeRules, process.env);
+  ): Promise<ChosenData> {
+    const settings = this.settings(flags);
+    if (flags.memory || flags.nats !== undefined) return { settings };
+    const canAsk = process.stdin.isTTY && process.stderr.isTTY && !this.ui.json;
+    const warn = canAsk ? undefined : presenter.warnOf("starts-empty");
+    return chooseData(settings, flags, { call: this.ui.view.call, argv: this.argv }, warn);
   }
 
   /** The words of this call for another terminal, which may be in a folder without this config file. */
-  private wordsAnywhere({ config }: ClusterFlags): string[] {
-    const isNamed = config !== undefined || Boolean(process.env["VC_CONFIG"]?.trim());
+  private wordsAnywhere(flags: ClusterFlags): string[] {
+    const isNamed = namedConfigFile(flags, process.env) !== undefined;
     return inAnyFolder(this.argv, isNamed ? undefined : findConfigFile(process.cwd()));
   }
 }

@@ -11,7 +11,7 @@ import { resolveSettings, type ClusterFlags, type Settings } from "../settings/s
 import { ConfigError, UsageError } from "../cli/errors.js";
 import { namedConfigFile } from "../settings/layers.js";
 import { VARIABLES, type Env } from "../settings/table.js";
-import { checkNames } from "../serve/former-names.js";
+import { checkNames } from "../settings/local-servers/former-names.js";
 import { findingsOf, type Finding } from "./finding.js";
 
 export interface Configuration {

@@ -33,21 +33,9 @@ export const FILES: readonly Entry[] = [
     about: "the names and addresses of the servers at the last start",
   },
   {
-    name: "~/.local/state/vclock/data-folders.json",
+    name: "~/.local/state/vclock/servers/",
     about:
-      "the data folder of each server on this machine, so that vc serve can warn before one starts empty",
-  },
-  {
-    name: "~/.local/state/vclock/protection.json",
-    about: "the names of the files that protected each data folder, for commands that vc suggests",
-  },
-  {
-    name: "~/.local/state/vclock/merge-flags.json",
-    about: "the merge rules of each data folder's server, for commands that vc suggests",
-  },
-  {
-    name: "~/.local/state/vclock/workers.json",
-    about: "how the workers on this machine were started, for commands that vc suggests",
+      "how each server on this machine was started: its data folder, the names of the files that protected it, its merge rules and its site. vc serve warns before one starts empty, and suggested commands start it as before",
   },
   { name: "~/.local/state/vclock/shell_history", about: "the history of vc shell" },
 ];

@@ -4,13 +4,14 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 
-import { list } from "@vclock/toolkit/text";
+import { areOrIs } from "@vclock/toolkit/text";
 
 import type { Settings } from "../settings/settings.js";
 import { elsewhere, ServeError } from "../cli/errors.js";
 import { connectedTo, statesAlone } from "../status/status.js";
 import { hasData } from "../settings/local-servers/former-data.js";
 import type { ServerPlan } from "./plan.js";
+import type { Warn } from "./present.js";
 
 /** How long a server that is stopping may take. */
 const STOPS_WITHIN_MS = 10_000;
@@ -21,13 +22,13 @@ const ANSWER_WITHIN_MS = 1_000;
 /**
  * Asks the servers that are not to start here which ones they are connected to.
  *
- * @param waiting called once if one of the servers to start still runs, with a message and a hint
+ * @param waiting called once if one of the servers to start still runs
  * @throws ServeError if it does not stop in time
  */
 export async function checkNotRunning(
   settings: Settings,
   plans: readonly ServerPlan[],
-  waiting: (message: string, hint: string) => void,
+  waiting: Warn,
 ): Promise<void> {
   const empty = plans.filter(({ dataDir }) => dataDir === null || !hasData(dataDir));
   const servers = settings.servers.filter(({ name }) => plans.every((plan) => plan.name !== name));
@@ -39,8 +40,7 @@ export async function checkNotRunning(
     const running = empty.find(({ name }) => connectedTo(name, states).length > 0);
     if (running === undefined) return;
     const { name } = running;
-    const seenBy = connectedTo(name, states);
-    const message = `${name} is already running: ${list(seenBy)} ${seenBy.length === 1 ? "is" : "are"} connected to it.`;
+    const message = `${name} is already running: ${areOrIs(connectedTo(name, states))} connected to it.`;
     if (performance.now() > until) throw new ServeError(message, elsewhere(name));
     if (isFirst)
       waiting(message, `Waiting until it stops, because this start has no data of ${name}.`);

@@ -1,5 +1,5 @@
 /**
- * Formats a line of a server's JSON log for people, and warnings like such lines.
+ * Formats a line of a server's JSON log for people.
  */
 import { escapeControls, escapeInLine, indent } from "@vclock/toolkit/text";
 
@@ -34,12 +34,6 @@ export function showLogLine(line: string, style: Style): string {
     .join(" ");
 }
 
-/** A warning of `vc serve` itself: text, or a line in the format of the servers' logs. */
-export function warningLine(event: string, msg: string, hint: string, logFormat: string): string {
-  if (logFormat !== "json") return `${msg}\n${hint}`;
-  return JSON.stringify({ level: 40, time: Date.now(), event, msg, hint });
-}
-
 /** The stack trace. Errors that servers throw on purpose need none. */
 function stackOf(error: unknown): string[] {
   if (typeof error !== "object" || error === null || !("stack" in error)) return [];
@@ -69,8 +63,7 @@ function colourOf(level: number, style: Style): (text: string) => string {
 function clockTime(ms: number): string {
   if (!Number.isFinite(ms)) return "";
   const time = new Date(ms);
-  const two = (n: number): string => String(n).padStart(2, "0");
-  return `${two(time.getHours())}:${two(time.getMinutes())}:${two(time.getSeconds())}.${String(time.getMilliseconds()).padStart(3, "0")}`;
+  return `${time.toTimeString().slice(0, 8)}.${String(time.getMilliseconds()).padStart(3, "0")}`;
 }
 
 function fields(entry: Readonly<Record<string, unknown>>, message: string): string {

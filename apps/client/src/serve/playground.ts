@@ -6,7 +6,6 @@ import { TcpLink } from "@vclock/toolkit/tcp-link";
 
 import { UsageError } from "../cli/errors.js";
 import type { ServeFlags, ServerPlan } from "./plan.js";
-import { dialled } from "./ready.js";
 import type { Supervisor } from "./supervise.js";
 
 /** @throws UsageError when a playground is impossible with the other flags */
@@ -24,6 +23,9 @@ export function checkPlayground(flags: ServeFlags, plans: readonly ServerPlan[])
     );
   }
 }
+
+/** The loopback address for each address that stands for all interfaces. */
+const WILDCARDS: Readonly<Record<string, string>> = { "0.0.0.0": "127.0.0.1", "::": "::1" };
 
 /** The connection between two servers. Each can dial the other. */
 interface Connection {
@@ -47,7 +49,8 @@ export class Playground {
     const pairs = plans.flatMap((from, i) => plans.slice(i + 1).map((to) => [from, to] as const));
     const connections = await Promise.all(
       pairs.map(async ([from, to]): Promise<Connection> => {
-        const link = ({ listen }: ServerPlan): Promise<TcpLink> => TcpLink.open(dialled(listen));
+        const link = ({ listen: { host, port } }: ServerPlan): Promise<TcpLink> =>
+          TcpLink.open({ host: WILDCARDS[host] ?? host, port });
         const links = await Promise.all([link(to), link(from)]);
         return { ends: [from.name, to.name], links, isCut: false };
       }),

@@ -1,11 +1,38 @@
 /**
- * Checks all ports before the first server starts, so that the user gets one error instead of three.
+ * The ports of `vc serve`: chooses free ones, and checks all before the first server starts, so that the user gets one error instead
+ * of three.
  */
-import { listenError } from "@vclock/toolkit/ports";
+import { freePorts, listenError, LOOPBACK } from "@vclock/toolkit/ports";
 
 import { formatAddress } from "../settings/address.js";
 import { ServeError } from "../cli/errors.js";
-import type { ServerPlan } from "./plan.js";
+import { ADMIN_PORT_BELOW, type ServerPlan } from "./plan.js";
+
+/**
+ * Replaces each 0 after `--ports` and `--admin-ports` by a free port. So everything else, such as the commands that
+ * `vc serve` suggests, sees ports as if the user had chosen them.
+ *
+ * @param argv the words after `vc serve`
+ */
+export async function withFreePorts(argv: readonly string[]): Promise<string[]> {
+  const words: string[] = [];
+  let isPort = false;
+  for (const word of argv) {
+    if (word.startsWith("-")) isPort = /^--(?:admin-)?ports(?:=|$)/.test(word);
+    const isAny = isPort && /^(?:--[a-z-]+=)?0$/.test(word);
+    words.push(isAny ? word.replace(/0$/, String(await freePort())) : word);
+  }
+  return words;
+}
+
+/** Its admin port, if that is not given, is free, too. */
+async function freePort(): Promise<number> {
+  for (;;) {
+    const [port = 0] = await freePorts(1);
+    const admin = { host: LOOPBACK, port: port - ADMIN_PORT_BELOW };
+    if ((await listenError(admin)) === undefined) return port;
+  }
+}
 
 /** @throws ServeError naming the first port that a server cannot use, and why */
 export async function checkPorts(plans: readonly ServerPlan[]): Promise<void> {

@@ -2,15 +2,15 @@
  * The output of `vc serve`: text, or JSON lines.
  */
 import type { Exit, Listening } from "@vclock/toolkit/server-process";
-import { columns, list } from "@vclock/toolkit/text";
+import { areOrIs, columns, list } from "@vclock/toolkit/text";
 
 import { formatAddress } from "../settings/address.js";
 import type { Ui } from "../cli/ui.js";
-import { hasReasonInLog, howItStopped } from "./exits.js";
 import { showLogLine } from "./log-line.js";
 import type { ServerPlan } from "./plan.js";
 
-export type LogFormat = "pretty" | "json";
+/** Takes what is wrong, and what to do. */
+export type Warn = (message: string, hint: string) => void;
 
 /** The exit code of a server. */
 const CONFIGURATION_REJECTED = 2;
@@ -18,11 +18,19 @@ const CONFIGURATION_REJECTED = 2;
 export class ServePresenter {
   constructor(
     private readonly ui: Ui,
-    private readonly logFormat: LogFormat,
+    private readonly logFormat: string,
     /** The command that starts these servers again. */
     private readonly restartCommand: (names: readonly string[]) => string,
     private readonly hasPlayground = false,
   ) {}
+
+  /** For warnings of `vc serve` itself: text, or a line in the format of the servers' logs. */
+  warnOf(event: string): Warn {
+    return (msg, hint) => {
+      const line = { level: 40, time: Date.now(), event, msg, hint };
+      this.ui.note(this.logFormat === "json" ? JSON.stringify(line) : `${msg}\n${hint}`);
+    };
+  }
 
   /** How the cluster is protected. */
   protection(line: string): void {
@@ -121,8 +129,9 @@ export class ServePresenter {
     this.ui.line(out.cyan(fits ? box(lines) : ["", ...lines].join("\n")));
   }
 
-  waiting(names: readonly string[], isWorker: boolean): void {
-    const why = isWorker
+  waiting(plans: readonly ServerPlan[]): void {
+    const names = plans.map(({ name }) => name);
+    const why = plans.some(({ options }) => options.site !== undefined)
       ? "A new worker first reads the log of the site. This can take a while."
       : "A new server first copies the data of the others. This can take a while. Of three servers, both others must be up.";
     if (!this.ui.json) this.ui.note(`${areOrIs(names)} not ready yet: ${why}`);
@@ -138,14 +147,25 @@ export class ServePresenter {
   }
 
   /**
-   * How to start servers again after all of this command have stopped.
+   * What to do after all servers of this command have stopped by themselves.
    *
    * @param elsewhere those that another command has started again
    */
-  startAgain(names: readonly string[], elsewhere: readonly string[]): string {
+  afterStop(
+    names: readonly string[],
+    exits: readonly Exit[],
+    elsewhere: readonly string[],
+  ): string {
+    if (exits.some(hasReasonInLog))
+      return "The last lines of the log have the reason. For more details, add --log-level debug.";
     const down = names.filter((name) => !elsewhere.includes(name));
-    if (elsewhere.length === 0 || down.length === 0) return "To start again, run the same command.";
-    return `${areOrIs(elsewhere)} still running. To start ${list(down)} again:  ${this.restartCommand(down)}`;
+    const again =
+      elsewhere.length === 0 || down.length === 0
+        ? "To start again, run the same command."
+        : `${areOrIs(elsewhere)} still running. To start ${list(down)} again:  ${this.restartCommand(down)}`;
+    return exits.some(({ signal }) => signal === "SIGKILL")
+      ? `SIGKILL comes from another process, or from the system when memory runs out. ${again}`
+      : again;
   }
 
   private event(event: object): void {
@@ -153,9 +173,15 @@ export class ServePresenter {
   }
 }
 
-/** `s1 is`, `s1 and s2 are` */
-function areOrIs(names: readonly string[]): string {
-  return `${list(names)} ${names.length === 1 ? "is" : "are"}`;
+/** Completes "s1 stopped unexpectedly: …". */
+function howItStopped({ code, signal }: Exit): string {
+  if (signal !== null) return `killed by ${signal}`;
+  return code === 0 ? "another process sent it SIGTERM or SIGINT" : `exit code ${code}`;
+}
+
+/** A server cannot log that it is killed, and exits with 0 only if it was asked to stop. */
+function hasReasonInLog({ code, signal }: Exit): boolean {
+  return signal !== "SIGKILL" && code !== 0;
 }
 
 /** The address for a browser on this machine. */

@@ -1,16 +1,20 @@
 /**
- * How `vc serve` protects its servers.
+ * How `vc serve` protects its servers. Loads the server's part for users only if there is an access file.
  */
+import { existsSync } from "node:fs";
+
 import type { ServerOptions } from "@vclock/server";
-import { count } from "@vclock/toolkit/text";
+import type { AccessList } from "@vclock/server/access";
+import { count, shellWord } from "@vclock/toolkit/text";
 
 import { checkClusterSecret } from "../settings/cluster-secret.js";
-import { readTls } from "../settings/credentials.js";
+import { readCredentials, readText, readTls } from "../settings/credentials.js";
 import { howToRenew } from "../settings/new-certificates.js";
-import { allowedHostsOf, fileOf, type Security } from "../settings/security.js";
+import { allowedHostsOf, fileOf, type NamedFile, type Security } from "../settings/security.js";
 import { ConfigError } from "../cli/errors.js";
 import { protectionLine } from "../status/protection-line.js";
-import { readUsers } from "./users.js";
+import type { Call } from "../cli/suggestions.js";
+import { FIRST_KEY } from "./suggest.js";
 
 type Protection = Pick<
   ServerOptions,
@@ -58,9 +62,9 @@ function tlsOf(tls: NonNullable<Security["tls"]>, name: string): NonNullable<Pro
  */
 export async function checkProtection(
   { tls, clusterSecretFile, accessFile, allowUnprotected }: Security,
-  names: readonly string[],
+  servers: readonly { readonly name: string }[],
 ): Promise<string> {
-  if (tls !== undefined) for (const name of names) readTls(tls, name);
+  if (tls !== undefined) for (const { name } of servers) readTls(tls, name);
   if (clusterSecretFile !== undefined) checkClusterSecret(clusterSecretFile);
   const users = accessFile && (await readUsers(accessFile));
   return protectionLine({
@@ -70,4 +74,43 @@ export async function checkProtection(
       users === undefined ? undefined : `${count(users.users.size, "user")} in ${accessFile?.path}`,
     allowUnprotected,
   });
+}
+
+/** @throws ConfigError when the access file does not exist, or is invalid */
+async function readUsers({ path, source }: NamedFile): Promise<AccessList> {
+  if (!existsSync(path)) {
+    throw ConfigError.of(
+      source,
+      `${path} does not exist`,
+      `To create it:  \`vc access add NAME --all\``,
+    );
+  }
+  const text = readText(path, source);
+  const { AccessFileError, AccessList: List, parseAccess } = await import("@vclock/server/access");
+  try {
+    return new List(parseAccess(text));
+  } catch (error) {
+    if (!(error instanceof AccessFileError)) throw error;
+    throw ConfigError.of(source, `${path}: ${error.message}`);
+  }
+}
+
+/**
+ * How to get a token for the first commands that `vc serve` suggests.
+ *
+ * @returns `undefined` if they work without it
+ */
+export async function signInCommand({ vc }: Call, security: Security): Promise<string | undefined> {
+  const { accessFile, token } = security;
+  if (accessFile === undefined) return undefined;
+  const users = await readUsers(accessFile);
+  const { may } = await import("@vclock/server/access");
+  // Another terminal does not have this one's VC_TOKEN.
+  const isThere = token !== undefined && token.source !== "VC_TOKEN";
+  const own = isThere
+    ? readCredentials({ ...security, tls: undefined, fallback: undefined }).token
+    : undefined;
+  const user = own === undefined ? users.anonymous : users.userOfToken(own);
+  if (user !== undefined && may(user, "write", FIRST_KEY)) return undefined;
+  return `export VC_TOKEN=$(${vc} access add demo --write ${FIRST_KEY} --new-token --access-file ${shellWord(accessFile.path)})`;
 }

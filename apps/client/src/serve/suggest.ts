@@ -1,9 +1,8 @@
 /**
  * Commands that `vc serve` suggests.
  */
-import { shellWord } from "@vclock/toolkit/text";
-
 import { commandLine, type Call } from "../cli/suggestions.js";
+import { serveAgain, type Flag } from "../settings/local-servers/start-call.js";
 
 /** The key of the suggested commands. */
 export const FIRST_KEY = "color";
@@ -51,28 +50,6 @@ export function howToSeeMore(level: string, script: string | undefined): string 
 }
 
 /**
- * This `vc serve` with other flags, for another terminal.
- *
- * @param argv the words after `vc serve`
- * @param without flags to remove from these words, with their values
- */
-export function serveAgain(
-  call: Call,
-  argv: readonly string[],
-  without: readonly string[],
-  more: readonly string[],
-  env: readonly string[] = call.env,
-): string {
-  const words: string[] = [];
-  let isRemoved = false;
-  for (const word of argv) {
-    if (word.startsWith("--")) isRemoved = without.includes(word.split("=", 1)[0] ?? "");
-    if (!isRemoved) words.push(word);
-  }
-  return [...env, call.vc, "serve", ...[...words, ...more].map(shellWord)].join(" ");
-}
-
-/**
  * The command that starts some of the servers again, without a playground, which needs all servers.
  *
  * @param names none for the worker of a site, which is always alone
@@ -84,8 +61,7 @@ export function restartCommand(
   names: readonly string[],
   data: string | null,
 ): string {
-  const without = ["--only", "--playground", "--json", "--data"];
-  const kept = data === null ? [] : ["--data", data];
-  const only = names.length === 0 ? [] : ["--only", ...names];
-  return serveAgain(call, argv, without, [...kept, ...only]);
+  const kept: Flag[] = data === null ? [] : [["data", data]];
+  const only: Flag[] = names.length === 0 ? [] : [["only", ...names]];
+  return serveAgain(call, argv, [...kept, ...only], ["only", "playground", "json", "data"]);
 }

@@ -8,7 +8,6 @@ import type { PlaygroundState } from "@vclock/server";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 
 import { ServeError } from "../cli/errors.js";
-import { afterStop } from "./exits.js";
 import type { ServerPlan } from "./plan.js";
 import { startedElsewhere } from "./ports.js";
 import type { ServePresenter } from "./present.js";
@@ -16,6 +15,8 @@ import type { ServePresenter } from "./present.js";
 const STOP_WITHIN_MS = 10_000;
 /** The limit after a second Ctrl-C: still enough for a server that does not hang. */
 const HURRY_WITHIN_MS = 2_000;
+/** When to report which servers are not ready. */
+const PATIENCE_MS = 5_000;
 
 interface Server {
   readonly plan: ServerPlan;
@@ -37,7 +38,7 @@ export class Supervisor {
     this.allListening = resolve;
   });
   /** Resolves when all servers that run are ready for requests, to these. A server that listens may still have to catch up. */
-  readonly serving: Promise<readonly ServerPlan[]> = new Promise((resolve) => {
+  private readonly serving: Promise<readonly ServerPlan[]> = new Promise((resolve) => {
     this.allServing = resolve;
   });
   /** Resolves when no server is left. */
@@ -49,7 +50,7 @@ export class Supervisor {
     plans: readonly ServerPlan[],
     private readonly presenter: ServePresenter,
     /** Called with each message from a server. */
-    private readonly onMessage: (server: ServerProcess, message: unknown) => void = () => undefined,
+    private readonly onMessage: (server: ServerProcess, message: unknown) => void,
   ) {
     this.servers = plans.map((plan) => this.start(plan));
   }
@@ -114,9 +115,15 @@ export class Supervisor {
     return started;
   }
 
-  /** The servers that run, but are not ready for requests. */
-  notServing(): readonly string[] {
-    return this.running().flatMap(({ plan, isServing }) => (isServing ? [] : [plan.name]));
+  /** @returns the servers that are ready for requests; none if `stopped` resolves first, or no server is left */
+  async untilServing(stopped: Promise<void>): Promise<readonly ServerPlan[]> {
+    const timer = setTimeout(() => {
+      const waiting = this.running().filter(({ isServing }) => !isServing);
+      this.presenter.waiting(waiting.map(({ plan }) => plan));
+    }, PATIENCE_MS);
+    const plans = await Promise.race([stopped, this.gone, this.serving]);
+    clearTimeout(timer);
+    return plans ?? [];
   }
 
   private checkServing(): void {
@@ -184,13 +191,10 @@ export class Supervisor {
     if (this.isStopping) return;
     const plans = this.servers.map(({ plan }) => plan);
     const names = plans.map(({ name }) => name);
-    const again = this.presenter.startAgain(names, await startedElsewhere(plans));
+    const exits = this.servers.flatMap((server) => server.process.exit ?? []);
     throw new ServeError(
       plans.length === 1 ? "The server stopped." : "All servers of this command stopped.",
-      afterStop(
-        this.servers.flatMap((server) => server.process.exit ?? []),
-        again,
-      ),
+      this.presenter.afterStop(names, exits, await startedElsewhere(plans)),
     );
   }
 

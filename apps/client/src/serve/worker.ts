@@ -16,6 +16,7 @@ import { withFlag, type Call } from "../cli/suggestions.js";
 import { natsServers } from "../site/flags.js";
 import { hasData } from "../settings/local-servers/former-data.js";
 import { planServers, type ServeFlags, type ServerPlan } from "./plan.js";
+import type { Warn } from "./present.js";
 
 export interface WorkerFlags extends ServeFlags {
   readonly nats?: string | undefined;
@@ -61,7 +62,7 @@ export function planWorker(
 export async function checkSite(
   [plan]: readonly ServerPlan[],
   signal: AbortSignal,
-  warn: (message: string, hint: string) => void,
+  warn: Warn,
 ): Promise<void> {
   const options = plan?.options.site;
   if (options === undefined) return;

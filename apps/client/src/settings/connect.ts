@@ -5,7 +5,7 @@ import type { Client, ConnectOptions } from "@vclock/sdk";
 
 import { formatAddress } from "./address.js";
 import { latestToken, readCredentials } from "./credentials.js";
-import type { Settings } from "./settings.js";
+import { serversToAsk, type Settings } from "./settings.js";
 
 /** With several servers, the next one is tried after this time at the latest. */
 const CONNECT_TIMEOUT_MS = 1_500;
@@ -14,7 +14,7 @@ const CONNECT_TIMEOUT_MS = 1_500;
 export async function openClient(settings: Settings, signal: AbortSignal): Promise<Client> {
   const credentials = readCredentials(settings.security);
   const connect = await loadConnect();
-  const servers = settings.server === undefined ? settings.servers : [settings.server];
+  const servers = serversToAsk(settings);
   return connect({
     servers: servers.map(formatAddress),
     serverNames: servers.map((server) => server.name),

@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import { ConfigError } from "../cli/errors.js";
 import type { Source } from "./address.js";
 import type { Pick, Picked } from "./layers.js";
-import { isSystem } from "./table.js";
+import { isSystem, SETTINGS } from "./table.js";
 
 type FileField = "tlsCert" | "tlsKey" | "tlsCa" | "clusterSecretFile" | "accessFile";
 
@@ -114,4 +114,23 @@ export function mayLackWrite({ token, tls }: Security): boolean {
 /** The file of one server, or that of a client. */
 export function fileOf({ path }: NamedFile, name = "client"): string {
   return path.replaceAll("{name}", name);
+}
+
+/** The flags that protect servers as these settings do, in any folder. A config file stands for all that it names. */
+export function protectionByFlag(security: Security): Readonly<Record<string, string>> {
+  const { tls, clusterSecretFile, accessFile } = security;
+  const files = {
+    tlsCert: tls?.cert,
+    tlsKey: tls?.key,
+    tlsCa: tls?.cert && tls.ca,
+    clusterSecretFile,
+    accessFile,
+  };
+  const flags = Object.entries(files).flatMap(([field, file]) => {
+    if (file === undefined) return [];
+    const config = /^(.+): \w+$/.exec(file.source)?.[1];
+    const { flag } = SETTINGS[field as FileField];
+    return [config === undefined ? [flag, file.path] : ["config", resolve(config)]];
+  });
+  return Object.fromEntries(flags) as Record<string, string>;
 }

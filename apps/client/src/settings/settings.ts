@@ -69,6 +69,11 @@ export function resolveSettings(flags: ClusterFlags, env: Env, dir: string): Set
   };
 }
 
+/** The server to use, or all. */
+export function serversToAsk({ server, servers }: Settings): readonly ServerAddress[] {
+  return server === undefined ? servers : [server];
+}
+
 function checkCluster(picked: Picked<"cluster"> | undefined): string {
   if (picked === undefined) return "vclock";
   if (/^[^\p{Cc}]{1,64}$/u.test(picked.value)) return picked.value;

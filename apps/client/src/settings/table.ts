@@ -43,7 +43,7 @@ const BOOLEAN: Type<boolean> = {
   fromJson: (value) => (typeof value === "boolean" ? value : undefined),
   fromText: (text, source) => {
     if (/^(?:0|1|false|true)$/i.test(text.trim())) return /1|true/i.test(text);
-    throw new ConfigError(`${source}: ${JSON.stringify(text)} is not 1 or 0`);
+    throw ConfigError.of(source, `${JSON.stringify(text)} is not 1 or 0`);
   },
 };
 const STRINGS: Type<readonly string[]> = {
@@ -231,7 +231,7 @@ function serverIn(entry: unknown, index: number, source: Source): ServerAddress 
   const { name = `s${index + 1}`, host, port } = Object(entry) as Record<string, unknown>;
   const portNumber = isWord(port) ? parsePort(String(port)) : undefined;
   if (!isString(host) || host === "" || portNumber === undefined || !isWord(name)) {
-    throw new ConfigError(`${source}: not "host:port" or {"name"?, "host", "port"}`);
+    throw ConfigError.of(source, `not "host:port" or {"name"?, "host", "port"}`);
   }
   return { name: checkName(String(name), source), host, port: portNumber };
 }

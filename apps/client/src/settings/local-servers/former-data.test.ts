@@ -5,7 +5,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 
 import { resolveSettings, type Settings } from "../settings.js";
-import { dataElsewhere, formerData, rememberData } from "./former-data.js";
+import { DEFAULT_CALL } from "../../cli/suggestions.js";
+import { rememberStart } from "../../serve/choose-data.js";
+import { planServers } from "../../serve/plan.js";
+import { dataElsewhere, formerData } from "./former-data.js";
+import { readRecords } from "./records.js";
 
 const NAMES = ["s1", "s2", "s3"];
 let dir: string;
@@ -25,29 +29,45 @@ function started(data: string, names: readonly string[] = NAMES): Settings {
   }
   return inFolder(data);
 }
+function remember(settings: Settings, doubtful: readonly string[] = []): void {
+  const plans = planServers(settings, { memory: false, "log-level": "info" });
+  rememberStart({ settings, doubtful }, plans, { call: DEFAULT_CALL, argv: [] }, env);
+}
 const lose = (data: string, name: string): void =>
   rmSync(join(dir, data, name), { recursive: true });
 
 it("finds the data of servers that would start empty in another folder", () => {
-  rememberData(started("a"), NAMES, env);
-  expect(formerData(inFolder("b"), NAMES, env)).toEqual({ dir: join(dir, "a"), names: NAMES });
-  expect(formerData(inFolder("a"), NAMES, env)).toBeUndefined();
+  remember(started("a"));
+  expect(formerData(inFolder("b"), NAMES, readRecords(env))).toEqual({
+    dir: join(dir, "a"),
+    names: NAMES,
+  });
+  expect(formerData(inFolder("a"), NAMES, readRecords(env))).toBeUndefined();
 });
 
 it("a server that lost its folder starts empty in the same place, also after an accidental start there", () => {
-  rememberData(started("a"), NAMES, env);
-  rememberData(started("b"), NAMES, env, true);
+  remember(started("a"));
+  remember(started("b"), NAMES);
   lose("b", "s2");
-  expect(formerData(inFolder("b"), ["s2"], env)).toBeUndefined();
+  expect(formerData(inFolder("b"), ["s2"], readRecords(env))).toBeUndefined();
   // The old data stays known, as the start may have been a mistake.
-  expect(dataElsewhere(inFolder("b"), NAMES, env)).toEqual({ dir: join(dir, "a"), names: NAMES });
-  expect(formerData(inFolder("c"), NAMES, env)).toEqual({ dir: join(dir, "a"), names: NAMES });
+  expect(dataElsewhere(inFolder("b"), NAMES, readRecords(env))).toEqual({
+    dir: join(dir, "a"),
+    names: NAMES,
+  });
+  expect(formerData(inFolder("c"), NAMES, readRecords(env))).toEqual({
+    dir: join(dir, "a"),
+    names: NAMES,
+  });
 });
 
 it("data that has moved away and was used there is missed in the old place", () => {
-  rememberData(started("a"), NAMES, env);
-  rememberData(started("b"), NAMES, env, true);
-  rememberData(started("c"), NAMES, env);
+  remember(started("a"));
+  remember(started("b"), NAMES);
+  remember(started("c"));
   for (const name of NAMES) lose("b", name);
-  expect(formerData(inFolder("b"), NAMES, env)).toEqual({ dir: join(dir, "c"), names: NAMES });
+  expect(formerData(inFolder("b"), NAMES, readRecords(env))).toEqual({
+    dir: join(dir, "c"),
+    names: NAMES,
+  });
 });

@@ -1,16 +1,13 @@
 /**
- * Remembers where each server of this machine keeps its data, so that `vc serve` can warn before a server starts empty in
- * another folder. The record is in the user's state directory, as is the history of `vc shell`.
+ * Finds the data that the servers of this machine had before, and what ran at their addresses.
  */
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 
-import { formatAddress } from "../address.js";
-import { statePath } from "../state.js";
+import { formatAddress, type ServerAddress } from "../address.js";
+import { isOnThisMachine } from "../locality.js";
 import type { Settings } from "../settings.js";
-import { readTextMap, recordTexts } from "./text-map.js";
-
-type Env = Readonly<Record<string, string | undefined>>;
+import type { LocalServer, LocalSite, Records } from "./records.js";
 
 /** Data that a start would not use. */
 export interface FormerData {
@@ -27,70 +24,63 @@ export interface FormerData {
 export function formerData(
   settings: Settings,
   names: readonly string[],
-  env: Env,
+  records: Records,
 ): FormerData | undefined {
-  const folders = readTextMap(pathIn(env));
-  const empty = names.filter((name) => {
-    const folder = join(settings.data, name);
-    return !hasData(folder) && folders.get(doubtfulKeyOf(settings, name)) !== folder;
-  });
-  return dataElsewhere(settings, empty, env);
+  const { data } = settings;
+  const empty = names.filter(
+    (name) => !hasData(join(data, name)) && startsOf(settings, name, records)[0]?.data !== data,
+  );
+  return dataElsewhere(settings, empty, records);
 }
 
 /** The data of these servers in another folder than `settings.data`. */
 export function dataElsewhere(
   settings: Settings,
   names: readonly string[],
-  env: Env,
+  records: Records,
 ): FormerData | undefined {
-  const folders = readTextMap(pathIn(env));
-  const found = names.flatMap((name) => {
-    const folder = folders.get(keyOf(settings, name));
-    if (folder === undefined || folder === join(settings.data, name)) return [];
-    return hasData(folder) ? [{ name, dir: dirname(folder) }] : [];
+  const dirs = names.map((name) => {
+    const dir = startsOf(settings, name, records).find(({ isDoubtful }) => !isDoubtful)?.data;
+    return dir && dir !== settings.data && hasData(join(dir, name)) ? dir : undefined;
   });
-  const dir = found[0]?.dir;
-  if (dir === undefined) return undefined;
-  return { dir, names: found.filter((each) => each.dir === dir).map(({ name }) => name) };
+  const dir = dirs.find((each) => each !== undefined);
+  return dir === undefined ? undefined : { dir, names: names.filter((_, i) => dirs[i] === dir) };
 }
 
-/**
- * Records that these servers keep their data in `settings.data`.
- *
- * @param isDoubtful whether they started empty there, perhaps by mistake. Then their former data stays on record, too.
- */
-export function rememberData(
-  settings: Settings,
-  names: readonly string[],
-  env: Env,
-  isDoubtful: boolean = false,
-): void {
-  const entries = names.flatMap((name): [string, string | undefined][] => {
-    const folder = join(settings.data, name);
-    const doubtful = doubtfulKeyOf(settings, name);
-    if (isDoubtful) return [[doubtful, folder]];
-    return [
-      [doubtful, undefined],
-      [keyOf(settings, name), folder],
-    ];
+/** The folder in which a server has data: a value for `--data`. */
+export function dataOf(settings: Settings, name: string, records: Records): string | undefined {
+  if (hasData(join(settings.data, name))) return settings.data;
+  return dataElsewhere(settings, [name], records)?.dir;
+}
+
+/** The last start of a server with the data in this folder, at any address. */
+export function lastStartIn(data: string, name: string, records: Records): LocalServer | undefined {
+  return records.find((each) => each.data === data && each.name === name && !each.site);
+}
+
+/** The workers that ran last at these addresses, as long as their data exists. Each has the name that the list gives its address. */
+export function formerWorkers(
+  servers: readonly ServerAddress[],
+  records: Records,
+): readonly (LocalServer & { readonly site: LocalSite })[] {
+  return servers.filter(isOnThisMachine).flatMap(({ name, port }) => {
+    const last = records.find(({ address }) => address.endsWith(`:${port}`));
+    if (last?.site === undefined) return [];
+    const isThere = last.data === null || hasData(join(last.data, last.site.name, last.name));
+    return isThere ? [{ ...last, name, site: last.site }] : [];
   });
-  recordTexts(pathIn(env), entries);
-}
-
-function pathIn(env: Env): string {
-  return statePath(env, "data-folders.json");
-}
-
-function keyOf({ cluster, servers }: Settings, name: string): string {
-  const server = servers.find((each) => each.name === name);
-  return `${cluster} ${name} ${server === undefined ? "" : formatAddress(server)}`;
-}
-
-function doubtfulKeyOf(settings: Settings, name: string): string {
-  return `${keyOf(settings, name)} started empty`;
 }
 
 /** Whether the folder of a server has data. */
 export function hasData(folder: string): boolean {
   return existsSync(join(folder, "data.mdb"));
+}
+
+function startsOf({ cluster, servers }: Settings, name: string, records: Records): Records {
+  const server = servers.find((each) => each.name === name);
+  const address = server && formatAddress(server);
+  return records.filter(
+    (each) =>
+      each.cluster === cluster && each.name === name && each.address === address && !each.site,
+  );
 }

@@ -6,18 +6,18 @@
  */
 import { join } from "node:path";
 
-import { formatAddress, parseAddress, type ServerAddress } from "../settings/address.js";
-import { isOnThisMachine } from "../settings/locality.js";
-import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
-import { ConfigError } from "../cli/errors.js";
-import { readTextMap, writeTextMap } from "../settings/local-servers/text-map.js";
+import { formatAddress, parseAddress, type ServerAddress } from "../address.js";
+import { isOnThisMachine } from "../locality.js";
+import { FROM_DEFAULT, type Settings } from "../settings.js";
+import { ConfigError } from "../../cli/errors.js";
+import { readTextMap, writeJson } from "../state.js";
 
 const FILE = "members.json";
 
 /** Records the list of servers that this data is used with. */
 export function rememberNames({ data, servers }: Settings): void {
   const names = servers.map((server) => [formatAddress(server), server.name] as const);
-  writeTextMap(join(data, FILE), new Map(names));
+  writeJson(join(data, FILE), Object.fromEntries(names));
 }
 
 /** The list of servers that this data was last used with, if the user gives none and the default differs. */

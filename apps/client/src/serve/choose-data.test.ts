@@ -4,11 +4,13 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 
-import { resolveSettings } from "../settings.js";
-import { callOf, DEFAULT_CALL, withCommands } from "../../cli/suggestions.js";
-import { checkNoWorkers, rememberWorkers, workerStarts } from "./former-workers.js";
-import { planServers } from "../../serve/plan.js";
-import { planWorker } from "../../serve/worker.js";
+import { callOf, DEFAULT_CALL, withCommands } from "../cli/suggestions.js";
+import { readRecords } from "../settings/local-servers/records.js";
+import { workerStarts } from "../settings/local-servers/start-call.js";
+import { resolveSettings } from "../settings/settings.js";
+import { checkNoWorkers, rememberStart } from "./choose-data.js";
+import { planServers } from "./plan.js";
+import { planWorker } from "./worker.js";
 
 const NATS = "nats://localhost:4222";
 const COMMON = { memory: false, "log-level": "info" };
@@ -35,12 +37,12 @@ function served(flags: readonly string[] = [], data = ".vclock"): void {
   const settings = settingsIn(data);
   const plans = planWorker(settings, NATS, { ...COMMON, site: "us", worker });
   for (const { name } of plans) hasRun(data, "us", name);
-  rememberWorkers(settings.data, plans, { call: callOf(argv, {}), argv }, env);
+  rememberStart({ settings }, plans, { call: callOf(argv, {}), argv }, env);
 }
 
 /** The hint of the commands for keys when no server answers. */
 function hint(text = "`vc serve`", folder?: string): string {
-  const workers = workerStarts(DEFAULT_CALL, settingsIn(folder), env);
+  const workers = workerStarts(DEFAULT_CALL, settingsIn(folder), readRecords(env));
   return withCommands(text, { ...DEFAULT_CALL, workers });
 }
 
@@ -68,7 +70,7 @@ describe("where a worker has run", () => {
     const start = (memory: boolean): void => {
       const settings = settingsIn("other");
       const plans = planServers(settings, { ...COMMON, memory });
-      rememberWorkers(settings.data, plans, { call: DEFAULT_CALL, argv: [] }, env);
+      rememberStart({ settings }, plans, { call: DEFAULT_CALL, argv: [] }, env);
     };
     start(true);
     expect(hint()).toContain("--site us");
@@ -89,7 +91,7 @@ describe("a start of other servers where a worker has run", () => {
       settingsIn(data),
       data !== undefined,
       { call: DEFAULT_CALL, argv: ["--log-level", "warn"] },
-      env,
+      readRecords(env),
     );
   const error = (data?: string): unknown => {
     try {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
-import { resolveSettings, type Settings } from "../settings/settings.js";
+import { resolveSettings, type Settings } from "../settings.js";
 import { checkNames, rememberNames } from "./former-names.js";
 
 let data: string;

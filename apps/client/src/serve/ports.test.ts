@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 
-import { withFreePorts } from "./free-ports.js";
+import { withFreePorts } from "./ports.js";
 
 it("replaces port 0 by free ports, all different, and nothing else", async () => {
   const given = "--trace-events 0 --ports 0 9990 0 --admin-ports=0 none 0 --only 0 --ports=0";

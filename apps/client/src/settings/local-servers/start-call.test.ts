@@ -6,7 +6,10 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 
 import { resolveSettings } from "../settings.js";
 import { callOf, DEFAULT_CALL } from "../../cli/suggestions.js";
-import { formerFlags, rememberFlags } from "./former-flags.js";
+import { rememberStart } from "../../serve/choose-data.js";
+import { planServers } from "../../serve/plan.js";
+import { readRecords } from "./records.js";
+import { formerFlags } from "./start-call.js";
 
 let dir: string;
 let env: Readonly<Record<string, string>>;
@@ -31,11 +34,12 @@ const MERGE = ["merge", "tags:=union", "n:=largest"];
 it("the recorded flags of a server are those that a start lacks", () => {
   const settings = resolveSettings({}, {}, dir);
   const former = (call = DEFAULT_CALL, given = settings) =>
-    formerFlags(given, ["s1", "s2"], call, env);
+    formerFlags(given, ["s1", "s2"], call, readRecords(env));
   expect(former()).toEqual({ flags: [ACCESS, MERGE], isProtected: true });
   expect(former(callOf(["--merge", "x=union"], {})).flags).toEqual([ACCESS]);
   const own = resolveSettings({ "access-file": "b.json" }, {}, dir);
   expect(former(DEFAULT_CALL, own)).toEqual({ flags: [MERGE], isProtected: false });
-  rememberFlags(settings, ["s2"], undefined, env);
+  const plans = planServers(settings, { memory: false, "log-level": "info", only: ["s2"] });
+  rememberStart({ settings }, plans, { call: DEFAULT_CALL, argv: [] }, env);
   expect(former()).toEqual({ flags: [], isProtected: false });
 });
