@@ -71,6 +71,21 @@ function isSeldom(id) {
   return SELDOM.some((begin) => path.startsWith(begin));
 }
 
+/** The files of this package that `vc read` loads. Most other commands need them, too. */
+const common = new Set();
+const findCommon = {
+  name: "find-common",
+  buildEnd() {
+    for (const file of ["commands/read.ts", "cli/bare-config.ts"])
+      common.add(join(dir, "src", file));
+    for (const id of common) {
+      for (const other of this.getModuleInfo(id)?.importedIds ?? []) {
+        if (other.startsWith(join(dir, "src"))) common.add(other);
+      }
+    }
+  },
+};
+
 /** Each file begins with this. It loads large modules that most commands do not need when one of their exports is first used. */
 const LOAD_LATE = `{
   const load = require;
@@ -117,7 +132,7 @@ const bundle = await rolldown({
     // Without the native part, which takes longer to load than it saves.
     alias: { msgpackr: "msgpackr/pack" },
   },
-  plugins: [requireLate, commandLoaders],
+  plugins: [requireLate, commandLoaders, findCommon],
   preserveEntrySignatures: "allow-extension",
   // These warnings depend on how busy the machine is.
   checks: { bundlerTimings: false },
@@ -138,11 +153,7 @@ const { output } = await bundle.write({
     includeDependenciesRecursively: false,
     groups: [
       { name: "seldom", test: isSeldom },
-      {
-        name: "output",
-        test: /[\\/]client[\\/]src[\\/](?:cli|settings|values|keys[\\/]reports)[\\/][^\\/]+$/,
-        minShareCount: 2,
-      },
+      { name: "common", test: (id) => common.has(id) },
     ],
   },
 });
