@@ -4,3 +4,4 @@ export * from "./client-requests.js";
 export { replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
 export { withDetail } from "./legacy/details.js";
+export { checkPacked, forEachItem } from "./values/unpack-value.js";

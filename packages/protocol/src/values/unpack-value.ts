@@ -37,20 +37,43 @@ const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
  * unpackValue(Uint8Array.of(0x81, 0xa1, 0x61, 0x01)) //=> { a: 1 }
  */
 export function unpackValue(bytes: Uint8Array): unknown {
-  const reader = new ValueReader(bytes);
-  const value = reader.next(0);
-  if (reader.at < bytes.length) throw new TrailingBytesError(reader.at, bytes.length - reader.at);
-  return value;
+  return new ValueReader(bytes, true).whole();
+}
+
+/** Throws what {@link unpackValue} would throw, but builds nothing. */
+export function checkPacked(bytes: Uint8Array): void {
+  new ValueReader(bytes, false).whole();
+}
+
+/** Calls back with the start and the end of each item of a packed array. @throws {StructureError} */
+export function forEachItem(array: Uint8Array, visit: (start: number, end: number) => void): void {
+  const reader = new ValueReader(array, false);
+  reader.at = array[0] === 0xdd ? 5 : array[0] === 0xdc ? 3 : 1;
+  while (reader.at < array.length) {
+    const start = reader.at;
+    reader.next(1);
+    visit(start, reader.at);
+  }
 }
 
 class ValueReader {
   at = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
+  /** If not, the reader only checks, and the values that it returns mean nothing. */
+  readonly #builds: boolean;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, builds: boolean) {
+    this.#builds = builds;
     this.#bytes = bytes;
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  }
+
+  whole(): unknown {
+    const value = this.next(0);
+    const left = this.#bytes.length - this.at;
+    if (left > 0) throw new TrailingBytesError(this.at, left);
+    return value;
   }
 
   next(depth: number): unknown {
@@ -114,7 +137,10 @@ class ValueReader {
   #array(length: number, depth: number): unknown[] {
     this.#nest(length, depth);
     const array: unknown[] = [];
-    for (let i = 0; i < length; i++) array.push(this.next(depth + 1));
+    for (let i = 0; i < length; i++) {
+      const item = this.next(depth + 1);
+      if (this.#builds) array.push(item);
+    }
     return array;
   }
 
@@ -147,18 +173,31 @@ class ValueReader {
 
   #text(length: number): string {
     const start = this.#skip(length);
-    const bytes = this.#bytes.subarray(start, this.at);
-    if (length <= SHORT_TEXT_BYTES && bytes.every((byte) => byte < 0x80))
-      return String.fromCharCode(...bytes);
+    if (length <= SHORT_TEXT_BYTES) {
+      const ascii = this.#ascii(start);
+      if (ascii !== undefined) return ascii;
+    }
     try {
-      return decoder.decode(bytes);
+      return decoder.decode(this.#bytes.subarray(start, this.at));
     } catch {
       throw new InvalidUtf8Error(start);
     }
   }
 
-  #binary(length: number): Uint8Array {
-    return new Uint8Array(this.#bytes.subarray(this.#skip(length), this.at));
+  /** The text that was just skipped; `undefined` if it is not ASCII. */
+  #ascii(start: number): string | undefined {
+    const codes: number[] = [];
+    for (let at = start; at < this.at; at++) {
+      const byte = this.#bytes[at] as number;
+      if (byte >= 0x80) return undefined;
+      codes.push(byte);
+    }
+    return String.fromCharCode(...codes);
+  }
+
+  #binary(length: number): Uint8Array | undefined {
+    const start = this.#skip(length);
+    return this.#builds ? new Uint8Array(this.#bytes.subarray(start, this.at)) : undefined;
   }
 
   /** A timestamp of 32, 64 or 96 bits, rounded down to milliseconds. */

@@ -8,11 +8,10 @@
  */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
-import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/layout/index-entries.js";
 import type { RequestTable } from "./request-table.js";
-import { shown } from "./replies/shown.js";
+import { pageBytes, shown } from "./replies/shown.js";
 import { type WaitingRequest, whenDone } from "./waiting-request.js";
 
 /** What a key weighs beside its values, for the bound only. */
@@ -150,7 +149,7 @@ function walk(
         after = dot.counter;
         if (!key.startsWith(prefix) || changes.has(key)) continue;
         const versions = shown(core, key, state.durableContainer(key), unmerged);
-        bytes += KEY_OVERHEAD_BYTES + key.length + bytesOfValues(versions);
+        bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
         changes.set(key, { key, versions });
       }
     }

@@ -2,9 +2,17 @@
  * Rules that merge the siblings of keys with a prefix when clients read them. The siblings stay as they are until an update
  * replaces them, or a key has too many. The result depends on the set of siblings alone, so all servers with the same rules show the same.
  */
-import { packValue, ValueTag, type Version } from "@vclock/protocol";
+import {
+  packValue,
+  StructureError,
+  unpackValue,
+  type Value,
+  ValueTag,
+  type Version,
+} from "@vclock/protocol";
+import { checkPacked } from "@vclock/protocol/internal";
 import { compareBytes } from "../compare-bytes.js";
-import { unpacked } from "./stored-value.js";
+import { unionOfPacked } from "./union.js";
 
 /**
  * - `largest`, `smallest`: of numbers, or of texts, dates or others in one order.
@@ -38,32 +46,71 @@ export function mergeSiblings(
   return rule === undefined ? siblings : merge(rule, siblings);
 }
 
-/** Whether a rule merges the siblings of a key. */
+/** Whether a rule merges the siblings of a key. Checks each value once, and decodes none. */
 export function canMerge(rules: MergeRules, key: string, siblings: readonly Version[]): boolean {
   const rule = ruleFor(rules, key);
-  return rule !== undefined && contentsFor(rule, siblings) !== undefined;
+  return rule !== undefined && fits(rule, siblings);
 }
 
-/** The siblings as one version, or as they are if they are not all of the kind that the rule merges. */
+/** The siblings as one version, or as they are if they are not all of the kind that the rule merges. O(bytes). */
 export function merge(rule: MergeRule, siblings: readonly Version[]): readonly Version[] {
-  const contents = contentsFor(rule, siblings);
-  if (contents === undefined) return siblings;
+  if (!fits(rule, siblings)) return siblings;
   const { dot } = siblings.at(-1) as Version;
-  const value = { tag: ValueTag.msgpack, bytes: packValue(mergeAll(rule, contents)) };
+  const value = mergeOnce(rule, siblings);
   const ttlMs = longestMs(siblings);
   return [ttlMs === undefined ? { dot, value } : { dot, value, ttlMs }];
 }
 
-/** `undefined` if the siblings are not all of the kind that the rule merges. */
-function contentsFor(
-  rule: MergeRule,
-  siblings: readonly Version[],
-): readonly unknown[] | undefined {
-  const contents = siblings.map(({ value }) => unpacked(value));
-  if (contents.includes(undefined)) return undefined;
-  if (rule === "union" && !contents.every(Array.isArray)) return undefined;
-  if (rule === "fields" && !contents.every(isFields)) return undefined;
-  return contents;
+/** What is known of a sibling's value. Each change and each read of a key would otherwise go through all its siblings again. */
+interface Known {
+  readonly id: number;
+  readonly kind: "array" | "map" | "scalar" | "not-msgpack";
+  /** The last merge of its key. Only one of the siblings has it. */
+  merged: { readonly of: string; readonly value: Value } | undefined;
+}
+
+/** An entry lasts while its value is in memory, so the limit of the recent containers also bounds these. */
+const known = new WeakMap<Value, Known>();
+let lastId = 0;
+
+function knownOf({ value }: Version): Known {
+  const found = known.get(value) ?? { id: ++lastId, kind: kindOf(value), merged: undefined };
+  known.set(value, found);
+  return found;
+}
+
+function kindOf({ tag, bytes }: Value): Known["kind"] {
+  if (tag !== ValueTag.msgpack) return "not-msgpack";
+  try {
+    checkPacked(bytes);
+  } catch (error) {
+    if (error instanceof StructureError) return "not-msgpack";
+    throw error;
+  }
+  const type = bytes[0] as number;
+  if (type >> 4 === 0x9 || type === 0xdc || type === 0xdd) return "array";
+  return type >> 4 === 0x8 || type === 0xde || type === 0xdf ? "map" : "scalar";
+}
+
+function fits(rule: MergeRule, siblings: readonly Version[]): boolean {
+  return siblings.every((sibling) => {
+    const { kind } = knownOf(sibling);
+    if (rule === "union") return kind === "array";
+    return rule === "fields" ? kind === "map" : kind !== "not-msgpack";
+  });
+}
+
+function mergeOnce(rule: MergeRule, siblings: readonly Version[]): Value {
+  const all = siblings.map(knownOf);
+  const [first] = all as [Known];
+  const of = `${rule} ${all.map(({ id }) => id).join()}`;
+  if (first.merged?.of === of) return first.merged.value;
+  const packed = siblings.map(({ value }) => value.bytes);
+  // A copy, because a packed value would keep the encoder's whole buffer in memory.
+  const value = { tag: ValueTag.msgpack, bytes: new Uint8Array(mergePacked(rule, packed)) };
+  for (const each of all) each.merged = undefined;
+  first.merged = { of, value };
+  return value;
 }
 
 /** Each sibling expires by itself, so there is a value until the last one does. `undefined` if one of them stays. */
@@ -72,55 +119,76 @@ function longestMs(siblings: readonly Version[]): number | undefined {
   return times.length < siblings.length ? undefined : Math.max(...times);
 }
 
-function mergeAll(rule: MergeRule, contents: readonly unknown[]): unknown {
-  switch (rule) {
-    case "largest":
-      return contents.reduce((a, b) => larger(a, b));
-    case "smallest":
-      return contents.reduce((a, b) => (compare(a, b) <= 0 ? a : b));
-    case "union":
-      // At once: two lists at a time, a long one would be sorted again for each sibling.
-      return union(contents.flat());
-    case "fields":
-      return contents.reduce((a, b) => mergeFields(a as Fields, b as Fields));
+function mergePacked(rule: MergeRule, packed: readonly Uint8Array[]): Uint8Array {
+  // Equal items can have different encodings until they are packed again.
+  if (rule === "union") return unionOfPacked(packed.map((bytes) => packValue(unpackValue(bytes))));
+  if (rule === "fields") return packValue(mergeFields(packed.map(unpackValue) as Fields[]));
+  const sign = rule === "largest" ? 1 : -1;
+  // One at a time: decoded, a value can take 50 times the memory.
+  let best = unpackValue(packed[0] as Uint8Array);
+  for (const bytes of packed.slice(1)) {
+    const other = unpackValue(bytes);
+    if (sign * compare(best, other) < 0) best = other;
   }
+  return packValue(best);
 }
 
-function larger(a: unknown, b: unknown): unknown {
-  return compare(a, b) >= 0 ? a : b;
+function mergeFields(objects: readonly Fields[]): Fields {
+  const byName = new Map<string, unknown[]>();
+  for (const object of objects) {
+    for (const name of Object.keys(object)) {
+      const values = byName.get(name);
+      if (values === undefined) byName.set(name, [object[name]]);
+      else values.push(object[name]);
+    }
+  }
+  const names = [...byName.keys()].sort();
+  return Object.fromEntries(names.map((name) => [name, mergeField(byName.get(name) ?? [])]));
 }
 
-function mergeFields(a: Fields, b: Fields): Fields {
-  const names = [...new Set([...Object.keys(a), ...Object.keys(b)])].sort();
-  return Object.fromEntries(
-    names.map((name) => {
-      if (!Object.hasOwn(b, name)) return [name, a[name]];
-      return [name, Object.hasOwn(a, name) ? mergeField(a[name], b[name]) : b[name]];
-    }),
-  );
+/**
+ * The result of going from left to right, where two lists or two objects are joined, and of any other two values the larger stays.
+ * Joins are put off and done at once: two at a time, a long list would be sorted again for each sibling.
+ */
+function mergeField([first, ...others]: readonly unknown[]): unknown {
+  let run = [first];
+  /** Whether the run starts with the result of a join. Further joins only make that larger. */
+  let isJoined = false;
+  for (const value of others) {
+    const [head] = run;
+    if (Array.isArray(head) ? Array.isArray(value) : isFields(head) && isFields(value)) {
+      run.push(value);
+      continue;
+    }
+    if (run.length > 1 && !(isJoined && compare(head, value) >= 0))
+      [run, isJoined] = [[join(run)], true];
+    if (compare(run[0], value) < 0) [run, isJoined] = [[value], false];
+  }
+  return run.length > 1 ? join(run) : run[0];
 }
 
-function mergeField(a: unknown, b: unknown): unknown {
-  if (Array.isArray(a) && Array.isArray(b)) return union([...a, ...b]);
-  return isFields(a) && isFields(b) ? mergeFields(a, b) : larger(a, b);
-}
-
-/** Each item once, in the order of their bytes: which list came first must not matter. */
-function union(all: readonly unknown[]): unknown[] {
-  const items = all.map((item) => ({ item, bytes: packValue(item) }));
-  items.sort((one, other) => compareBytes(one.bytes, other.bytes));
-  const isRepeated = (bytes: Uint8Array, at: number): boolean => {
-    const before = items[at - 1];
-    return before !== undefined && compareBytes(before.bytes, bytes) === 0;
-  };
-  return items.filter(({ bytes }, at) => !isRepeated(bytes, at)).map(({ item }) => item);
+/** @param run only lists, or only objects */
+function join(run: readonly unknown[]): unknown {
+  if (!Array.isArray(run[0])) return mergeFields(run as readonly Fields[]);
+  return unpackValue(unionOfPacked(run.map(packValue)));
 }
 
 function compare(a: unknown, b: unknown): number {
   if (isNumber(a) && isNumber(b)) return a < b ? -1 : Number(a > b);
   if (typeof a === "string" && typeof b === "string") return a < b ? -1 : Number(a > b);
   if (isDate(a) && isDate(b)) return a.getTime() - b.getTime();
-  return rank(a) - rank(b) || compareBytes(packValue(a), packValue(b));
+  if (rank(a) !== rank(b)) return rank(a) - rank(b);
+  if (a === null || typeof a === "boolean") return Number(a) - Number(b);
+  return compareBytes(packOnce(a as object), packOnce(b as object));
+}
+
+/** The largest value so far is compared with each further sibling. */
+const packedObjects = new WeakMap<object, Uint8Array>();
+
+function packOnce(object: object): Uint8Array {
+  const bytes = packedObjects.get(object) ?? packValue(object);
+  packedObjects.set(object, bytes);
+  return bytes;
 }
 
 /** Values of different types: nothing comes first, then booleans, numbers, texts, and all others. */

@@ -49,11 +49,15 @@ export function partValue({ sum, recent }: Part, expiry: Expiry | undefined): Va
 /** The parts that were read last. An addition needs each part of its counter many times, and a part can have hundreds of names. */
 const latest = new Map<Value, Interpreted>();
 const LATEST_MAX = 32;
+/** Long values that expire. Each is unwrapped to the same object every time, by which the merge rules recognize it. */
+const long = new WeakMap<Value, Interpreted>();
+const LONG_BYTES = 1_024;
 
 /** `undefined` for an ordinary value. */
 export function interpret(value: Value): Interpreted | undefined {
   if (!isSpecial(value)) return undefined;
-  const known = latest.get(value) ?? read(value);
+  const known = latest.get(value) ?? long.get(value) ?? read(value);
+  if (known?.type === "value" && value.bytes.length > LONG_BYTES) long.set(value, known);
   if (known?.type !== "part") return known;
   // Those that were used last come last.
   latest.delete(value);

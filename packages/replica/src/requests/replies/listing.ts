@@ -2,10 +2,10 @@ import type { KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
 import type { Core } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { decodeContainer } from "../../state/layout/records.js";
-import { soundRange } from "../../state/salvage.js";
+import { readable, soundRange } from "../../state/salvage.js";
 import { isOnePlainVersion } from "../../state/layout/single-version.js";
 import { countValues } from "../../values/view.js";
-import { shown, unhidden } from "./shown.js";
+import { countPresented, unhidden } from "./shown.js";
 
 /**
  * One page of keys. Called while no batch is out: the store shows the durable cut.
@@ -42,5 +42,9 @@ function countSiblings(core: Core, key: string, record: Uint8Array | undefined):
   if (record === undefined) return countValues(core.state.container(key));
   if (isOnePlainVersion(record)) return 1;
   const container = decodeContainer(record);
-  return (container.length === 1 ? unhidden(core, container) : shown(core, key, container)).length;
+  return countPresented(
+    core,
+    key,
+    unhidden(core, container.length === 1 ? container : readable(container)),
+  );
 }

@@ -1,8 +1,8 @@
 import type { ChangedKey, KeyPage, ReadReply } from "@vclock/protocol";
-import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { soundRange } from "../../state/salvage.js";
+import { pageBytes } from "./shown.js";
 
 /**
  * The keys that begin with `prefix`, with their values: all from one cut. Called while no batch is out: the store shows the durable cut.
@@ -26,7 +26,7 @@ export function pageOf(
     last = textOfKey(storeKey);
     looked++;
     const found = read(last);
-    bytes += found.key.length + bytesOfValues(found.versions);
+    bytes += found.key.length + pageBytes(core, last, found.versions);
     if (found.versions.length > 0) others.push(found);
   }
   return { others, after: undefined };

@@ -36,7 +36,13 @@ export function readReply(
     );
   const base = { type, id, versions, clock, server, answered, unreachable } as const;
   if (!needsFullRequest(request)) return base;
-  const show = (name: string): ChangedKey => ({ key: name, versions: versionsOf(name) });
+  // A request can name a key many times, and merging its siblings can take long.
+  const found = new Map<string, ChangedKey>();
+  const show = (name: string): ChangedKey => {
+    const entry = found.get(name) ?? { key: name, versions: versionsOf(name) };
+    found.set(name, entry);
+    return entry;
+  };
   if (page !== undefined) return { ...base, ...pageOf(core, key, page, show) };
   // Spelt out, because spreading takes several times as long.
   const [after, more] = [undefined, others.map(show)];

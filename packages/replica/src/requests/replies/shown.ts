@@ -1,9 +1,9 @@
 import type { Dot } from "@vclock/clock";
 import type { Version } from "@vclock/protocol";
-import type { Container } from "../../state/container.js";
+import { bytesOfValues, type Container } from "../../state/container.js";
 import { type Core, slowestWallMs } from "../../state/core.js";
 import { readable } from "../../state/salvage.js";
-import { mergeSiblings } from "../../values/merge-rules.js";
+import { canMerge, mergeSiblings, ruleFor } from "../../values/merge-rules.js";
 import { unexpired, view } from "../../values/view.js";
 
 /**
@@ -35,4 +35,18 @@ export function presented(
 ): readonly Version[] {
   const versions = view(container, slowestWallMs(core));
   return isUnmerged ? versions : mergeSiblings(core.config.mergeRules, key, versions);
+}
+
+/** How many versions {@link presented} returns, without the cost of merging them. */
+export function countPresented(core: Core, key: string, container: Container): number {
+  if (container.length < 2) return container.length;
+  const { mergeRules = {} } = core.config;
+  const versions = view(container, 0);
+  return versions.length > 1 && canMerge(mergeRules, key, versions) ? 1 : versions.length;
+}
+
+/** What a key's versions count towards the size of a page. A short merged value can stand for long siblings, which all had to be read. */
+export function pageBytes(core: Core, key: string, versions: readonly Version[]): number {
+  const hasRule = ruleFor(core.config.mergeRules ?? {}, key) !== undefined;
+  return bytesOfValues(hasRule ? core.state.durableContainer(key) : versions);
 }

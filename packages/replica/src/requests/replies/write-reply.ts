@@ -11,7 +11,7 @@ import type { WriteRequest } from "@vclock/protocol/internal";
 import { type Container, hasValue, isWhole } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import type { Coordinated } from "../outcome.js";
-import { presented, unhidden } from "./shown.js";
+import { countPresented, presented, unhidden } from "./shown.js";
 import { neededClock } from "../waiting-request.js";
 
 /** @param clock the durable clock, as clients see it */
@@ -85,9 +85,10 @@ function left(
   dot: Dot | undefined,
 ): Pick<KeyOutcome, "siblings" | "versions"> {
   const whole = isWhole(container) ? container : container.filter(hasValue);
-  const versions = presented(core, key, unhidden(core, whole, dot));
-  const siblings = versions.length + container.length - whole.length;
+  const live = unhidden(core, whole, dot);
+  const siblings = countPresented(core, key, live) + container.length - whole.length;
   if (!request.returnVersions) return { siblings, versions: undefined };
+  const versions = presented(core, key, live);
   const isAddition = request.type === "update" && request.add !== undefined;
   return { siblings, versions: isAddition ? versions.toSorted(counterFirst) : versions };
 }
