@@ -4,6 +4,7 @@ import type { ServerStatus } from "@vclock/protocol";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
 import { HttpServer } from "./http/server.js";
+import { Admission } from "./clients/admission.js";
 import { Clients } from "./clients/clients.js";
 import { Complaints } from "./telemetry/complaints.js";
 import { messageOf, ServerError, ServerStoppedError } from "./errors.js";
@@ -49,6 +50,7 @@ export class Server {
   readonly #clock: SteadyClock;
   readonly #wallClocks: WallClocks;
   readonly #metrics: Metrics;
+  readonly #admission: Admission;
   readonly #clients: Clients;
   readonly #peers: Peers;
   readonly #trust: Trust;
@@ -92,20 +94,6 @@ export class Server {
     });
     const wall = () => this.#wallClocks.read();
     this.#tracer = tracerFor(settings);
-    this.#incarnations = new Incarnations({
-      settings,
-      log,
-      edge: { now, wall, metrics: this.#metrics, output: this.#output(), ownsProcess },
-      loadWorker,
-      tracer: this.#tracer,
-      disconnectPeers: (reason, kept) => {
-        this.#peers.hangUpAll(reason);
-        this.#clients.failWaiting(reason, kept);
-      },
-      disconnectAll: (message) => this.#hangUpOnAll(message),
-      isOver: () => this.#over,
-      onStarted: (node) => this.#logListening(node),
-    });
     const complaints = new Complaints(log, this.#metrics, now);
     const shared = { limits, log, complaints, metrics: this.#metrics, put, now };
     const self = () => this.#self();
@@ -113,13 +101,34 @@ export class Server {
     const trust = (this.#trust = new Trust(settings, log));
     const access = (this.#access = new Access({ path: settings.accessFile, log, complaints, now }));
     const traces = (this.#traces = new TraceAnswers(name, this.#tracer));
+    const front = () => this.#incarnations.current?.front;
+    const admission = (this.#admission = new Admission({
+      ...shared,
+      settings,
+      access,
+      front,
+      traces,
+    }));
+    this.#incarnations = new Incarnations({
+      settings,
+      log,
+      edge: { now, wall, admission, metrics: this.#metrics, output: this.#output(), ownsProcess },
+      loadWorker,
+      tracer: this.#tracer,
+      disconnectPeers: (reason, kept) => {
+        this.#peers.hangUpAll(reason);
+        this.#admission.failAll(reason, kept);
+      },
+      disconnectAll: (message) => this.#hangUpOnAll(message),
+      isOver: () => this.#over,
+      onStarted: (node) => this.#logListening(node),
+    });
     this.#clients = new Clients({
       ...shared,
       server: name,
       access,
       valueBytesMax: tuning.valueBytesMax,
-      front: () => this.#incarnations.current?.front,
-      traces,
+      admission,
     });
     this.#local = new LocalClient(put, this.#metrics);
     this.#wallClocks = new WallClocks(settings, trust, log);
@@ -139,7 +148,7 @@ export class Server {
       self,
       trust,
       access,
-      hasRoom: () => !this.#clients.isFull,
+      hasRoomFor: (user) => this.#clients.hasRoomFor(user),
       onClient: (connection, guest) => this.#clients.admit(connection, guest),
       onPeer: (...peer) => this.#peers.accept(...peer),
       refusalOf: (peer) => this.#peers.refusalOf(peer),
@@ -234,7 +243,7 @@ export class Server {
   async #stop(): Promise<void> {
     await this.#starting?.catch(() => undefined);
     if (this.#over) return;
-    this.#log.info({ event: "stopping", waiting: this.#clients.waiting }, "stopping");
+    this.#log.info({ event: "stopping", waiting: this.#admission.waiting }, "stopping");
     this.#listener.close();
     this.#traces.stop();
     const { stopGraceMs } = this.#settings.limits;
@@ -251,7 +260,7 @@ export class Server {
     this.#goOver();
     await this.#changing?.catch(() => undefined);
     this.#listener.close();
-    this.#clients.failWaiting("this server stops");
+    this.#admission.stop("this server stops");
     this.#local.failAll("this server stops");
     const slow = setTimeout(() => {
       const what = "still writing the latest updates from the journal to the data file";
@@ -297,6 +306,7 @@ export class Server {
     );
     this.#listener.close();
     this.#clients.destroyAll("this server has failed");
+    this.#admission.stop("this server has failed");
     this.#local.failAll("this server has failed");
     this.#peers.destroy("this server has failed");
     this.#finish({ type: "failed", error });
@@ -318,7 +328,7 @@ export class Server {
       stepped: (effects) => this.#stepped(effects),
       messages: (envelopes) => this.#peers.send(envelopes),
       reply: (reply) =>
-        reply.client === LOCAL_CLIENT ? this.#local.reply(reply) : this.#clients.reply(reply),
+        reply.client === LOCAL_CLIENT ? this.#local.reply(reply) : this.#admission.reply(reply),
       note: (note) => logNote(this.#log, note),
       end: (end) => void this.#ended(end),
       failed: (error) => this.#fail(error),
@@ -349,7 +359,7 @@ export class Server {
   }
 
   #hangUpOnAll(message: string): void {
-    this.#clients.failWaiting(message);
+    this.#admission.failAll(message);
     this.#local.failAll(message);
     void this.#clients.dismiss(message, 0);
     this.#peers.hangUpAll(message);

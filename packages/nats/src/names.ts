@@ -127,3 +127,8 @@ export function rollCallSubject(name: string): string {
 function bitsOf(part: number, parts: number): string[] {
   return parts === 1 ? [] : part.toString(2).padStart(Math.log2(parts), "0").split("");
 }
+
+/** Where the workers of a site hear that the reply to a request is not needed any more. */
+export function cancelSubject(name: string): string {
+  return `vc.all.${name}.cancel`;
+}

@@ -13,13 +13,15 @@ import {
 } from "@nats-io/transport-node";
 import type { Nats } from "./connection.js";
 import { MessageTooLargeError, WorkerUnavailableError } from "./errors.js";
-import { type Range, requestFilters, requestSubject } from "./names.js";
+import { cancelSubject, type Range, requestFilters, requestSubject } from "./names.js";
 
 /** How long a request may take, and who can end it. */
 export interface RequestOptions {
   readonly timeoutMs: number;
   /** Ends the request at the worker, too. For requests that wait for long: it costs another subscription. */
   readonly signal?: AbortSignal | undefined;
+  /** The same for requests that are seldom ended: it costs nothing until then, and then a message to every worker. */
+  readonly cancel?: AbortSignal | undefined;
 }
 
 /** Answers a request. `signal`: the other worker does not wait any more. */
@@ -54,6 +56,8 @@ export class Requests {
   readonly #parts: number;
   readonly #inbox: string = createInbox();
   readonly #waiting = new Map<string, Waiting>();
+  /** The requests that this worker answers, by the subjects of their replies. */
+  readonly #answering = new Map<string, AbortController>();
   /** What leaves at the end of this turn of the event loop. */
   #outgoing: Parameters<NatsConnection["publish"]>[] = [];
   #last = 0;
@@ -71,6 +75,11 @@ export class Requests {
         if (error === null) this.#take(message);
       },
     });
+    nats.connection.subscribe(cancelSubject(site), {
+      callback: (error, message) => {
+        if (error === null) this.#answering.get(message.string())?.abort();
+      },
+    });
   }
 
   /**
@@ -81,7 +90,8 @@ export class Requests {
    */
   async ask(part: number, request: Uint8Array, options: RequestOptions): Promise<Uint8Array> {
     const { timeoutMs, signal } = options;
-    signal?.throwIfAborted();
+    const ending = signal ?? options.cancel;
+    ending?.throwIfAborted();
     const bytesMax = this.#bytesMax;
     if (request.length > bytesMax)
       throw new MessageTooLargeError("request", request.length, bytesMax);
@@ -97,16 +107,17 @@ export class Requests {
         this.#waiting.set(reply, { pieces: [], answered, refused: fail("no") });
         timer = setTimeout(fail("unknown"), timeoutMs);
         leave = () => {
-          this.#publish(endOf(reply));
-          reject(signal?.reason as Error);
+          if (signal === undefined) this.#publish(cancelSubject(this.#site), reply);
+          else this.#publish(endOf(reply));
+          reject(ending?.reason as Error);
         };
-        signal?.addEventListener("abort", leave);
+        ending?.addEventListener("abort", leave);
         const subject = requestSubject(this.#site, part, this.#parts);
         this.#publish(subject, request, { reply, ...(signal && { headers: ends }) });
       });
     } finally {
       clearTimeout(timer);
-      signal?.removeEventListener("abort", leave);
+      ending?.removeEventListener("abort", leave);
       this.#waiting.delete(reply);
     }
   }
@@ -148,6 +159,7 @@ export class Requests {
     if (reply === undefined) return;
     const { connection } = this.#nats;
     const asker = new AbortController();
+    this.#answering.set(reply, asker);
     const end = sent?.has(ENDS)
       ? connection.subscribe(endOf(reply), { max: 1, callback: () => asker.abort() })
       : undefined;
@@ -159,6 +171,7 @@ export class Requests {
       if (end !== undefined && closing.aborted)
         this.#publish(reply, "", { headers: headers(NO_RESPONDERS, "Closing") });
     } finally {
+      this.#answering.delete(reply);
       end?.unsubscribe();
     }
   }

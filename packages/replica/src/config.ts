@@ -1,5 +1,5 @@
 import type { NodeId } from "@vclock/clock";
-import { VALUE_BYTES_MAX } from "@vclock/protocol";
+import { REPLY_FRAME_BYTES_MAX, VALUE_BYTES_MAX } from "@vclock/protocol";
 import { InvalidConfigError } from "./errors.js";
 import type { MergeRules } from "./values/merge-rules.js";
 
@@ -64,6 +64,8 @@ export interface Tuning {
   /** Bytes of siblings that a client's update may leave. Does not limit replication. */
   readonly containerBytesMax: number;
   readonly valueBytesMax: number;
+  /** Bytes of the values in the reply to a read of several keys. A larger read is rejected. */
+  readonly replyBytesMax?: number;
   /** Operations in one message to a peer. */
   readonly operationsPerMessageMax: number;
   /** Bytes of operations in one message to a peer. A single larger operation is still sent. */
@@ -92,6 +94,7 @@ const defaults: Required<Tuning> = {
   siblingsMax: 64,
   containerBytesMax: 16 << 20,
   valueBytesMax: VALUE_BYTES_MAX,
+  replyBytesMax: REPLY_FRAME_BYTES_MAX,
   operationsPerMessageMax: 1_024,
   operationBytesPerMessageMax: 1 << 20,
   keysPageMax: 1_000,

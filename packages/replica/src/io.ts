@@ -13,6 +13,8 @@ export type Input =
   | { readonly type: "request"; readonly client: ClientHandle; readonly request: ClientRequest }
   /** The client does not wait for answers any more. Its writes may still be made. */
   | { readonly type: "clientGone"; readonly client: ClientHandle }
+  /** These requests of a client must not take effect. Each fails with `stopped`, unless it is a write that may have been made. */
+  | { readonly type: "cancel"; readonly client: ClientHandle; readonly ids: readonly number[] }
   /** A peer is connected, after both sides said hello. Replaces an earlier connection to that name. `run` is the peer's boot id. */
   | { readonly type: "peerUp"; readonly peer: string; readonly node: NodeId; readonly run: string }
   | { readonly type: "peerDown"; readonly peer: string }

@@ -1,9 +1,9 @@
-/** A connected client as a user. Without an access file, its requests and replies pass through unchanged. */
+/** A client as a user, for as long as it is served. Without an access file, its requests and replies pass through unchanged. */
 import { isDeepStrictEqual } from "node:util";
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
 import { failure } from "../clients/failure.js";
-import type { Access, Asker } from "./access.js";
+import type { Access, Asker, Caller } from "./access.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import { narrow, visible, whyDenied } from "./visible.js";
 
@@ -14,112 +14,138 @@ export interface Guest extends Asker {
   readonly hasCredentials: boolean;
 }
 
-export interface VisitorParts {
-  readonly access: Access;
-  /** The name of this server. */
-  readonly server: string;
-  readonly guest: Guest;
+export interface SessionUser {
+  readonly user: User;
+  /** `undefined`: the user never changes. */
+  readonly caller: Caller | undefined;
+  /** Whether the transport applies the user's permissions itself. Any change of them then denies all requests. */
+  readonly isUnfiltered?: boolean;
 }
+
+/** For requests that have no user, or whose user another worker has checked. */
+export const SERVER_ITSELF: SessionUser = { user: UNRESTRICTED, caller: undefined };
+
+export const USER_GONE = "this user may not connect any longer";
+const PERMISSIONS_CHANGED = "permissions have changed: list the keys again";
 
 /** A request above the rate of its user waits at most this long. */
 const DELAY_MS_MAX = 1_000;
 
-/** What new permissions mean for a client. */
-export type Renewal = "must-leave" | "same" | "changed";
-
-export class Visitor {
-  readonly #parts: VisitorParts;
+export class Session {
+  /** The name under which it holds shares of pools. It stays when the access file changes. */
+  readonly account: string;
+  readonly #access: Access;
+  readonly #server: string;
+  readonly #caller: Caller | undefined;
+  readonly #isUnfiltered: boolean;
   #user: User;
+  #state: "same" | "changed" | "gone" = "same";
 
-  constructor(parts: VisitorParts) {
-    this.#parts = parts;
-    this.#user = parts.guest.user;
-    parts.access.limits.connected(this.#user);
+  /** @param server the name of this server */
+  constructor(access: Access, server: string, { user, caller, isUnfiltered = false }: SessionUser) {
+    this.account = user.name;
+    this.#access = access;
+    this.#server = server;
+    this.#caller = caller;
+    this.#user = user;
+    this.#isUnfiltered = isUnfiltered || user === UNRESTRICTED;
+  }
+
+  get user(): User {
+    return this.#user;
+  }
+
+  /** Whether the access file has stopped knowing the client. */
+  get isGone(): boolean {
+    return this.#state === "gone";
   }
 
   /**
-   * Counts a request, and checks whether its user may make it.
+   * Counts a request, once for each of its keys, and checks whether its user may make it.
    *
    * @returns how many milliseconds it has to wait, or the reply if the user may not make it
    */
   admit(request: ClientRequest): number | ErrorReply {
-    const user = this.#user;
-    if (user === UNRESTRICTED) return 0;
-    const { access, guest } = this.#parts;
+    const [user, caller, access] = [this.#user, this.#caller, this.#access];
+    if (user === UNRESTRICTED || caller === undefined) return 0;
     const waitMs = access.limits.waitMs(user);
     const isTooLate = waitMs > 0 && "timeoutMs" in request && waitMs >= request.timeoutMs;
-    if (isTooLate || waitMs > DELAY_MS_MAX) return this.#overload(request, user);
-    access.limits.requested(user);
-    const why = whyDenied(user, request);
+    if (isTooLate || waitMs > DELAY_MS_MAX) {
+      const message = `${user.name} has reached its limit of ${user.requestsPerSecond} requests per second`;
+      return failure(this.#server, { id: request.id, code: "overloaded", message });
+    }
+    access.limits.requested(user, 1 + ("others" in request ? (request.others?.length ?? 0) : 0));
+    const denial = this.denial(request);
     // Clients ask for the status to see whether a silent server still answers; a denial is answer enough.
-    const isPing = request.type === "status" && why !== undefined;
-    if (!isPing) access.note({ user, caller: guest.caller }, request.type, why === undefined);
-    return why === undefined ? waitMs : this.#denial(request, why);
+    const isPing = request.type === "status" && denial !== undefined;
+    if (!isPing) access.note({ user, caller }, request.type, denial === undefined);
+    return denial ?? waitMs;
+  }
+
+  /** The reply to a request that the user may not make now. */
+  denial(request: ClientRequest): ErrorReply | undefined {
+    if (this.isGone)
+      return failure(this.#server, { id: request.id, code: "stopped", message: USER_GONE });
+    if (this.#isUnfiltered)
+      return this.#state === "same" ? undefined : this.#deny(request, PERMISSIONS_CHANGED);
+    const why = whyDenied(this.#user, request);
+    return why === undefined ? undefined : this.#deny(request, why);
   }
 
   /** An allowed request, as the replica gets it. */
   narrow(request: ClientRequest): ClientRequest {
-    return this.#user === UNRESTRICTED ? request : narrow(this.#user, request);
+    return this.#isUnfiltered ? request : narrow(this.#user, request);
   }
 
   /** A reply, as the client gets it. @param request as the client sent it */
   show(request: ClientRequest, reply: ClientReply): ClientReply {
-    if (this.#user === UNRESTRICTED || reply.type === "writeReply") return reply;
-    if (reply.type === "errorReply") return visible(this.#user, request, reply) ?? reply;
-    // The request may have waited for long, and the user's permissions may have changed.
-    const why = whyDenied(this.#user, request);
-    const shown = why === undefined ? visible(this.#user, request, reply) : undefined;
-    return shown ?? this.#denial(request, why ?? "permissions have changed: list the keys again");
+    if (this.#state !== "same") {
+      // A write that was made, or may have been, is not denied afterwards.
+      const isCancelled =
+        reply.type === "errorReply" && reply.code === "stopped" && reply.applied === "no";
+      const isRead = reply.type !== "errorReply" && reply.type !== "writeReply";
+      const denial = isCancelled || isRead ? this.denial(request) : undefined;
+      if (denial !== undefined) return denial;
+    }
+    if (this.#isUnfiltered) return reply;
+    return visible(this.#user, request, reply) ?? this.#deny(request, PERMISSIONS_CHANGED);
   }
 
-  /** A reply in words that the client knows. */
-  translate(reply: ClientReply): ClientReply {
-    if (reply.type !== "errorReply" || reply.reason === undefined) return reply;
-    if (this.#parts.guest.hasCredentials) return reply;
-    const { reason: _, ...known } = reply;
-    return known;
-  }
-
-  /** Takes new permissions from the access file. */
-  renew(): Renewal {
-    const { access, guest } = this.#parts;
-    const former = this.#user;
-    const user = access.userOf(guest.caller);
-    if (user === undefined) return "must-leave";
-    access.limits.disconnected(former);
-    access.limits.connected(user);
-    this.#user = user;
-    return isDeepStrictEqual(user, former) ? "same" : "changed";
+  /** Takes new permissions from the access file. @returns whether they differ */
+  renew(): boolean {
+    if (this.#caller === undefined || this.isGone) return false;
+    const user = this.#access.userOf(this.#caller);
+    if (isDeepStrictEqual(user, this.#user)) return false;
+    this.#state = user === undefined ? "gone" : "changed";
+    this.#user = user ?? this.#user;
+    return true;
   }
 
   /**
-   * The reply to a request that waits for something new, after a change of permissions. `undefined`: it can go on waiting.
+   * The reply to a waiting request after a change of permissions. `undefined`: it can go on waiting.
    *
-   * The replica looks for changes within the former permissions. So the client gets an empty reply, and asks again.
+   * The replica looks for changes within the former permissions. So a watch gets an empty reply, and its client asks again.
    */
   interrupt(request: ClientRequest): ClientReply | undefined {
-    if (request.type !== "changes" && request.type !== "trace") return undefined;
-    const why = whyDenied(this.#user, request);
-    if (why !== undefined) return this.#denial(request, why);
-    if (request.type === "trace" || request.since === undefined) return undefined;
+    const denial = this.denial(request);
+    if (denial !== undefined || request.type !== "changes" || request.since === undefined)
+      return denial;
     const { id, since, session } = request;
     const clock = session === undefined ? since : since.merge(session);
-    const { server } = this.#parts;
     const floor = VersionVector.empty;
-    return { type: "changesReply", id, changes: [], next: since, clock, floor, server };
+    return {
+      type: "changesReply",
+      id,
+      changes: [],
+      next: since,
+      clock,
+      floor,
+      server: this.#server,
+    };
   }
 
-  leave(): void {
-    this.#parts.access.limits.disconnected(this.#user);
-  }
-
-  #overload({ id }: ClientRequest, { name, requestsPerSecond }: User): ErrorReply {
-    const message = `${name} has reached its limit of ${requestsPerSecond} requests per second`;
-    return failure(this.#parts.server, { id, code: "overloaded", message });
-  }
-
-  #denial({ id }: ClientRequest, message: string): ErrorReply {
-    const denial = failure(this.#parts.server, { id, code: "bad-request", message });
+  #deny({ id }: ClientRequest, message: string): ErrorReply {
+    const denial = failure(this.#server, { id, code: "bad-request", message });
     return { ...denial, reason: "not-allowed" };
   }
 }

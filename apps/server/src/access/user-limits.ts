@@ -33,11 +33,11 @@ export class UserLimits {
     this.#usageOf(name).connections -= 1;
   }
 
-  /** Counts a request. */
-  requested({ name, requestsPerSecond }: User): void {
+  /** Counts requests. The next one may have to wait for them. */
+  requested({ name, requestsPerSecond }: User, count = 1): void {
     if (requestsPerSecond === undefined) return;
     const usage = this.#usageOf(name);
-    usage.paidMs = Math.max(usage.paidMs, this.#now()) + 1_000 / requestsPerSecond;
+    usage.paidMs = Math.max(usage.paidMs, this.#now()) + (count * 1_000) / requestsPerSecond;
   }
 
   /** Returns how long the user has to wait before its next request: 0 if it need not. */

@@ -1,47 +1,62 @@
-/** A connected client, and its requests that wait. */
-import type { ClientRequest } from "@vclock/protocol";
-import type { ClientHandle } from "@vclock/replica";
-import type { Visitor } from "../access/session.js";
+/** A client as the admission sees it, whatever its transport, and its requests that wait. */
+import type { VersionVector } from "@vclock/clock";
+import type { ClientReply, ClientRequest } from "@vclock/protocol";
+import type { ClientHandle, Input } from "@vclock/replica";
+import type { Session } from "../access/session.js";
 import type { BriefMap } from "./brief-map.js";
-import type { Queued } from "./memory-budget.js";
-import type { Connection } from "../net/connection.js";
-import type { Quiet } from "../net/quiet.js";
+import type { Pool } from "./pool.js";
+
+/** How the requests of each kind of client differ. */
+export const KINDS = {
+  /** Replies are encoded once. */
+  socket: { replyCopies: 1, isInternal: false },
+  /** Replies become base64, then JSON, then bytes. */
+  http: { replyCopies: 3, isInternal: false },
+  /** Another worker, which has admitted the request for its user. */
+  worker: { replyCopies: 2, isInternal: true },
+  /** This worker, for a part of a request that is admitted and counted already. */
+  part: { replyCopies: 0, isInternal: true },
+} as const;
+
+/** Parses a client's requests, and formats their replies. */
+export interface Transport {
+  readonly kind: keyof typeof KINDS;
+  /** @returns the reply, or the error that was sent instead */
+  send(request: ClientRequest, reply: ClientReply): ClientReply;
+  /** Called when a request has begun or stopped to wait. */
+  changed?(): void;
+  /** Called when the permissions of its user have changed, or the user is gone. */
+  renewed?(): void;
+  /** Takes its requests instead of the server's front. */
+  readonly put?: ((input: Input) => void) | undefined;
+}
+
+export interface Client {
+  readonly handle: ClientHandle;
+  readonly session: Session;
+  readonly transport: Transport;
+  readonly waiting: BriefMap<number, Waiting>;
+  /** The memory for its waiting requests and their expected replies. */
+  requestBytes: number;
+  /** The memory that its transport holds: unread replies, and requests that are arriving. */
+  heldBytes: number;
+  /** How many of its requests wait because its user makes too many. */
+  delayed: number;
+  /** Why its requests are rejected: it should continue at another server. */
+  dismissed: string | undefined;
+}
 
 /** A request that waits for its reply. */
 export interface Waiting {
-  /** As the client sent it. */
+  /** As the client sent it, with its timeout capped. */
   readonly request: ClientRequest;
+  readonly at: VersionVector | undefined;
   readonly since: number;
-  /** Its size in memory, with the expected size of its reply. */
-  readonly bytes: number;
+  /** Where it is counted. */
+  readonly pools: readonly Pool[];
+  readonly requestBytes: number;
+  /** The memory that is reserved for its reply. */
+  replyBytes: number;
   /** Cancels the work on its reply, if the replica is not the one that does it. */
   giveUp: (() => void) | undefined;
-}
-
-export interface Client extends Queued {
-  readonly handle: ClientHandle;
-  readonly agent: string;
-  readonly visitor: Visitor;
-  readonly connection: Connection;
-  readonly waiting: BriefMap<number, Waiting>;
-  /** Its share of the budget: for its requests, and for unread replies. */
-  takenBytes: number;
-  requestBytes: number;
-  /** Whether memory is reserved for a long request that is arriving. */
-  isSending: boolean;
-  /** How many of its requests wait because its user makes too many. */
-  delayed: number;
-  /** Whether it still sends requests. */
-  readonly quiet: Quiet;
-  /** The request that was answered last. */
-  answered: number | undefined;
-  /** Why its requests are rejected: it should continue at another server. */
-  dismissed: string | undefined;
-  /** Whether it was notified of that. */
-  isTold: boolean;
-}
-
-/** Whether a client has all its replies. */
-export function hasAll({ waiting, connection }: Client): boolean {
-  return waiting.size === 0 && connection.bufferedBytes === 0;
 }

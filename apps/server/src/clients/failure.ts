@@ -1,4 +1,6 @@
-import type { ErrorReply } from "@vclock/protocol";
+/** Replies to requests that fail at this server, outside its replica. */
+import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
+import { isWrite } from "@vclock/protocol/internal";
 
 /** The reply to a request that fails at this server before the replica has answered it. */
 export function failure(
@@ -21,4 +23,25 @@ export function failure(
     answered: [],
     unreachable: [],
   };
+}
+
+/** What a client can know of a request that the replica has had, if it does not get the replica's reply. */
+export function appliedIfLost(request: ClientRequest): ErrorReply["applied"] {
+  return isWrite(request) ? "unknown" : "no";
+}
+
+/** Takes the place of a reply that is too large to send. */
+export function tooLarge(
+  server: string,
+  request: ClientRequest,
+  reply: ClientReply,
+  message: string,
+): ErrorReply {
+  const error = failure(server, {
+    id: reply.id,
+    code: "too-large",
+    applied: appliedIfLost(request),
+    message,
+  });
+  return { ...error, dot: reply.type === "writeReply" ? reply.dot : undefined };
 }

@@ -1,64 +1,70 @@
-/** The memory for requests and replies of all clients together. Requests beyond it stay unread in the clients' sockets. */
+/**
+ * The one budget for the requests and replies of all clients, on both ports.
+ *
+ * What has no room waits. Meanwhile, clients that keep memory because they send or read too slowly are disconnected.
+ */
 import { totalmem } from "node:os";
+import { Pool } from "./pool.js";
 
-/** One client may use a sixteenth, so that a few slow readers leave room for others. */
-const SHARES = 16;
+/** How slow a client may be while others wait. */
+const PATIENCE_MS = 2_000;
+const CHECK_EVERY_MS = 250;
 
-/** A client that waits for room. */
-export interface Queued {
-  /** Called once, when there is room again. */
-  readonly resume: () => void;
+/** A client that can be too slow. */
+export interface Holder {
+  readonly user: string;
+  /** Disconnects it if its memory has been waiting for it since before this time, by `performance.now()`. */
+  expelIfStalled(beforeMs: number): void;
 }
 
-export class Budget {
-  readonly #bytesMax: number;
+export class MemoryBudget extends Pool {
+  readonly holders: Set<Holder> = new Set();
   /** In the order of waiting. */
-  readonly #queue = new Set<Queued>();
-  #used = 0;
+  readonly #queue = new Set<() => void>();
   #isResuming = false;
+  #checking: NodeJS.Timeout | undefined;
 
   constructor(bytesMax: number) {
-    this.#bytesMax = bytesMax;
+    super(bytesMax, 3 * bytesMax);
   }
 
-  /** How much one client may use before it has to wait for its own replies. A single request may use more. */
-  get shareBytes(): number {
-    return this.#bytesMax / SHARES;
+  /** @param isUrgent whether it may use as much again as the budget, so that slow readers alone never block it */
+  override hasRoomFor(user: string, isUrgent = false): boolean {
+    return (isUrgent && this.used < 2 * this.max) || super.hasRoomFor(user);
   }
 
-  /**
-   * Whether a client that uses `takenBytes` may send a request. A client that uses nothing has access to a reserve as large
-   * as the budget, so that slow readers alone never block it.
-   */
-  hasRoomFor(takenBytes: number): boolean {
-    return this.#used < (takenBytes === 0 ? 2 : 1) * this.#bytesMax;
-  }
-
-  /** Reserves memory; a negative number releases it. */
-  take(bytes: number): void {
-    this.#used += bytes;
-    if (bytes >= 0 || this.#queue.size === 0 || this.#isResuming) return;
+  override take(user: string, bytes: number): void {
+    if (bytes === 0) return;
+    super.take(user, bytes);
+    if (bytes > 0 || this.#queue.size === 0 || this.#isResuming) return;
     this.#isResuming = true;
     setImmediate(() => this.#resume());
   }
 
-  wait(queued: Queued): void {
-    this.#queue.add(queued);
+  /** Calls back once, when memory was released. If that is not enough, wait again. */
+  wait(resume: () => void): void {
+    this.#queue.add(resume);
+    this.#checking ??= setInterval(() => this.#expel(), CHECK_EVERY_MS).unref();
   }
 
-  leave(queued: Queued): void {
-    this.#queue.delete(queued);
+  leave(resume: () => void): void {
+    this.#queue.delete(resume);
   }
 
-  /** Clients that still have no room wait again, behind the others. */
   #resume(): void {
     this.#isResuming = false;
-    for (let left = this.#queue.size; left > 0 && this.hasRoomFor(0); left--) {
-      const [queued] = this.#queue;
-      if (queued === undefined) return;
-      this.#queue.delete(queued);
-      queued.resume();
+    for (const resume of Array.from(this.#queue)) if (this.#queue.delete(resume)) resume();
+  }
+
+  #expel(): void {
+    if (this.#queue.size === 0) {
+      clearInterval(this.#checking);
+      this.#checking = undefined;
+      return;
     }
+    const beforeMs = performance.now() - PATIENCE_MS;
+    const beyondShare = [...this.holders].filter(({ user }) => !this.isWithinShare(user));
+    for (const holder of beyondShare) holder.expelIfStalled(beforeMs);
   }
 }
 

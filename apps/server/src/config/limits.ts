@@ -1,3 +1,5 @@
+import { REPLY_FRAME_BYTES_MAX } from "@vclock/protocol";
+import type { Tuning } from "@vclock/replica";
 import { clientBytesOf } from "../clients/memory-budget.js";
 
 /** How much the edge takes on. Sizes are bytes, times are milliseconds. */
@@ -17,10 +19,12 @@ export interface Limits {
   /** Bytes waiting for a client to read them, beyond which it is disconnected. One reply always fits. */
   readonly clientBufferBytesMax: number;
   /**
-   * Bytes of requests under way and of unread replies, of all clients together; what has no room stays unread in their
-   * sockets. An eighth of the memory that the process may use, by default.
+   * Bytes of requests under way and of unread replies, of all clients on both ports; what has no room waits. A read of
+   * several keys may take a quarter. An eighth of the memory that the process may use, by default.
    */
   readonly clientBytesMax: number;
+  /** The longest that a request waits, whatever its timeout. */
+  readonly requestMsMax?: number;
   /** Bytes waiting for a peer to read them, beyond which it is disconnected; it catches up by pulling. One message always fits. */
   readonly peerBufferBytesMax: number;
   /** How long bytes may wait for a reader that takes none of them. */
@@ -32,6 +36,8 @@ export interface Limits {
   readonly stopGraceMs: number;
 }
 
+export const REQUEST_MS_MAX = 300_000;
+
 /** For a few thousand clients and a handful of peers. */
 export const DEFAULT_LIMITS: Limits = {
   clientsMax: 4_096,
@@ -42,9 +48,29 @@ export const DEFAULT_LIMITS: Limits = {
   clientBufferPauseBytes: 1 << 20,
   clientBufferBytesMax: 256 << 20,
   clientBytesMax: clientBytesOf(),
+  requestMsMax: REQUEST_MS_MAX,
   peerBufferBytesMax: 64 << 20,
   stallMs: 10_000,
   backoffMinMs: 100,
   backoffMaxMs: 2_000,
   stopGraceMs: 5_000,
 };
+
+/**
+ * The tuning that a server gives its replica. The admission limits the requests of each user, so the replica's own limit leaves room for
+ * the reserve, and as much again for the requests of other servers.
+ */
+export function replicaTuning({
+  limits,
+  tuning,
+}: {
+  readonly limits: Limits;
+  readonly tuning: Tuning;
+}): Tuning & { readonly replyBytesMax: number } {
+  const { waitingRequestsMax, replyBytesMax = REPLY_FRAME_BYTES_MAX } = tuning;
+  return {
+    ...tuning,
+    waitingRequestsMax: Math.min(4 * waitingRequestsMax, Number.MAX_SAFE_INTEGER),
+    replyBytesMax: Math.min(replyBytesMax, Math.floor(limits.clientBytesMax / 4)),
+  };
+}

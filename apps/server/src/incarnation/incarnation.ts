@@ -2,6 +2,8 @@
 import type { NodeId } from "@vclock/clock";
 import type { KeyParts } from "@vclock/protocol";
 import { type End, InvalidConfigError, Replica } from "@vclock/replica";
+import type { Admission } from "../clients/admission.js";
+import { replicaTuning } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
 import type { SiteSettings } from "../config/site-options.js";
 import { InvalidOptionsError, messageOf, TooManyLivesError } from "../errors.js";
@@ -54,6 +56,7 @@ export interface Edge {
   readonly now: () => number;
   readonly wall: () => WallTime;
   readonly metrics: Metrics;
+  readonly admission: Admission;
   readonly output: LoopOutput;
   /** Whether the process does nothing but run this server. */
   readonly ownsProcess: boolean;
@@ -189,7 +192,7 @@ function incarnationOn(
   edge: Edge,
   fresh: NodeId,
 ): Incarnation {
-  const { cluster, name, members, tuning, traceEvents, dataDir, mergeRules } = settings;
+  const { cluster, name, members, traceEvents, dataDir, mergeRules } = settings;
   const run = randomName();
   const config = {
     cluster,
@@ -197,7 +200,7 @@ function incarnationOn(
     members: members.map((member) => member.name),
     freshNode: fresh,
     run,
-    tuning,
+    tuning: replicaTuning(settings),
     storeWentBack: store.lostBatch !== undefined || isRestored(dataDir),
     events: traceEvents > 0,
     mergeRules,

@@ -9,6 +9,7 @@ import {
 } from "@vclock/protocol";
 import type { Access, Caller } from "../access/access.js";
 import type { Guest } from "../access/session.js";
+import type { User } from "../access/user.js";
 import type { Complaints } from "../telemetry/complaints.js";
 import { Connection } from "./connection.js";
 import { explain, helloOf, judgeCaller, type PeerIdentity, type Self } from "./handshake.js";
@@ -28,8 +29,8 @@ export interface ListenerParts {
   readonly limits: Limits;
   readonly log: Log;
   readonly complaints: Complaints;
-  /** Whether another client is allowed. */
-  readonly hasRoom: () => boolean;
+  /** Whether another client of this user is allowed. */
+  readonly hasRoomFor: (user: User) => boolean;
   readonly onClient: (connection: Connection, guest: Guest) => void;
   readonly onPeer: (connection: Connection, peer: PeerIdentity, trusted: Trusted) => void;
   /** Returns why a peer is rejected, if it is. May take as long as a peer may be silent. */
@@ -105,23 +106,20 @@ export class Listener {
   }
 
   #greet(connection: Connection, hello: Hello, introduction: Introduction): void {
-    const { self, hasRoom } = this.#parts;
+    const { self } = this.#parts;
     const verdict = judgeCaller(self(), hello);
     if (verdict.type === "refuse") {
       const who = hello.role === "client" ? hello.agent : hello.name;
       this.#refuse(connection, verdict.refusal, who);
     } else if (verdict.type === "peer") {
       this.#acceptPeer(connection, verdict.peer, introduction);
-    } else if (hasRoom()) {
-      this.#admitClient(connection, verdict.agent, introduction);
     } else {
-      const message = `${self().name} has reached its limit of clients.`;
-      this.#refuse(connection, { type: "refusal", code: "busy", message }, verdict.agent);
+      this.#admitClient(connection, verdict.agent, introduction);
     }
   }
 
   #admitClient(connection: Connection, agent: string, { socket, client }: Introduction): void {
-    const { self, access, onClient } = this.#parts;
+    const { self, access, hasRoomFor, onClient } = this.#parts;
     const caller: Caller = {
       token: client?.token,
       certificate: certificateName(socket),
@@ -135,6 +133,11 @@ export class Listener {
     }
     const { user } = admitted;
     const own = self();
+    if (!hasRoomFor(user)) {
+      const message = `${own.name} has reached its limit of clients.`;
+      this.#refuse(connection, { type: "refusal", code: "busy", message }, agent);
+      return;
+    }
     const hello = helloOf(own);
     const knowsParts = client?.version === FULL_CREDENTIALS_VERSION;
     connection.send(encodeHello(knowsParts ? { ...hello, parts: own.parts } : hello));

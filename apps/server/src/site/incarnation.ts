@@ -4,6 +4,7 @@ import type { PartRange, SiteConfig } from "@vclock/replica/site";
 import { markProtected } from "../incarnation/data-dir.js";
 import { randomName } from "../incarnation/identity.js";
 import type { Edge, Incarnation } from "../incarnation/incarnation.js";
+import { replicaTuning } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
 import { connect, siteFailure } from "./connect.js";
 import { openData, type WorkerData } from "./data.js";
@@ -37,7 +38,7 @@ export async function beginWorker(
 }
 
 function configOf(settings: Settings, site: Site, parts: PartRange): SiteConfig {
-  const { cluster, name, tuning, mergeRules, traceEvents } = settings;
+  const { cluster, name, mergeRules, traceEvents } = settings;
   const logs = site.logs.map((log) => log.site);
   const events = traceEvents > 0;
   return {
@@ -47,7 +48,7 @@ function configOf(settings: Settings, site: Site, parts: PartRange): SiteConfig 
     site: site.id,
     logs,
     parts,
-    tuning,
+    tuning: replicaTuning(settings),
     mergeRules,
     events,
   };

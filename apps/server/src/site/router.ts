@@ -5,6 +5,7 @@
 import type { ClientReply, ClientRequest, ReadReply, ReadRequest } from "@vclock/protocol";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { PartRange, SiteInput } from "@vclock/replica/site";
+import { appliedIfLost, failure } from "../clients/failure.js";
 import type { Front, Loop } from "../incarnation/loop.js";
 import { changesTogether } from "./scatter-gather/changes-together.js";
 import { listTogether } from "./scatter-gather/pages.js";
@@ -26,7 +27,7 @@ export interface RouterParts {
 export class Router implements Front {
   readonly #parts: RouterParts;
   /** What cancels the requests of a client that other workers answer. */
-  readonly #asking = new Map<ClientHandle, Set<AbortController>>();
+  readonly #asking = new Map<ClientHandle, Map<AbortController, ClientRequest>>();
 
   constructor(parts: RouterParts) {
     this.#parts = parts;
@@ -39,7 +40,11 @@ export class Router implements Front {
         this.#route(input);
         break;
       case "clientGone":
-        for (const asking of this.#asking.get(input.client) ?? []) asking.abort();
+        for (const [asking] of this.#asking.get(input.client) ?? []) asking.abort();
+        loop.put(input);
+        break;
+      case "cancel":
+        this.#cancel(input.client, new Set(input.ids));
         loop.put(input);
         break;
       case "epoch":
@@ -63,7 +68,25 @@ export class Router implements Front {
 
   /** Asks other workers for nothing more. */
   close(): void {
-    for (const all of this.#asking.values()) for (const asking of all) asking.abort();
+    for (const all of this.#asking.values()) for (const [asking] of all) asking.abort();
+  }
+
+  /** The other worker does not say how far it has come with a write. */
+  #cancel(client: ClientHandle, ids: ReadonlySet<number>): void {
+    for (const [asking, request] of this.#asking.get(client) ?? []) {
+      if (!ids.has(request.id)) continue;
+      asking.abort();
+      const cancelled = {
+        id: request.id,
+        code: "stopped",
+        message: "the request was cancelled",
+      } as const;
+      const reply = failure(this.#parts.workers.name, {
+        ...cancelled,
+        applied: appliedIfLost(request),
+      });
+      this.#parts.reply({ client, reply });
+    }
   }
 
   /** While this worker catches up, it answers nothing, and others may have its parts, too. */
@@ -85,8 +108,8 @@ export class Router implements Front {
     place: Exclude<Place, "here">,
   ): Promise<void> {
     const asking = new AbortController();
-    const all = this.#asking.get(client) ?? new Set();
-    this.#asking.set(client, all.add(asking));
+    const all = this.#asking.get(client) ?? new Map<AbortController, ClientRequest>();
+    this.#asking.set(client, all.set(asking, request));
     const { signal } = asking;
     const untilMs = performance.now() + ("timeoutMs" in request ? request.timeoutMs : 0);
     try {

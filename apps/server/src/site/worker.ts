@@ -3,9 +3,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "@vclock/clock";
 import { LogTrimmedError, type Serving, type Site } from "@vclock/nats";
 import { decodeWorkerRequest, encodeWorkerReply } from "@vclock/protocol";
-import { DamagedValueError } from "@vclock/replica";
+import { DamagedValueError, type Input } from "@vclock/replica";
 import { type PartRange, type SiteConfig, type SiteInput, SiteReplica } from "@vclock/replica/site";
 import { checkFolder, type OpenedStore } from "../incarnation/data-dir.js";
+import { askingOnce, type AskOnce } from "../clients/in-process.js";
 import { SiteFailedError } from "../errors.js";
 import type { Edge, Incarnation } from "../incarnation/incarnation.js";
 import { Loop, type WallTime } from "../incarnation/loop.js";
@@ -14,7 +15,6 @@ import { siteFailure } from "./connect.js";
 import type { WorkerData } from "./data.js";
 import { LoggedReplica } from "./logged-replica.js";
 import { backNote, NatsHealth, withoutPassword } from "./nats-health.js";
-import { OwnRequests } from "./own-requests.js";
 import { RollCall, type SiteWorkers, type WorkerDocument } from "./roll-call.js";
 import { Router } from "./router.js";
 import { SnapshotSaver } from "./snapshot-saver.js";
@@ -40,7 +40,6 @@ export class Worker implements Incarnation {
   readonly loop: Loop<SiteInput>;
   readonly #parts: WorkerParts;
   readonly #replica: LoggedReplica;
-  readonly #own: OwnRequests;
   readonly #saver: SnapshotSaver;
   readonly #health: NatsHealth;
   readonly #rollCall: RollCall;
@@ -62,23 +61,18 @@ export class Worker implements Incarnation {
     this.#replica = new LoggedReplica(SiteReplica.open(config, store), this.run, () =>
       this.#serve(),
     );
-    const reply: Edge["output"]["reply"] = (sent) => {
-      if (!this.#own.reply(sent)) edge.output.reply(sent);
-    };
     const loop = new Loop<SiteInput>({
       ...edge,
       wall: () => this.#logTime(),
       replica: this.#replica,
       store,
-      output: { ...edge.output, reply },
       checkFolder: () => checkFolder(settings.dataDir),
     });
     this.loop = loop;
-    const own = new OwnRequests((input) => loop.put(input));
-    this.#own = own;
+    const askOwn = this.#asking("part");
     const isServing = (): boolean => this.#replica.isServing;
     const post = site.requests;
-    const workers = new Workers({ name: settings.name, range, own, post, isServing });
+    const workers = new Workers({ name: settings.name, range, askOwn, post, isServing });
     this.front = new Router({ ...edge.output, range, loop, workers, isServing });
     const everyMs = settings.site?.snapshotMs ?? SNAPSHOT_MS;
     const damaged = (error: Error): void => this.#failed(error);
@@ -180,12 +174,19 @@ export class Worker implements Incarnation {
   #serve(): void {
     const { site, config } = this.#parts;
     const { first, last } = config.parts;
+    const ask = this.#asking("worker");
     this.#saver.start();
     this.#serving = site.requests.serve(config.parts, async (bytes, signal) => {
       const { request, at } = decodeWorkerRequest(bytes);
-      const reply = await this.#own.ask(request, signal, at);
+      const reply = await ask(request, signal, at);
       return encodeWorkerReply({ type: "workerReply", reply, first, last });
     });
+  }
+
+  /** These requests are for this worker's own parts, so they go past the router. */
+  #asking(kind: "worker" | "part"): AskOnce {
+    const put = (input: Input): void => this.loop.put(input as SiteInput);
+    return askingOnce(this.#parts.edge.admission, { kind, put });
   }
 
   /** A log cannot be read any further, or the disk not be copied. */

@@ -1,6 +1,7 @@
 /** Asks the workers of a site, this one among them. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { VersionVector } from "@vclock/clock";
+import type { RequestOptions } from "@vclock/nats";
 import {
   type ClientRequest,
   decodeWorkerReply,
@@ -13,7 +14,7 @@ import type { PartRange } from "@vclock/replica/site";
 import { codeOf, messageOf } from "../errors.js";
 import { failure } from "../clients/failure.js";
 import type { ReplyOf } from "../clients/local-client.js";
-import type { OwnRequests } from "./own-requests.js";
+import type { AskOnce } from "../clients/in-process.js";
 import { has } from "./place.js";
 
 /** Carries requests to the other workers. */
@@ -24,18 +25,15 @@ export interface Post {
    * @returns its reply
    * @throws an error with `applied: "no"` if no worker got it, and with `applied: "unknown"` if none answered in time
    */
-  ask(
-    part: number,
-    request: Uint8Array,
-    options: { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined },
-  ): Promise<Uint8Array>;
+  ask(part: number, request: Uint8Array, options: RequestOptions): Promise<Uint8Array>;
 }
 
 export interface WorkersParts {
   /** This worker's name. */
   readonly name: string;
   readonly range: PartRange;
-  readonly own: OwnRequests;
+  /** Asks the replica of this worker. */
+  readonly askOwn: AskOnce;
   readonly post: Post;
   /** Whether this worker has caught up. Until then, others answer for it, if there are any. */
   readonly isServing: () => boolean;
@@ -99,12 +97,12 @@ export class Workers {
 
   /** Asks a worker that has a part. @throws FailedRequest */
   async ask<R extends ClientRequest>(part: number, asked: Asked<R>): Promise<Told<R>> {
-    const { own } = this.#parts;
+    const { askOwn } = this.#parts;
     const { signal, at, untilMs } = asked;
     for (;;) {
       const request = withTimeLeft(asked.request, Math.ceil(asked.untilMs - performance.now()));
       if (this.#answers(part)) {
-        return successful({ ...this.range, reply: await own.ask(request, signal, at) });
+        return successful({ ...this.range, reply: await askOwn(request, signal, at) });
       }
       try {
         return successful(await this.#send(part, request, asked));
@@ -148,6 +146,7 @@ export class Workers {
     const options = {
       timeoutMs: silenceMs + TRAVEL_MS,
       signal: waitMs > 0 ? signal : undefined,
+      cancel: signal,
     };
     return decodeWorkerReply(await this.#parts.post.ask(part, bytes, options));
   }

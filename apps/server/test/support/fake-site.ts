@@ -10,7 +10,6 @@ import {
 } from "@vclock/protocol";
 import { partOf } from "@vclock/replica/site";
 import { has } from "../../src/site/place.js";
-import { OwnRequests } from "../../src/site/own-requests.js";
 import { type Post, Workers } from "../../src/site/workers.js";
 
 export const eu = nodeId("eu~k3q9x7");
@@ -51,8 +50,8 @@ export class FakeSite implements Post {
   /** As a worker that has caught up with nothing sees the others. */
   get asker(): Workers {
     const range = { count: PARTS, first: 0, last: PARTS - 1 };
-    const own = new OwnRequests(() => undefined);
-    return new Workers({ name: "asker", range, own, post: this, isServing: () => false });
+    const askOwn = () => Promise.reject(new Error("the asker has no parts"));
+    return new Workers({ name: "asker", range, askOwn, post: this, isServing: () => false });
   }
 
   /** What a key has after some writes. */

@@ -189,6 +189,7 @@ export class Replica {
   readonly #inputs: Handlers<Input, []> = {
     request: ({ client, request }) => this.#requests.accept({ type: "client", client }, request),
     clientGone: ({ client }) => this.#requests.clientGone(client),
+    cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
     peerUp: ({ peer, node, run }) => {
       this.#peerGone(peer);
       this.#operations.dropNode(node);

@@ -16,8 +16,9 @@ import { type WaitingRequest, whenDone } from "./waiting-request.js";
 
 /** What a key weighs beside its values, for the bound only. */
 const KEY_OVERHEAD_BYTES = 64;
-/** How many requests are answered before the next batch. */
+/** How many requests are answered before the next batch, and with how many bytes. */
 const ANSWERS_MAX = 64;
+const ANSWER_BYTES_MAX = 16 << 20;
 
 /** The requests for changes: *due* ones wait for a moment when no batch is out, *idle* ones for a change. */
 export class Changes {
@@ -27,6 +28,8 @@ export class Changes {
   readonly #idle = new Set<WaitingRequest>();
   /** The durable clock when the idle ones were looked at. */
   #lookedAt: VersionVector | undefined;
+  /** Of the values in the answers since the store became idle. */
+  #answerBytes = 0;
   /** Whether a client has ever asked. It may ask again at any time, and must then learn of what has expired meanwhile. */
   hasFollowers = false;
 
@@ -58,8 +61,9 @@ export class Changes {
   onStoreIdle(): void {
     this.#wake();
     let answers = 0;
+    this.#answerBytes = 0;
     for (const waiting of this.#due) {
-      if (++answers > ANSWERS_MAX) return;
+      if (++answers > ANSWERS_MAX || this.#answerBytes >= ANSWER_BYTES_MAX) return;
       this.#due.delete(waiting);
       this.#table.guard(waiting, () => this.#answer(waiting));
     }
@@ -88,6 +92,7 @@ export class Changes {
       return;
     }
     const { changes, next } = walk(core, request, since);
+    for (const { versions } of changes) this.#answerBytes += bytesOfValues(versions);
     const isIdle = changes.length === 0 && next.dominates(clock);
     const untilMs = waiting.arrivedMs + request.waitMs;
     if (!isIdle || untilMs <= core.nowMs) {

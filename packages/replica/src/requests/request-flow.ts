@@ -8,6 +8,7 @@ import type { ClientHandle } from "../io.js";
 import type { Core } from "../state/core.js";
 import { Changes } from "./changes.js";
 import { listKeys } from "./replies/listing.js";
+import { ReplyTooLargeError } from "./replies/read-reply.js";
 import { Listings } from "./listings.js";
 import type { RequestTable } from "./request-table.js";
 import type { CausalRequest, DataRequest, Origin, WaitingRequest } from "./waiting-request.js";
@@ -63,13 +64,17 @@ export abstract class RequestFlow {
       return this.show(request, []);
     } catch (error) {
       // The step reports it.
-      if (error instanceof StoreError) return undefined;
+      if (error instanceof StoreError || error instanceof ReplyTooLargeError) return undefined;
       throw error;
     }
   }
 
   clientGone(client: ClientHandle): void {
     this.table.clientGone(client);
+  }
+
+  cancel(client: ClientHandle, ids: readonly number[]): void {
+    this.table.cancel(client, new Set(ids));
   }
 
   /** Tries the parked requests again: what they wait for may have happened. */

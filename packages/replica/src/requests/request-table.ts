@@ -7,6 +7,7 @@ import type { ClientHandle } from "../io.js";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import { timedOut } from "./replies/failures.js";
+import { ReplyTooLargeError } from "./replies/read-reply.js";
 import type { Failure } from "./outcome.js";
 import { RequestList } from "./request-list.js";
 import type { Origin, Wait, WaitingRequest } from "./waiting-request.js";
@@ -94,10 +95,23 @@ export class RequestTable {
 
   /** Forgets the requests of a client that is gone. */
   clientGone(client: ClientHandle): void {
-    for (const waiting of this.#waiting.all()) {
-      const { origin } = waiting;
-      if (origin.type === "client" && origin.client === client) this.drop(waiting);
+    for (const waiting of this.#of(client)) this.drop(waiting);
+  }
+
+  /** Fails those of these requests that have had no effect yet. */
+  cancel(client: ClientHandle, ids: ReadonlySet<number>): void {
+    for (const waiting of this.#of(client)) {
+      if (!ids.has(waiting.request.id)) continue;
+      const { applied } = timedOut(waiting, this.#core.config.name, this.#members);
+      if (applied === "no")
+        this.fail(waiting, { code: "stopped", message: "the request was cancelled", applied });
     }
+  }
+
+  #of(client: ClientHandle): readonly WaitingRequest[] {
+    return this.#waiting
+      .all()
+      .filter(({ origin }) => origin.type === "client" && origin.client === client);
   }
 
   /** Brings a deadline forward. */
@@ -168,6 +182,10 @@ export class RequestTable {
     try {
       act();
     } catch (error) {
+      if (error instanceof ReplyTooLargeError) {
+        this.fail(waiting, { code: "too-large", message: error.message, applied: "no" });
+        return;
+      }
       if (!(error instanceof StoreError)) throw error;
       const { config, outbox } = this.#core;
       outbox.note("warn", "store failed", { error });

@@ -177,6 +177,7 @@ export class SiteReplica {
   readonly #inputs: Handlers = {
     request: (input) => this.#requests.acceptAt(input),
     clientGone: ({ client }) => this.#requests.clientGone(client),
+    cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
     entry: (input) => this.#logs.entry(input),
     looked: (input) => this.#logs.looked(input),
     notPublished: (input) => this.#writes.notPublished(input),

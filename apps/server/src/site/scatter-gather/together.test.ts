@@ -1,11 +1,9 @@
 import { VersionVector } from "@vclock/clock";
 import type { ChangesRequest, KeysRequest, ReadRequest } from "@vclock/protocol";
-import type { SiteInput } from "@vclock/replica/site";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { clockAt, eu, FakeSite, PARTS, type Write } from "../../../test/support/fake-site.js";
 import { changesTogether } from "./changes-together.js";
-import { OwnRequests } from "../own-requests.js";
 import { listTogether } from "./pages.js";
 import { readTogether } from "./read-together.js";
 import { type Asked, Workers } from "../workers.js";
@@ -77,11 +75,11 @@ it("a read of several workers shows their state at one clock", async () => {
 });
 
 it("a read asks this worker once for the keys of all its parts", async () => {
-  const asked: SiteInput[] = [];
-  const own = new OwnRequests((input) => asked.push(input));
+  const asked: object[] = [];
+  const askOwn = (request: object) => new Promise<never>(() => asked.push({ request }));
   const range = { count: PARTS, first: 0, last: PARTS - 1 };
   const post = new FakeSite([0]);
-  const workers = new Workers({ name: "w1", range, own, post, isServing: () => true });
+  const workers = new Workers({ name: "w1", range, askOwn, post, isServing: () => true });
   void readTogether(workers, asking(read));
   expect(asked).toMatchObject([{ request: { key: "ka", others: read.others } }]);
 });

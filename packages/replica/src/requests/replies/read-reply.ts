@@ -7,16 +7,21 @@ import {
   type ReadRequest,
   type Version,
 } from "@vclock/protocol";
+import { replyTooLarge } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
+import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { pageOf } from "./page.js";
 import { shown } from "./shown.js";
+
+/** The keys of one read have more bytes than `replyBytesMax`. */
+export class ReplyTooLargeError extends Error {}
 
 /**
  * The reply to a read, from what is on disk.
  *
  * @param clock the durable clock, as clients see it
- * @throws StoreReadError, StoreDamagedError
+ * @throws StoreReadError, StoreDamagedError, ReplyTooLargeError
  */
 export function readReply(
   core: Core,
@@ -44,7 +49,24 @@ export function readReply(
     return entry;
   };
   if (page !== undefined) return { ...base, ...pageOf(core, key, page, show) };
+  const { replyBytesMax } = core.tuning;
+  let bytes = bytesOfValues(versions);
+  const more = others.map((name) => {
+    const other = show(name);
+    bytes += bytesOfValues(other.versions);
+    if (bytes > replyBytesMax) throw new ReplyTooLargeError(replyTooLarge(replyBytesMax));
+    return other;
+  });
   // Spelt out, because spreading takes several times as long.
-  const [after, more] = [undefined, others.map(show)];
-  return { type, id, versions, clock, server, answered, unreachable, others: more, after };
+  return {
+    type,
+    id,
+    versions,
+    clock,
+    server,
+    answered,
+    unreachable,
+    others: more,
+    after: undefined,
+  };
 }

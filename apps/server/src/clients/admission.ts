@@ -1,0 +1,404 @@
+/**
+ * The one way in. Every request passes here, whether it comes from a socket, from HTTP or from another worker.
+ *
+ * In this order, it is checked against its user's rate and permissions, gets a place in the pools and memory for its reply, and goes to
+ * the replica. It is cancelled if its client leaves, or its user loses the permission. Its reply is checked again, and counted in the
+ * memory budget before a transport encodes it.
+ */
+import type { VersionVector } from "@vclock/clock";
+import {
+  type ClientReply,
+  type ClientRequest,
+  encodeClientRequest,
+  type ErrorReply,
+  ProtocolError,
+} from "@vclock/protocol";
+import { isWrite, replyTooLarge, withTimeLeft } from "@vclock/protocol/internal";
+import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
+import type { Access } from "../access/access.js";
+import { Session, type SessionUser } from "../access/session.js";
+import { replicaTuning, REQUEST_MS_MAX } from "../config/limits.js";
+import type { Settings } from "../config/options.js";
+import type { Front } from "../incarnation/loop.js";
+import type { Metrics } from "../telemetry/metrics/metrics.js";
+import type { TraceAnswers } from "../telemetry/trace/answers.js";
+import { BriefMap } from "./brief-map.js";
+import { type Client, KINDS, type Transport, type Waiting } from "./client.js";
+import { appliedIfLost, failure, tooLarge } from "./failure.js";
+import { MemoryBudget } from "./memory-budget.js";
+import { Pool } from "./pool.js";
+import { bytesOfReply, expectedBytes } from "./reply-bytes.js";
+
+export interface AdmissionParts {
+  readonly settings: Pick<Settings, "name" | "limits" | "tuning">;
+  readonly access: Access;
+  readonly metrics: Pick<Metrics, "request">;
+  /** `undefined` before the start. */
+  readonly front: () => Front | undefined;
+  /** Answers requests to the process instead of its replica. */
+  readonly traces: TraceAnswers;
+}
+
+/** A reply of up to this size never waits for memory. */
+const SMALL_BYTES = 16_384;
+
+export class Admission {
+  readonly memory: MemoryBudget;
+  readonly #parts: AdmissionParts;
+  readonly #server: string;
+  readonly #clients = new BriefMap<ClientHandle, Client>();
+  readonly #requestPools: readonly [Pool];
+  /** Watches wait for long, so they leave room for other requests. */
+  readonly #watchPools: readonly [Pool, Pool];
+  readonly #replyBytesMax: number;
+  readonly #requestMsMax: number;
+  #lastHandle = 0;
+  #stopped: string | undefined;
+
+  constructor(parts: AdmissionParts) {
+    const { name, limits, tuning } = parts.settings;
+    this.#parts = parts;
+    this.#server = name;
+    this.memory = new MemoryBudget(limits.clientBytesMax);
+    this.#requestPools = [new Pool(tuning.waitingRequestsMax)];
+    this.#watchPools = [...this.#requestPools, new Pool(Math.ceil(tuning.waitingRequestsMax / 4))];
+    this.#replyBytesMax = replicaTuning(parts.settings).replyBytesMax;
+    this.#requestMsMax = limits.requestMsMax ?? REQUEST_MS_MAX;
+    parts.access.onChange(() => {
+      for (const client of this.#clients.values()) this.#renew(client);
+    });
+  }
+
+  /** Requests that wait for their replies, of all users. */
+  get waiting(): number {
+    return this.#requestPools[0].used;
+  }
+
+  /** Starts to serve a client. Call {@link close} when it leaves. */
+  open(user: SessionUser, transport: Transport): Client {
+    const client: Client = {
+      handle: ++this.#lastHandle,
+      session: new Session(this.#parts.access, this.#server, user),
+      transport,
+      waiting: new BriefMap(),
+      requestBytes: 0,
+      heldBytes: 0,
+      delayed: 0,
+      dismissed: undefined,
+    };
+    this.#clients.set(client.handle, client);
+    return client;
+  }
+
+  /** Cancels the requests of a client that has left, and frees all that it held. */
+  close(client: Client): void {
+    if (this.#clients.get(client.handle) === undefined) return;
+    this.hold(client, 0);
+    this.#clients.delete(client.handle);
+    if (client.waiting.size === 0) return;
+    for (const waiting of client.waiting.values()) {
+      this.#forget(client, waiting);
+      this.#count(client, waiting.request, waiting.since, "gone");
+    }
+    this.#put(client, { type: "clientGone", client: client.handle });
+  }
+
+  /** Sets how much memory the transport of a client holds now. */
+  hold(client: Client, bytes: number): void {
+    if (bytes === client.heldBytes || this.#clients.get(client.handle) === undefined) return;
+    this.memory.take(client.session.account, bytes - client.heldBytes);
+    client.heldBytes = bytes;
+  }
+
+  /**
+   * Takes a request. Its transport gets exactly one reply, possibly before this returns, unless the client is closed first.
+   *
+   * @param requestBytes the memory that the request takes while it waits
+   * @param at for a read that a worker has answered before: the clock of that reply
+   */
+  submit(client: Client, asked: ClientRequest, requestBytes: number, at?: VersionVector): void {
+    const since = performance.now();
+    const request = capped(asked, this.#requestMsMax);
+    const delayMs = this.#judge(client, request);
+    const reply = delayMs === 0 ? this.#readNow(client, request) : delayMs;
+    if (typeof reply === "object") {
+      this.#answer(client, request, since, reply, bytesOfReply(reply));
+      return;
+    }
+    const { account } = client.session;
+    const pools = this.#poolsOf(client, request);
+    for (const pool of pools) {
+      if (pool.hasRoomFor(account)) continue;
+      const overload = this.#overload(request, `${this.waiting} requests are waiting`);
+      this.#answer(client, request, since, overload, 0);
+      return;
+    }
+    for (const pool of pools) pool.take(account, 1);
+    const waiting: Waiting = {
+      request,
+      at,
+      since,
+      pools,
+      requestBytes,
+      replyBytes: 0,
+      giveUp: undefined,
+    };
+    client.waiting.set(request.id, waiting);
+    this.#reserve(client, requestBytes);
+    if (delayMs === 0) this.#start(client, waiting, request);
+    else this.#delay(client, waiting, delayMs as number);
+    client.transport.changed?.();
+  }
+
+  /** Takes a reply of the replica. It is dropped if its client has left. */
+  reply({ client: handle, reply }: Reply): void {
+    const client = this.#clients.get(handle);
+    const waiting = client?.waiting.get(reply.id);
+    if (client === undefined || waiting === undefined) return;
+    const { request, since, replyBytes } = waiting;
+    const bytes = bytesOfReply(reply);
+    // It has grown while it waited, or its size was unknown. A read can be repeated.
+    const isUnexpected = bytes > replyBytes && !isWrite(request);
+    if (
+      isUnexpected &&
+      !this.#isTooLarge(request, bytes) &&
+      !this.#hasRoom(client, bytes, waiting)
+    ) {
+      this.#awaitRoom(client, waiting, bytes);
+      return;
+    }
+    this.#forget(client, waiting);
+    this.#answer(client, request, since, reply, bytes);
+  }
+
+  /** Fails waiting requests of a client with `stopped`: by default, all. */
+  fail(client: Client, message: string, isMeant = (_: ClientRequest) => true): void {
+    for (const { request, giveUp } of client.waiting.values()) {
+      if (!isMeant(request)) continue;
+      const applied = giveUp === undefined ? appliedIfLost(request) : "no";
+      const reply = failure(this.#server, { id: request.id, code: "stopped", applied, message });
+      this.reply({ client: client.handle, reply });
+    }
+  }
+
+  /** Fails the waiting requests of all users, except those in `kept`. Workers ask another worker when this one falls silent. */
+  failAll(message: string, kept: readonly RequestInput[] = []): void {
+    const ids = new Set(kept.map(({ client, request }) => `${client}/${request.id}`));
+    for (const client of this.#clients.values()) {
+      if (KINDS[client.transport.kind].isInternal) continue;
+      this.fail(client, message, ({ id }) => !ids.has(`${client.handle}/${id}`));
+    }
+  }
+
+  /** Fails all requests, including those that come later. */
+  stop(message: string): void {
+    this.#stopped = message;
+    this.failAll(message);
+  }
+
+  /** Returns how many milliseconds a request has to wait, or the reply if the replica must not see it. */
+  #judge(client: Client, request: ClientRequest): number | ErrorReply {
+    const { session, transport } = client;
+    if (KINDS[transport.kind].isInternal) return 0;
+    const message = client.dismissed ?? this.#stopped;
+    if (message !== undefined)
+      return failure(this.#server, { id: request.id, code: "stopped", message });
+    if (transport.kind === "socket") return session.admit(request);
+    // The gate has counted it for the rate, but no decoder has checked its fields.
+    return session.denial(request) ?? this.#fault(request) ?? 0;
+  }
+
+  /** A request is valid if a socket could carry it, since a worker may have to pass it on. */
+  #fault(request: ClientRequest): ErrorReply | undefined {
+    try {
+      encodeClientRequest(request);
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      return failure(this.#server, { id: request.id, code: "bad-request", message: error.message });
+    }
+  }
+
+  /** Answers a read that has to wait for nothing. */
+  #readNow(client: Client, request: ClientRequest): ClientReply | undefined {
+    if (request.type !== "read" || KINDS[client.transport.kind].isInternal) return undefined;
+    if (!this.#hasRoom(client, Number.POSITIVE_INFINITY)) return undefined;
+    return this.#parts.front()?.readNow(request);
+  }
+
+  #poolsOf({ transport }: Client, { type }: ClientRequest): readonly Pool[] {
+    if (type === "status" || KINDS[transport.kind].isInternal) return [];
+    return type === "changes" || type === "trace" ? this.#watchPools : this.#requestPools;
+  }
+
+  #delay(client: Client, waiting: Waiting, delayMs: number): void {
+    const timer = setTimeout(() => {
+      endWait(waiting);
+      this.#start(client, waiting, timeLeft(waiting));
+      client.transport.changed?.();
+    }, delayMs);
+    client.delayed += 1;
+    waiting.giveUp = () => {
+      clearTimeout(timer);
+      client.delayed -= 1;
+    };
+  }
+
+  #start(client: Client, waiting: Waiting, request: ClientRequest): void {
+    const front = this.#parts.front();
+    const bytes = front === undefined ? 0 : expectedBytes(front, request, this.#replyBytesMax);
+    if (this.#hasRoom(client, bytes, waiting)) this.#pass(client, waiting, request, bytes);
+    else this.#awaitRoom(client, waiting, bytes);
+  }
+
+  /** Whether there is memory for a reply with values of this size. */
+  #hasRoom(client: Client, bytes: number, waiting?: Waiting): boolean {
+    const { session, transport } = client;
+    if (bytes <= SMALL_BYTES || KINDS[transport.kind].replyCopies === 0) return true;
+    if (transport.kind === "socket") return this.memory.hasRoomFor(session.account, true);
+    // An answer that is made of several replies frees none of them before it has the next one.
+    const isNext = client.heldBytes > SMALL_BYTES && client.waiting.values()[0] === waiting;
+    return this.memory.hasRoomFor(session.account, isNext);
+  }
+
+  /** Passes a request on when there is memory for its reply, or fails it when its time is up. */
+  #awaitRoom(client: Client, waiting: Waiting, bytes: number): void {
+    const { request } = waiting;
+    const resume = (): void => {
+      if (!this.#hasRoom(client, bytes, waiting)) {
+        this.memory.wait(resume);
+        return;
+      }
+      endWait(waiting);
+      this.#pass(client, waiting, timeLeft(waiting), bytes);
+    };
+    const timer = setTimeout(() => {
+      const reply = this.#overload(request, "it has no memory for the reply");
+      this.reply({ client: client.handle, reply });
+    }, leftMs(waiting));
+    waiting.giveUp = () => {
+      clearTimeout(timer);
+      this.memory.leave(resume);
+    };
+    this.#expect(client, waiting, 0);
+    this.memory.wait(resume);
+  }
+
+  #pass(client: Client, waiting: Waiting, asked: ClientRequest, replyBytes: number): void {
+    const { handle, session } = client;
+    this.#expect(client, waiting, replyBytes);
+    const request = session.narrow(asked);
+    if (request.type === "trace") {
+      const answer = (reply: ClientReply): void => this.reply({ client: handle, reply });
+      waiting.giveUp = this.#parts.traces.ask(request, answer);
+    } else {
+      const input = { type: "request", client: handle, request, at: waiting.at } as const;
+      this.#put(client, input);
+    }
+  }
+
+  #put({ transport }: Client, input: Input): void {
+    if (transport.put === undefined) this.#parts.front()?.put(input);
+    else transport.put(input);
+  }
+
+  #answer(
+    client: Client,
+    request: ClientRequest,
+    since: number,
+    reply: ClientReply,
+    bytes: number,
+  ): void {
+    const { session, transport } = client;
+    const isTooLarge = this.#isTooLarge(request, bytes);
+    const shown = session.show(request, isTooLarge ? this.#tooLarge(request, reply) : reply);
+    const sent = transport.send(request, shown);
+    this.#count(
+      client,
+      request,
+      since,
+      sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok",
+    );
+    transport.changed?.();
+  }
+
+  /** One key can always be read, and pages end by themselves. */
+  #isTooLarge(request: ClientRequest, bytes: number): boolean {
+    return bytes > this.#replyBytesMax && "others" in request && (request.others?.length ?? 0) > 0;
+  }
+
+  #tooLarge(request: ClientRequest, reply: ClientReply): ErrorReply {
+    return tooLarge(this.#server, request, reply, replyTooLarge(this.#replyBytesMax));
+  }
+
+  #overload({ id }: ClientRequest, why: string): ErrorReply {
+    const message = `${this.#server} is overloaded: ${why}`;
+    return failure(this.#server, { id, code: "overloaded", message });
+  }
+
+  #count({ transport }: Client, { type }: ClientRequest, since: number, outcome: string): void {
+    if (KINDS[transport.kind].isInternal) return;
+    this.#parts.metrics.request(type, outcome, (performance.now() - since) / 1_000);
+  }
+
+  /** Reserves memory for a reply with values of this size, instead of what was reserved for it. */
+  #expect(client: Client, waiting: Waiting, replyBytes: number): void {
+    this.#reserve(
+      client,
+      (replyBytes - waiting.replyBytes) * KINDS[client.transport.kind].replyCopies,
+    );
+    waiting.replyBytes = replyBytes;
+  }
+
+  #reserve(client: Client, bytes: number): void {
+    client.requestBytes += bytes;
+    this.memory.take(client.session.account, bytes);
+  }
+
+  #forget(client: Client, waiting: Waiting): void {
+    client.waiting.delete(waiting.request.id);
+    for (const pool of waiting.pools) pool.take(client.session.account, -1);
+    this.#expect(client, waiting, 0);
+    this.#reserve(client, -waiting.requestBytes);
+    endWait(waiting);
+  }
+
+  /** Applies a change of the access file to a client, and to its requests that have had no effect yet. */
+  #renew(client: Client): void {
+    const { handle, session, transport } = client;
+    if (!session.renew()) return;
+    const ids: number[] = [];
+    for (const { request, giveUp } of client.waiting.values()) {
+      const reply = session.interrupt(request);
+      if (reply === undefined) continue;
+      if (giveUp === undefined) ids.push(request.id);
+      // Only the replica knows whether a write has been made.
+      if (giveUp !== undefined || !isWrite(request)) this.reply({ client: handle, reply });
+    }
+    if (ids.length > 0) this.#put(client, { type: "cancel", client: handle, ids });
+    transport.renewed?.();
+  }
+}
+
+function endWait(waiting: Waiting): void {
+  waiting.giveUp?.();
+  waiting.giveUp = undefined;
+}
+
+/** A request that waits no longer than the server allows. */
+function capped(request: ClientRequest, msMax: number): ClientRequest {
+  const timed =
+    "timeoutMs" in request && request.timeoutMs > msMax
+      ? { ...request, timeoutMs: msMax }
+      : request;
+  return "waitMs" in timed && timed.waitMs > msMax ? { ...timed, waitMs: msMax } : timed;
+}
+
+/** The time of a request counts from its arrival. */
+function leftMs({ request, since }: Waiting): number {
+  return "timeoutMs" in request ? request.timeoutMs - (performance.now() - since) : 0;
+}
+
+function timeLeft(waiting: Waiting): ClientRequest {
+  return withTimeLeft(waiting.request, leftMs(waiting));
+}

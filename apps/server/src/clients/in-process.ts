@@ -1,0 +1,96 @@
+/** A client within the process: an HTTP request, or a worker's request. It takes the same way in as a client with a socket. */
+import type { VersionVector } from "@vclock/clock";
+import type { ClientReply, ClientRequest } from "@vclock/protocol";
+import { SERVER_ITSELF, type Session, type SessionUser } from "../access/session.js";
+import type { Admission } from "./admission.js";
+import { type Client, KINDS, type Transport } from "./client.js";
+import { bytesOfReply } from "./reply-bytes.js";
+
+export type LocalTransport = Omit<Transport, "send" | "changed">;
+
+/** Its replies count in the memory budget until it releases them, or is closed. */
+export class InProcessClient {
+  readonly #admission: Admission;
+  readonly #client: Client;
+  readonly #waiting = new Map<number, (reply: ClientReply | undefined) => void>();
+  #isClosed = false;
+
+  constructor(admission: Admission, user: SessionUser, transport: LocalTransport) {
+    this.#admission = admission;
+    this.#client = admission.open(user, { ...transport, send: (_, reply) => this.#take(reply) });
+  }
+
+  get session(): Session {
+    return this.#client.session;
+  }
+
+  get heldBytes(): number {
+    return this.#client.heldBytes;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /**
+   * @param at for a read that a worker has answered before: the clock of that reply
+   * @returns `undefined` if the client is closed first
+   */
+  send(request: ClientRequest, at?: VersionVector): Promise<ClientReply | undefined> {
+    if (this.#isClosed) return Promise.resolve(undefined);
+    return new Promise((resolve) => {
+      this.#waiting.set(request.id, resolve);
+      this.#admission.submit(this.#client, request, 0, at);
+    });
+  }
+
+  /** Counts more memory; a negative number frees it. */
+  hold(bytes: number): void {
+    this.#admission.hold(this.#client, this.heldBytes + bytes);
+  }
+
+  /** Frees the memory of a reply that has left the process. */
+  release(reply: ClientReply): void {
+    this.hold(-this.#weigh(reply));
+  }
+
+  /** Cancels its requests. */
+  close(): void {
+    this.#isClosed = true;
+    this.#admission.close(this.#client);
+    for (const resolve of this.#waiting.values()) resolve(undefined);
+    this.#waiting.clear();
+  }
+
+  #take(reply: ClientReply): ClientReply {
+    this.hold(this.#weigh(reply));
+    this.#waiting.get(reply.id)?.(reply);
+    this.#waiting.delete(reply.id);
+    return reply;
+  }
+
+  #weigh(reply: ClientReply): number {
+    return bytesOfReply(reply) * KINDS[this.#client.transport.kind].replyCopies;
+  }
+}
+
+/** Sends one request of the server itself. Rejects with the reason of `signal` when that cancels it. */
+export type AskOnce = (
+  request: ClientRequest,
+  signal: AbortSignal,
+  at?: VersionVector,
+) => Promise<ClientReply>;
+
+export function askingOnce(admission: Admission, transport: LocalTransport): AskOnce {
+  return async (request, signal, at) => {
+    signal.throwIfAborted();
+    const client = new InProcessClient(admission, SERVER_ITSELF, transport);
+    const close = (): void => client.close();
+    signal.addEventListener("abort", close);
+    const reply = await client.send(request, at);
+    signal.removeEventListener("abort", close);
+    close();
+    if (reply === undefined) throw signal.reason as Error;
+    return reply;
+  };
+}
