@@ -92,12 +92,9 @@ async function readMember(
 ): Promise<TraceDocument> {
   const asked = { ...from, limit: TRACE_LIMIT, waitMs: TRACE_WAIT_MS };
   if (neighbour === undefined) return readTrace(services.traces, user, asked, signal);
-  const query = new URLSearchParams({
-    ...(from.host === undefined ? {} : { host: from.host }),
-    after: String(from.after),
-    limit: String(TRACE_LIMIT),
-    waitMs: String(TRACE_WAIT_MS),
-  });
+  const query = new URLSearchParams();
+  for (const [name, value] of Object.entries(asked))
+    if (value !== undefined) query.set(name, String(value));
   const options = { timeoutMs: TRACE_WAIT_MS + 2_000, token: caller.token, signal };
   const answer = await services.neighbours.ask(
     neighbour,

@@ -2,7 +2,7 @@
  * The built page: the files of `public/`, read once and kept. There are none before the page was built; then `/` stays a line
  * of text.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join } from "node:path";
 import { PageError } from "../http-error.js";
@@ -58,7 +58,8 @@ export const FILES: Family = {
 /** By path: `/`, `/assets/index-1a2b.js`. Files of other types are left out. */
 function readFiles(): ReadonlyMap<string, Reply> {
   const replies = new Map<string, Reply>();
-  for (const name of namesIn(PUBLIC_DIR)) {
+  if (!existsSync(PUBLIC_DIR)) return replies;
+  for (const name of readdirSync(PUBLIC_DIR, { recursive: true, encoding: "utf8" })) {
     const type = TYPES[extname(name)];
     if (type === undefined) continue;
     const path = `/${name.replaceAll("\\", "/")}`;
@@ -69,12 +70,4 @@ function readFiles(): ReadonlyMap<string, Reply> {
     replies.set(path === "/index.html" ? "/" : path, { status: 200, headers, body });
   }
   return replies;
-}
-
-function namesIn(dir: string): string[] {
-  try {
-    return readdirSync(dir, { recursive: true, encoding: "utf8" });
-  } catch {
-    return [];
-  }
 }

@@ -47,13 +47,8 @@ export async function clusterDocument(services: Services, asker: Asker): Promise
   const state = mayPlay ? playground?.state() : undefined;
   const workers = await services.workers();
   const others =
-    workers === undefined
-      ? await Promise.all(
-          neighbours.all.map(async (neighbour) =>
-            isHidden ? hidden(pageOf(neighbour)) : askMember(services, neighbour, asker),
-          ),
-        )
-      : workers.others.map((worker) => (isHidden ? hidden(placeOf(worker)) : memberOf(worker)));
+    workers?.others.map((worker) => workerDocument(worker, isHidden)) ??
+    (await Promise.all(neighbours.all.map((each) => askMember(services, each, asker))));
   const own = { name, isSelf: true, page: undefined };
   const self: MemberDocument = isHidden ? hidden(own) : { ...own, ...selfDocument(services) };
   return {
@@ -69,9 +64,11 @@ export async function clusterDocument(services: Services, asker: Asker): Promise
 async function askMember(
   services: Services,
   neighbour: Neighbour,
-  { caller }: Asker,
+  { user, caller }: Asker,
 ): Promise<MemberDocument> {
-  const location = pageOf(neighbour);
+  const { name, origin } = neighbour;
+  const location = { name, isSelf: false, page: `${origin}/` };
+  if (!isAllowed(user, "monitor")) return hidden(location);
   try {
     const asking = { timeoutMs: STATUS_MS, token: caller.token };
     const self = await services.neighbours.ask(neighbour, "/api/self", asking);
@@ -80,7 +77,6 @@ async function askMember(
     return { ...location, status, isTracing };
   } catch (error) {
     if (!(error instanceof PageError)) throw error;
-    const { name } = neighbour;
     const isConnected =
       error.details["isRefused"] === true &&
       services.status().peers.some((peer) => peer.name === name && peer.up);
@@ -96,19 +92,14 @@ export function userDocument(user: User): unknown {
   return { user: name, isProtected: user !== UNRESTRICTED, may };
 }
 
-function pageOf({ name, origin }: Neighbour) {
-  return { name, isSelf: false, page: `${origin}/` };
-}
-
-function placeOf({ name, page }: OtherWorker) {
-  return { name, isSelf: false, page };
-}
-
-function memberOf(worker: OtherWorker): MemberDocument {
-  const { name, status, isTracing } = worker;
-  if (status !== undefined) return { ...placeOf(worker), status, isTracing };
-  const why = `${name} does not answer`;
-  return { ...placeOf(worker), status, why, isConnected: false, isHidden: false };
+function workerDocument(
+  { name, page, status, isTracing }: OtherWorker,
+  isHidden: boolean,
+): MemberDocument {
+  const location = { name, isSelf: false, page };
+  if (isHidden) return hidden(location);
+  if (status !== undefined) return { ...location, status, isTracing };
+  return { ...location, status, why: `${name} does not answer`, isConnected: false, isHidden };
 }
 
 function hidden(location: Pick<MemberDocument, "name" | "isSelf" | "page">): MemberDocument {

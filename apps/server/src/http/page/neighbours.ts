@@ -2,16 +2,10 @@
  * Requests to the other members' pages on behalf of this page, since a browser may only contact the server that the page came
  * from.
  */
-import {
-  type ClientRequest,
-  type IncomingMessage,
-  type RequestOptions,
-  request as askHttp,
-} from "node:http";
-import { request as askHttps } from "node:https";
+import { type IncomingMessage, request as askHttp } from "node:http";
+import { request as askHttps, type RequestOptions } from "node:https";
 import { text as readText } from "node:stream/consumers";
-import type { Member } from "../../config/options.js";
-import { pageAddress } from "../../config/options.js";
+import { type Member, pageAddress } from "../../config/options.js";
 import { messageOf } from "../../errors.js";
 import { PAGE_HEADER } from "../guard.js";
 import { PageError } from "../http-error.js";
@@ -81,31 +75,28 @@ export class Neighbours {
 
   async #request(neighbour: Neighbour, path: string, options: AskOptions): Promise<Answer> {
     const { certificates, allowsUnprotected } = this.#trust;
-    const { address } = neighbour;
-    const plain = (options: AskOptions) =>
-      exchange((sent) => askHttp(`http://${address}${path}`, sent), options);
-    if (certificates === undefined) return plain(options);
+    const target = `${neighbour.address}${path}`;
+    if (certificates === undefined) return exchange(target, options);
     // Without this server's own certificate: the request is its user's, not this server's.
     const tls = { ...certificates.toMember(neighbour), cert: undefined, key: undefined };
-    const secure = exchange(
-      (sent) => askHttps(`https://${address}${path}`, { ...tls, ...sent }),
-      options,
-    );
-    return secure.catch((error: unknown) => {
+    return exchange(target, options, tls).catch((error: unknown) => {
       // A member that has no TLS yet knows no users either. No token goes over an open connection.
       if (!allowsUnprotected || !hasNoTls(error)) throw error;
-      return plain({ ...options, token: undefined });
+      return exchange(target, { ...options, token: undefined });
     });
   }
 }
 
-/** Sends a request and reads the answer, which is JSON. */
+/** Sends a request and reads the response, which is JSON. @param tls without it, the request is plaintext */
 async function exchange(
-  send: (sent: RequestOptions) => ClientRequest,
+  target: string,
   { timeoutMs, token, body, signal }: AskOptions,
+  tls?: RequestOptions,
 ): Promise<Answer> {
   const timeout = AbortSignal.timeout(timeoutMs);
-  const asking = send({
+  const [send, scheme] = tls === undefined ? [askHttp, "http"] : [askHttps, "https"];
+  const asking = send(`${scheme}://${target}`, {
+    ...tls,
     headers: {
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
       ...(body === undefined ? {} : { "content-type": "application/json", [PAGE_HEADER]: "1" }),

@@ -57,6 +57,14 @@ const routes: readonly PublicRoute[] = [
   }),
 ];
 
+/** What the pages of other origins may send. */
+const REQUEST_HEADERS = [
+  ...new Set(routes.flatMap(({ input }) => Object.values(input).flatMap((f) => f.header ?? []))),
+  "Authorization",
+  "Content-Type",
+  "Last-Event-ID",
+].toSorted();
+
 export const PUBLIC_API: Family = {
   owns: (path) => path.startsWith("/v1/"),
   routes,
@@ -104,9 +112,6 @@ function allowOrigin({ services, request: { headers }, response }: Exchange): vo
   );
   if (headers["access-control-request-method"] === undefined) return;
   response.setHeader("access-control-allow-methods", "GET, HEAD, PUT, DELETE, POST");
-  response.setHeader(
-    "access-control-allow-headers",
-    "Authorization, Content-Type, Idempotency-Key, Last-Event-ID, Vclock-Context, Vclock-Session",
-  );
+  response.setHeader("access-control-allow-headers", REQUEST_HEADERS.join(", "));
   response.setHeader("access-control-max-age", "600");
 }
