@@ -14,10 +14,13 @@ import { RawConnection } from "./support/raw-connection.js";
 import { hasNats, skipped, TestSite } from "./support/site.js";
 
 /** More than the lines of one kind that the log takes in a window. */
-const ROUNDS = 25;
+const ROUNDS = 15;
 const LINES_PER_WINDOW = 10;
 const WINDOW_MS = 10_000;
-const RARE_METHODS = METHODS.filter((method) => !/^(GET|POST|CONNECT)$/.test(method));
+/** At this level, the log has a line for each connection. */
+const DEBUG = 20;
+const USUAL_METHODS = ["GET", "PUT", "POST", "DELETE"];
+const RARE_METHODS = METHODS.filter((method) => ![...USUAL_METHODS, "CONNECT"].includes(method));
 
 async function worker(options: Partial<ServerOptions>): Promise<RunningServer> {
   const site = await TestSite.start();
@@ -31,7 +34,7 @@ async function sendNames(server: RunningServer, token: string, round: number): P
   const name = `chosen${round}`;
   const ann = { ...OURS, authorization: `Bearer ${token}`, "user-agent": name };
   for (const folder of ["/", "/api/", "/api/key?key=", "/v1/", "/v1/keys/", "/v1/keys?prefix="]) {
-    for (const method of ["GET", "POST", RARE_METHODS[round]]) {
+    for (const method of [...USUAL_METHODS, RARE_METHODS[round]]) {
       await ask(server, `${folder}${name}`, ann, method);
     }
   }
@@ -81,7 +84,7 @@ for (const [kind, start, isSkipped] of [
       const counts = new Map<string, number>();
       for (const { level, event, reason, operation } of lines) {
         const kind = JSON.stringify([event, reason, operation]);
-        if (level !== "debug") counts.set(kind, (counts.get(kind) ?? 0) + 1);
+        if (level !== DEBUG) counts.set(kind, (counts.get(kind) ?? 0) + 1);
       }
       const linesMax = LINES_PER_WINDOW * Math.ceil((performance.now() - beganAt) / WINDOW_MS);
       const growing = [...counts].filter(([kind, n]) => n > linesMax || kind.includes("chosen"));

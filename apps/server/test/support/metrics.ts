@@ -5,7 +5,8 @@ export function parseMetrics(text: string): Map<string, number> {
   const samples = new Map<string, number>();
   for (const line of text.split("\n")) {
     if (line === "" || /^# (HELP|TYPE) [a-z_0-9]+ /.test(line)) continue;
-    const [, name, value] = /^([a-z_0-9]+(?:\{[^{}]*\})?) ([-+0-9.eEINnfa]+)$/.exec(line) ?? [];
+    const [, name, value] =
+      /^([a-z_0-9]+(?:\{(?:\w+="[^"]*",?)*\})?) ([-+0-9.eEINnfa]+)$/.exec(line) ?? [];
     if (name === undefined || Number.isNaN(Number(value?.replace("Inf", "Infinity")))) {
       throw new Error(`not a sample: ${line}`);
     }
