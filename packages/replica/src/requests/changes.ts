@@ -8,6 +8,7 @@
  */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
+import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/layout/index-entries.js";
 import type { RequestTable } from "./request-table.js";
