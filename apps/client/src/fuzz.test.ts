@@ -8,7 +8,6 @@ import { it, onTestFinished } from "vitest";
 import { parseAddress } from "./settings/address.js";
 import { resolveSettings } from "./settings/settings.js";
 import { CliError } from "./cli/errors.js";
-import { DEFAULT_CALL, withCommands } from "./cli/suggestions.js";
 import { parseJsonValue } from "./values/value.js";
 import { parseDuration } from "./trace/times.js";
 
@@ -23,7 +22,6 @@ it.each<[string, (text: string) => unknown, ...string[]]>([
     String.raw`{"a":[1000000000000000,"\""],"b":{"$binary":"YQ=="}}`,
     '[{"$bigint":"1"},{"$number":"NaN"}]',
   ],
-  ["a hint", (text) => withCommands(text, DEFAULT_CALL), "Try `vc access add a`."],
 ])("%s survives fuzzing", async (_, parse, ...samples) => {
   await fuzz(parse, { samples, fragments: ['"f{n}":1,'], errors, rounds: 100 });
 });

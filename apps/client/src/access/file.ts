@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { AccessFileError, parseAccess, type AccessDocument } from "@vclock/server/access";
 import { shellWord } from "@vclock/toolkit/text";
 
+import { advice, vc } from "../cli/hint.js";
 import { pickFrom } from "../settings/layers.js";
 import type { ClusterFlags, Env } from "../settings/table.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
@@ -27,7 +28,7 @@ export function readAccess(path: string): AccessDocument {
   if (document !== undefined) return document;
   throw new ConfigError(
     `${path}: the access file does not exist`,
-    "To create it:  `vc access add NAME --all`",
+    advice`To create it:  ${vc("access add", "NAME", "--all")}`,
   );
 }
 

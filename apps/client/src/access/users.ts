@@ -15,6 +15,7 @@ import {
 import { closest } from "@vclock/toolkit/similar";
 
 import { UsageError } from "../cli/errors.js";
+import { advice, vc } from "../cli/hint.js";
 import { hasToken } from "../keys/tokens.js";
 
 export type Permission = "read" | "write" | "list" | "watch" | "administer" | "monitor";
@@ -52,8 +53,8 @@ export function addUser(
         ? `${name} needs at least one permission.`
         : `${name} exists already, and there is nothing to change.`,
       isNew
-        ? `For example:  \`vc access add ${name} --write flags/\`\nFor everything, use --all.`
-        : `To add a token:  \`vc access add ${name} --new-token\``,
+        ? advice`For example:  ${vc("access add", name, "--write", "flags/")}\nFor everything, use --all.`
+        : advice`To add a token:  ${vc("access add", name, "--new-token")}`,
     );
   }
   const token = !isAnonymous && (isNew || wantsToken) ? newToken() : undefined;
@@ -98,8 +99,8 @@ export function userNamed(document: AccessDocument, name: string): UserEntry {
   throw new UsageError(
     `There is no user ${JSON.stringify(name)}.`,
     similar === undefined
-      ? "To see all users:  `vc access list`"
-      : `Did you mean ${similar}? To see all users:  \`vc access list\``,
+      ? advice`To see all users:  ${vc("access list")}`
+      : advice`Did you mean ${similar}? To see all users:  ${vc("access list")}`,
   );
 }
 

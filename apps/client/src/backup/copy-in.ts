@@ -5,6 +5,7 @@ import { basename, join } from "node:path";
 import { list, shellWord } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
+import { advice, vc } from "../cli/hint.js";
 
 export interface ServerCopy {
   /** The name of the server. */
@@ -28,7 +29,7 @@ export function copyIn(dir: string, names: readonly string[]): ServerCopy {
   if (server === undefined) {
     throw new UsageError(
       `${dir} has no backup`,
-      "Give the folder that `vc backup` has made, or an unpacked copy of a data folder.",
+      advice`Give the folder that ${vc("backup")} has made, or an unpacked copy of a data folder.`,
     );
   }
   if (copies.length > 1) {

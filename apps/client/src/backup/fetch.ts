@@ -5,6 +5,7 @@ import type { IncomingMessage } from "node:http";
 import { mkdirSync, readdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { advice, vc } from "../cli/hint.js";
 import { checkName, formatAddress, type ServerAddress } from "../settings/address.js";
 import type { Credentials } from "../settings/credentials.js";
 import { httpGet } from "../settings/http.js";
@@ -131,7 +132,10 @@ async function refusalOf(response: IncomingMessage, name: string): Promise<CliEr
   const { detail, code } = problemIn(text);
   const message = detail ?? `${name} answered with HTTP status ${status}`;
   if (code === "worker") {
-    return new BackupError(message, "To save all keys of the site:  `vc export` > keys.jsonl");
+    return new BackupError(
+      message,
+      advice`To save all keys of the site:  ${vc("export")} > keys.jsonl`,
+    );
   }
   if (status === 401 || status === 403) {
     const hint = "To make a backup, a user needs the permission administer.";

@@ -23,8 +23,9 @@ import {
   UsageError,
 } from "./errors.js";
 import { toCliError } from "./failure.js";
+import { advice, linesOf, suggests, vc, type Hint } from "./hint.js";
 import { startProgress, withProgress } from "./progress.js";
-import { callOf, withKey, type Call } from "./suggestions.js";
+import { callOf, type Call } from "./suggestions.js";
 import type { Report } from "./report.js";
 import { failIfOutputFails, Ui } from "./ui.js";
 import { withoutTokens } from "../keys/tokens.js";
@@ -71,7 +72,7 @@ export abstract class VcCommand extends CheckedCommand {
   /** Whether the command changes files, and prints its result after that. */
   protected changesFiles = false;
   /** The hint if the outcome of the write is unknown; `undefined`: to read the key. */
-  protected ifUnknown: string | undefined;
+  protected ifUnknown: Hint | undefined;
   /** Reported if standard output cannot be written: the user must know what became of a write. */
   protected ifOutputFails = "";
   /** The key that the command writes, for commands that an error suggests. */
@@ -210,21 +211,20 @@ export abstract class VcCommand extends CheckedCommand {
   override async catch(error: unknown): Promise<void> {
     const { isWrite, ifUnknown, asked } = this;
     const { security, consistency } = asked ?? {};
-    const told = toCliError(error, { isWrite, ifUnknown, security, consistency });
-    const { code, message } = told;
-    const applied = isWrite ? told.applied : undefined;
+    const failure = toCliError(error, { isWrite, ifUnknown, security, consistency });
+    const { code, message } = failure;
+    const applied = isWrite ? failure.applied : undefined;
     if (this.ui.json) this.ifOutputFails = withoutTokens(message);
     if (this.interrupted !== undefined && code === "VC_ABORTED" && !(error instanceof CliError)) {
       this.ui.error({ code, message: INTERRUPTED[applied ?? "read"], applied });
       process.exitCode = this.interrupted;
       return;
     }
-    const { call } = this.ui.view;
-    const hint = this.hintOf(told);
-    const isToStart = hint?.includes("`vc serve") === true;
-    this.ui.error({ code, message, hint, applied }, isToStart ? await this.startCall() : call);
+    const hint = this.hintOf(failure);
+    const call = suggests(hint, "serve") ? await this.startCall() : this.ui.view.call;
+    this.ui.error({ code, message, hint, applied, key: this.key }, call);
     if (process.env["DEBUG"]) this.ui.note(withoutTokens(stackOf(error)));
-    process.exitCode = this.exitCodeOf(told);
+    process.exitCode = this.exitCodeOf(failure);
   }
 
   private exitCodeOf({ exitCode }: CliError): ExitCode {
@@ -232,8 +232,8 @@ export abstract class VcCommand extends CheckedCommand {
     return exitCode === ExitCode.done ? ExitCode.unexpected : exitCode;
   }
 
-  private hintOf(error: CliError): string | undefined {
-    const { asked, id, key } = this;
+  private hintOf(error: CliError): Hint | undefined {
+    const { asked, id } = this;
     const { call } = this.ui.view;
     if (error.hint === undefined) {
       if (error.exitCode !== ExitCode.usage) return undefined;
@@ -243,13 +243,13 @@ export abstract class VcCommand extends CheckedCommand {
         ? `For help:  ${call.vc} ${id} --help`
         : `To see all settings:  ${call.vc} help`;
     }
-    const hint = key === undefined ? error.hint : withKey(error.hint, key, call);
-    if (asked?.server === undefined || asked.servers.length === 1) return hint;
+    if (asked?.server === undefined || asked.servers.length === 1) return error.hint;
     // The other servers may be running.
     const { name } = asked.server;
-    return hint
-      .replace(START_SERVERS, `To start it:  \`vc serve --only ${name}\``)
-      .replace(SERVERS_ELSEWHERE, elsewhere(name));
+    return linesOf(error.hint).map((line) => {
+      if (line === START_SERVERS) return advice`To start it:  ${vc("serve", "--only", name)}`;
+      return line === SERVERS_ELSEWHERE ? elsewhere(name) : line;
+    });
   }
 
   /** For suggestions to start the servers: with the data that they had. */

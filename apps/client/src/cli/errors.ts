@@ -1,6 +1,7 @@
 /**
  * The errors that `vc` throws on purpose. Each has a code for programs, an exit code and, if there is one, a hint: what to do next.
  */
+import { advice, vc, type Hint } from "./hint.js";
 
 /** The exit codes of every command, by meaning. */
 export const ExitCode = {
@@ -19,7 +20,7 @@ export const ExitCode = {
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
 /** Hints for when no server answers. */
-export const START_SERVERS = "To start the servers:  `vc serve`";
+export const START_SERVERS = advice`To start the servers:  ${vc("serve")}`;
 export const SERVERS_ELSEWHERE =
   "If the servers run elsewhere, give their addresses with --hosts and --ports, VC_SERVERS or vclock.json.";
 
@@ -43,10 +44,10 @@ export abstract class CliError extends Error {
   abstract readonly code: string;
   abstract readonly exitCode: ExitCode;
   readonly applied: Applied = "no";
-  /** What to do next. Commands stand in backticks: see `withCommands`. */
-  readonly hint: string | undefined;
+  /** What to do next. */
+  readonly hint: Hint | undefined;
 
-  constructor(message: string, hint?: string, options?: ErrorOptions) {
+  constructor(message: string, hint?: Hint, options?: ErrorOptions) {
     super(message, options);
     this.hint = hint;
   }
@@ -71,7 +72,7 @@ export class ConfigError extends CliError {
 
   constructor(
     message: string,
-    hint?: string,
+    hint?: Hint,
     options?: ErrorOptions & { readonly source?: string | undefined },
   ) {
     super(message, hint, options);
@@ -79,7 +80,7 @@ export class ConfigError extends CliError {
   }
 
   /** @param source the flag, the variable, or the config file and its field */
-  static of(source: string | undefined, problem: string, hint?: string): ConfigError {
+  static of(source: string | undefined, problem: string, hint?: Hint): ConfigError {
     return new ConfigError(`${source}: ${problem}`, hint, { source });
   }
 }
@@ -112,7 +113,7 @@ export class RequestFailedError extends CliError {
     code: string,
     exitCode: ExitCode,
     message: string,
-    hint?: string,
+    hint?: Hint,
     { applied = "no", ...options }: ErrorOptions & { readonly applied?: Applied } = {},
   ) {
     super(message, hint, options);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 
+import { hintMatching, printed } from "../../test/support/hints.js";
 import { resolveSettings } from "../settings/settings.js";
 import { UsageError } from "./errors.js";
 import { toCliError } from "./failure.js";
@@ -33,7 +34,7 @@ describe("not available", () => {
   ] as const)("says what became of an update: %j", (more, message, hint) => {
     const told = toCliError(sdkError("VC_UNAVAILABLE", "Too few", more), { isWrite: true });
     expect(told.message).toMatch(message);
-    expect(told.hint).toMatch(hint);
+    expect(printed(told.hint)).toMatch(hint);
   });
 
   it("names a flag where the SDK names an option", () => {
@@ -43,13 +44,13 @@ describe("not available", () => {
       toCliError(sdkError("VC_UNAVAILABLE", message, { hint }), { isWrite: true }),
     ).toMatchObject({
       message: `${message}. Nothing was changed.`,
-      hint: expect.stringContaining("--consistency one"),
+      hint: hintMatching("--consistency one"),
     });
   });
 
   it("suggests level one only where it helps", () => {
     const hintOf = (message: string, consistency?: "one" | "quorum") =>
-      toCliError(sdkError("VC_UNAVAILABLE", message), { consistency }).hint;
+      printed(toCliError(sdkError("VC_UNAVAILABLE", message), { consistency }).hint);
     const slow = "s1 could not reach the log of eu in time";
     expect(hintOf(slow, "quorum")).toContain("--consistency one");
     expect(hintOf(slow, "one")).not.toContain("--consistency one");
@@ -57,7 +58,7 @@ describe("not available", () => {
       const { hint } = toCliError(sdkError("VC_UNAVAILABLE", slow, { detail }), {
         consistency: "quorum",
       });
-      expect(hint).toMatch(/To find the cause: {2}`vc doctor`$/);
+      expect(printed(hint)).toMatch(/To find the cause: {2}vc doctor$/);
     }
   });
 
@@ -67,8 +68,8 @@ describe("not available", () => {
     });
     const attempts = [{ address: "h:1", name: "s1", error: slow }];
     const { hint } = toCliError(Object.assign(sdkError("VC_NO_SERVER", "none"), { attempts }));
-    expect(hint).toContain("--timeout");
-    expect(hint).not.toContain("vc serve");
+    expect(printed(hint)).toContain("--timeout");
+    expect(printed(hint)).not.toContain("vc serve");
   });
 
   it("lists every server that was tried", () => {
@@ -96,7 +97,7 @@ describe("not available", () => {
     expect(toCliError(error, { security })).toMatchObject({
       exitCode: 5,
       message: `The server does not accept the connection.\n  s1: ${message}`,
-      hint: expect.stringMatching(/^Close other connections of ci\. .*`vc access add ci --conn/),
+      hint: hintMatching(/^Close other connections of ci\. .*vc access add ci --conn/),
     });
   });
 

@@ -19,6 +19,7 @@ import type { Security } from "../settings/security.js";
 import type { Consistency } from "../settings/settings.js";
 import { howToRenew } from "../settings/new-certificates.js";
 import { howToStart, signInHint, unknownAuthorityHint } from "../settings/security-hint.js";
+import { advice, vc, vcForKey, type Hint } from "./hint.js";
 import { dotText } from "./report.js";
 
 const EXIT_CODES: Readonly<Record<string, ExitCode>> = {
@@ -55,19 +56,19 @@ const EXIT_CODES: Readonly<Record<string, ExitCode>> = {
   VC_SITE_MISMATCH: ExitCode.usage,
 };
 
-const WHICH_ARE_UP = "To see which servers are up:  `vc status`";
+export const USE_ONE = "To continue with a single server, use --consistency one.";
+export const WHICH_ARE_UP = advice`To see which servers are up:  ${vc("status")}`;
 
-const READ_FIRST = "Before you write again, read the key:  `vc read KEY`";
+const READ_FIRST = advice`Before you write again, read the key:  ${vcForKey("read")}`;
 
 /** The hint after an addition without an id. */
-export const MAY_COUNT_TWICE =
-  "If you add again, it may count twice. Read the counter first:  `vc read KEY`";
+export const MAY_COUNT_TWICE = advice`If you add again, it may count twice. Read the counter first:  ${vcForKey("read")}`;
 
 /** Replace the SDK's hints, which name options of functions, not flags. */
-const HINTS: Readonly<Record<string, string>> = {
+const HINTS: Readonly<Record<string, Hint>> = {
   VC_BEHIND: "Try again, or choose another server with --server.",
   VC_LOST: "Read the key again, and use the new context.",
-  VC_TIMEOUT: `${WHICH_ARE_UP}\nTo wait longer, increase --timeout.`,
+  VC_TIMEOUT: [WHICH_ARE_UP, "To wait longer, increase --timeout."],
   VC_CONNECTION_LOST: WHICH_ARE_UP,
   VC_INVALID_CONTEXT: COPY_TOKEN,
   VC_TOO_LARGE: "Split the value over several keys.",
@@ -76,7 +77,7 @@ const HINTS: Readonly<Record<string, string>> = {
   VC_WRONG_CLUSTER: OTHER_CLUSTER,
 };
 
-export const FIND_CAUSE = "To find the cause:  `vc doctor`";
+export const FIND_CAUSE = advice`To find the cause:  ${vc("doctor")}`;
 
 /** An error of the SDK, or what `vc status` keeps of it. */
 export interface Trouble {
@@ -89,31 +90,31 @@ export interface Trouble {
 interface Meaning {
   readonly exitCode?: ExitCode;
   /** `undefined`: no hint, not even that of the code. */
-  readonly hint?: string | undefined;
+  readonly hint?: Hint | undefined;
   /** The hint if a protected cluster rejects the client, or TLS fails. It names the settings that the user gave. */
-  readonly securityHint?: (security: Security, trouble: Trouble) => string;
+  readonly securityHint?: (security: Security, trouble: Trouble) => Hint;
 }
 
 const MEANINGS: Readonly<Partial<Record<ErrorDetailCode, Meaning>>> = {
   // The command was right, but the key is in conflict.
   "in-conflict": {
     exitCode: ExitCode.notAllowed,
-    hint: "To resolve the conflict:  `vc resolve KEY`",
+    hint: advice`To resolve the conflict:  ${vcForKey("resolve")}`,
   },
-  "not-a-counter": { hint: "To see its value:  `vc read KEY`" },
+  "not-a-counter": { hint: advice`To see its value:  ${vcForKey("read")}` },
   "counter-overflow": { hint: undefined },
   // Level `one` would not help with these two.
-  "part-unavailable": { hint: `Only another worker has this key. ${FIND_CAUSE}` },
+  "part-unavailable": { hint: advice`Only another worker has this key. ${FIND_CAUSE}` },
   "log-unconfirmed": { hint: FIND_CAUSE },
   "not-signed-in": { securityHint: ({ token }) => signInHint(token) },
   "no-permission": {
     securityHint: () =>
-      "To see what each user may do, run this on a machine with the access file:  `vc access list`",
+      advice`To see what each user may do, run this on a machine with the access file:  ${vc("access list")}`,
   },
   "client-limit": { securityHint: () => "Close other clients, or use another server." },
   "connection-limit": {
-    securityHint: (_, { user }) =>
-      `Close other connections of ${user}. To allow more, run this on a machine with the access file:  \`vc access add ${user} --connections N\``,
+    securityHint: (_, { user = "NAME" }) =>
+      advice`Close other connections of ${user}. To allow more, run this on a machine with the access file:  ${vc("access add", user, "--connections", "N")}`,
   },
   "tls-required": {
     securityHint: () =>
@@ -126,7 +127,7 @@ const MEANINGS: Readonly<Partial<Record<ErrorDetailCode, Meaning>>> = {
   "unknown-authority": { securityHint: ({ tls }) => unknownAuthorityHint(tls) },
   "wrong-host": {
     securityHint: ({ tls }) =>
-      `Use one of these names in the address, or add this one. ${howToRenew(tls)}`,
+      advice`Use one of these names in the address, or add this one. ${howToRenew(tls)}`,
   },
   "certificate-expired": { securityHint: ({ tls }) => howToRenew(tls) },
   "certificate-not-yet-valid": {
@@ -139,13 +140,13 @@ function meaningOf({ detail }: Trouble): Meaning {
 }
 
 /** The next step, or `undefined` if the error has nothing to do with protection. */
-export function securityHint(trouble: Trouble, security: Security): string | undefined {
+export function securityHint(trouble: Trouble, security: Security): Hint | undefined {
   return meaningOf(trouble).securityHint?.(security, trouble);
 }
 
-function unavailableHint(consistency: Consistency | undefined): string {
+function unavailableHint(consistency: Consistency | undefined): Hint {
   if (consistency === "one") return WHICH_ARE_UP;
-  return `${WHICH_ARE_UP}\nTo continue with a single server, use --consistency one.`;
+  return [WHICH_ARE_UP, USE_ONE];
 }
 
 /** Whether the SDK threw the error. Checks its shape, so that the SDK is not loaded for this. */
@@ -190,7 +191,7 @@ export interface Failed {
   /** Adds to the message whether the write may still take effect. */
   readonly isWrite?: boolean | undefined;
   /** The hint if that is so. By default, the advice to read the key. */
-  readonly ifUnknown?: string | undefined;
+  readonly ifUnknown?: Hint | undefined;
   /** For hints. */
   readonly security?: Security | undefined;
   readonly consistency?: Consistency | undefined;
@@ -226,7 +227,7 @@ function fromSdk(error: VclockError, { isWrite = false, ...failed }: Failed): Cl
 function hintOf(
   error: VclockError,
   { ifUnknown = READ_FIRST, security, consistency }: Failed,
-): string | undefined {
+): Hint | undefined {
   const { applied, code, hint } = error;
   if (applied === "unknown") return ifUnknown;
   const meaning = meaningOf(error);
@@ -273,9 +274,9 @@ function noServer(
       { cause: error },
     );
   }
-  const [protection] = attempts.flatMap(
-    (attempt) => (security && securityHint(attempt.error, security)) ?? [],
-  );
+  const protection = attempts
+    .map((attempt) => security && securityHint(attempt.error, security))
+    .find(Boolean);
   if (protection !== undefined) {
     return new RequestFailedError(error.code, ExitCode.unavailable, message, protection, {
       cause: error,
@@ -284,13 +285,13 @@ function noServer(
   // A server that is only slow would keep its port from a new one.
   const isSlow = attempts.every((attempt) => attempt.error.detail === "no-answer");
   const hint = [
-    ...(isSlow ? [] : [security === undefined ? START_SERVERS : howToStart(security)]),
+    isSlow ? "" : security === undefined ? START_SERVERS : howToStart(security),
     FIND_CAUSE,
-    ...(isSlow
-      ? ["To wait longer, increase --timeout. Connecting to a server may take only a part of it."]
-      : []),
+    isSlow
+      ? "To wait longer, increase --timeout. Connecting to a server may take only a part of it."
+      : "",
     SERVERS_ELSEWHERE,
-  ].join("\n");
+  ];
   return new RequestFailedError(error.code, ExitCode.unavailable, message, hint, { cause: error });
 }
 

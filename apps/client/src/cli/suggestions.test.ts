@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { expect, it } from "vitest";
 
 import { COMMANDS } from "../index.js";
+import { advice, hintText, vc, vcForKey } from "./hint.js";
 import {
   callOf,
   commandLine,
@@ -11,8 +12,6 @@ import {
   TAKEN_OVER,
   takes,
   variablesElsewhere,
-  withCommands,
-  withKey,
 } from "./suggestions.js";
 
 it("a command line can be typed as it stands, whatever the key", () => {
@@ -59,14 +58,16 @@ it("names the variables that say which cluster, where they may be missing", () =
 
 it("suggests commands for the access file with the file, and without the cluster", () => {
   const call = callOf(["ci", "--access-file", "a.json", "--ports", "1"], {});
-  expect(withCommands("Try:  `vc access add ci --all`", call)).toBe(
+  expect(hintText(advice`Try:  ${vc("access add", "ci", "--all")}`, call)).toBe(
     "Try:  vc access add ci --all --access-file a.json",
   );
 });
 
 it("completes a command for a key, without the level that may have failed", () => {
   const call = callOf(["k", "--consistency", "all", "--ports", "1"], {});
-  expect(withKey("Read:  `vc read KEY`", "my key", call)).toBe("Read:  vc read 'my key' --ports 1");
+  expect(hintText(advice`Read:  ${vcForKey("read")}`, call, { key: "my key" })).toBe(
+    "Read:  vc read 'my key' --ports 1",
+  );
 });
 
 it("suggests commands for other folders, without the token", () => {
@@ -92,4 +93,11 @@ it("suggests commands for other folders, without the token", () => {
   const call = callOf([], env);
   expect(variablesElsewhere(call)).toBe(`export VC_TLS_CA=system VC_TOKEN_FILE=${resolve("t")}`);
   expect(call.env).toContain(`VC_ACCESS_FILE=${resolve("a")}`);
+});
+
+it("leaves backticks in the text of a hint alone", () => {
+  const hint = advice`There is no user ${"`vc serve`"}. Try:  ${vc("status")}`;
+  expect(hintText(hint, callOf(["--ports", "1"], {}))).toBe(
+    "There is no user `vc serve`. Try:  vc status --ports 1",
+  );
 });

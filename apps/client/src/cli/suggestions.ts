@@ -164,45 +164,13 @@ export function clusterVariables({ env }: Call): readonly string[] {
   return env.filter((each) => CLUSTER_VARIABLES.some((name) => each.startsWith(`${name}=`)));
 }
 
-/**
- * Completes the commands in backticks in a hint.
- *
- * @example
- * withCommands("To see which servers are up:  `vc status`", call) //=> "To see which servers are up:  npx vc status --ports 1 2"
- */
-export function withCommands(text: string, call: Call): string {
-  return text.replaceAll(
-    /`vc ((?:(?:access|site) )?[a-z]+)([^a-z`][^`]*|)`/g,
-    (_, command: string, rest: string) => {
-      const starts = command === "serve" ? startsFor(call, rest) : [];
-      if (starts.length > 0) return startOfAll(starts);
-      return call.shellCommands?.includes(command) === true
-        ? `${command}${rest}`
-        : [`${call.vc} ${command}${rest}`, ...flagsFor(call, command)].join(" ");
-    },
-  );
-}
-
-/** @param rest the words after `vc serve` in a hint */
-function startsFor({ workers = [], apart = [] }: Call, rest: string): readonly WorkerStart[] {
-  const starts = workers.length > 0 ? workers : apart;
-  return rest === "" ? starts : starts.filter(({ name }) => rest === ` --only ${name}`);
-}
-
 /** The commands that start servers one by one. Each runs until Ctrl-C, so it needs a terminal of its own. */
 export function startOfAll(starts: readonly WorkerStart[]): string {
   return starts.map(({ line }) => line).join("\nIn another terminal:  ");
 }
 
-/** Completes the commands for a key in a hint: `vc read KEY`. Without `--consistency all`, which may have caused the error. */
-export function withKey(text: string, key: string, call: Call): string {
-  const flags = call.flags.filter((flag) => !/^--consistency[ =]all$/.test(flag.text));
-  return text.replaceAll(/`vc ([a-z]+) KEY( --[a-z]+)?`/g, (_, command: string, flag = "") =>
-    commandLine({ ...call, flags }, command, [key], flag === "" ? [] : [flag.trim()]),
-  );
-}
-
-function flagsFor(call: Call, command: string): string[] {
+/** The flags of this call that a command takes over. */
+export function flagsFor(call: Call, command: string): string[] {
   return call.flags.filter(({ name }) => takes(command, name)).map(({ text }) => text);
 }
 

@@ -2,18 +2,19 @@ import { PassThrough } from "node:stream";
 
 import { expect, it } from "vitest";
 
+import { advice, vc, type Hint } from "./hint.js";
 import { callOf, DEFAULT_CALL, type Call } from "./suggestions.js";
 import { Ui } from "./ui.js";
 
 /** What a person sees of an error. */
-function told(hint: string, call: Call, json = false): string {
+function told(hint: Hint, call: Call, json = false): string {
   const [stdout, stderr] = [new PassThrough(), new PassThrough()];
   new Ui(stdout, stderr, {}, json, call).error({ code: "VC_X", message: "It failed.", hint });
   return String((json ? stdout : stderr).read());
 }
 
 it("an error says what to type next, with the flags of this command", () => {
-  const hint = "To start the servers:  `vc serve`\nTo see which are up:  `vc status`";
+  const hint = advice`To start the servers:  ${vc("serve")}\nTo see which are up:  ${vc("status")}`;
   const call = callOf(["--ports", "1", "2", "--data", "my dir"], { npm_lifecycle_event: "npx" });
   expect(told(hint, DEFAULT_CALL)).toBe(
     "error: It failed.\n  To start the servers:  vc serve\n  To see which are up:  vc status\n",
@@ -34,7 +35,7 @@ it("a terminal gets our colours, and no other control sequence of a server's mes
 });
 
 it("an error is one document with --json", () => {
-  expect(JSON.parse(told("`vc serve`", DEFAULT_CALL, true))).toEqual({
+  expect(JSON.parse(told(vc("serve"), DEFAULT_CALL, true))).toEqual({
     error: { code: "VC_X", message: "It failed.", hint: "vc serve" },
   });
 });

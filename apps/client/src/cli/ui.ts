@@ -6,7 +6,8 @@ import { escapeControls } from "@vclock/toolkit/text";
 
 import { withoutTokens } from "../keys/tokens.js";
 import type { Applied } from "./errors.js";
-import { DEFAULT_CALL, withCommands, type Call } from "./suggestions.js";
+import { hintText, type Hint } from "./hint.js";
+import { DEFAULT_CALL, type Call } from "./suggestions.js";
 import type { Report } from "./report.js";
 import { makeStyle, wantsColour, type View } from "./style.js";
 
@@ -26,8 +27,9 @@ export function failIfOutputFails(lost: () => string = () => ""): void {
 interface Problem {
   readonly code: string;
   readonly message: string;
-  /** May have commands in backticks: see `withCommands`. */
-  readonly hint?: string | undefined;
+  readonly hint?: Hint | undefined;
+  /** For the commands in the hint. */
+  readonly key?: string | undefined;
   /** Only of commands that change keys. */
   readonly applied?: Applied | undefined;
 }
@@ -125,10 +127,10 @@ export class Ui {
     return this.stdout.write(this.json || this.view.terminal ? harmless(text) : text);
   }
 
-  /** Reports an error. Its hint may have commands in backticks: see {@link withCommands}. */
+  /** Reports an error. */
   error(problem: Problem, call = this.view.call): void {
     const message = withoutTokens(problem.message);
-    const hint = problem.hint && withoutTokens(withCommands(problem.hint, call));
+    const hint = problem.hint && withoutTokens(hintText(problem.hint, call, problem));
     if (this.json) {
       const { code, applied } = problem;
       this.line(JSON.stringify({ error: { code, message, hint, applied } }));

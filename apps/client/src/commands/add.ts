@@ -5,6 +5,7 @@ import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
 import { clientFlags, failOnConflictFlag, keyArg, ttlFlag, optionalArg } from "../cli/flags.js";
+import type { Hint } from "../cli/hint.js";
 import * as actions from "../keys/actions.js";
 import { parseAmount } from "../keys/input.js";
 import { ttlOption } from "../keys/ttl.js";
@@ -41,7 +42,7 @@ export default class Add extends VcCommand {
     ...failOnConflictFlag,
   };
   protected override isWrite = true;
-  protected override ifUnknown = MAY_COUNT_TWICE;
+  protected override ifUnknown: Hint = MAY_COUNT_TWICE;
 
   async run(): Promise<void> {
     const { args, flags } = await this.parse(Add, flagsFirst(this.argv));

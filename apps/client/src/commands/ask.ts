@@ -2,6 +2,7 @@ import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clientFlags } from "../cli/flags.js";
+import { advice, vcForKey } from "../cli/hint.js";
 
 const { json: _, ...flags } = clientFlags;
 
@@ -22,7 +23,7 @@ export default class Ask extends VcCommand {
     const settings = this.settings((await this.parse(Ask)).flags);
     const { stdin: input, stdout, stderr: output } = process;
     if (!input.isTTY || !output.isTTY || !stdout.isTTY) {
-      throw new UsageError("vc ask needs a terminal.", "In a script:  `vc read KEY`");
+      throw new UsageError("vc ask needs a terminal.", advice`In a script:  ${vcForKey("read")}`);
     }
     const { Conversation } = await import("../ask/conversation.js");
     await this.session(settings, (client) =>

@@ -120,5 +120,5 @@ async function ifDown(error: unknown, settings: Settings): Promise<unknown> {
       : []),
   ];
   const { code, exitCode, message } = error;
-  return new RequestFailedError(code, exitCode, message, hints.join("\n"), { cause: error });
+  return new RequestFailedError(code, exitCode, message, hints, { cause: error });
 }

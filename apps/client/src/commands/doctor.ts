@@ -3,6 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import * as Flags from "@oclif/core/flags";
 import { list } from "@vclock/toolkit/text";
 
+import { vc, advice } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import type { Settings } from "../settings/settings.js";
@@ -39,7 +40,6 @@ import { dataElsewhere } from "../settings/local-servers/former-data.js";
 import { readRecords } from "../settings/local-servers/records.js";
 import { adminPortsOf } from "../serve/plan.js";
 import {
-  flagText,
   formerFlags,
   hasFlag,
   startOf,
@@ -173,10 +173,14 @@ export default class Doctor extends VcCommand {
     const { call, data, last } = startOf(view.call, settings, records);
     const other =
       isGiven || data !== settings.data ? undefined : dataElsewhere(settings, names, records);
-    const flagsFor = (dir: string): string => {
+    const flagsFor = (dir: string): string[] => {
       const { flags } = formerFlags({ ...settings, data: dir }, names, call, records);
       const missing = flags.filter(([name]) => !hasFlag(call, name));
-      return [flagText(["data", dir]), ...missing.map(flagText)].join(" ");
+      return [
+        "--data",
+        dir,
+        ...missing.flatMap(([name, ...values]) => [`--${name}`].concat(values)),
+      ];
     };
     return {
       servers: last ?? settings.servers,
@@ -190,11 +194,11 @@ export default class Doctor extends VcCommand {
                 "other-data",
                 "ok",
                 `There is also data of ${list(other.names)} in ${other.dir}`,
-                `To start with that data:  \`vc serve ${flagsFor(other.dir)}\``,
+                advice`To start with that data:  ${vc("serve", ...flagsFor(other.dir))}`,
               ),
             ]),
         ...checkFormerNames({ ...settings, data }, (value) =>
-          last === undefined ? `VC_SERVERS=${value}` : "`vc serve`",
+          last === undefined ? `VC_SERVERS=${value}` : vc("serve"),
         ),
       ],
     };

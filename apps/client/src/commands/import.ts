@@ -8,6 +8,7 @@ import { VcCommand, type RequestScope } from "../cli/command.js";
 import { ExitCode, FileError, interrupted, RequestFailedError } from "../cli/errors.js";
 import { sentence, toCliError } from "../cli/failure.js";
 import { clientFlags, requiredArg } from "../cli/flags.js";
+import { linesOf } from "../cli/hint.js";
 import { standardInput } from "../keys/input.js";
 import { importReport } from "../import/report.js";
 import type { Existing, Importer } from "../import/importer.js";
@@ -102,12 +103,12 @@ export default class Import extends VcCommand {
   /** Says what a failed import has done, and how to continue. */
   private failure(error: unknown, importer: Importer, { size }: Source): RequestFailedError {
     const { written } = importer.counts;
-    const told = toCliError(error, {
+    const failure = toCliError(error, {
       isWrite: written === 0,
       ifUnknown: "",
       security: this.asked?.security,
     });
-    const { code, message, exitCode } = told;
+    const { code, message, exitCode } = failure;
     const done =
       written > 0
         ? `Until then, ${count(written, "key")} ${written === 1 ? "was" : "were"} imported.`
@@ -115,12 +116,12 @@ export default class Import extends VcCommand {
     // If a server did not answer, the message says what is known of the write.
     const isKnown = written > 0 || exitCode !== ExitCode.unavailable;
     const again = size === undefined ? AGAIN_FROM_PIPE : AGAIN;
-    const hints = [told.hint, written === 0 && isKnown ? "" : again].filter(Boolean);
+    const hints = linesOf([failure.hint, written === 0 && isKnown ? "" : again]);
     return new RequestFailedError(
       code,
       exitCode,
       isKnown ? `${sentence(message)} ${done}` : message,
-      hints.length === 0 ? undefined : hints.join("\n"),
+      hints.length === 0 ? undefined : hints,
       { cause: error, applied: importer.applied },
     );
   }

@@ -29,7 +29,7 @@ export function checkExpiry(
   nowMs: number,
   tls: TlsSettings | undefined,
 ): Finding {
-  const renew = `${howToRenew(tls)}\nThen copy them to the servers. ${AFTER_RENEWAL}`;
+  const renew = [howToRenew(tls), `Then copy them to the servers. ${AFTER_RENEWAL}`];
   const untilMs = Date.parse(cert.validTo);
   const day = new Date(untilMs).toISOString().slice(0, 10);
   const days = Math.floor((untilMs - nowMs) / DAY_MS);

@@ -2,6 +2,7 @@ import type { PeerStatus, ServerStatus } from "@vclock/sdk";
 import { nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 
+import { printed } from "../../test/support/hints.js";
 import { describeReports, type ClusterState } from "../status/status.js";
 import { S1, S2, statusOf } from "../../test/support/fixtures.js";
 import { checkCluster } from "./cluster.js";
@@ -109,8 +110,10 @@ describe("checkCluster", () => {
       };
     };
     const hintOf = (...pages: readonly ReturnType<typeof pageOf>[]): string | undefined =>
-      checkCluster(configured, state, state, false, pages).find(({ check }) => check === "links")
-        ?.hint;
+      printed(
+        checkCluster(configured, state, state, false, pages).find(({ check }) => check === "links")
+          ?.hint,
+      );
     expect(hintOf(pageOf("s1", 1, 3), pageOf("s2", 1, 2))).toMatch(
       /^s1 has the address a:3 for s2, but s2 itself has a:2\. .*\nCheck that/,
     );
@@ -121,8 +124,10 @@ describe("checkCluster", () => {
   it("names the secret and certificates as a cause, if servers use them", () => {
     const state = stateOf({ peers: [peer("s2", S2, { up: false })] });
     const hintOf = (isProtected: boolean): string | undefined =>
-      checkCluster(configured, state, state, isProtected).find(({ check }) => check === "links")
-        ?.hint;
+      printed(
+        checkCluster(configured, state, state, isProtected).find(({ check }) => check === "links")
+          ?.hint,
+      );
     expect(hintOf(true)).toContain("cluster secrets");
     expect(hintOf(false)).not.toContain("cluster secrets");
   });

@@ -3,6 +3,7 @@
  */
 import { count, list } from "@vclock/toolkit/text";
 
+import { advice, vc, vcForKey } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import type { ClusterState, ServerState } from "../status/status.js";
@@ -38,7 +39,7 @@ export function checkCluster(
     const canStart =
       configured.every(isOnThisMachine) &&
       after.servers.every((server) => !server.up && server.detail === "connection-refused");
-    const hint = canStart ? "To start all servers:  `vc serve`" : undefined;
+    const hint = canStart ? advice`To start all servers:  ${vc("serve")}` : undefined;
     return [finding("answers", "problem", "No server answers.", hint)];
   }
   return [
@@ -168,7 +169,7 @@ function lag(before: ClusterState, after: ClusterState): Finding {
       "lag",
       "warning",
       `Not all servers have the same data: ${list(late)}.`,
-      "A server catches up when it is connected to the others. To see its progress:  `vc status`",
+      advice`A server catches up when it is connected to the others. To see its progress:  ${vc("status")}`,
     );
   }
   return finding("lag", "ok", "The servers have the same data");
@@ -181,7 +182,7 @@ export function checkConflicts(keys: number): Finding {
     "conflicts",
     "warning",
     `${count(keys, "key")} ${keys === 1 ? "is" : "are"} in conflict.`,
-    "To list them:  `vc keys --conflicts`\nTo resolve one:  `vc resolve KEY`",
+    advice`To list them:  ${vc("keys", "--conflicts")}\nTo resolve one:  ${vcForKey("resolve")}`,
   );
 }
 

@@ -3,6 +3,7 @@
  */
 import { closest } from "@vclock/toolkit/similar";
 
+import { advice, vc, type Advice } from "../cli/hint.js";
 import { formatAddress } from "../settings/address.js";
 import { findConfigFile } from "../settings/config-file.js";
 import { readCredentials, type Credentials } from "../settings/credentials.js";
@@ -49,7 +50,7 @@ export function checkConfiguration(flags: ClusterFlags, env: Env, dir: string): 
     };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    const { message, hint = "Correct this, then check again:  `vc doctor`" } = error;
+    const { message, hint = advice`Correct this, then check again:  ${vc("doctor")}` } = error;
     if (error.isOfFlag) throw new UsageError(message, error.hint);
     const findings = [finding("config", "problem", message, hint), ...misspelt(env)];
     return { settings: undefined, credentials: {}, configFile, findings };
@@ -59,7 +60,7 @@ export function checkConfiguration(flags: ClusterFlags, env: Env, dir: string): 
 /** Whether `vc serve` would start a server with the data of another one, because the list of servers has changed. */
 export function checkFormerNames(
   settings: Settings,
-  howTo: (servers: string) => string,
+  howTo: (servers: string) => string | Advice,
 ): Finding[] {
   try {
     checkNames(settings, settings.servers.every(isOnThisMachine), howTo);

@@ -1,6 +1,7 @@
 /**
  * What `vc doctor` finds: a sentence for each check and, if something is wrong, what to do.
  */
+import type { Hint } from "../cli/hint.js";
 
 /**
  * - `ok`
@@ -19,11 +20,11 @@ export interface Finding {
   readonly server?: string;
   readonly verdict: Verdict;
   readonly message: string;
-  /** What to do next. Commands stand in backticks: see `withCommands`. */
-  readonly hint?: string | undefined;
+  /** What to do next. */
+  readonly hint?: Hint | undefined;
 }
 
-type Report = (check: string, verdict: Verdict, message: string, hint?: string) => Finding;
+type Report = (check: string, verdict: Verdict, message: string, hint?: Hint) => Finding;
 
 /** Makes the findings of a section, or about one server. */
 export function findingsOf(section: Section, server?: string): Report {

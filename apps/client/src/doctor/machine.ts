@@ -1,6 +1,7 @@
 /**
  * Checks of the machine and the terminal.
  */
+import { advice, vc } from "../cli/hint.js";
 import { findingsOf, type Finding } from "./finding.js";
 
 /** What the checks look at. */
@@ -93,7 +94,7 @@ function terminal({ isTerminal, columns, env }: MachineFacts): Finding {
       "terminal",
       "warning",
       `The locale${locale === "" ? "" : ` ${locale}`} is not UTF-8: the terminal may show diagrams incorrectly.`,
-      "Set a UTF-8 locale, for example LANG=C.UTF-8, or draw with ASCII only:  `vc trace --ascii`",
+      advice`Set a UTF-8 locale, for example LANG=C.UTF-8, or draw with ASCII only:  ${vc("trace", "--ascii")}`,
     );
   }
   if (columns !== undefined && columns < COLUMNS_MIN) {

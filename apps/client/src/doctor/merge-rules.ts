@@ -3,6 +3,7 @@
  */
 import { escapeInLine, list, shellWord } from "@vclock/toolkit/text";
 
+import { advice, vc } from "../cli/hint.js";
 import { withFlag, type Call } from "../cli/suggestions.js";
 import type { ServerMergeRules } from "./ask-page.js";
 import { findingsOf, type Finding } from "./finding.js";
@@ -27,11 +28,10 @@ export function checkMergeRules(pages: readonly PageReport[]): Finding[] {
         "merge-rules",
         "warning",
         `The servers have different merge rules, so clients can read different values: ${each.join("; ")}.`,
-        others
-          .map(
-            (name) => `To give ${name} all rules, stop it, and run:  \`vc serve --only ${name}\``,
-          )
-          .join("\n"),
+        others.map(
+          (name) =>
+            advice`To give ${name} all rules, stop it, and run:  ${vc("serve", "--only", name)}`,
+        ),
       ),
     ];
   }

@@ -3,6 +3,7 @@
  */
 import { list } from "@vclock/toolkit/text";
 
+import { advice, vc, type Hint } from "../cli/hint.js";
 import type { Security } from "../settings/security.js";
 import { protectionLine } from "../status/protection-line.js";
 import type { ServerProtection } from "./ask-page.js";
@@ -56,7 +57,7 @@ export function checkProtection(pages: readonly PageReport[]): Finding[] {
     names: readonly string[],
     check: string,
     message: (names: string) => string,
-    hint: string,
+    hint: Hint,
   ): Finding[] =>
     names.length === 0 ? [] : [finding(check, "warning", message(list(names)), hint)];
   return [
@@ -83,14 +84,14 @@ export function checkProtection(pages: readonly PageReport[]): Finding[] {
       withoutUsers,
       "open",
       (names) => `Other machines can connect to ${names}, and may then read and change all data.`,
-      "Add users:  `vc access add NAME --all --access-file access.json`\nThen start the servers with --access-file access.json. Or listen on this machine only: --bind 127.0.0.1",
+      advice`Add users:  ${vc("access add", "NAME", "--all", "--access-file", "access.json")}\nThen start the servers with --access-file access.json. Or listen on this machine only: --bind 127.0.0.1`,
     ),
     ...warn(
       plaintext,
       "open",
       (names) =>
         `Other machines can connect to ${names} without TLS, so tokens and data can be read on the way.`,
-      "To make certificates:  `vc certs init`",
+      advice`To make certificates:  ${vc("certs init")}`,
     ),
   ];
 }

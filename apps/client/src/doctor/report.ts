@@ -1,10 +1,10 @@
 /** The report of `vc doctor`. */
 import { count, indent } from "@vclock/toolkit/text";
 
+import { hintText } from "../cli/hint.js";
 import type { Finding, Section, Verdict } from "./finding.js";
 import { ExitCode } from "../cli/errors.js";
 import { withoutTokens } from "../keys/tokens.js";
-import { withCommands } from "../cli/suggestions.js";
 import type { Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
 
@@ -24,16 +24,19 @@ export interface Examined {
   readonly strict: boolean;
 }
 
+/** A finding whose hint has become text. */
+type Printed = Omit<Finding, "hint"> & { readonly hint?: string };
+
 /** The exit code is 1 when there is a problem, and 6 when no server shows its state to this user. */
 export function doctorReport(
   found: readonly Finding[],
   { cluster, configFile, strict }: Examined,
   view: View,
 ): Report {
-  const findings = found.map(({ message, hint, ...finding }): Finding => ({
+  const findings = found.map(({ message, hint, ...finding }): Printed => ({
     ...finding,
     message: withoutTokens(message),
-    ...(hint === undefined ? {} : { hint: withoutTokens(withCommands(hint, view.call)) }),
+    ...(hint === undefined ? {} : { hint: withoutTokens(hintText(hint, view.call)) }),
   }));
   const totals = { ok: 0, warning: 0, problem: 0, skipped: 0 };
   for (const { verdict } of findings) totals[verdict] += 1;
@@ -60,7 +63,7 @@ export function doctorReport(
   };
 }
 
-function show({ server, verdict, message, hint }: Finding, { out }: View): string {
+function show({ server, verdict, message, hint }: Printed, { out }: View): string {
   const colour = { ok: out.green, warning: out.yellow, problem: out.red, skipped: out.dim };
   const word = verdict === "skipped" ? "-" : verdict;
   const line = `  ${colour[verdict](word.padEnd(VERDICT_WIDTH))}  ${server === undefined ? "" : `${server} `}${message}`;

@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 
 import { count, list, shellWord } from "@vclock/toolkit/text";
 
+import { advice, vc } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
 import { checkClusterSecret } from "../settings/cluster-secret.js";
 import { isLoopback } from "../settings/locality.js";
@@ -119,7 +120,7 @@ function tokenInPlaintext({ security: { tls, token }, servers }: SecurityFacts):
       "token",
       "warning",
       `The token goes to ${list(far)} without encryption: others in the network can read it.`,
-      "Start the servers with certificates, and name their authority with --tls-ca. To make them:  `vc certs init`",
+      advice`Start the servers with certificates, and name their authority with --tls-ca. To make them:  ${vc("certs init")}`,
     ),
   ];
 }

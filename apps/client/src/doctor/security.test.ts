@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates";
 import { afterAll, beforeAll, expect, it } from "vitest";
 
+import { printed } from "../../test/support/hints.js";
 import { howToRenew } from "../settings/new-certificates.js";
 import { resolveSettings, type ClusterFlags } from "../settings/settings.js";
 import type { ServerProtection } from "./ask-page.js";
@@ -105,9 +106,9 @@ it("a cluster secret that servers would not take", async () => {
 
 it("certificates: names the folder of their authority, so that there is no second one", () => {
   const { tls } = resolveSettings({ "tls-ca": "ca.crt" }, {}, dir).security;
-  expect(howToRenew(tls)).toContain("on the machine with ca.key");
+  expect(printed(howToRenew(tls))).toContain("on the machine with ca.key");
   write("ca.key", "");
-  expect(howToRenew(tls)).toContain(`\`vc certs init --dir ${dir}\``);
+  expect(printed(howToRenew(tls))).toContain(`vc certs init --dir ${dir}`);
 });
 
 it("an invalid access file", async () => {

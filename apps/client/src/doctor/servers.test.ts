@@ -2,6 +2,7 @@ import { freePorts } from "@vclock/toolkit/ports";
 import { expect, it } from "vitest";
 
 import { statusOf } from "../../test/support/fixtures.js";
+import { hintMatching } from "../../test/support/hints.js";
 import { resolveSettings } from "../settings/settings.js";
 import { checkServers } from "./servers.js";
 
@@ -46,7 +47,7 @@ it.each([
     const found = await checkServers(servers, states, security);
     expect(found.at(-1)).toMatchObject({
       message: expect.stringMatching(message),
-      hint: expect.stringMatching(hint),
+      hint: hintMatching(hint),
     });
   },
 );
@@ -72,7 +73,7 @@ it("names a second server of the same name", async () => {
       server: "s3",
       verdict: "problem",
       message: expect.stringContaining("s3~aaaaaaaaaaaaaaaa"),
-      hint: expect.stringContaining("Stop the server at localhost:3"),
+      hint: hintMatching("Stop the server at localhost:3"),
     },
   ]);
 });

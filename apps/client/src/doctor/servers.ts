@@ -5,6 +5,7 @@ import { listenError } from "@vclock/toolkit/ports";
 import { byteCount, count, list } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
+import { advice, vc, type Hint } from "../cli/hint.js";
 import { formatAddress, type ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import { securityHint } from "../cli/failure.js";
@@ -26,7 +27,7 @@ export async function checkServers(
   workers: readonly WorkerStart[] = [],
 ): Promise<Finding[]> {
   const lost = lostNats(states.map((state) => (state.up ? state.site : undefined)));
-  const first = lost === undefined ? "" : `Start NATS first: it does not answer at ${lost}.\n`;
+  const first = lost === undefined ? "" : `Start NATS first: it does not answer at ${lost}.`;
   const isSite = states.some((state) => state.up && isWorker(state.status));
   const all = await Promise.all(
     servers.map(async (server, i) => {
@@ -38,11 +39,11 @@ export async function checkServers(
         isSite && !isKnown
           ? "Start this worker again, or remove it from the list of servers."
           : [
-              `To start it:  \`vc serve --only ${server.name}\``,
+              advice`To start it:  ${vc("serve", "--only", server.name)}`,
               ...(states.some(({ up }) => up) ? [elsewhere(server.name)] : []),
-            ].join("\n");
+            ];
       const seenBy = connectedTo(server.name, states);
-      return [await checkDown(server, state, { security, seenBy, start: first + howToStart })];
+      return [await checkDown(server, state, { security, seenBy, start: [first, howToStart] })];
     }),
   );
   return all.flat();
@@ -128,7 +129,7 @@ interface Advice {
   readonly security: Security;
   /** The servers that are connected to it. */
   readonly seenBy: readonly string[];
-  readonly start: string;
+  readonly start: Hint;
 }
 
 async function checkDown(
@@ -139,7 +140,7 @@ async function checkDown(
   const { code, detail, reason } = down;
   const { name, port } = server;
   const at = formatAddress(server);
-  const problem = (message: string, hint: string): Finding =>
+  const problem = (message: string, hint: Hint): Finding =>
     findingsOf("servers", name)("server", "problem", message, hint);
   const hint = securityHint(down, security);
   if (hint !== undefined) {

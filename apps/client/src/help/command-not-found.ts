@@ -6,6 +6,7 @@ import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { ExitCode, UsageError } from "../cli/errors.js";
+import { advice, vc, type Hint } from "../cli/hint.js";
 import { callOf } from "../cli/suggestions.js";
 import { Ui } from "../cli/ui.js";
 import { nameOf, type Described } from "./tables.js";
@@ -31,14 +32,14 @@ export const commandNotFound: Hook.CommandNotFound = async ({ id, argv, config }
   process.exitCode = ExitCode.usage;
 };
 
-function hintFor(word: string, commands: readonly Described[]): string {
+function hintFor(word: string, commands: readonly Described[]): Hint {
   if (word.startsWith("-"))
-    return "Put flags after the command, for example:  vc read KEY --json\nTo list the commands:  `vc help`";
+    return advice`Put flags after the command, for example:  vc read KEY --json\nTo list the commands:  ${vc("help")}`;
   if (word === "version") return "Did you mean this?\n  vc --version";
   const known = commands.find(({ synonyms }) => synonyms?.includes(word));
   const names = commands.map(({ id }) => nameOf(id));
   const like = known === undefined ? closest(word, names) : nameOf(known.id);
   return like === undefined
-    ? "To list the commands:  `vc help`"
-    : `Did you mean this?\n  \`vc ${like}\``;
+    ? advice`To list the commands:  ${vc("help")}`
+    : advice`Did you mean this?\n  ${vc(like)}`;
 }

@@ -3,6 +3,7 @@ import type { Client } from "@vclock/sdk";
 import { expect, it } from "vitest";
 
 import { sdkError } from "../../test/support/fixtures.js";
+import { hintMatching } from "../../test/support/hints.js";
 import { resolveSettings } from "../settings/settings.js";
 import { deleteKeys } from "./delete-keys.js";
 
@@ -30,7 +31,7 @@ it.each([
     exitCode: 5,
     applied,
     message: `Too few servers. ${deleted} of 3 keys were deleted.`,
-    hint: expect.stringContaining("To delete the others, run the same command again."),
+    hint: hintMatching("To delete the others, run the same command again."),
   });
 });
 

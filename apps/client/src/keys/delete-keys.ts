@@ -59,11 +59,11 @@ export async function deleteKeys(
     });
     await untilStopped(signal, all);
   } catch (error) {
-    const told = toCliError(error, { ifUnknown: "", security: settings.security });
-    const hint = [told.hint, AGAIN].filter(Boolean).join("\n");
-    const message = `${sentence(told.message)} ${done()}`;
+    const failure = toCliError(error, { ifUnknown: "", security: settings.security });
+    const hint = [failure.hint, AGAIN];
+    const message = `${sentence(failure.message)} ${done()}`;
     const details = { cause: error, applied: writes.applied };
-    throw new RequestFailedError(told.code, told.exitCode, message, hint, details);
+    throw new RequestFailedError(failure.code, failure.exitCode, message, hint, details);
   }
   if (signal.aborted) throw interrupted(`Interrupted. ${done()}`, writes.applied);
   return { deleted, kept };

@@ -14,12 +14,13 @@ import type {
 } from "@vclock/sdk";
 
 import { UsageError } from "../cli/errors.js";
+import { advice, vcForKey } from "../cli/hint.js";
 import { dotText } from "../cli/report.js";
 import { kindOf, parseJsonValue } from "../values/value.js";
 import { ttlLeft } from "./ttl.js";
 
-export const SEE_VALUES = "To see the values:  `vc read KEY`";
-const SEE_MERGED_VALUES = "To see the values:  `vc read KEY --versions`";
+export const SEE_VALUES = advice`To see the values:  ${vcForKey("read")}`;
+const SEE_MERGED_VALUES = advice`To see the values:  ${vcForKey("read", "--versions")}`;
 
 /** The values that a resolution replaces, and the context that covers them. */
 export interface Conflict {

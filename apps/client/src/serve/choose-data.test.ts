@@ -4,7 +4,8 @@ import { join } from "node:path";
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 
-import { callOf, DEFAULT_CALL, withCommands } from "../cli/suggestions.js";
+import { hintText, vc } from "../cli/hint.js";
+import { callOf, DEFAULT_CALL } from "../cli/suggestions.js";
 import { readRecords } from "../settings/local-servers/records.js";
 import { workerStarts } from "../settings/local-servers/start-call.js";
 import { resolveSettings } from "../settings/settings.js";
@@ -41,9 +42,9 @@ function served(flags: readonly string[] = [], data = ".vclock"): void {
 }
 
 /** The hint of the commands for keys when no server answers. */
-function hint(text = "`vc serve`", folder?: string): string {
+function hint(text = vc("serve"), folder?: string): string {
   const workers = workerStarts(DEFAULT_CALL, settingsIn(folder), readRecords(env));
-  return withCommands(text, { ...DEFAULT_CALL, workers });
+  return hintText(text, { ...DEFAULT_CALL, workers });
 }
 
 describe("where a worker has run", () => {
@@ -51,9 +52,9 @@ describe("where a worker has run", () => {
     expect(hint()).toBe("vc serve");
     served();
     expect(hint()).toBe(`vc serve --nats ${NATS} --site us`);
-    expect(hint("`vc serve --only s1`")).toBe(`vc serve --nats ${NATS} --site us`);
-    expect(hint("`vc serve --only s2`")).toBe("vc serve --only s2");
-    expect(hint("`vc serve`", "other")).toBe(
+    expect(hint(vc("serve", "--only", "s1"))).toBe(`vc serve --nats ${NATS} --site us`);
+    expect(hint(vc("serve", "--only", "s2"))).toBe("vc serve --only s2");
+    expect(hint(vc("serve"), "other")).toBe(
       `vc serve --nats ${NATS} --site us --data ${join(dir, ".vclock")}`,
     );
   });

@@ -4,6 +4,7 @@
  */
 import { freePorts, listenError, LOOPBACK } from "@vclock/toolkit/ports";
 
+import { advice, vc } from "../cli/hint.js";
 import { formatAddress } from "../settings/address.js";
 import { ServeError } from "../cli/errors.js";
 import { ADMIN_PORT_BELOW, type ServerPlan } from "./plan.js";
@@ -60,7 +61,7 @@ async function checkPort(
     throw new ServeError(
       `${where}: another program uses it.`,
       purpose === ""
-        ? "To see whether this cluster is already running:  `vc status`\nTo use other ports, add --ports."
+        ? advice`To see whether this cluster is already running:  ${vc("status")}\nTo use other ports, add --ports.`
         : "To use other ports, add --admin-ports; for none, add --admin-ports none.",
     );
   }

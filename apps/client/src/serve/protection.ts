@@ -7,6 +7,7 @@ import type { ServerOptions } from "@vclock/server";
 import type { AccessList } from "@vclock/server/access";
 import { count, shellWord } from "@vclock/toolkit/text";
 
+import { advice, vc } from "../cli/hint.js";
 import { checkClusterSecret } from "../settings/cluster-secret.js";
 import { readCredentials, readText, readTls } from "../settings/credentials.js";
 import { howToRenew } from "../settings/new-certificates.js";
@@ -43,7 +44,7 @@ function tlsOf(tls: NonNullable<Security["tls"]>, name: string): NonNullable<Pro
   if (cert === undefined || key === undefined) {
     throw new ConfigError(
       `${source} turns TLS on, but the servers have no certificates`,
-      `Add --tls-cert and --tls-key. ${howToRenew(tls)}`,
+      advice`Add --tls-cert and --tls-key. ${howToRenew(tls)}`,
       { source },
     );
   }
@@ -82,7 +83,7 @@ async function readUsers({ path, source }: NamedFile): Promise<AccessList> {
     throw ConfigError.of(
       source,
       `${path} does not exist`,
-      `To create it:  \`vc access add NAME --all\``,
+      advice`To create it:  ${vc("access add", "NAME", "--all")}`,
     );
   }
   const text = readText(path, source);

@@ -8,6 +8,7 @@ import { join } from "node:path";
 
 import { list } from "@vclock/toolkit/text";
 
+import { advice, vc } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
 import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
@@ -89,7 +90,10 @@ export async function checkSite(
     }
     const { sites } = error;
     const others = sites.length === 0 ? "" : `NATS has ${list(sites)}. `;
-    throw new ConfigError(`There is no site ${site}.`, `${others}To create it:  \`vc site init\``);
+    throw new ConfigError(
+      `There is no site ${site}.`,
+      advice`${others}To create it:  ${vc("site init")}`,
+    );
   }
 }
 

@@ -8,6 +8,7 @@ import { accessSync, constants, readFileSync } from "node:fs";
 import { decodeFile } from "@vclock/trace";
 
 import { ConfigError } from "../cli/errors.js";
+import { advice, vc } from "../cli/hint.js";
 import { mayBeToken, tokenAsPath } from "../keys/tokens.js";
 import { fileOf, type NamedFile, type Security, type TlsSettings } from "./security.js";
 
@@ -66,8 +67,8 @@ function checkToken(token: string, source: string): string {
   if (/^[!-~]{1,1024}$/.test(token)) return token;
   throw ConfigError.of(
     source,
-    `${token === "" ? "the token is empty" : "this is not a token"}`,
-    "A token is one word. `vc access add` prints it.",
+    token === "" ? "the token is empty" : "this is not a token",
+    advice`A token is one word. ${vc("access add")} prints it.`,
   );
 }
 

@@ -4,17 +4,16 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-import { shellWord } from "@vclock/toolkit/text";
-
+import { advice, vc, type Advice } from "../cli/hint.js";
 import { fileOf, type TlsSettings } from "./security.js";
 
-export function howToRenew(tls: TlsSettings | undefined): string {
+export function howToRenew(tls: TlsSettings | undefined): Advice {
   const folders = [tls?.ca, tls?.cert].flatMap((file) => (file ? [dirname(fileOf(file))] : []));
-  if (folders.length === 0) return "To make certificates:  `vc certs init`";
+  if (folders.length === 0) return advice`To make certificates:  ${vc("certs init")}`;
   const folder = folders.find((each) => existsSync(join(each, "ca.key")));
   return folder === undefined
-    ? "To make new certificates, run this on the machine with ca.key, and name its folder:  `vc certs init --dir FOLDER`"
-    : `To make new certificates:  \`vc certs init --dir ${shellWord(folder)}\``;
+    ? advice`To make new certificates, run this on the machine with ca.key, and name its folder:  ${vc("certs init", "--dir", "FOLDER")}`
+    : advice`To make new certificates:  ${vc("certs init", "--dir", folder)}`;
 }
 
 /** When servers use them. */

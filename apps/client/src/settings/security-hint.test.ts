@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
 
+import { printed } from "../../test/support/hints.js";
 import { securityHint, type Trouble } from "../cli/failure.js";
+import { suggests } from "../cli/hint.js";
 import { howToStart } from "./security-hint.js";
 import { resolveSettings, type ClusterFlags } from "./settings.js";
 
@@ -17,8 +19,8 @@ it.each([
   [failed("no-tls"), securityOf({}, { VC_TLS_CA: "ca.crt" }), "VC_TLS_CA turns TLS on."],
   [failed("unknown-authority"), securityOf({ "tls-ca": "ca.crt" }), "--tls-ca names /srv/ca.crt."],
 ])("%j: the hint is about the setting that is wrong", (error, security, hint) => {
-  expect(securityHint(error, security)).toContain(hint);
-  expect(securityHint(error, security)).not.toContain("secret");
+  expect(printed(securityHint(error, security))).toContain(hint);
+  expect(printed(securityHint(error, security))).not.toContain("secret");
 });
 
 it("has nothing to say about other errors", () => {
@@ -26,8 +28,10 @@ it("has nothing to say about other errors", () => {
 });
 
 it("suggests no start without the files that protect the servers", () => {
-  expect(howToStart(securityOf({}))).toContain("`vc serve`");
-  expect(howToStart(securityOf({ "tls-ca": "ca.crt" }))).not.toContain("`");
-  expect(howToStart(securityOf({ "token-file": "t" }))).not.toContain("`");
-  expect(howToStart(securityOf({ "token-file": "t", "access-file": "a" }))).toContain("`vc serve`");
+  expect(suggests(howToStart(securityOf({})), "serve")).toBe(true);
+  expect(suggests(howToStart(securityOf({ "tls-ca": "ca.crt" })), "serve")).toBe(false);
+  expect(suggests(howToStart(securityOf({ "token-file": "t" })), "serve")).toBe(false);
+  expect(suggests(howToStart(securityOf({ "token-file": "t", "access-file": "a" })), "serve")).toBe(
+    true,
+  );
 });

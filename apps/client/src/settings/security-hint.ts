@@ -3,6 +3,7 @@
  * the settings that the user gave.
  */
 import { START_SERVERS } from "../cli/errors.js";
+import { advice, vc, type Hint } from "../cli/hint.js";
 import type { Security, TlsSettings, TokenSetting } from "./security.js";
 
 export function unknownAuthorityHint(tls: TlsSettings | undefined): string {
@@ -11,16 +12,16 @@ export function unknownAuthorityHint(tls: TlsSettings | undefined): string {
     : `${tls.ca.source} names ${tls.ca.path}. Use the ca.crt that belongs to the servers' certificates.`;
 }
 
-export function signInHint(token: TokenSetting | undefined): string {
+export function signInHint(token: TokenSetting | undefined): Hint {
   if (token === undefined) {
     return "VC_TOKEN is not set. Set it to your token, or name a file that has it with --token-file.";
   }
   const from = token.type === "file" ? `${token.path}, which ${token.source} names` : token.source;
-  return `The token is from ${from}. For a new one, run this on a machine with the access file:  \`vc access add NAME --new-token\``;
+  return advice`The token is from ${from}. For a new one, run this on a machine with the access file:  ${vc("access add", "NAME", "--new-token")}`;
 }
 
 /** How to start servers that are down. The settings of a client may lack the files that protect them. */
-export function howToStart({ tls, token, accessFile }: Security): string {
+export function howToStart({ tls, token, accessFile }: Security): Hint {
   const lacksFiles =
     (tls !== undefined && tls.cert === undefined) ||
     (token !== undefined && accessFile === undefined);

@@ -5,12 +5,13 @@ import type { Access, Client } from "@vclock/sdk";
 import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine } from "@vclock/toolkit/text";
 
+import { suggests, type Hint } from "../cli/hint.js";
 import type { Outcome, Scope } from "../keys/actions.js";
 import { formatAddress } from "../settings/address.js";
 import type { Settings } from "../settings/settings.js";
 import { ExitCode, INTERRUPTED, UsageError } from "../cli/errors.js";
 import { toCliError } from "../cli/failure.js";
-import { VC, withKey, type Call } from "../cli/suggestions.js";
+import { VC, type Call } from "../cli/suggestions.js";
 import { startProgress, type Progress } from "../cli/progress.js";
 import type { Report } from "../cli/report.js";
 import type { Ui } from "../cli/ui.js";
@@ -29,7 +30,7 @@ export interface ShellCommand extends Syntax {
   /** Whether it writes: after a failure, the write may still take effect. */
   readonly isWrite?: true;
   /** The hint if the outcome of the write is unknown. By default, to read the key. */
-  readonly ifUnknown?: string;
+  readonly ifUnknown?: Hint;
   run(
     session: ShellSession,
     words: readonly string[],
@@ -191,16 +192,16 @@ export class ShellSession {
   private fail(error: unknown, command?: ShellCommand, key = "KEY"): void {
     const { isWrite, ifUnknown } = command ?? {};
     const { security, consistency } = this.settings;
-    const told = toCliError(error, { isWrite, ifUnknown, security, consistency });
-    const { code, message, hint } = told;
-    const applied = isWrite ? told.applied : undefined;
+    const failure = toCliError(error, { isWrite, ifUnknown, security, consistency });
+    const { code, message, hint } = failure;
+    const applied = isWrite ? failure.applied : undefined;
     if (code === "VC_ABORTED")
       this.ui.error({ code, message: INTERRUPTED[applied ?? "read"], applied });
     else {
-      const call = hint?.includes("`vc serve") ? this.outside : this.ui.view.call;
-      this.ui.error({ code, message, hint: hint && withKey(hint, key, call), applied }, call);
+      const call = suggests(hint, "serve") ? this.outside : this.ui.view.call;
+      this.ui.error({ code, message, hint, applied, key }, call);
     }
-    this.exitCode = told.exitCode;
+    this.exitCode = failure.exitCode;
   }
 }
 

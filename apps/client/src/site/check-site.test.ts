@@ -2,6 +2,7 @@ import type { WorkerLog, WorkerSite } from "@vclock/toolkit/workers";
 import { describe, expect, it } from "vitest";
 
 import { statusOf } from "../../test/support/fixtures.js";
+import { printed } from "../../test/support/hints.js";
 import { DEFAULT_SERVERS, formatAddress } from "../settings/address.js";
 import { FROM_DEFAULT } from "../settings/settings.js";
 import { describeReports } from "../status/status.js";
@@ -74,7 +75,7 @@ describe("workers of a site", () => {
       verdict: "problem",
       message: `No worker in the list of servers serves these parts of site eu: ${missing}.`,
     });
-    const [command] = found?.hint?.split("\n") ?? [];
+    const [command] = printed(found?.hint)?.split("\n") ?? [];
     expect(command).toBe(`To start one:  vc serve --nats ADDRESS --site eu ${flags}`);
   });
 

@@ -4,20 +4,21 @@ import { byteCount, columns, count, escapeInLine, type Cell } from "@vclock/tool
 import { isWorker } from "@vclock/toolkit/workers";
 
 import { securityHint } from "../cli/failure.js";
+import { hintText, type Hint } from "../cli/hint.js";
 import { howToStart } from "../settings/security-hint.js";
 import type { Security } from "../settings/security.js";
 import type { Finding } from "../doctor/finding.js";
 import { ExitCode, OTHER_CLUSTER, SERVERS_ELSEWHERE, START_SERVERS } from "../cli/errors.js";
 import type { ClusterState, ServerState } from "./status.js";
 import { entryOf, partsText } from "../site/workers.js";
-import { commandLine, withCommands } from "../cli/suggestions.js";
+import { commandLine } from "../cli/suggestions.js";
 import { serverOfNode, type Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
 
 type UpServer = Extract<ServerState, { up: true }>;
 
 /** What to do about each server that runs, but that TLS, a limit or a missing permission keeps from answering. By its name. */
-type Troubles = ReadonlyMap<string, string>;
+type Troubles = ReadonlyMap<string, Hint>;
 
 /**
  * Exit code 5 when no server answers.
@@ -95,7 +96,7 @@ export function statusDocument(state: ClusterState): unknown {
 }
 
 function troublesOf({ servers }: ClusterState, security?: Security): Troubles {
-  const troubles = servers.flatMap((server): (readonly [string, string])[] => {
+  const troubles = servers.flatMap((server): (readonly [string, Hint])[] => {
     if (server.up || security === undefined) return [];
     const hint = securityHint(server, security);
     return hint === undefined ? [] : [[server.name, hint]];
@@ -230,13 +231,10 @@ function notes(
   const down = state.servers.filter((server) => !server.up);
   if (down.some(({ code }) => code === "VC_WRONG_CLUSTER")) notes.push(OTHER_CLUSTER);
   else if (troubles.size > 0) {
-    for (const hint of new Set(troubles.values())) notes.push(withCommands(hint, call));
+    notes.push(...new Set([...troubles.values()].map((hint) => hintText(hint, call))));
   } else if (up.length === 0) {
     const start = security === undefined ? START_SERVERS : howToStart(security);
-    notes.push(
-      start.replace(/`.*`/, (command) => err.bold(withCommands(command, call))),
-      SERVERS_ELSEWHERE,
-    );
+    notes.push(hintText(start, call, { style: err.bold }), SERVERS_ELSEWHERE);
   } else if (down.length > 0) {
     notes.push(`To find the cause:  ${err.bold(commandLine(call, "doctor"))}`);
   }
@@ -246,10 +244,10 @@ function notes(
 /** `vc doctor` also shows what NATS reports, and conflicts. */
 const SITE_CHECKS: ReadonlySet<string> = new Set(["parts", "logs", "snapshots"]);
 
-function siteNotes(findings: readonly Finding[], { err }: View): string[] {
+function siteNotes(findings: readonly Finding[], { err, call }: View): string[] {
   return findings
     .filter(({ check, verdict }) => verdict !== "ok" && SITE_CHECKS.has(check))
     .flatMap(({ message, hint }) =>
-      hint === undefined ? [err.yellow(message)] : [err.yellow(message), hint],
+      hint === undefined ? [err.yellow(message)] : [err.yellow(message), hintText(hint, call)],
     );
 }

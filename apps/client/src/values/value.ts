@@ -7,10 +7,11 @@ import type { Data, Version } from "@vclock/sdk";
 import { byteCount, escapeControls, escapeInLine, shorten } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
+import { advice, vc, type Hint } from "../cli/hint.js";
 import { fromJson, rawToJson, toJson } from "./json-value.js";
 
 const HEX_BYTES_SHOWN = 16;
-const QUOTE_JSON = `Without --parse, the value is stored as text. Quote JSON for the shell:  \`vc update --parse color '{"name":"blue"}'\``;
+const QUOTE_JSON = advice`Without --parse, the value is stored as text. Quote JSON for the shell:  ${vc("update", "--parse", "color", '{"name":"blue"}')}`;
 
 /** The value of a version as JSON. Bytes that the SDK cannot decode become `{"$raw": {"tag", "bytes"}}`. */
 export function versionToJson(version: Version): unknown {
@@ -102,7 +103,7 @@ function showBytes(bytes: Uint8Array): string {
  * @throws UsageError when the text is not JSON, JavaScript would change a number or drop a field in it, or a `$binary`, `$bigint` or
  *   `$number` in it is invalid
  */
-export function parseJsonValue(text: string, hint: string = QUOTE_JSON): Data {
+export function parseJsonValue(text: string, hint: Hint = QUOTE_JSON): Data {
   let parsed: unknown;
   try {
     // With "$(cat FILE)", the byte order mark of the file is part of the argument.

@@ -4,13 +4,14 @@ import type { Client, ServerStatus } from "@vclock/sdk";
 import { count } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
+import { USE_ONE, WHICH_ARE_UP, sentence, toCliError } from "../../cli/failure.js";
+import { advice, linesOf, vc } from "../../cli/hint.js";
 import { checkServers, parseAddress } from "../../settings/address.js";
 import { openClient } from "../../settings/connect.js";
 import { resolveSettings, type Settings } from "../../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../../cli/about.js";
 import { type RequestScope, VcCommand } from "../../cli/command.js";
 import { ExitCode, RequestFailedError, SERVERS_ELSEWHERE, UsageError } from "../../cli/errors.js";
-import { sentence, toCliError } from "../../cli/failure.js";
 import { clientFlags, jsonFlag, signInFlags } from "../../cli/flags.js";
 import { contextOfAll } from "../../keys/context-of-all.js";
 import { commandLine } from "../../cli/suggestions.js";
@@ -173,27 +174,24 @@ export default class SiteMigrate extends VcCommand {
       changes === 0
         ? "Nothing was copied."
         : `Until then, ${count(changes, "key")} ${changes === 1 ? "was" : "were"} copied.`;
-    return new RequestFailedError(
-      code,
-      exitCode,
-      `${sentence(message)} ${done}`,
-      [hint, AGAIN].filter(Boolean).join("\n"),
-      { cause: error, applied: changes === 0 ? "no" : "unknown" },
-    );
+    return new RequestFailedError(code, exitCode, `${sentence(message)} ${done}`, [hint, AGAIN], {
+      cause: error,
+      applied: changes === 0 ? "no" : "unknown",
+    });
   }
 }
 
 /** The hints for servers that do not answer name flags that this command does not have, and not the side. */
 function withSides(error: unknown, checks: readonly string[]): unknown {
-  const { code, exitCode, message, hint = "", applied } = toCliError(error);
-  if (hint.includes(SERVERS_ELSEWHERE)) {
+  const { code, exitCode, message, hint, applied } = toCliError(error);
+  const lines = linesOf(hint);
+  if (lines.includes(SERVERS_ELSEWHERE)) {
     const check = "Start the servers, or correct their addresses after --from and --to.";
     return new RequestFailedError(code, exitCode, message, check, { cause: error });
   }
-  const lines = hint.split("\n");
-  const others = lines.filter((line) => !/`vc status`|--consistency/.test(line));
+  const others = lines.filter((line) => line !== WHICH_ARE_UP && line !== USE_ONE);
   if (others.length === lines.length) return error;
-  const hints = [...checks, ...others].join("\n");
+  const hints = [checks, others];
   return new RequestFailedError(code, exitCode, message, hints, { cause: error, applied });
 }
 
@@ -215,7 +213,7 @@ async function siteOf(site: Client): Promise<ServerStatus["node"]> {
   if (isWorker(status)) return status.node;
   throw new UsageError(
     `--to: ${status.name} is a server of a cluster, not a worker of a site.`,
-    "To copy keys into another cluster, use `vc export` and `vc import`.",
+    advice`To copy keys into another cluster, use ${vc("export")} and ${vc("import")}.`,
   );
 }
 

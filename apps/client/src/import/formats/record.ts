@@ -4,6 +4,7 @@
 import type { Storable } from "@vclock/sdk";
 
 import { UsageError } from "../../cli/errors.js";
+import type { Hint } from "../../cli/hint.js";
 
 /** A key with its value, or with all its conflicting values. */
 export interface FileRecord {
@@ -38,7 +39,7 @@ export interface Located<T> {
 }
 
 /** Something in the file cannot be imported. */
-export function invalidLine(line: number, problem: string, hint?: string): UsageError {
+export function invalidLine(line: number, problem: string, hint?: Hint): UsageError {
   return new UsageError(`line ${line}: ${problem}`, hint);
 }
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
+import { hintMatching } from "../../../test/support/hints.js";
 import { resolveSettings, type Settings } from "../settings.js";
 import { checkNames, rememberNames } from "./former-names.js";
 
@@ -36,7 +37,7 @@ it.each([
   ["one inserted, on machines of their own", "h:5,h:1,h:2,h:3,h:4", false, "s5=h:5,s1=h:1,"],
 ])("rejects %s, and gives the names", (_what, servers, startsAll, names) => {
   expect(check(servers, startsAll)).toThrow(
-    expect.objectContaining({ code: "VC_CONFIG", hint: expect.stringContaining(names) }),
+    expect.objectContaining({ code: "VC_CONFIG", hint: hintMatching(names) }),
   );
 });
 
@@ -51,7 +52,7 @@ describe("without a list", () => {
     ["one was replaced", "s1=localhost:1,s3=localhost:3,s4=localhost:4"],
     ["the others are elsewhere", "s1=a.example:1,s2=b.example:1,s3=c.example:1"],
   ])("rejects the default when %s, and gives the list", (_what, last) => {
-    const hint = expect.stringContaining(`VC_SERVERS=${last}\n`) as unknown;
+    const hint = hintMatching(`VC_SERVERS=${last}\n`);
     expect(start(last)).toThrow(expect.objectContaining({ code: "VC_CONFIG", hint }));
   });
 

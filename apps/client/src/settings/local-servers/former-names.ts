@@ -6,6 +6,7 @@
  */
 import { join } from "node:path";
 
+import { advice, type Advice } from "../../cli/hint.js";
 import { formatAddress, parseAddress, type ServerAddress } from "../address.js";
 import { isOnThisMachine } from "../locality.js";
 import { FROM_DEFAULT, type Settings } from "../settings.js";
@@ -49,7 +50,7 @@ export function listWithNames(servers: readonly ServerAddress[]): string {
 export function checkNames(
   settings: Settings,
   startsAll: boolean,
-  howTo: (servers: string) => string,
+  howTo: (servers: string) => string | Advice,
 ): void {
   const { data, servers, serversSource } = settings;
   const last = lastServers(settings);
@@ -57,7 +58,7 @@ export function checkNames(
     const each = last.map((server) => `${server.name} ${formatAddress(server)}`).join(", ");
     throw new ConfigError(
       `The data in ${data} belongs to servers that are not the default ones: ${each}.`,
-      `To start these servers:  ${howTo(listWithNames(last))}\nTo start others, list them with --hosts and --ports, VC_SERVERS or vclock.json.`,
+      advice`To start these servers:  ${howTo(listWithNames(last))}\nTo start others, list them with --hosts and --ports, VC_SERVERS or vclock.json.`,
     );
   }
   // The user chose the names.
@@ -76,7 +77,7 @@ export function checkNames(
   throw ConfigError.of(
     serversSource,
     `the server at ${address} was ${former.get(address)}. With this list it would be ${moved.name}, and use the data of another server.`,
-    `Servers without names are called s1, s2, … in the order of the list. Keep the names that they had:\n${
+    advice`Servers without names are called s1, s2, … in the order of the list. Keep the names that they had:\n${
       isFile ? `"servers": ${JSON.stringify(list)}` : howTo(list.join(","))
     }`,
   );

@@ -6,7 +6,8 @@ import { promisify } from "node:util";
 
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 
-import { DEFAULT_CALL, withCommands } from "../../cli/suggestions.js";
+import { hintText, vc } from "../../cli/hint.js";
+import { DEFAULT_CALL } from "../../cli/suggestions.js";
 import { resolveSettings, type ClusterFlags } from "../settings.js";
 import { dataElsewhere, formerData } from "./former-data.js";
 import { readRecords, RECORDS_MAX, writeRecords, type LocalServer } from "./records.js";
@@ -88,7 +89,7 @@ describe("the files of release 727507a", () => {
   const NAMES = ["s1", "s2"];
   const settings = (flags: ClusterFlags) => resolveSettings(flags, {}, dir);
   const start = (flags: ClusterFlags): string =>
-    withCommands("`vc serve`", startOf(DEFAULT_CALL, settings(flags), readRecords(env)).call)
+    hintText(vc("serve"), startOf(DEFAULT_CALL, settings(flags), readRecords(env)).call)
       .split(dir)
       .join("");
 
