@@ -8,7 +8,7 @@ import type { Value } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
 import { applyOperation, type CausalOperation } from "../state/apply-operation.js";
-import { tellConflict } from "../state/conflicts.js";
+import { reportConflict } from "../state/conflicts.js";
 import { type Container, dotsSeen } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import type { Members } from "../members/members.js";
@@ -89,7 +89,7 @@ export class Coordinator {
     this.#operations.replicate(operation);
     const seen = context.add(dot);
     outbox.event({ type: "coordinated", key, dot, value, supersedes, deps, context: seen });
-    tellConflict(this.#core, key, before, container);
+    reportConflict(this.#core, key, before, container);
     return { dot, context: seen, container };
   }
 

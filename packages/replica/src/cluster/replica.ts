@@ -11,7 +11,6 @@
 import type { NodeId } from "@vclock/clock";
 import type { PeerMessage, Phase, ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
 import { checkConfig, type ReplicaConfig } from "../config.js";
-import { DamagedValueError, StoreDamagedError } from "../errors.js";
 import type { Effects, Input } from "../io.js";
 import { Announcements } from "./members/announcements.js";
 import { Confirmation } from "./members/confirmation.js";
@@ -23,8 +22,15 @@ import { RetiredIds } from "./members/retired-ids.js";
 import { Requests } from "./requests.js";
 import { describeStatus } from "../requests/replies/status.js";
 import { addBoot } from "../state/boot-ids.js";
-import { bytesOfValues } from "../state/container.js";
-import { beginStep, type Core, openCore, setWallClock } from "../state/core.js";
+import {
+  beginStep,
+  type Core,
+  endIfDamaged,
+  type Handlers,
+  openCore,
+  setWallClock,
+  valueBytes,
+} from "../state/core.js";
 import { FullDisk } from "../state/full-disk.js";
 import { checkIdentity } from "../state/identity.js";
 import type { Batch, Store } from "../store.js";
@@ -33,15 +39,6 @@ import { Damage } from "./transfer/damage.js";
 import { Operations } from "./transfer/operations.js";
 import { PullSources } from "./transfer/pull-sources.js";
 import { Transfer } from "./transfer/transfer.js";
-
-type Handlers<Union extends { readonly type: string }, Extra extends unknown[]> = {
-  readonly [Type in Union["type"]]: (
-    ...args: [...Extra, Extract<Union, { readonly type: Type }>]
-  ) => void;
-};
-
-/** Deadlines are kept to this many milliseconds. */
-const DEADLINE_GRAIN_MS = 5;
 
 export class Replica {
   readonly #core: Core;
@@ -126,7 +123,7 @@ export class Replica {
    * @throws StoreReadError
    */
   valueBytes(key: string): number {
-    return bytesOfValues(this.#core.state.durableContainer(key));
+    return valueBytes(this.#core, key);
   }
 
   /**
@@ -136,11 +133,8 @@ export class Replica {
    * @throws InvariantError on a bug
    */
   readNow(nowMs: number, request: ReadRequest): ReadReply | undefined {
-    const core = this.#core;
     // `phase` changes with the next step only.
-    if (core.outbox.end !== undefined || this.#transfer.isInstalling) return undefined;
-    core.nowMs = nowMs;
-    return this.#requests.readNow(request);
+    return this.#transfer.isInstalling ? undefined : this.#requests.readNow(nowMs, request);
   }
 
   /**
@@ -150,14 +144,12 @@ export class Replica {
    * @throws InvariantError on a bug, StoreError when the store fails outside of a single request. The caller stops the process.
    */
   step(nowMs: number, inputs: readonly Input[]): Effects {
-    const core = this.#core;
-    beginStep(core, nowMs);
+    beginStep(this.#core, nowMs);
     try {
       return this.#step(inputs);
     } catch (error) {
-      const isDamage = error instanceof DamagedValueError || error instanceof StoreDamagedError;
-      if (!isDamage || this.#members.count === 1) throw error;
-      core.outbox.end = { type: "new-life", reason: `the store is damaged: ${error.message}` };
+      if (this.#members.count === 1) throw error;
+      endIfDamaged(this.#core, error);
       return this.#ended();
     }
   }
@@ -182,11 +174,11 @@ export class Replica {
     this.#requests.rounds.begin();
     const batch = core.state.batchIsOut ? undefined : this.#onStoreIdle();
     this.#announcements.send();
-    this.#damage.tell();
+    this.#damage.report();
     return core.outbox.take(batch, this.#wakeAtMs());
   }
 
-  readonly #inputs: Handlers<Input, []> = {
+  readonly #inputs: Handlers<Input> = {
     request: ({ client, request }) => this.#requests.accept({ type: "client", client }, request),
     clientGone: ({ client }) => this.#requests.clientGone(client),
     cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
@@ -214,7 +206,7 @@ export class Replica {
     },
     epoch: ({ epochMs, leadMs }) => setWallClock(this.#core, epochMs, leadMs),
     tick: () => {},
-  } satisfies Handlers<Input, []>;
+  };
 
   readonly #messages: Handlers<PeerMessage, [Member]> = {
     greet: (member, greet) => {
@@ -246,7 +238,7 @@ export class Replica {
         reason: `${member.name} is connected to two processes with the id ${this.node}: they run on copies of one directory`,
       };
     },
-  } satisfies Handlers<PeerMessage, [Member]>;
+  };
 
   #receive(peer: string, message: PeerMessage): void {
     // Peers still address the former id.
@@ -329,22 +321,16 @@ export class Replica {
 
   #wakeAtMs(): number {
     const { nowMs, state } = this.#core;
-    const never = Number.POSITIVE_INFINITY;
-    const grain = nowMs + DEADLINE_GRAIN_MS;
+    const wantsStore =
+      this.#pullAnswers.wantsIdleStore ||
+      (this.#transfer.wantsIdleStore && !this.#fullDisk.isResting);
     return Math.min(
       this.#heartbeatAtMs,
       this.#transfer.wakeAtMs(),
       this.#confirmation.wakeAtMs(),
-      state.batchIsOut || this.#fullDisk.isResting ? never : this.#requests.expiries.wakeAtMs(),
-      (this.#requests.waitsForIdleStore || this.#pullAnswers.wantsIdleStore) && !state.batchIsOut
-        ? nowMs
-        : never,
-      this.#transfer.wantsIdleStore && !state.batchIsOut && !this.#fullDisk.isResting
-        ? nowMs
-        : never,
+      wantsStore && !state.batchIsOut ? nowMs : Number.POSITIVE_INFINITY,
       this.#requests.rounds.wakeAtMs(),
-      Math.max(this.#requests.earliestDeadlineMs, grain),
-      this.#fullDisk.wakeAtMs(),
+      this.#requests.wakeAtMs(this.#requests.expiries, this.#fullDisk),
     );
   }
 

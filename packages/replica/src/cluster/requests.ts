@@ -136,8 +136,8 @@ export class Requests extends RequestFlow {
   #read(waiting: WaitingRequest, answered: readonly string[]): void {
     const request = waiting.request as ReadRequest;
     const reply = (): ClientReply => this.show(request, answered);
-    if (request.page !== undefined) this.listings.add(waiting, reply);
-    else this.table.guard(waiting, () => this.table.finish(waiting, reply()));
+    if (request.page !== undefined) this.answerWhenIdle(waiting, reply);
+    else this.answer(waiting, reply);
   }
 
   protected show(request: ReadRequest, answered: readonly string[]): ReadReply {

@@ -2,28 +2,38 @@
  * The way of clients' requests from their arrival to their answer, as far as it is the same in a cluster and in a site.
  */
 import type { VersionVector } from "@vclock/clock";
-import type { ClientRequest, ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
+import type {
+  ClientReply,
+  ClientRequest,
+  ReadReply,
+  ReadRequest,
+  ServerStatus,
+} from "@vclock/protocol";
 import { StoreError } from "../errors.js";
 import type { ClientHandle } from "../io.js";
 import type { Core } from "../state/core.js";
+import type { FullDisk } from "../state/full-disk.js";
 import { Changes } from "./changes.js";
+import type { Expiries } from "./expiries.js";
 import { listKeys } from "./replies/listing.js";
 import { ReplyTooLargeError } from "./replies/read-reply.js";
-import { Listings } from "./listings.js";
 import type { RequestTable } from "./request-table.js";
 import type { CausalRequest, DataRequest, Origin, WaitingRequest } from "./waiting-request.js";
+
+/** Deadlines are kept to this many milliseconds. */
+const DEADLINE_GRAIN_MS = 5;
 
 export abstract class RequestFlow {
   protected readonly core: Core;
   protected readonly table: RequestTable;
-  protected readonly listings: Listings;
+  /** Requests that walk the store for their reply, and so wait for a moment when no batch is out. */
+  readonly #walks: { readonly waiting: WaitingRequest; readonly reply: () => ClientReply }[] = [];
   readonly #changes: Changes;
   readonly #status: () => ServerStatus;
 
   constructor(core: Core, table: RequestTable, status: () => ServerStatus) {
     this.core = core;
     this.table = table;
-    this.listings = new Listings(table);
     this.#changes = new Changes(core, table);
     this.#status = status;
   }
@@ -36,9 +46,19 @@ export abstract class RequestFlow {
   /** Whether clients follow the changes here. */
   readonly hasFollowers = (): boolean => this.#changes.hasFollowers;
 
-  /** No deadline passes before this time. */
-  get earliestDeadlineMs(): number {
-    return this.table.earliestDeadlineMs;
+  /** When requests, expiring values or a full disk need the next step. */
+  wakeAtMs(expiries: Expiries, fullDisk: FullDisk): number {
+    const { nowMs, phase, state } = this.core;
+    const never = Number.POSITIVE_INFINITY;
+    const isIdle = !state.batchIsOut;
+    const wantsStore =
+      phase === "serving" && (this.#walks.length > 0 || this.#changes.waitsForIdleStore);
+    return Math.min(
+      isIdle && !fullDisk.isResting ? expiries.wakeAtMs() : never,
+      isIdle && wantsStore ? nowMs : never,
+      Math.max(this.table.earliestDeadlineMs, nowMs + DEADLINE_GRAIN_MS),
+      fullDisk.wakeAtMs(),
+    );
   }
 
   accept(origin: Origin, request: ClientRequest): void {
@@ -54,8 +74,10 @@ export abstract class RequestFlow {
    *
    * @returns `undefined` for a read that has to go through a step
    */
-  readNow(request: ReadRequest): ReadReply | undefined {
-    const { phase, state } = this.core;
+  readNow(nowMs: number, request: ReadRequest): ReadReply | undefined {
+    const { phase, state, outbox } = this.core;
+    if (outbox.end !== undefined) return undefined;
+    this.core.nowMs = nowMs;
     const { consistency, page, session } = request;
     if (consistency !== "one" || page !== undefined || phase !== "serving") return undefined;
     if (this.table.isFullFor(request, this.#changes.count)) return undefined;
@@ -90,17 +112,22 @@ export abstract class RequestFlow {
     }
   }
 
-  /** Whether requests wait for a moment when no batch is out. */
-  get waitsForIdleStore(): boolean {
-    if (this.core.phase !== "serving") return false;
-    return !this.listings.isEmpty || this.#changes.waitsForIdleStore;
-  }
-
   /** Answers requests that walk the store. Called while no batch is out. */
   onStoreIdle(): void {
     if (this.core.phase !== "serving") return;
     this.#changes.onStoreIdle();
-    this.listings.onStoreIdle();
+    const first = this.#walks.shift();
+    if (first?.waiting.done === false) this.answer(first.waiting, first.reply);
+  }
+
+  protected answer(waiting: WaitingRequest, reply: () => ClientReply): void {
+    this.table.guard(waiting, () => this.table.finish(waiting, reply()));
+  }
+
+  /** Answers when no batch is out: the store then shows the durable cut. */
+  protected answerWhenIdle(waiting: WaitingRequest, reply: () => ClientReply): void {
+    waiting.wait = { type: "idleStore" };
+    this.#walks.push({ waiting, reply });
   }
 
   /** Takes the request as far as it gets now. */
@@ -113,7 +140,7 @@ export abstract class RequestFlow {
     }
     switch (request.type) {
       case "keys":
-        this.listings.add(waiting, () => listKeys(this.core, request));
+        this.answerWhenIdle(waiting, () => listKeys(this.core, request));
         break;
       case "changes":
         // What a client was told is complete up to a cut: only a server that has it can tell the rest.

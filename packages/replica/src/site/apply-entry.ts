@@ -1,7 +1,7 @@
 /** Applies the entries of logs. All workers end with the same versions, in whatever order the logs reach them. */
 import { CausalContext, type Dot, dotsEqual, type VersionVector } from "@vclock/clock";
 import type { LogChange } from "@vclock/protocol";
-import { tellConflict } from "../state/conflicts.js";
+import { reportConflict } from "../state/conflicts.js";
 import { afterOperation, type Container, dotsSeen } from "../state/container.js";
 import type { SiteCore } from "./core.js";
 import type { LogInput } from "./io.js";
@@ -63,7 +63,7 @@ function applyChange(
   if (!isNothing) {
     state.setContainer(key, before, container);
     if (value === undefined) state.rememberDelete(dot, key);
-    tellConflict(core, key, before, container);
+    reportConflict(core, key, before, container);
   }
   if (!isOwn) {
     outbox.event({ type: "applied", key, dot });

@@ -139,7 +139,7 @@ export class Logs {
     for (let next = log.next; next !== undefined; next = log.next) {
       const lacks = this.lacks(next);
       if (lacks.size > 0) {
-        this.#tellHeld(log, next, lacks);
+        this.#reportHeld(log, next, lacks);
         this.#skipTo(log.site, next.sequence - 1);
         return;
       }
@@ -166,7 +166,7 @@ export class Logs {
     if (state.open.clock.get(site) < counter) state.skipTo(site, counter);
   }
 
-  #tellHeld(log: Log, { sequence, entry }: EntryInput, lacks: VersionVector): void {
+  #reportHeld(log: Log, { sequence, entry }: EntryInput, lacks: VersionVector): void {
     if (log.heldAt === sequence) return;
     log.heldAt = sequence;
     const [change] = entry.changes;

@@ -59,9 +59,9 @@ export class SiteRequests extends RequestFlow {
     this.accept({ type: "client", client }, request);
   }
 
-  override readNow(request: ReadRequest): ReadReply | undefined {
+  override readNow(nowMs: number, request: ReadRequest): ReadReply | undefined {
     if (request.consistency !== "one" || this.#notServed(request) !== undefined) return undefined;
-    return super.readNow(request);
+    return super.readNow(nowMs, request);
   }
 
   /** Answers what the durable clock covers now. */
@@ -132,15 +132,14 @@ export class SiteRequests extends RequestFlow {
   }
 
   #read(waiting: WaitingRequest, request: ReadRequest): void {
-    const { core, table } = this;
     const at = this.#at.get(request);
     const reply = (): ReadReply => {
       const shown = this.show(request);
-      const isSame = at !== undefined && !hasChanged(core, request, shown, at);
+      const isSame = at !== undefined && !hasChanged(this.core, request, shown, at);
       return isSame ? { ...shown, clock: at } : shown;
     };
-    if (request.page !== undefined || at !== undefined) this.listings.add(waiting, reply);
-    else table.guard(waiting, () => table.finish(waiting, reply()));
+    if (request.page !== undefined || at !== undefined) this.answerWhenIdle(waiting, reply);
+    else this.answer(waiting, reply);
   }
 
   protected show(request: ReadRequest): ReadReply {

@@ -10,14 +10,19 @@
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
-import { DamagedValueError, StoreDamagedError } from "../errors.js";
 import { DeleteCollector } from "../members/delete-collector.js";
 import { Members } from "../members/members.js";
 import { Expiries } from "../requests/expiries.js";
 import { RequestTable } from "../requests/request-table.js";
 import { describeStatus } from "../requests/replies/status.js";
-import { bytesOfValues } from "../state/container.js";
-import { beginStep, openCore, setWallClock } from "../state/core.js";
+import {
+  beginStep,
+  endIfDamaged,
+  type Handlers,
+  openCore,
+  setWallClock,
+  valueBytes,
+} from "../state/core.js";
 import { FullDisk } from "../state/full-disk.js";
 import type { Batch, Store } from "../store.js";
 import { checkSite, checkSiteConfig, clusterOfOne } from "./config.js";
@@ -30,14 +35,6 @@ import { SiteRequests } from "./requests.js";
 import { describeSite, type SiteStatus } from "./status.js";
 import { SiteWrites } from "./writes.js";
 
-type Handlers = {
-  readonly [Type in SiteInput["type"]]: (
-    input: Extract<SiteInput, { readonly type: Type }>,
-  ) => void;
-};
-
-/** Deadlines are kept to this many milliseconds. */
-const DEADLINE_GRAIN_MS = 5;
 /** How often the clock is written if nothing else is. A restart then has to pass fewer entries. */
 const CLOCK_MS = 60_000;
 
@@ -122,15 +119,12 @@ export class SiteReplica {
 
   /** See `Replica.valueBytes`. @throws StoreReadError */
   valueBytes(key: string): number {
-    return bytesOfValues(this.#core.state.durableContainer(key));
+    return valueBytes(this.#core, key);
   }
 
   /** See `Replica.readNow`. @throws InvariantError on a bug */
   readNow(nowMs: number, request: ReadRequest): ReadReply | undefined {
-    const core = this.#core;
-    if (core.outbox.end !== undefined) return undefined;
-    core.nowMs = nowMs;
-    return this.#requests.readNow(request);
+    return this.#requests.readNow(nowMs, request);
   }
 
   /**
@@ -146,8 +140,7 @@ export class SiteReplica {
     try {
       return this.#step(inputs);
     } catch (error) {
-      if (!(error instanceof DamagedValueError || error instanceof StoreDamagedError)) throw error;
-      core.outbox.end = { type: "new-life", reason: `the store is damaged: ${error.message}` };
+      endIfDamaged(core, error);
       return this.#ended();
     }
   }
@@ -174,7 +167,7 @@ export class SiteReplica {
     return { ...effects, log: this.#core.commands, paused: this.#logs.paused() };
   }
 
-  readonly #inputs: Handlers = {
+  readonly #inputs: Handlers<SiteInput> = {
     request: (input) => this.#requests.acceptAt(input),
     clientGone: ({ client }) => this.#requests.clientGone(client),
     cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
@@ -227,16 +220,8 @@ export class SiteReplica {
   }
 
   #wakeAtMs(): number {
-    const { nowMs, state } = this.#core;
-    const never = Number.POSITIVE_INFINITY;
-    const isIdle = !state.batchIsOut;
-    return Math.min(
-      this.#logs.looks.wakeAtMs(),
-      isIdle && !this.#fullDisk.isResting ? this.#expiries.wakeAtMs() : never,
-      isIdle && this.#requests.waitsForIdleStore ? nowMs : never,
-      Math.max(this.#requests.earliestDeadlineMs, nowMs + DEADLINE_GRAIN_MS),
-      this.#fullDisk.wakeAtMs(),
-    );
+    const requestsAtMs = this.#requests.wakeAtMs(this.#expiries, this.#fullDisk);
+    return Math.min(this.#logs.looks.wakeAtMs(), requestsAtMs);
   }
 
   #ended(): SiteEffects {

@@ -17,7 +17,7 @@ import { soundRange } from "./salvage.js";
 type Counts = { -readonly [Field in "conflicts" | "merged"]: number } & Pick<Cut, "mergeRules">;
 
 /** Reports an event if replacing a key's container began or ended a conflict. */
-export function tellConflict(
+export function reportConflict(
   { config, outbox }: { readonly config: ReplicaConfig; readonly outbox: Outbox },
   key: string,
   before: Container,

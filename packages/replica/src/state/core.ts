@@ -1,7 +1,9 @@
 import type { Phase } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { completeTuning, type ReplicaConfig, type Tuning } from "../config.js";
+import { DamagedValueError, StoreDamagedError } from "../errors.js";
 import type { Store } from "../store.js";
+import { bytesOfValues } from "./container.js";
 import { freshIdentity } from "./identity.js";
 import { Outbox } from "./outbox.js";
 import { State } from "./state.js";
@@ -25,6 +27,13 @@ export interface Core {
   /** The time of the last step. */
   steppedAtMs: number;
 }
+
+/** A function for each `type` of a union, so that a new one does not compile without its handler. */
+export type Handlers<Union extends { readonly type: string }, Extra extends unknown[] = []> = {
+  readonly [Type in Union["type"]]: (
+    ...args: [...Extra, Extract<Union, { readonly type: Type }>]
+  ) => void;
+};
 
 /** Continues from what the store has, or begins with an empty one. @throws StoreReadError, StoreDamagedError */
 export function openCore(config: ReplicaConfig, store: Store): Core {
@@ -52,6 +61,17 @@ export function beginStep(core: Core, nowMs: number): void {
   if (steppedAtMs === Number.NEGATIVE_INFINITY) core.epochSinceMs = nowMs;
   core.steppedAtMs = nowMs;
   core.nowMs = nowMs;
+}
+
+/** Ends the incarnation if a step has found its store damaged. @throws any other error */
+export function endIfDamaged({ outbox }: Core, error: unknown): void {
+  if (!(error instanceof DamagedValueError || error instanceof StoreDamagedError)) throw error;
+  outbox.end = { type: "new-life", reason: `the store is damaged: ${error.message}` };
+}
+
+/** Bytes of the values that a key has on disk. @throws StoreReadError */
+export function valueBytes({ state }: Core, key: string): number {
+  return bytesOfValues(state.durableContainer(key));
 }
 
 export function setWallClock(core: Core, epochMs: number, leadMs = 0): void {

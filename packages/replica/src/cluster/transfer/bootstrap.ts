@@ -17,7 +17,7 @@ import {
   unpackContainer,
 } from "@vclock/protocol";
 import { assert } from "../../assert.js";
-import { countConflict, tellConflict } from "../../state/conflicts.js";
+import { countConflict, reportConflict } from "../../state/conflicts.js";
 import type { Container } from "../../state/container.js";
 import { encodeContainer } from "../../state/layout/container-record.js";
 import type { Core } from "../../state/core.js";
@@ -76,7 +76,7 @@ export class Bootstrap {
         const before = state.container(key);
         const after = whole(versions);
         state.setContainer(key, before, after);
-        tellConflict(this.#core, key, before, after);
+        reportConflict(this.#core, key, before, after);
       }
     }
     for (const { dot, key } of reply.deletes) state.rememberDelete(dot, key);
@@ -131,7 +131,7 @@ export class Bootstrap {
       for (const { dot } of container) this.#index.add(dot, storeKey);
       counts.keys++;
       countConflict(counts, key, [], container);
-      tellConflict(this.#core, key, [], container);
+      reportConflict(this.#core, key, [], container);
     }
     state.putNew(entries);
     state.updateCut(counts);

@@ -40,7 +40,7 @@ export class Damage {
   }
 
   /** Logs which keys are damaged, and which are repaired. */
-  tell(): void {
+  report(): void {
     const { state, outbox } = this.#core;
     if (state.damaged.size === 0 && this.#told.size === 0) return;
     for (const key of state.damaged) {

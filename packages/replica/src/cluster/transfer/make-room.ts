@@ -9,7 +9,7 @@
 import { type Dot, dotsEqual, formatDot, VersionVector } from "@vclock/clock";
 import type { CarriedContainer, CarriedVersion } from "@vclock/protocol";
 import type { Members } from "../../members/members.js";
-import { tellConflict } from "../../state/conflicts.js";
+import { reportConflict } from "../../state/conflicts.js";
 import type { Core } from "../../state/core.js";
 import { indexEntries } from "../../state/layout/index-entries.js";
 import { dotKey, fromUtf8, Table } from "../../state/layout/keyspace.js";
@@ -211,7 +211,7 @@ function dropVersion(core: Core, key: string, dot: Dot): void {
   const before = core.state.container(key);
   const after = before.filter((version) => !dotsEqual(version.dot, dot));
   core.state.setContainer(key, before, after);
-  tellConflict(core, key, before, after);
+  reportConflict(core, key, before, after);
 }
 
 /** A version takes an entry in its container and one in the index. */

@@ -11,7 +11,7 @@ import type { Member } from "../../members/member.js";
 import type { Members } from "../../members/members.js";
 import type { RetiredIds } from "../members/retired-ids.js";
 import { applyOperation, type CausalOperation, isNext } from "../../state/apply-operation.js";
-import { tellConflict } from "../../state/conflicts.js";
+import { reportConflict } from "../../state/conflicts.js";
 import type { Core } from "../../state/core.js";
 import type { PendingBatch } from "../../state/pending-batch.js";
 import { WaitingRoom, weight } from "./waiting-room.js";
@@ -137,7 +137,7 @@ export class Operations {
     const before = state.container(key);
     const container = applyOperation(state, operation, before);
     outbox.event({ type: "applied", key, dot });
-    tellConflict(this.#core, key, before, container);
+    reportConflict(this.#core, key, before, container);
     if (coordinator !== undefined) state.batch.onDurable(coordinator.acknowledge);
   }
 

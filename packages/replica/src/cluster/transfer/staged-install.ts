@@ -7,7 +7,7 @@
 import type { Dot } from "@vclock/clock";
 import type { CarriedVersion } from "@vclock/protocol";
 import { assert } from "../../assert.js";
-import { tellConflict } from "../../state/conflicts.js";
+import { reportConflict } from "../../state/conflicts.js";
 import type { Core } from "../../state/core.js";
 import { compareBytes } from "../../compare-bytes.js";
 import {
@@ -40,7 +40,7 @@ export function installPart(core: Core, staging: StagingArea, keysMax: number): 
   const { state } = core;
   const incoming = nextKeys(core, mark, keysMax);
   for (const { key, versions } of incoming) {
-    tellConflict(core, key, ...state.mergeContainer(key, versions, mark.source.clock));
+    reportConflict(core, key, ...state.mergeContainer(key, versions, mark.source.clock));
     staging.removeContainer(key);
   }
   const last = incoming.at(-1);

@@ -9,7 +9,7 @@ import { assert } from "../../assert.js";
 import type { Member } from "../../members/member.js";
 import type { Members } from "../../members/members.js";
 import type { RetiredIds } from "../members/retired-ids.js";
-import { tellConflict } from "../../state/conflicts.js";
+import { reportConflict } from "../../state/conflicts.js";
 import type { Core } from "../../state/core.js";
 import { BatchSize } from "./batch-size.js";
 import { Bootstrap, clearBootstrap, mayBootstrap } from "./bootstrap.js";
@@ -329,7 +329,7 @@ export class Transfer {
     const { state } = core;
     const { containers, deletes, clock } = reply;
     for (const { key, versions } of containers) {
-      tellConflict(core, key, ...state.mergeContainer(key, versions, clock));
+      reportConflict(core, key, ...state.mergeContainer(key, versions, clock));
     }
     for (const { dot, key } of deletes) {
       assert(

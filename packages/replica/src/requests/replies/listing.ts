@@ -1,4 +1,13 @@
-import type { KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
+/** Pages of keys. Called while no batch is out: the store shows the durable cut. */
+import type {
+  ChangedKey,
+  KeyEntry,
+  KeyPage,
+  KeysReply,
+  KeysRequest,
+  ReadReply,
+} from "@vclock/protocol";
+import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { decodeContainer } from "../../state/layout/records.js";
@@ -7,34 +16,56 @@ import { isOnePlainVersion } from "../../state/layout/single-version.js";
 import { countValues } from "../../values/view.js";
 import { countPresented, unhidden } from "./shown.js";
 
-/**
- * One page of keys. Called while no batch is out: the store shows the durable cut.
- *
- * @throws StoreReadError, StoreDamagedError
- */
+/** One page of keys. @throws StoreReadError, StoreDamagedError */
 export function listKeys(core: Core, request: KeysRequest): KeysReply {
-  const { prefix, conflictsOnly, id } = request;
-  const { keysPageMax, pullBytesMax } = core.tuning;
-  const limit = Math.min(request.limit, keysPageMax);
   const keys: KeyEntry[] = [];
+  const after = walkPage(core, request.prefix, request, keys, (key, record) => {
+    const siblings = countSiblings(core, key, record);
+    if (siblings > (request.conflictsOnly ? 1 : 0)) keys.push({ key, siblings });
+    return record?.length ?? 0;
+  });
+  return { type: "keysReply", id: request.id, keys, after, server: core.config.name };
+}
+
+/** One page of the keys that begin with `prefix`, with their values. @throws StoreReadError, StoreDamagedError */
+export function readPage(
+  core: Core,
+  prefix: string,
+  page: KeyPage,
+  read: (key: string) => ChangedKey,
+): Required<Pick<ReadReply, "others" | "after">> {
+  const others: ChangedKey[] = [];
+  const after = walkPage(core, prefix, page, others, (key) => {
+    const found = read(key);
+    if (found.versions.length > 0) others.push(found);
+    return found.key.length + bytesOfValues(found.versions);
+  });
+  return { others, after };
+}
+
+/**
+ * Visits keys until the page is full.
+ *
+ * @param visit may add to `found`, and returns how many bytes it has read
+ * @returns the key to continue after; `undefined` at the end
+ */
+function walkPage(
+  { store, tuning: { keysPageMax, pullBytesMax } }: Core,
+  prefix: string,
+  { after, limit }: KeyPage,
+  found: readonly unknown[],
+  visit: (key: string, record: Uint8Array | undefined) => number,
+): string | undefined {
   let looked = 0;
   let bytes = 0;
-  let after: string | undefined;
-  for (const [storeKey, value] of soundRange(
-    core.store,
-    prefixRange(Table.containers, prefix, request.after),
-  )) {
-    if (keys.length >= limit || looked >= keysPageMax || bytes >= pullBytesMax) {
-      return { type: "keysReply", id, keys, after, server: core.config.name };
-    }
-    const key = textOfKey(storeKey);
-    const siblings = countSiblings(core, key, value);
+  let last: string | undefined;
+  for (const [key, record] of soundRange(store, prefixRange(Table.containers, prefix, after))) {
+    if (found.length >= limit || looked >= keysPageMax || bytes >= pullBytesMax) return last;
+    last = textOfKey(key);
     looked++;
-    bytes += value?.length ?? 0;
-    after = key;
-    if (siblings > (conflictsOnly ? 1 : 0)) keys.push({ key, siblings });
+    bytes += visit(last, record);
   }
-  return { type: "keysReply", id, keys, after: undefined, server: core.config.name };
+  return undefined;
 }
 
 /** Most keys have one version that cannot expire: only others are decoded. @param record `undefined` if it is damaged */

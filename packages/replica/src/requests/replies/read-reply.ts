@@ -11,7 +11,7 @@ import { replyTooLarge } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
-import { pageOf } from "./page.js";
+import { readPage } from "./listing.js";
 import { shown } from "./shown.js";
 
 /** The keys of one read have more bytes than `replyBytesMax`. */
@@ -48,7 +48,7 @@ export function readReply(
     found.set(name, entry);
     return entry;
   };
-  if (page !== undefined) return { ...base, ...pageOf(core, key, page, show) };
+  if (page !== undefined) return { ...base, ...readPage(core, key, page, show) };
   const { replyBytesMax } = core.tuning;
   let bytes = bytesOfValues(versions);
   const more = others.map((name) => {
