@@ -10,7 +10,7 @@ import { decodeFile } from "@vclock/trace";
 import { InvalidOptionsError, messageOf, ServerError } from "./errors.js";
 import { openLog, type OpenLog } from "./telemetry/log.js";
 import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
-import { type ClosedReason, Server } from "./server.js";
+import { Server } from "./server.js";
 
 const FAILED = 1;
 const USAGE = 2;
@@ -52,41 +52,41 @@ async function main(): Promise<void> {
   }
   const { name, limits, logLevel: level, logFormat: format } = settings;
   const opened = openLog({ name, level, format });
-  const exit: (code: number) => never = (code) => {
-    opened.flush();
-    process.exit(code);
-  };
-  process.on("uncaughtException", (error) => {
-    opened.log.fatal({ event: "failed", err: error }, `stopping immediately: ${messageOf(error)}`);
-    exit(FAILED);
-  });
+  process.on("uncaughtException", (error) => crash(opened, error));
   let server: Server;
   try {
     server = new Server(settings, opened.log, true);
-    stopOnSignals(server, limits.stopGraceMs + STOP_OVERDUE_MS, opened, exit);
+    stopOnSignals(server, limits.stopGraceMs + STOP_OVERDUE_MS, opened);
     await server.start();
   } catch (error) {
     opened.log.fatal({ event: "not-started", err: error }, `cannot start: ${withHint(error)}`);
-    exit(error instanceof InvalidOptionsError ? USAGE : FAILED);
+    exit(opened, error instanceof InvalidOptionsError ? USAGE : FAILED);
   }
   const { port, adminPort = null, node } = server;
   process.stdout.write(`${JSON.stringify({ event: "listening", name, port, adminPort, node })}\n`);
   server.untilServing().then(notifyParent, () => undefined);
-  exit(exitCodeOf(await server.closed));
+  const { type } = await server.closed;
+  exit(opened, type === "stopped" ? 0 : FAILED);
 }
 
-function stopOnSignals(
-  server: Server,
-  stopMsMax: number,
-  { log }: OpenLog,
-  exit: (code: number) => void,
-): void {
+function exit(opened: OpenLog, code: number): never {
+  opened.flush();
+  process.exit(code);
+}
+
+function crash(opened: OpenLog, error: unknown): never {
+  opened.log.fatal({ event: "failed", err: error }, `stopping immediately: ${messageOf(error)}`);
+  exit(opened, FAILED);
+}
+
+function stopOnSignals(server: Server, stopMsMax: number, opened: OpenLog): void {
+  const { log } = opened;
   let first: number | undefined;
   const stop = (why: string) => {
     if (first !== undefined) {
       if (performance.now() - first < SAME_SIGNAL_MS) return;
       log.warn({ event: "signal", signal: why }, `${why} again: ending immediately`);
-      exit(FAILED);
+      exit(opened, FAILED);
     }
     first = performance.now();
     log.info({ event: "signal", signal: why }, `${why} received`);
@@ -95,12 +95,9 @@ function stopOnSignals(
         { event: "stop-overdue" },
         `did not stop within ${stopMsMax} ms: ending immediately`,
       );
-      exit(FAILED);
+      exit(opened, FAILED);
     }, stopMsMax).unref();
-    server.stop().catch((error: unknown) => {
-      log.fatal({ event: "failed", err: error }, `stopping immediately: ${messageOf(error)}`);
-      exit(FAILED);
-    });
+    server.stop().catch((error: unknown) => crash(opened, error));
   };
   process.on("SIGTERM", stop);
   process.on("SIGINT", stop);
@@ -113,10 +110,6 @@ function stopOnSignals(
 /** With a channel to its parent, a server says when it is ready for requests: the parent may have no permission to ask. */
 function notifyParent(): void {
   if (process.connected) process.send?.({ type: "serving" }, () => undefined);
-}
-
-function exitCodeOf(reason: ClosedReason): number {
-  return reason.type === "stopped" ? 0 : FAILED;
 }
 
 function withHint(error: unknown): string {

@@ -1,6 +1,7 @@
 /** A server: sockets, store and timers around one replica. See `startServer`. */
 import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
 import { HttpServer } from "./http/server.js";
@@ -15,7 +16,7 @@ import type { Log } from "./telemetry/log.js";
 import type { LoopOutput } from "./incarnation/loop.js";
 import { Metrics } from "./telemetry/metrics/metrics.js";
 import { logListening, logLostBatch, logNote } from "./telemetry/news.js";
-import type { Settings } from "./config/options.js";
+import { LOOPBACK, type Settings } from "./config/options.js";
 import { LOCAL_CLIENT, LocalClient } from "./clients/local-client.js";
 import { Peers } from "./peers/peers.js";
 import { loadWorker } from "./site/load.js";
@@ -181,6 +182,11 @@ export class Server {
     return this.#self().node;
   }
 
+  get address(): string {
+    const self = this.#settings.members.find(({ name }) => name === this.name);
+    return formatAddress({ host: self?.host ?? LOOPBACK, port: this.port });
+  }
+
   /** Opens the store, binds the ports and begins to serve. Cleans up if it throws. */
   start(): Promise<void> {
     this.#starting ??= this.#start();
@@ -238,6 +244,10 @@ export class Server {
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     return this.#stopping;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
   }
 
   async #stop(): Promise<void> {

@@ -1,11 +1,8 @@
 import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
-import { formatAddress } from "@vclock/protocol/internal";
-import { openLog, type Log } from "./telemetry/log.js";
-import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
+import { openLog } from "./telemetry/log.js";
+import { checkOptions, LOOPBACK, type ServerOptions } from "./config/options.js";
 import { type ClosedReason, Server } from "./server.js";
-
-const LOOPBACK = "127.0.0.1";
 
 /** A server that runs in this process. */
 export interface RunningServer {
@@ -38,23 +35,6 @@ export interface RunningServer {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-class EmbeddedServer extends Server implements RunningServer {
-  readonly #host: string;
-
-  constructor(settings: Settings, log: Log) {
-    super(settings, log, false);
-    this.#host = settings.members.find(({ name }) => name === settings.name)?.host ?? LOOPBACK;
-  }
-
-  get address(): string {
-    return formatAddress({ host: this.#host, port: this.port });
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.stop();
-  }
-}
-
 /**
  * Starts a server in this process. Resolves once it listens; `untilServing` resolves once it serves.
  *
@@ -71,7 +51,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const settings = checkOptions(options);
   const { name, logLevel: level, logFormat: format } = settings;
   const log = settings.log ?? openLog({ name, level, format }).log;
-  const server = new EmbeddedServer(settings, log);
+  const server = new Server(settings, log, false);
   await server.start();
   return server;
 }

@@ -51,7 +51,7 @@ const UNFINISHED = ".restoring";
  * Restores a backup while the servers are stopped. It only reads the backup. A data directory that is a symbolic link stays one.
  * If the backup or any of the directories was protected by an access file, all of them are afterwards.
  *
- * @param report is told of each step when it is done
+ * @param report is called after each step
  * @throws DataDirectoryError if a server runs, the backup is damaged, or a directory cannot be renamed. Only the reported steps
  * have happened.
  */

@@ -110,7 +110,7 @@ interface Completed {
 const TRACE_EVENTS = 8_192;
 const TRACE_EVENTS_MAX = 1_000_000;
 
-const LOOPBACK = "127.0.0.1";
+export const LOOPBACK = "127.0.0.1";
 /** The admin port lies this far below the port that it belongs to. */
 const ADMIN_PORT_BELOW = 1_000;
 

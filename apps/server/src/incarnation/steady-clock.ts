@@ -10,11 +10,11 @@ export class SteadyClock {
   readonly #onGap: (gapMs: number) => void;
   #last: number;
   #skipped = 0;
-  #told = Number.NEGATIVE_INFINITY;
+  #latest = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
   /**
-   * @param onGap told of every gap, with its length in milliseconds
+   * @param onGap called for every gap, with its length in milliseconds
    * @param gapMs the shortest pause between two readings that counts as standing still
    * @param read a monotonic clock in milliseconds
    */
@@ -49,7 +49,7 @@ export class SteadyClock {
       this.#onGap(Math.round(gap));
     }
     // What was skipped is a sum of fractions: rounding must not turn it into a step back.
-    this.#told = Math.max(this.#told, Math.floor(real - this.#skipped));
-    return this.#told;
+    this.#latest = Math.max(this.#latest, Math.floor(real - this.#skipped));
+    return this.#latest;
   }
 }

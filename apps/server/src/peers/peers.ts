@@ -12,18 +12,18 @@ import { formatAddress } from "@vclock/protocol/internal";
 import type { Envelope, Input } from "@vclock/replica";
 import { Backoff } from "./backoff.js";
 import type { Complaints } from "../telemetry/complaints.js";
-import type { Closed, Connection } from "../net/connection.js";
+import type { Closed, Connection, Traffic } from "../net/connection.js";
 import type { DialFailure } from "./call.js";
 import { dial } from "./dial.js";
 import { messageOf, NameTakenError } from "../errors.js";
 import { dials, explain, type PeerIdentity, type Self } from "../net/handshake.js";
 import type { Limits } from "../config/limits.js";
-import { newLink, type Link } from "./link.js";
 import type { Log } from "../telemetry/log.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { Member } from "../config/options.js";
 import { nextLook, Quiet } from "../net/quiet.js";
 import type { EventTracer } from "../telemetry/trace/tracer.js";
+import type { Secret } from "../trust/cluster-secrets.js";
 import type { Trust, Trusted } from "../trust/trust.js";
 
 export interface PeersParts {
@@ -46,6 +46,28 @@ export interface PeersParts {
   readonly onNameTaken: (error: NameTakenError) => void;
   /** `undefined`: nothing is traced. */
   readonly tracer: EventTracer | undefined;
+}
+
+/** The state of the connection to one peer. */
+interface Link {
+  readonly member: Member;
+  readonly traffic: Traffic;
+  readonly backoff: Backoff;
+  readonly dialsIt: boolean;
+  connection?: Connection | undefined;
+  /** The node id at the other end. */
+  node?: NodeId | undefined;
+  /** The secrets that prove who is at the other end, if there are any. */
+  secrets: readonly Secret[];
+  upSinceMs: number;
+  heardAtMs: number;
+  /** Cancels the current attempt to connect, or the pause before the next. */
+  giveUp?: (() => void) | undefined;
+  downSinceMs: number;
+  /** Whether the log says that it has been away for long. */
+  isOverdue: boolean;
+  /** The last logged failure, which is not logged again. */
+  lastFailure?: string | undefined;
 }
 
 /** A peer that has not connected for this long is logged. */
@@ -72,7 +94,14 @@ export class Peers {
       const dialsIt = dials({ name: parts.name, members: names }, member.name);
       const traffic = parts.metrics.traffic(member.name);
       const backoff = new Backoff(parts.limits.backoffMinMs, parts.limits.backoffMaxMs);
-      this.#links.set(member.name, newLink({ member, traffic, backoff, dialsIt }, parts.now()));
+      const down = {
+        secrets: [],
+        upSinceMs: 0,
+        heardAtMs: 0,
+        downSinceMs: parts.now(),
+        isOverdue: false,
+      };
+      this.#links.set(member.name, { member, traffic, backoff, dialsIt, ...down });
     }
   }
 
@@ -93,7 +122,7 @@ export class Peers {
   accept(connection: Connection, peer: PeerIdentity, trusted: Trusted): void {
     const link = this.#links.get(peer.name);
     if (link?.dialsIt === true && link.lastFailure !== undefined) {
-      const at = addressOf(link);
+      const at = formatAddress(link.member);
       this.#parts.log.info(
         { event: "peer-address", peer: peer.name, at, reason: link.lastFailure },
         `${peer.name} has connected itself. This server has not reached it at ${at}: if that address is wrong, correct it in the members list`,
@@ -147,7 +176,7 @@ export class Peers {
         `the connection to ${peer.name} is not protected: ${lack}`,
       );
     }
-    link.told = false;
+    link.isOverdue = false;
     link.lastFailure = undefined;
   }
 
@@ -172,7 +201,7 @@ export class Peers {
     if (!link.dialsIt) return undefined;
     const known = this.#parts.status()?.peers.find((peer) => peer.name === name)?.node ?? node;
     if (link.connection === undefined && known === node) return undefined;
-    const message = `${name} must not dial ${self}: ${self} dials ${name} at ${addressOf(link)}.`;
+    const message = `${name} must not dial ${self}: ${self} dials ${name} at ${formatAddress(link.member)}.`;
     return { type: "refusal", code: "role", message };
   }
 
@@ -302,13 +331,13 @@ export class Peers {
     if (link.lastFailure === reason) return;
     link.lastFailure = reason;
     const { name } = link.member;
-    const at = addressOf(link);
+    const at = formatAddress(link.member);
     const fields = { event: "dial-failed", peer: name, at, reason };
     if (refusal === undefined) {
       this.#parts.log.info(fields, `cannot reach ${name} at ${at}: ${reason}. Retrying`);
     } else {
-      const told = explain({ ...refusal, message: reason });
-      this.#parts.log.warn({ ...fields, code: refusal.code }, `rejected ${name} at ${at}: ${told}`);
+      const why = explain({ ...refusal, message: reason });
+      this.#parts.log.warn({ ...fields, code: refusal.code }, `rejected ${name} at ${at}: ${why}`);
     }
   }
 
@@ -360,22 +389,18 @@ export class Peers {
         link.connection.destroy(`no message for ${now - link.heardAtMs} ms`);
       } else if (link.connection === undefined) {
         if (link.giveUp === undefined && this.#mayCall(link)) this.#call(link);
-        this.#overdue(link, now);
+        this.#logIfOverdue(link, now);
       }
     }
   }
 
-  #overdue(link: Link, now: number): void {
-    if (link.dialsIt || link.told || now - link.downSinceMs < OVERDUE_MS) return;
-    link.told = true;
+  #logIfOverdue(link: Link, now: number): void {
+    if (link.dialsIt || link.isOverdue || now - link.downSinceMs < OVERDUE_MS) return;
+    link.isOverdue = true;
     const { name } = link.member;
     this.#parts.log.warn(
       { event: "peer-overdue", peer: name },
       `no connection from ${name} for ${Math.round((now - link.downSinceMs) / 1_000)} s. Check that it is running, and that its members list is the same`,
     );
   }
-}
-
-function addressOf({ member: { host, port } }: Link): string {
-  return formatAddress({ host, port });
 }

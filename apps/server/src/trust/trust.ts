@@ -26,20 +26,8 @@ export class Trust {
   readonly allowsUnprotected: boolean;
 
   /** @throws InvalidOptionsError if a file is missing or invalid */
-  constructor(
-    {
-      name,
-      members,
-      tls,
-      clusterSecretFile,
-      allowUnprotected,
-      site,
-    }: Pick<
-      Settings,
-      "name" | "members" | "tls" | "clusterSecretFile" | "allowUnprotected" | "site"
-    >,
-    log: Log,
-  ) {
+  constructor(settings: Settings, log: Log) {
+    const { name, members, tls, clusterSecretFile, allowUnprotected, site } = settings;
     // Workers of a site have no connections to each other, so all may have the same certificate.
     const provesName = clusterSecretFile === undefined && site === undefined;
     const use = { name, members: members.map((each) => each.name), provesName, allowUnprotected };

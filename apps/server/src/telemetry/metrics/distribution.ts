@@ -12,7 +12,7 @@ export interface DistributionOptions {
   /** The upper bounds of the buckets, ascending. */
   readonly bounds: readonly number[];
   /** Values are counted apart for each value of this label. */
-  readonly label?: string;
+  readonly label?: string | undefined;
 }
 
 /**

@@ -1,9 +1,9 @@
 /** What a server counts, for Prometheus. Each server has a registry of its own, so that several live in one process. */
 import { Counter, Registry } from "prom-client";
+import { Traffic } from "../../net/connection.js";
 import { Distribution } from "./distribution.js";
 import { registerGauges, type Readings } from "./gauges.js";
 import { addNodeMetrics, LoopDelay } from "./loop-delay.js";
-import { Outcomes, registerTallies, registerTally, Traffic } from "./tallies.js";
 
 /** Seconds: from a tenth of a millisecond to ten seconds, about three a decade. */
 const SECONDS = [
@@ -40,7 +40,8 @@ export interface MetricsOptions extends Omit<Readings, "loopDelay"> {
 export class Metrics {
   readonly registry: Registry = new Registry();
   readonly #loopDelay = new LoopDelay();
-  readonly #outcomes = new Outcomes();
+  /** How many requests there were, by type and outcome. */
+  readonly #requests = new Map<string, Map<string, number>>();
   readonly #traffic = new Map<string, Traffic>();
   #steps = 0;
   /** How many there were, by outcome. */
@@ -49,52 +50,52 @@ export class Metrics {
   readonly #stepInputs: Distribution;
   readonly #batchEntries: Distribution;
   readonly #batchSeconds: Distribution;
-  readonly #refused: Counter<"reason">;
-  readonly #denied: Counter<"type">;
+  readonly #refused: Counter;
+  readonly #denied: Counter;
   readonly #stalls: Counter;
 
   constructor({ processMetrics, ...readings }: MetricsOptions) {
-    const registers = [this.registry];
-    const counter = <T extends string>(name: string, help: string, labelNames: T[] = []) =>
-      new Counter({ name: `vclock_${name}`, help, labelNames, registers });
-    const distribution = (name: string, help: string, bounds: readonly number[]) =>
-      new Distribution(this.registry, { name: `vclock_${name}`, help, bounds });
-    registerTallies(this.registry, this.#outcomes, this.#traffic);
-    this.#requestSeconds = new Distribution(this.registry, {
-      name: "vclock_request_seconds",
-      help: "From request to reply.",
-      bounds: SECONDS,
-      label: "type",
+    const distribution = (name: string, help: string, bounds: readonly number[], label?: string) =>
+      new Distribution(this.registry, { name: `vclock_${name}`, help, bounds, label });
+    this.#counter("requests_total", "Requests answered.", ["type", "outcome"], (counter) => {
+      for (const [type, counts] of this.#requests) {
+        for (const [outcome, count] of counts) counter.inc({ type, outcome }, count);
+      }
     });
-    const steps = { name: "steps_total", help: "Steps of the replica." };
-    registerTally(this.registry, steps, (tally) => tally.inc(this.#steps));
+    this.#trafficCounter("frames", "Frames, by peer; clients together.");
+    this.#trafficCounter("bytes", "Bytes of frames, by peer; clients together.");
+    this.#requestSeconds = distribution(
+      "request_seconds",
+      "From request to reply.",
+      SECONDS,
+      "type",
+    );
+    this.#counter("steps_total", "Steps of the replica.", [], (steps) => steps.inc(this.#steps));
     this.#stepInputs = distribution("step_inputs", "Requests and messages in one step.", COUNTS);
-    const batches = { name: "batches_total", help: "Batches written to the store." };
-    registerTally(this.registry, { ...batches, labelNames: ["outcome"] }, (tally) => {
-      for (const [outcome, count] of this.#batches) tally.inc({ outcome }, count);
+    this.#counter("batches_total", "Batches written to the store.", ["outcome"], (counter) => {
+      for (const [outcome, count] of this.#batches) counter.inc({ outcome }, count);
     });
     this.#batchEntries = distribution("batch_entries", "Puts and deletes of one batch.", COUNTS);
-    this.#batchSeconds = distribution(
-      "batch_seconds",
-      "From a batch's start until it is on disk.",
-      SECONDS,
+    const batchHelp = "From a batch's start until it is on disk.";
+    this.#batchSeconds = distribution("batch_seconds", batchHelp, SECONDS);
+    const refusedHelp = "Connections rejected, or closed for a fault.";
+    this.#refused = this.#counter("connections_refused_total", refusedHelp, ["reason"]);
+    const deniedHelp = "Operations that a user has no permission for.";
+    this.#denied = this.#counter("denied_total", deniedHelp, ["type"]);
+    this.#stalls = this.#counter(
+      "stalls_total",
+      "Pauses of the process of more than a second.",
+      [],
     );
-    this.#refused = counter(
-      "connections_refused_total",
-      "Connections rejected, or closed for a fault.",
-      ["reason"],
-    );
-    this.#denied = counter("denied_total", "Operations that a user has no permission for.", [
-      "type",
-    ]);
-    this.#stalls = counter("stalls_total", "Pauses of the process of more than a second.");
     registerGauges(this.registry, { ...readings, loopDelay: this.#loopDelay });
     if (processMetrics) addNodeMetrics(this.registry);
     this.#loopDelay.start();
   }
 
   request(type: string, outcome: string, seconds: number): void {
-    this.#outcomes.add(type, outcome);
+    let counts = this.#requests.get(type);
+    if (counts === undefined) this.#requests.set(type, (counts = new Map()));
+    counts.set(outcome, (counts.get(outcome) ?? 0) + 1);
     this.#requestSeconds.observe(seconds, type);
   }
 
@@ -132,5 +133,34 @@ export class Metrics {
   close(): void {
     this.#loopDelay.stop();
     this.registry.clear();
+  }
+
+  /** @param fill counts it anew at each scrape. What happens with every frame, request or step is kept as a plain number until then */
+  #counter(
+    name: string,
+    help: string,
+    labelNames: string[],
+    fill?: (counter: Counter) => void,
+  ): Counter {
+    return new Counter({
+      name: `vclock_${name}`,
+      help,
+      labelNames,
+      registers: [this.registry],
+      collect() {
+        if (fill === undefined) return;
+        this.reset();
+        fill(this);
+      },
+    });
+  }
+
+  #trafficCounter(unit: "frames" | "bytes", help: string): void {
+    this.#counter(`${unit}_total`, help, ["peer", "direction"], (counter) => {
+      for (const [peer, traffic] of this.#traffic) {
+        counter.inc({ peer, direction: "in" }, traffic[`${unit}In`]);
+        counter.inc({ peer, direction: "out" }, traffic[`${unit}Out`]);
+      }
+    });
   }
 }

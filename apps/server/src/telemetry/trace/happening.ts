@@ -10,7 +10,7 @@ import {
   type PeerMessage,
   type TracedEvent,
 } from "@vclock/protocol";
-import type { Envelope, Note, ReplicaEvent } from "@vclock/replica";
+import type { Envelope, ReplicaEvent } from "@vclock/replica";
 
 /** Operations of one message: how many, from which dot to which, and the key when it is one. */
 interface Batch {
@@ -81,18 +81,6 @@ function peersOf(message: PeerMessage, envelopes: readonly Envelope[]): string[]
   return envelopes.filter((envelope) => envelope.message === message).map(({ to }) => to);
 }
 
-/** The same when it arrives: operations only. What comes of others is an event when it is taken in. */
-export function receiving(message: PeerMessage, peer: string): Happening | undefined {
-  if (message.type !== "operations") return undefined;
-  return { kind: "received", batch: batchOf(message), peer };
-}
-
-/** What a note of the replica tells, where it is an event. */
-export function noted({ event, fields }: Note): Happening | undefined {
-  if (event !== "phase") return undefined;
-  return { kind: "phase", from: String(fields["from"]), to: String(fields["to"]) };
-}
-
 /** What an event of the replica is. */
 export function happeningOf(event: ReplicaEvent): Happening {
   switch (event.type) {
@@ -107,13 +95,12 @@ export function happeningOf(event: ReplicaEvent): Happening {
     case "pulled":
       return { kind: "pulled", peer: event.source, clock: event.clock };
     case "conflict":
-      return { kind: "conflict", key: event.key, dots: event.dots };
     case "resolved":
-      return { kind: "resolved", key: event.key, dots: event.dots };
+      return { kind: event.type, key: event.key, dots: event.dots };
   }
 }
 
-function batchOf({ operations }: Operations): Batch {
+export function batchOf({ operations }: Operations): Batch {
   return {
     count: operations.length,
     first: operations[0]?.dot,
@@ -122,32 +109,26 @@ function batchOf({ operations }: Operations): Batch {
   };
 }
 
-type Told = Pick<TracedEvent, "text" | "fields">;
-
-/** A happening for people, and its particulars for programs. */
-export function tell(happening: Happening): Told {
-  const teller = TELLERS[happening.kind] as (happening: Happening) => readonly [string, Fields];
-  const [text, particulars] = teller(happening);
-  const fields: [string, string][] = [];
-  for (const [name, value] of Object.entries(particulars)) {
-    if (value !== undefined) fields.push([name, value]);
-  }
-  return { text, fields };
+/** A happening as text for people, and its particulars for programs. */
+export function describeHappening(happening: Happening): Pick<TracedEvent, "text" | "fields"> {
+  const describe = DESCRIPTIONS[happening.kind] as (of: Happening) => readonly [string, Fields];
+  const [text, particulars] = describe(happening);
+  const fields = Object.entries(particulars);
+  return {
+    text,
+    fields: fields.filter((field): field is [string, string] => field[1] !== undefined),
+  };
 }
 
 type Fields = Readonly<Record<string, string | undefined>>;
 
-const TELLERS: {
+const DESCRIPTIONS: {
   readonly [K in EventKind]: (particulars: Particulars[K]) => readonly [text: string, Fields];
 } = {
   started: () => ["start", {}],
   accepted: ({ key, dot, isDelete, supersedes }) => [
     `${isDelete ? "delete" : "update"} ${shown(key)}`,
-    {
-      key,
-      dot: formatDot(dot),
-      supersedes: supersedes.length === 0 ? undefined : list(supersedes),
-    },
+    { key, dot: formatDot(dot), supersedes: list(supersedes) || undefined },
   ],
   sent: ({ batch, peers }) => [
     `send ${what(batch)} to ${peers.join(", ")}`,
@@ -179,7 +160,7 @@ const TELLERS: {
   ],
   resolved: ({ key, dots }) => [
     `conflict on ${shown(key)} resolved`,
-    { key, dots: dots.length === 0 ? undefined : list(dots) },
+    { key, dots: list(dots) || undefined },
   ],
   "member-up": ({ peer, node }) => [`${peer} is up`, { peer, node }],
   "member-down": ({ peer, reason }) => [`${peer} is down: ${reason}`, { peer, reason }],

@@ -4,10 +4,9 @@ import { checkExecution, ExecutionBuilder } from "@vclock/trace";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventTracer } from "./tracer.js";
-import { type Happening, tell } from "./happening.js";
+import { type Happening, describeHappening } from "./happening.js";
 import { KnownEvents } from "./known.js";
-import { Ring } from "./ring.js";
-import { Slot } from "./slot.js";
+import { Ring, Slot } from "./ring.js";
 
 const s1 = nodeId("s1~a");
 const s2 = nodeId("s2~b");
@@ -229,7 +228,7 @@ describe("the text of an event", () => {
       { from: "serving", to: "applying" },
     ],
   ])("is a sentence, with all particulars beside it: %#", (happening, text, fields) => {
-    const told = tell(happening);
+    const told = describeHappening(happening);
     expect([told.text, Object.fromEntries(told.fields)]).toEqual([text, fields]);
   });
 

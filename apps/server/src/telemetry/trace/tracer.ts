@@ -11,14 +11,13 @@
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems
  */
 import { nodeId, type NodeId, VectorClock, type VersionVector } from "@vclock/clock";
-import type { PeerMessage, TracedEvent } from "@vclock/protocol";
+import type { PeerMessage, TracedEvent, TraceReply } from "@vclock/protocol";
 import type { Effects, Envelope } from "@vclock/replica";
 import { randomName } from "../../incarnation/identity.js";
 import type { Settings } from "../../config/options.js";
-import { type Happening, happeningOf, noted, receiving, sending, tell } from "./happening.js";
+import { batchOf, describeHappening, type Happening, happeningOf, sending } from "./happening.js";
 import { KnownEvents } from "./known.js";
-import { Ring } from "./ring.js";
-import { Slot } from "./slot.js";
+import { Ring, Slot } from "./ring.js";
 
 export interface TracerParts {
   readonly name: string;
@@ -31,15 +30,7 @@ export interface TracerParts {
 }
 
 /** Some of the events that are kept. */
-export interface TracedEvents {
-  readonly events: readonly TracedEvent[];
-  /** The number to go on after. */
-  readonly next: number;
-  /** The number of the newest event. */
-  readonly newest: number;
-  /** Events in between that are not kept any more. */
-  readonly dropped: number;
-}
+export type TracedEvents = Pick<TraceReply, "events" | "next" | "newest" | "dropped">;
 
 export class EventTracer {
   /** This line of events: `s1#k3q9x7`. */
@@ -90,9 +81,9 @@ export class EventTracer {
 
   /** What a step did, before anything of it leaves. */
   stepped({ events, notes }: Effects): void {
-    for (const note of notes) {
-      const happening = noted(note);
-      if (happening !== undefined) this.record(happening);
+    for (const { event, fields } of notes) {
+      if (event === "phase")
+        this.record({ kind: "phase", from: String(fields["from"]), to: String(fields["to"]) });
     }
     if (events.length === 0) return;
     const atMs = this.#wallMs();
@@ -109,8 +100,9 @@ export class EventTracer {
   /** A message has arrived, with its stamp if it had one. */
   receives(message: PeerMessage, stamp: VectorClock | undefined, peer: string): void {
     if (stamp !== undefined) this.take(stamp);
-    const happening = receiving(message, peer);
-    if (happening !== undefined) this.record(happening);
+    // Other messages become events when the replica takes them in.
+    if (message.type === "operations")
+      this.record({ kind: "received", batch: batchOf(message), peer });
   }
 
   /** The events after this number, at most so many, the earliest first. */
@@ -120,7 +112,7 @@ export class EventTracer {
     const events: TracedEvent[] = [];
     for (let n = first; n <= newest && events.length < limit; n++) {
       const kept = this.#ring.at(n);
-      if (kept !== undefined) events.push(this.#told(n, kept));
+      if (kept !== undefined) events.push(this.#eventOf(n, kept));
     }
     const next = Math.max(after, first - 1 + events.length);
     return { events, next, newest, dropped: Math.max(0, first - 1 - after) };
@@ -131,9 +123,9 @@ export class EventTracer {
     this.#wake = wake;
   }
 
-  #told(n: number, { happening, known, atMs }: Slot): TracedEvent {
+  #eventOf(n: number, { happening, known, atMs }: Slot): TracedEvent {
     const clock = this.#clockOf(n, known);
-    return { n, clock, kind: happening.kind, ...tell(happening), atMs };
+    return { n, clock, kind: happening.kind, ...describeHappening(happening), atMs };
   }
 
   #clockOf(n: number, known: VersionVector): VectorClock {
