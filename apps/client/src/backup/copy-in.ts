@@ -1,11 +1,12 @@
 /** Finds the copy of a server in a backup. */
-import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { readdirSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 
 import { list, shellWord } from "@vclock/toolkit/text";
 
-import { UsageError } from "../cli/errors.js";
+import { ignoringErrors, UsageError } from "../cli/errors.js";
 import { advice, vc } from "../cli/hint.js";
+import { hasData } from "../settings/local-servers/former-data.js";
 
 export interface ServerCopy {
   /** The name of the server. */
@@ -24,7 +25,8 @@ export function copyIn(dir: string, names: readonly string[]): ServerCopy {
     path,
   });
   if (isCopy(dir)) return copyAt(dir);
-  const copies = foldersIn(dir).filter((name) => isCopy(join(dir, name)));
+  const folders = ignoringErrors(() => readdirSync(dir)) ?? [];
+  const copies = folders.filter((name) => isCopy(join(dir, name)));
   const [server] = copies;
   if (server === undefined) {
     throw new UsageError(
@@ -42,13 +44,5 @@ export function copyIn(dir: string, names: readonly string[]): ServerCopy {
 }
 
 function isCopy(folder: string): boolean {
-  return !folder.endsWith(".incomplete") && existsSync(join(folder, "data.mdb"));
-}
-
-function foldersIn(dir: string): readonly string[] {
-  try {
-    return readdirSync(dir);
-  } catch {
-    return [];
-  }
+  return !folder.endsWith(".incomplete") && hasData(folder);
 }

@@ -11,8 +11,7 @@ export class BackupError extends CliError {
 export function toBackupError(error: unknown, what: string): CliError {
   if (error instanceof CliError) return error;
   const { message, code, hint } = error as Error & { code?: string; hint?: string };
-  const isExpected = typeof code === "string";
-  if (!isExpected) throw error;
+  if (typeof code !== "string") throw error;
   const known = code === "ENOSPC" ? "The disk is full." : undefined;
   return new BackupError(`${what}: ${message}`, hint ?? known, { cause: error });
 }

@@ -9,24 +9,20 @@ import { advice, vc } from "../cli/hint.js";
 import { checkName, formatAddress, type ServerAddress } from "../settings/address.js";
 import type { Credentials } from "../settings/credentials.js";
 import { httpGet } from "../settings/http.js";
-import { type CliError, ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
+import {
+  ExitCode,
+  ignoringErrors,
+  interrupted,
+  RequestFailedError,
+  UsageError,
+  type CliError,
+} from "../cli/errors.js";
 import { BackupError, toBackupError } from "./errors.js";
 
 const PATH = "/v1/backup";
 
 /** A busy server, or a slow disk, may make a pause. */
 const SILENCE_MS = 30_000;
-
-/** The port of a server's page. */
-export interface BackupSource extends ServerAddress {
-  readonly credentials: Credentials;
-}
-
-interface Answer {
-  readonly response: IncomingMessage;
-  /** Whether the server has an access file. */
-  readonly isProtected: boolean;
-}
 
 export interface SavedBackup {
   readonly server: string;
@@ -36,6 +32,7 @@ export interface SavedBackup {
 }
 
 export interface FetchOptions {
+  readonly credentials: Credentials;
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
   /** Receives the server's name, and how much has arrived. */
@@ -45,11 +42,12 @@ export interface FetchOptions {
 /**
  * Saves the data of the first server that answers.
  *
+ * @param sources with the ports of their pages
  * @param dir the folder of the backup: new, or empty
  * @throws CliError; there is no backup then
  */
 export async function fetchBackup(
-  sources: readonly BackupSource[],
+  sources: readonly ServerAddress[],
   dir: string,
   options: FetchOptions,
 ): Promise<SavedBackup> {
@@ -57,10 +55,8 @@ export async function fetchBackup(
   try {
     return await save(await firstAnswer(sources, options), dir, options);
   } catch (error) {
-    if (isNew) removeEmpty(dir);
-    if (options.signal.aborted)
-      throw new RequestFailedError("VC_ABORTED", ExitCode.interrupted, "Interrupted.");
-    throw error;
+    if (isNew) ignoringErrors(() => rmdirSync(dir));
+    throw options.signal.aborted ? interrupted() : error;
   }
 }
 
@@ -79,19 +75,13 @@ function claimFolder(dir: string): boolean {
   );
 }
 
-function removeEmpty(dir: string): void {
-  try {
-    rmdirSync(dir);
-  } catch {}
-}
-
 async function firstAnswer(
-  sources: readonly BackupSource[],
-  { timeoutMs, signal }: FetchOptions,
-): Promise<Answer> {
+  sources: readonly ServerAddress[],
+  { credentials, timeoutMs, signal }: FetchOptions,
+): Promise<IncomingMessage> {
   const failures: string[] = [];
   for (const source of sources) {
-    const { name, host, port, credentials } = source;
+    const { name, host, port } = source;
     let response: IncomingMessage;
     try {
       const target = { host, port, path: PATH };
@@ -101,11 +91,7 @@ async function firstAnswer(
       failures.push(`${name} at ${formatAddress(source)}: ${(error as Error).message}`);
       continue;
     }
-    if (response.statusCode === 200) {
-      // An older server does not say. The token is then the best evidence.
-      const said = response.headers["vclock-protected"] ?? String(credentials.token !== undefined);
-      return { response, isProtected: said === "true" };
-    }
+    if (response.statusCode === 200) return response;
     const refusal = await refusalOf(response, name);
     // Another server may be able to.
     if (refusal.exitCode !== ExitCode.unavailable || sources.length === 1) throw refusal;
@@ -129,7 +115,7 @@ async function refusalOf(response: IncomingMessage, name: string): Promise<CliEr
     const hint = `Stop ${name}, copy its data folder, and start it again.`;
     return new RequestFailedError("VC_VERSION_MISMATCH", ExitCode.notAllowed, message, hint);
   }
-  const { detail, code } = problemIn(text);
+  const { detail, code } = ignoringErrors(() => JSON.parse(text) as Record<string, string>) ?? {};
   const message = detail ?? `${name} answered with HTTP status ${status}`;
   if (code === "worker") {
     return new BackupError(
@@ -144,26 +130,20 @@ async function refusalOf(response: IncomingMessage, name: string): Promise<CliEr
   return new RequestFailedError("VC_UNAVAILABLE", ExitCode.unavailable, message);
 }
 
-function problemIn(text: string): { readonly detail?: string; readonly code?: string } {
-  try {
-    return JSON.parse(text) as ReturnType<typeof problemIn>;
-  } catch {
-    return {};
-  }
-}
-
 async function save(
-  { response, isProtected }: Answer,
+  response: IncomingMessage,
   dir: string,
-  { progress }: FetchOptions,
+  { credentials, progress }: FetchOptions,
 ): Promise<SavedBackup> {
   response.socket.setTimeout(SILENCE_MS);
   const server = checkName(String(response.headers["vclock-server"]), "the server's answer");
   const path = join(dir, server);
+  // Whether the server has an access file. An older server does not say: the token is then the best evidence.
+  const said = response.headers["vclock-protected"] ?? String(credentials.token !== undefined);
   let bytes = 0;
   async function* counted(): AsyncGenerator<Uint8Array, void> {
     // Into the store that `loadCopy` is building, so that the backup never exists without it.
-    if (isProtected) writeFileSync(join(`${path}.incomplete`, "protected"), "");
+    if (said === "true") writeFileSync(join(`${path}.incomplete`, "protected"), "");
     try {
       for await (const chunk of response) {
         bytes += (chunk as Uint8Array).length;

@@ -2,21 +2,15 @@
 import { connect } from "node:net";
 
 import type { ServerAddress } from "../settings/address.js";
+import { connectTimeoutMs } from "../settings/connect.js";
 
-export interface Running {
-  /** They accept connections. */
-  readonly up: readonly ServerAddress[];
-  /** Their machines do not answer. */
-  readonly unknown: readonly ServerAddress[];
-}
-
-export async function findRunning(
+/** The state of each server: `up` if it accepts connections, `unknown` if its machine does not answer. */
+export function findRunning(
   servers: readonly ServerAddress[],
   timeoutMs: number,
-): Promise<Running> {
-  const states = await Promise.all(servers.map((server) => stateOf(server, timeoutMs)));
-  const those = (state: State): ServerAddress[] => servers.filter((_, i) => states[i] === state);
-  return { up: those("up"), unknown: those("unknown") };
+): Promise<State[]> {
+  const waitMs = connectTimeoutMs(timeoutMs, servers.length);
+  return Promise.all(servers.map((server) => stateOf(server, waitMs)));
 }
 
 type State = "up" | "down" | "unknown";

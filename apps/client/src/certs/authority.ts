@@ -9,9 +9,9 @@ import { join } from "node:path";
 import type { Issued } from "@vclock/toolkit/certificates";
 import { shellWord } from "@vclock/toolkit/text";
 
-import { ConfigError } from "../cli/errors.js";
+import { ConfigError, ignoringErrors } from "../cli/errors.js";
 
-const AUTHORITY = "ca";
+export const AUTHORITY = "ca";
 export const DAY_MS = 86_400_000;
 
 /** The paths of a certificate and its key. */
@@ -19,16 +19,12 @@ export function pairIn(dir: string, name: string): { readonly cert: string; read
   return { cert: join(dir, `${name}.crt`), key: join(dir, `${name}.key`) };
 }
 
-export function authorityIn(dir: string): { readonly cert: string; readonly key: string } {
-  return pairIn(dir, AUTHORITY);
-}
-
 /**
  * @returns `undefined` if there is none yet
  * @throws ConfigError if it cannot sign certificates
  */
 export function readAuthority(dir: string): Issued | undefined {
-  const paths = authorityIn(dir);
+  const paths = pairIn(dir, AUTHORITY);
   const cert = read(paths.cert);
   const key = read(paths.key);
   if (cert === undefined && key === undefined) return undefined;
@@ -40,12 +36,13 @@ export function readAuthority(dir: string): Issued | undefined {
       `Run this command where you made the authority, or copy ${missing} from there.\n${startAnew(dir)}`,
     );
   }
-  const problem = problemOf(cert, key);
-  if (problem === undefined) return { cert, key: pkcs8(key) };
-  throw new ConfigError(
-    `${problem.inKey ? paths.key : paths.cert} ${problem.text}.`,
-    startAnew(dir),
-  );
+  const reject = (path: string, problem: string | undefined): void => {
+    if (problem !== undefined) throw new ConfigError(`${path} ${problem}.`, startAnew(dir));
+  };
+  reject(paths.cert, certificateProblem(cert));
+  reject(paths.key, keyProblem(key, cert));
+  // Other programs may have written the key in another format.
+  return { cert, key: String(createPrivateKey(key).export({ type: "pkcs8", format: "pem" })) };
 }
 
 /**
@@ -84,29 +81,21 @@ function inTheWay(path: string): ConfigError {
   );
 }
 
-interface Problem {
-  readonly text: string;
-  readonly inKey?: boolean;
-}
-
-function problemOf(cert: string, key: string): Problem | undefined {
+function certificateProblem(cert: string): string | undefined {
   const parsed = parse(cert);
-  if (parsed === undefined) return { text: "is damaged: it is no certificate in PEM format" };
-  if (!parsed.ca) return { text: "is the certificate of a server or client, not of an authority" };
+  if (parsed === undefined) return "is damaged: it is no certificate in PEM format";
+  if (!parsed.ca) return "is the certificate of a server or client, not of an authority";
   const end = new Date(parsed.validTo);
   // What it signs cannot be valid for longer.
-  if (end.getTime() < Date.now() + DAY_MS) return { text: `is valid only until ${dayOf(end)}` };
-  let privateKey;
-  try {
-    privateKey = createPrivateKey(key);
-  } catch {
-    return { inKey: true, text: "is damaged, or protected by a password" };
-  }
-  if (!parsed.checkPrivateKey(privateKey)) {
-    return { inKey: true, text: `does not belong to ${AUTHORITY}.crt beside it` };
-  }
-  const isOurs = privateKey.asymmetricKeyDetails?.namedCurve === "prime256v1";
-  return isOurs ? undefined : { inKey: true, text: "is of another type than P-256, which vc uses" };
+  return end.getTime() < Date.now() + DAY_MS ? `is valid only until ${dayOf(end)}` : undefined;
+}
+
+function keyProblem(key: string, cert: string): string | undefined {
+  const parsed = ignoringErrors(() => createPrivateKey(key));
+  if (parsed === undefined) return "is damaged, or protected by a password";
+  if (!parse(cert)?.checkPrivateKey(parsed)) return `does not belong to ${AUTHORITY}.crt beside it`;
+  const isOurs = parsed.asymmetricKeyDetails?.namedCurve === "prime256v1";
+  return isOurs ? undefined : "is of another type than P-256, which vc uses";
 }
 
 function startAnew(dir: string): string {
@@ -119,16 +108,7 @@ export function dayOf(date: Date): string {
 }
 
 function parse(cert: string): X509Certificate | undefined {
-  try {
-    return new X509Certificate(cert);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Other programs may have written the key in another format. */
-function pkcs8(key: string): string {
-  return String(createPrivateKey(key).export({ type: "pkcs8", format: "pem" }));
+  return ignoringErrors(() => new X509Certificate(cert));
 }
 
 function read(path: string): string | undefined {

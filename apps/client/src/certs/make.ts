@@ -10,7 +10,7 @@ import type { Issued, Subject } from "@vclock/toolkit/certificates";
 import type { ServerAddress } from "../settings/address.js";
 import { ConfigError } from "../cli/errors.js";
 import { NextFile } from "../files/next-file.js";
-import { authorityIn, DAY_MS, hostsOf, pairIn, readAuthority } from "./authority.js";
+import { AUTHORITY, DAY_MS, hostsOf, pairIn, readAuthority } from "./authority.js";
 
 const AUTHORITY_DAYS = 3_650;
 /** More than this, macOS and iOS reject. */
@@ -47,7 +47,7 @@ export async function makeCertificates(
   moreHostsOf: (server: string) => readonly string[],
 ): Promise<Certificates> {
   for (const { name } of servers) {
-    if (!["ca", CLIENT].includes(name.toLowerCase())) continue;
+    if (![AUTHORITY, CLIENT].includes(name.toLowerCase())) continue;
     throw new ConfigError(
       `A server called ${name} cannot have a certificate: ${name}.crt is for something else.`,
       "Give the server another name.",
@@ -55,7 +55,7 @@ export async function makeCertificates(
   }
   const { createAuthority, issueCertificate } = await import("@vclock/toolkit/certificates");
   createFolder(dir);
-  const paths = authorityIn(dir);
+  const paths = pairIn(dir, AUTHORITY);
   // Also keeps other commands from writing to the folder.
   const next = await NextFile.open(paths.cert);
   try {
@@ -71,23 +71,19 @@ export async function makeCertificates(
       next.write(authority.cert, PUBLIC);
       next.replace();
     }
-    for (const [i, { cert, key }] of issued.entries()) {
-      const pair = pairIn(dir, subjects[i]?.name ?? "");
+    const own = { name: AUTHORITY, role: "authority", hosts: [], ...paths } as const;
+    const all: Certificate[] = [{ ...own, validUntil: new Date(endOf(authority)) }];
+    for (const [i, made] of issued.entries()) {
+      const subject = subjects[i] as Named;
+      const pair = pairIn(dir, subject.name);
       // The certificate first: a key without one would look like another program's.
       await replace([
-        [pair.cert, cert, PUBLIC],
-        [pair.key, key],
+        [pair.cert, made.cert, PUBLIC],
+        [pair.key, made.key],
       ]);
+      all.push({ ...subject, ...pair, validUntil: new Date(endOf(made)) });
     }
-    const made = subjects.map(({ name, role, hosts }, i) => {
-      const { cert, key } = pairIn(dir, name);
-      return { name, role, hosts, cert, key, validUntil: new Date(endOf(issued[i] ?? authority)) };
-    });
-    const own = { name: "ca", role: "authority", hosts: [], ...paths } as const;
-    return {
-      isNewAuthority: present === undefined,
-      all: [{ ...own, validUntil: new Date(endOf(authority)) }, ...made],
-    };
+    return { isNewAuthority: present === undefined, all };
   } finally {
     next.discard();
   }

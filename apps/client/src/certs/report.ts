@@ -7,10 +7,10 @@ import { columns, list, type Cell } from "@vclock/toolkit/text";
 
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
-import { AFTER_RENEWAL } from "../settings/new-certificates.js";
 import { ExitCode } from "../cli/errors.js";
 import type { Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
+import { AFTER_RENEWAL } from "../settings/security-hint.js";
 import { dayOf } from "./authority.js";
 import type { Certificates } from "./make.js";
 

@@ -135,3 +135,12 @@ export function interrupted(message = "Interrupted.", applied?: Applied): Reques
   const details = applied === undefined ? {} : { applied };
   return new RequestFailedError("VC_ABORTED", ExitCode.interrupted, message, undefined, details);
 }
+
+/** @returns `undefined` if `work` throws */
+export function ignoringErrors<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch {
+    return undefined;
+  }
+}

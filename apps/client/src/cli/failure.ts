@@ -17,10 +17,14 @@ import {
 } from "./errors.js";
 import type { Security } from "../settings/security.js";
 import type { Consistency } from "../settings/settings.js";
-import { howToRenew } from "../settings/new-certificates.js";
-import { howToStart, signInHint, unknownAuthorityHint } from "../settings/security-hint.js";
-import { advice, vc, vcForKey, type Hint } from "./hint.js";
+import {
+  howToRenew,
+  howToStart,
+  signInHint,
+  unknownAuthorityHint,
+} from "../settings/security-hint.js";
 import { dotText } from "./report.js";
+import { advice, vc, vcForKey, type Hint } from "./hint.js";
 
 const EXIT_CODES: Readonly<Record<string, ExitCode>> = {
   VC_INVALID_VALUE: ExitCode.usage,

@@ -6,10 +6,9 @@ import { byteCount, duration } from "@vclock/toolkit/text";
 
 import { fetchBackup, type SavedBackup } from "../backup/fetch.js";
 import { findRunning } from "../backup/running.js";
-import { connectTimeoutMs } from "../settings/connect.js";
 import { readCredentials } from "../settings/credentials.js";
 import { howToStart } from "../settings/security-hint.js";
-import type { Settings } from "../settings/settings.js";
+import { serversToAsk, type Settings } from "../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
@@ -87,12 +86,13 @@ export default class Backup extends VcCommand {
     const sources = servers.flatMap((each, i) => {
       const port = ports[i];
       if (port === undefined || (server !== undefined && each !== server)) return [];
-      return [{ ...each, port, credentials }];
+      return [{ ...each, port }];
     });
     if (sources.length === 0) throw new UsageError("--admin-ports has no port for a backup");
     const progress = startProgress("asking for a backup", process.stderr);
     try {
       return await fetchBackup(sources, dir, {
+        credentials,
         timeoutMs,
         signal: this.interruptSignal(),
         progress: (name, bytes) => progress.update(`copying ${name}: ${byteCount(bytes)}`),
@@ -107,18 +107,13 @@ export default class Backup extends VcCommand {
 
 /** No page answers if its server is down. Then the port of the page is not the cause. */
 async function ifDown(error: unknown, settings: Settings): Promise<unknown> {
-  const { servers, server, security, timeoutMs } = settings;
+  const { servers, security, timeoutMs } = settings;
   if (!(error instanceof RequestFailedError) || error.code !== "VC_NO_SERVER") return error;
-  const asked = server === undefined ? servers : [server];
-  const { up, unknown } = await findRunning(asked, connectTimeoutMs(timeoutMs, asked.length));
-  if (up.length + unknown.length > 0) return error;
-  const hints = [
-    howToStart(security),
-    FIND_CAUSE,
-    ...(server !== undefined && servers.length > 1
-      ? ["To copy another server, leave out --server: each has all data."]
-      : []),
-  ];
+  const asked = serversToAsk(settings);
+  if ((await findRunning(asked, timeoutMs)).some((state) => state !== "down")) return error;
+  const hints = [howToStart(security), FIND_CAUSE];
+  if (asked.length < servers.length)
+    hints.push("To copy another server, leave out --server: each has all data.");
   const { code, exitCode, message } = error;
   return new RequestFailedError(code, exitCode, message, hints, { cause: error });
 }

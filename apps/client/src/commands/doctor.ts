@@ -1,19 +1,16 @@
 import { setTimeout as delay } from "node:timers/promises";
 
 import * as Flags from "@oclif/core/flags";
-import { list } from "@vclock/toolkit/text";
 
-import { vc, advice } from "../cli/hint.js";
-import type { ServerAddress } from "../settings/address.js";
-import { isOnThisMachine } from "../settings/locality.js";
+import type { Call } from "../cli/suggestions.js";
+import { checkLocalData } from "../doctor/local-data.js";
 import type { Settings } from "../settings/settings.js";
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { checkServerCertificates, checkShownCertificates } from "../doctor/certificates.js";
 import { checkCluster } from "../doctor/cluster.js";
-import { checkConfiguration, checkFormerNames } from "../doctor/configuration.js";
-import { checkDataFolder } from "../doctor/data-folder.js";
-import { findingsOf, type Finding } from "../doctor/finding.js";
+import { checkConfiguration, type Configuration } from "../doctor/configuration.js";
+import type { Finding } from "../doctor/finding.js";
 import { checkMachine, machineFacts } from "../doctor/machine.js";
 import { checkMergeRules, withRunningRules } from "../doctor/merge-rules.js";
 import { checkPages } from "../doctor/pages.js";
@@ -35,16 +32,8 @@ import {
   type ClusterState,
 } from "../status/status.js";
 import { doctorReport } from "../doctor/report.js";
-import type { View } from "../cli/style.js";
-import { dataElsewhere } from "../settings/local-servers/former-data.js";
-import { readRecords } from "../settings/local-servers/records.js";
 import { adminPortsOf } from "../serve/plan.js";
-import {
-  formerFlags,
-  hasFlag,
-  startOf,
-  workerStarts,
-} from "../settings/local-servers/start-call.js";
+import { workerStarts } from "../settings/local-servers/start-call.js";
 import { checkSites } from "../site/check-site.js";
 import { describeWorkers, onlyWorkers, serversIn, workersIn } from "../site/workers.js";
 
@@ -98,130 +87,75 @@ export default class Doctor extends VcCommand {
 
   async run(): Promise<void> {
     const { flags } = await this.parse(Doctor);
-    const { strict, "admin-ports": adminPorts, ...cluster } = flags;
-    const { settings, credentials, configFile, findings } = checkConfiguration(
-      cluster,
-      process.env,
-      process.cwd(),
-    );
-    let { view } = this.ui;
-    const all: Finding[] = [...checkMachine(machineFacts()), ...findings];
-    if (settings !== undefined) {
-      const local = await this.examineData(settings, flags.data !== undefined, view);
-      view = local.view;
-      all.push(...local.findings);
-      const pages = adminPortsOf(local.servers, adminPorts).map((port) =>
-        port === undefined ? undefined : { port, isGiven: adminPorts !== undefined },
-      );
-      const { servers } = local;
-      const { security } = settings;
-      const nowMs = Date.now();
-      all.push(...(await checkSecurityFiles({ security, servers, configFile, nowMs })));
-      const { before, after } = await this.look({ ...settings, servers, server: undefined });
-      const shown = await checkPages(servers, after.servers, pages, credentials);
-      view = { ...view, call: withRunningRules(view.call, shown) };
-      const sites = servers.map(({ name }) => shown.find((page) => page.name === name)?.site);
-      const listed = { ...settings, servers, server: undefined };
-      const up = after.servers.filter((server) => server.up);
-      const isUp = up.length > 0;
-      const starts =
-        isUp && workersIn(after).length === 0 ? [] : workerStarts(this.ui.view.call, listed);
-      const workers = starts.filter(({ name }) => up.every((server) => server.name !== name));
-      view = { ...view, call: { ...view.call, workers } };
-      const described = describeWorkers(after, listed, sites);
-      const state = isUp ? described : onlyWorkers(described, listed, workers);
-      const isSite = workersIn(state).length > 0;
-      const expected = isSite || workers.length > 0 ? serversIn(state, servers) : servers;
-      all.push(
-        ...(await checkServers(expected, state.servers, security, workers)),
-        ...(security.tls === undefined
-          ? []
-          : await checkShownCertificates(servers, nowMs, security.tls)),
-        ...(await checkServerCertificates(security, servers, isSite)),
-        ...shown.flatMap((page) => page.findings),
-        ...(isSite
-          ? checkSites(state, listed, { ...this.ui.view.call, workers })
-          : checkCluster(servers, before, after, isProtected(security, shown), shown)),
-        ...checkMergeRules(shown),
-        ...(isUp ? checkProtection(shown) : []),
-      );
-    }
-    const examined = { cluster: settings?.cluster, configFile, strict };
-    this.print(doctorReport(all, examined, view));
+    const configuration = checkConfiguration(flags, process.env, process.cwd());
+    const { settings, configFile } = configuration;
+    const { view } = this.ui;
+    const machine = [...checkMachine(machineFacts()), ...configuration.findings];
+    const { findings, call } =
+      settings === undefined
+        ? { findings: [], call: view.call }
+        : await this.examine(settings, configuration, flags["admin-ports"]);
+    const examined = { cluster: settings?.cluster, configFile, strict: flags.strict };
+    this.print(doctorReport([...machine, ...findings], examined, { ...view, call }));
   }
 
-  /**
-   * Checks the data of the servers on this machine, as `vc serve` would find it.
-   *
-   * @param isGiven whether the user gave the folder. Otherwise the folder that has the data is checked.
-   * @returns also the servers to check, and a view whose suggested commands start them with that data
-   */
-  private async examineData(
+  /** @returns also a call whose suggested commands start the servers as they ran before */
+  private async examine(
     settings: Settings,
-    isGiven: boolean,
-    view: View,
-  ): Promise<{
-    servers: readonly ServerAddress[];
-    view: View;
-    findings: readonly Finding[];
-  }> {
-    const names = settings.servers.filter(isOnThisMachine).map(({ name }) => name);
-    if (names.length === 0) {
-      return { servers: settings.servers, view, findings: [] };
-    }
-    const records = readRecords();
-    const { call, data, last } = startOf(view.call, settings, records);
-    const other =
-      isGiven || data !== settings.data ? undefined : dataElsewhere(settings, names, records);
-    const flagsFor = (dir: string): string[] => {
-      const { flags } = formerFlags({ ...settings, data: dir }, names, call, records);
-      const missing = flags.filter(([name]) => !hasFlag(call, name));
-      return [
-        "--data",
-        dir,
-        ...missing.flatMap(([name, ...values]) => [`--${name}`].concat(values)),
-      ];
-    };
-    return {
-      servers: last ?? settings.servers,
-      view: { ...view, call },
-      findings: [
-        ...(await checkDataFolder(data)),
-        ...(other === undefined
-          ? []
-          : [
-              findingsOf("machine")(
-                "other-data",
-                "ok",
-                `There is also data of ${list(other.names)} in ${other.dir}`,
-                advice`To start with that data:  ${vc("serve", ...flagsFor(other.dir))}`,
-              ),
-            ]),
-        ...checkFormerNames({ ...settings, data }, (value) =>
-          last === undefined ? `VC_SERVERS=${value}` : vc("serve"),
-        ),
-      ],
-    };
+    { configFile, credentials }: Configuration,
+    adminPorts: readonly string[] | undefined,
+  ): Promise<{ findings: readonly Finding[]; call: Call }> {
+    const { call } = this.ui.view;
+    const local = await checkLocalData(settings, call);
+    const { servers } = local;
+    const { security } = settings;
+    const listed = { ...settings, servers, server: undefined };
+    const ports = { ports: adminPortsOf(servers, adminPorts), isGiven: adminPorts !== undefined };
+    const nowMs = Date.now();
+    const files = await checkSecurityFiles({ security, servers, configFile, nowMs });
+    const { before, after } = await this.look(listed);
+    const pages = await checkPages(servers, after.servers, ports, credentials);
+    const sites = servers.map(({ name }) => pages.find((page) => page.name === name)?.site);
+    const up = after.servers.filter((server) => server.up);
+    const isUp = up.length > 0;
+    const starts = isUp && workersIn(after).length === 0 ? [] : workerStarts(call, listed);
+    const workers = starts.filter(({ name }) => up.every((server) => server.name !== name));
+    const described = describeWorkers(after, listed, sites);
+    const state = isUp ? described : onlyWorkers(described, listed, workers);
+    const isSite = workersIn(state).length > 0;
+    const expected = isSite || workers.length > 0 ? serversIn(state, servers) : servers;
+    const findings = [
+      ...local.findings,
+      ...files,
+      ...(await checkServers(expected, state.servers, security, workers)),
+      ...(security.tls ? await checkShownCertificates(servers, nowMs, security.tls) : []),
+      ...(await checkServerCertificates(security, servers, isSite)),
+      ...pages.flatMap((page) => page.findings),
+      ...(isSite
+        ? checkSites(state, listed, { ...call, workers })
+        : checkCluster(servers, before, after, isProtected(security, pages), pages)),
+      ...checkMergeRules(pages),
+      ...(isUp ? checkProtection(pages) : []),
+    ];
+    return { findings, call: { ...withRunningRules(local.call, pages), workers } };
   }
 
   /** Asks all servers, and asks again after a moment if one is behind: under load, that is normal. */
   private async look(settings: Settings): Promise<{ before: ClusterState; after: ClusterState }> {
     const { cluster, timeoutMs } = settings;
     try {
-      const { result } = await this.request(
+      const asked = await this.request(
         settings,
         "asking all servers",
         async ({ client, signal }) => {
-          const options = { timeoutMs, signal };
-          const before = await clusterState(client, cluster, options);
-          if (before.servers.every((server) => !server.up || server.lag === 0)) {
-            return { before, after: before };
-          }
-          await delay(CATCH_UP_MS);
-          return { before, after: await clusterState(client, cluster, options) };
+          const ask = (): Promise<ClusterState> =>
+            clusterState(client, cluster, { timeoutMs, signal });
+          const before = await ask();
+          const isBehind = before.servers.some((server) => server.up && server.lag > 0);
+          return { before, after: isBehind ? await delay(CATCH_UP_MS).then(ask) : before };
         },
       );
-      return result;
+      return asked.result;
     } catch (error) {
       const unchanged =
         isSdkError(error) && error.code === "VC_NOT_ALLOWED"

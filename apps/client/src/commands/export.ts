@@ -38,18 +38,12 @@ export default class Export extends VcCommand {
       this.settings(flags),
       "exporting",
       async ({ client, signal, quiet, progress }) => {
-        const { Snapshot } = await import("../export/snapshot.js");
-        const snapshot = await Snapshot.take(client, prefix, {
-          signal,
-          progress: (keys) => progress(`exporting: ${count(keys, "key")}`),
+        const { withSnapshot } = await import("../export/snapshot.js");
+        const counted = (keys: number): void => progress(`exporting: ${count(keys, "key")}`);
+        return withSnapshot(client, prefix, { signal, progress: counted }, (lines) => {
+          quiet();
+          return this.write(lines, signal);
         });
-        quiet();
-        try {
-          await this.write(snapshot.lines(), signal);
-        } finally {
-          snapshot.close();
-        }
-        return snapshot.header;
       },
     );
     if (ui.outputClosed) return;

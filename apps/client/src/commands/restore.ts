@@ -17,7 +17,6 @@ import {
 } from "../backup/next-steps.js";
 import { findRunning } from "../backup/running.js";
 import { formatAddress, type ServerAddress } from "../settings/address.js";
-import { connectTimeoutMs } from "../settings/connect.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import type { Settings } from "../settings/settings.js";
 import { examples, EXIT } from "../cli/about.js";
@@ -28,11 +27,6 @@ import { withProgress } from "../cli/progress.js";
 import { dataOf, lastStartIn } from "../settings/local-servers/former-data.js";
 import { readRecords, writeRecords } from "../settings/local-servers/records.js";
 import { startOf } from "../settings/local-servers/start-call.js";
-
-interface Moved {
-  readonly from: string;
-  readonly to: string;
-}
 
 /** `vc restore` */
 export default class Restore extends VcCommand {
@@ -122,10 +116,10 @@ export default class Restore extends VcCommand {
 
   /** Servers with newer data would bring it back. */
   private async checkStopped({ servers, timeoutMs }: Settings): Promise<void> {
-    const waitMs = connectTimeoutMs(timeoutMs, servers.length);
-    const { up } = await withProgress("looking for servers that run", process.stderr, () =>
-      findRunning(servers, waitMs),
+    const states = await withProgress("looking for servers that run", process.stderr, () =>
+      findRunning(servers, timeoutMs),
     );
+    const up = servers.filter((_, i) => states[i] === "up");
     if (up.length === 0) return;
     throw new BackupError(
       `${areOrIs(up.map(({ name }) => name))} still running. Nothing was changed.`,
@@ -138,7 +132,7 @@ export default class Restore extends VcCommand {
     { server, path }: ServerCopy,
     data: string,
     here: readonly ServerHere[],
-  ): Promise<readonly Moved[]> {
+  ): Promise<readonly { from: string; to: string }[]> {
     const steps: RestoreStep[] = [];
     const others = here.flatMap((each) =>
       each.name === server ? [] : [join(each.data, each.name)],

@@ -3,41 +3,42 @@
  */
 import type { WorkerSite } from "@vclock/toolkit/workers";
 
+import { ignoringErrors } from "../cli/errors.js";
 import type { Credentials } from "../settings/credentials.js";
 import { httpGet, type HttpTarget } from "../settings/http.js";
+import type { Protection } from "../status/protection-line.js";
 
 const ANSWER_WITHIN_MS = 2_000;
 const ANSWER_CHARACTERS_MAX = 1 << 20;
 
-/** What a server says of its protection; a server of the first release says nothing. */
-export interface ServerProtection {
-  readonly encryption: "tls" | "none";
-  readonly servers: "secret" | "certificates" | "none";
+export interface ServerProtection extends Omit<Protection, "users"> {
   /** Stands for the content of the access file. */
   readonly access: string | null;
-  readonly allowUnprotected: boolean;
   readonly isOpen: boolean;
 }
 
-/** How a server merges conflicts: a rule for each prefix. A server of the first release says nothing. */
-export type ServerMergeRules = Readonly<Record<string, string>>;
+/** What a page says of its server. Servers of earlier releases leave fields out. */
+export interface PageStatus {
+  /** The node id, if a server answers. */
+  readonly node?: unknown;
+  readonly protection?: ServerProtection;
+  /** How it merges conflicts: a rule for each prefix. */
+  readonly mergeRules?: Readonly<Record<string, string>>;
+  /** The addresses that it has for the members. */
+  readonly members?: readonly { readonly name: string; readonly address: string }[];
+  /** By peer, how far its wall clock is ahead of this server's. */
+  readonly clockSkewMs?: Readonly<Record<string, number>>;
+  /** Only workers have a site. */
+  readonly site?: WorkerSite;
+}
 
-/** The addresses that a server has for the members. A server of an earlier release does not say. */
-export type MemberAddresses = readonly { readonly name: string; readonly address: string }[];
+type Page = Pick<HttpTarget, "host" | "port">;
 
-export interface PageAnswer {
+interface PageAnswer {
   readonly statusCode: number | undefined;
   /** How far its wall clock is ahead of ours at least, in milliseconds; negative if it is behind. */
   readonly apartMs: number;
-  /** The node id, if a server answers. */
-  readonly node: unknown;
-  readonly protection: ServerProtection | undefined;
-  readonly mergeRules: ServerMergeRules | undefined;
-  readonly members?: MemberAddresses | undefined;
-  /** By peer, how far its wall clock is ahead of this server's. A server of an earlier release does not say. */
-  readonly clockSkewMs?: Readonly<Record<string, number>> | undefined;
-  /** Only workers have a site. */
-  readonly site?: WorkerSite | undefined;
+  readonly status: PageStatus;
 }
 
 /**
@@ -46,7 +47,7 @@ export interface PageAnswer {
  * @returns `undefined` without an answer
  */
 export async function askPage(
-  page: Pick<HttpTarget, "host" | "port">,
+  page: Page,
   credentials: Credentials,
 ): Promise<PageAnswer | undefined> {
   const { token, tls } = credentials;
@@ -55,10 +56,7 @@ export async function askPage(
   return answer?.statusCode === 401 ? ask(page, credentials) : answer;
 }
 
-async function ask(
-  page: Pick<HttpTarget, "host" | "port">,
-  credentials: Credentials,
-): Promise<PageAnswer | undefined> {
+async function ask(page: Page, credentials: Credentials): Promise<PageAnswer | undefined> {
   const sentMs = Date.now();
   const signal = AbortSignal.timeout(ANSWER_WITHIN_MS);
   const options = { credentials, silenceMs: ANSWER_WITHIN_MS, signal };
@@ -70,19 +68,10 @@ async function ask(
       text += String(chunk);
       if (text.length > ANSWER_CHARACTERS_MAX) return undefined;
     }
-    return { statusCode: response.statusCode, apartMs, ...statusIn(text) };
+    const status = ignoringErrors(() => JSON.parse(text) as PageStatus | null) ?? {};
+    return { statusCode: response.statusCode, apartMs, status };
   } catch {
     return undefined;
-  }
-}
-
-function statusIn(text: string): Omit<PageAnswer, "statusCode" | "apartMs"> {
-  try {
-    const status = JSON.parse(text) as Partial<PageAnswer>;
-    const { node, protection, mergeRules, members, site, clockSkewMs } = status;
-    return { node, protection, mergeRules, members, site, clockSkewMs };
-  } catch {
-    return { node: undefined, protection: undefined, mergeRules: undefined };
   }
 }
 

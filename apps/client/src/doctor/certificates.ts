@@ -7,14 +7,14 @@ import { connect } from "node:tls";
 
 import { count } from "@vclock/toolkit/text";
 
+import { DAY_MS, dayOf } from "../certs/authority.js";
+import { ignoringErrors } from "../cli/errors.js";
 import type { ServerAddress } from "../settings/address.js";
-import { readTls, type TlsContents } from "../settings/credentials.js";
-import { AFTER_RENEWAL, howToRenew } from "../settings/new-certificates.js";
+import { readTls } from "../settings/credentials.js";
+import { AFTER_RENEWAL, howToRenew } from "../settings/security-hint.js";
 import { fileOf, type Security, type TlsSettings } from "../settings/security.js";
-import { ConfigError } from "../cli/errors.js";
-import { findingsOf, type Finding } from "./finding.js";
+import { findingsOf, type Finding, type Findings } from "./finding.js";
 
-const DAY_MS = 86_400_000;
 const SOON_DAYS = 30;
 const ANSWER_WITHIN_MS = 2_000;
 
@@ -23,7 +23,7 @@ const ANSWER_WITHIN_MS = 2_000;
  * @param tls names the authority
  */
 export function checkExpiry(
-  finding: ReturnType<typeof findingsOf>,
+  finding: Findings,
   who: string,
   cert: X509Certificate,
   nowMs: number,
@@ -31,12 +31,12 @@ export function checkExpiry(
 ): Finding {
   const renew = [howToRenew(tls), `Then copy them to the servers. ${AFTER_RENEWAL}`];
   const untilMs = Date.parse(cert.validTo);
-  const day = new Date(untilMs).toISOString().slice(0, 10);
+  const day = dayOf(new Date(untilMs));
   const days = Math.floor((untilMs - nowMs) / DAY_MS);
-  if (days < 0) return finding("certificate", "problem", `${who} expired on ${day}.`, renew);
-  if (days >= SOON_DAYS) return finding("certificate", "ok", `${who} is valid until ${day}`);
+  if (days < 0) return finding.problem("certificate", `${who} expired on ${day}.`, renew);
+  if (days >= SOON_DAYS) return finding.ok("certificate", `${who} is valid until ${day}`);
   const message = `${who} expires on ${day}, in ${count(days, "day")}.`;
-  return finding("certificate", "warning", message, renew);
+  return finding.warning("certificate", message, renew);
 }
 
 /** Checks the servers' files on this machine as a server does when it starts. Workers of a site do not connect to each other. */
@@ -50,14 +50,9 @@ export async function checkServerCertificates(
   const findings: Finding[] = [];
   for (const { name } of servers) {
     const path = fileOf(tls.cert, name);
-    let pems: TlsContents;
-    try {
-      pems = readTls(tls, name);
-    } catch (error) {
-      // The files of other servers are on their machines.
-      if (error instanceof ConfigError) continue;
-      throw error;
-    }
+    const pems = ignoringErrors(() => readTls(tls, name));
+    // The files of other servers are on their machines.
+    if (pems === undefined) continue;
     const { cert = "", key = "", ca } = pems;
     // Without {name} in its path, the certificate may be that of a client or of another server.
     const isOwn = new X509Certificate(cert).checkHost(name, { subject: "always" }) !== undefined;
@@ -67,15 +62,10 @@ export async function checkServerCertificates(
     const provesName = clusterSecretFile === undefined && !isSite;
     const use = { name, members, provesName, allowUnprotected };
     const fault = await certificateFault({ cert, key, ...(ca !== undefined && { ca }) }, use);
-    if (fault !== undefined)
-      findings.push(
-        findingsOf("servers", name)(
-          "certificate",
-          fault.isFatal ? "problem" : "warning",
-          `${fault.isFatal ? "cannot" : "may fail to"} connect with ${path}.`,
-          `${fault.message}.`,
-        ),
-      );
+    if (fault === undefined) continue;
+    const message = `${fault.isFatal ? "cannot" : "may fail to"} connect with ${path}.`;
+    const finding = findingsOf("servers", name)[fault.isFatal ? "problem" : "warning"];
+    findings.push(finding("certificate", message, `${fault.message}.`));
   }
   return findings;
 }
@@ -86,16 +76,11 @@ export async function checkShownCertificates(
   nowMs: number,
   tls: TlsSettings | undefined,
 ): Promise<Finding[]> {
-  const all = await Promise.all(
-    servers.map(async (server) => {
-      const cert = await shownBy(server);
-      if (cert === undefined) return [];
-      return [
-        checkExpiry(findingsOf("servers", server.name), "has a certificate that", cert, nowMs, tls),
-      ];
-    }),
-  );
-  return all.flat();
+  const certs = await Promise.all(servers.map(shownBy));
+  return certs.flatMap((cert, i) => {
+    const finding = findingsOf("servers", servers[i]?.name);
+    return cert ? [checkExpiry(finding, "has a certificate that", cert, nowMs, tls)] : [];
+  });
 }
 
 /** `undefined` if the server does not answer, or has no TLS. */

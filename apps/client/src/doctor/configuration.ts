@@ -3,16 +3,14 @@
  */
 import { closest } from "@vclock/toolkit/similar";
 
-import { advice, vc, type Advice } from "../cli/hint.js";
+import { advice, vc } from "../cli/hint.js";
 import { formatAddress } from "../settings/address.js";
 import { findConfigFile } from "../settings/config-file.js";
 import { readCredentials, type Credentials } from "../settings/credentials.js";
-import { isOnThisMachine } from "../settings/locality.js";
 import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
 import { namedConfigFile } from "../settings/layers.js";
 import { VARIABLES, type Env } from "../settings/table.js";
-import { checkNames } from "../settings/local-servers/former-names.js";
 import { findingsOf, type Finding } from "./finding.js";
 
 export interface Configuration {
@@ -43,31 +41,17 @@ export function checkConfiguration(flags: ClusterFlags, env: Env, dir: string): 
       credentials,
       configFile,
       findings: [
-        finding("config", "ok", used),
+        finding.ok("config", used),
         ...misspelt(env),
-        finding("settings", "ok", `Cluster "${cluster}": ${list} (from ${serversSource})`),
+        finding.ok("settings", `Cluster "${cluster}": ${list} (from ${serversSource})`),
       ],
     };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const { message, hint = advice`Correct this, then check again:  ${vc("doctor")}` } = error;
     if (error.isOfFlag) throw new UsageError(message, error.hint);
-    const findings = [finding("config", "problem", message, hint), ...misspelt(env)];
+    const findings = [finding.problem("config", message, hint), ...misspelt(env)];
     return { settings: undefined, credentials: {}, configFile, findings };
-  }
-}
-
-/** Whether `vc serve` would start a server with the data of another one, because the list of servers has changed. */
-export function checkFormerNames(
-  settings: Settings,
-  howTo: (servers: string) => string | Advice,
-): Finding[] {
-  try {
-    checkNames(settings, settings.servers.every(isOnThisMachine), howTo);
-    return [];
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw error;
-    return [finding("names", "problem", error.message, error.hint)];
   }
 }
 
@@ -80,6 +64,6 @@ function misspelt(env: Env): Finding[] {
       const like = closest(name, names);
       const message = `The variable ${name} is set, but vc does not read it.`;
       const hint = `Did you mean ${like}?`;
-      return like === undefined ? [] : [finding("environment", "warning", message, hint)];
+      return like === undefined ? [] : [finding.warning("environment", message, hint)];
     });
 }

@@ -38,31 +38,20 @@ export async function checkDataFolder(dir: string): Promise<Finding[]> {
   const folder = resolve(dir);
   const { path, isDirectory } = await nearest(folder);
   if (!isDirectory) {
-    return [
-      finding(
-        "data-folder",
-        "problem",
-        `${folder} cannot be the data folder: ${path} is a file.`,
-        "Use another folder: --data DIR",
-      ),
-    ];
+    const message = `${folder} cannot be the data folder: ${path} is a file.`;
+    return [finding.problem("data-folder", message, "Use another folder: --data DIR")];
   }
   const code = await access(path, constants.W_OK | constants.X_OK).then(
     () => undefined,
     (error: NodeJS.ErrnoException) => error.code,
   );
   if (code !== undefined) {
-    return [
-      finding(
-        "data-folder",
-        "problem",
-        `vc serve cannot write to ${path} (${code}).`,
-        "Give write access to the user that runs vc serve, or use another folder: --data DIR",
-      ),
-    ];
+    const hint =
+      "Give write access to the user that runs vc serve, or use another folder: --data DIR";
+    return [finding.problem("data-folder", `vc serve cannot write to ${path} (${code}).`, hint)];
   }
   const isNew = path === folder ? "" : ", which vc serve will create";
-  return [finding("data-folder", "ok", `Data in ${folder}${isNew}`), ...(await checkDisk(path))];
+  return [finding.ok("data-folder", `Data in ${folder}${isNew}`), ...(await checkDisk(path))];
 }
 
 async function checkDisk(path: string): Promise<Finding[]> {
@@ -70,24 +59,14 @@ async function checkDisk(path: string): Promise<Finding[]> {
   const [name, against] = (process.platform === "linux" && FILE_SYSTEMS[type]) || [];
   const free = bavail * bsize;
   const isLow = free < FREE_BYTES_LOW;
-  return [
-    ...(name === undefined
-      ? []
-      : [
-          finding(
-            "file-system",
-            against === undefined ? "ok" : "warning",
-            `${path} is on ${name}`,
-            against,
-          ),
-        ]),
-    finding(
-      "free-space",
-      free < FREE_BYTES_MIN ? "problem" : isLow ? "warning" : "ok",
-      `${byteCount(free)} free on that disk`,
-      isLow ? "Free some space: a server without space rejects updates." : undefined,
-    ),
-  ];
+  const space = finding[free < FREE_BYTES_MIN ? "problem" : isLow ? "warning" : "ok"](
+    "free-space",
+    `${byteCount(free)} free on that disk`,
+    isLow ? "Free some space: a server without space rejects updates." : undefined,
+  );
+  if (name === undefined) return [space];
+  const verdict = against === undefined ? "ok" : "warning";
+  return [finding[verdict]("file-system", `${path} is on ${name}`, against), space];
 }
 
 /** The folder itself, or the nearest one above it that exists. */

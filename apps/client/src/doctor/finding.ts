@@ -1,6 +1,8 @@
 /**
  * What `vc doctor` finds: a sentence for each check and, if something is wrong, what to do.
  */
+import { list } from "@vclock/toolkit/text";
+
 import type { Hint } from "../cli/hint.js";
 
 /**
@@ -24,17 +26,35 @@ export interface Finding {
   readonly hint?: Hint | undefined;
 }
 
-type Report = (check: string, verdict: Verdict, message: string, hint?: Hint) => Finding;
+/** A function for each verdict. */
+export type Findings = Record<Verdict, (check: string, message: string, hint?: Hint) => Finding>;
 
 /** Makes the findings of a section, or about one server. */
-export function findingsOf(section: Section, server?: string): Report {
+export function findingsOf(section: Section, server?: string): Findings {
   const about = server === undefined ? {} : { server };
-  return (check, verdict, message, hint) => ({
-    section,
-    check,
-    ...about,
-    verdict,
-    message,
-    ...(hint === undefined ? {} : { hint }),
-  });
+  const of = (verdict: Verdict): Findings[Verdict] => {
+    return (check, message, hint) => ({
+      section,
+      check,
+      ...about,
+      verdict,
+      message,
+      ...(hint === undefined ? {} : { hint }),
+    });
+  };
+  return { ok: of("ok"), warning: of("warning"), problem: of("problem"), skipped: of("skipped") };
+}
+
+/** Groups what servers say, to see whether they agree. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+  return groups;
+}
+
+/** `a (s1 and s2); b (s3)` */
+export function groupsText(groups: ReadonlyMap<string, readonly { name: string }[]>): string {
+  return [...groups]
+    .map(([key, servers]) => `${key} (${list(servers.map(({ name }) => name))})`)
+    .join("; ");
 }

@@ -57,10 +57,9 @@ export function checkMachine(facts: MachineFacts): Finding[] {
 function nodeVersion({ node }: MachineFacts): Finding {
   const [major = 0, minor = 0] = node.split(".").map(Number);
   const isOld = major < NODE_MIN[0] || (major === NODE_MIN[0] && minor < NODE_MIN[1]);
-  if (!isOld) return finding("node", "ok", `Node ${node}`);
-  return finding(
+  if (!isOld) return finding.ok("node", `Node ${node}`);
+  return finding.problem(
     "node",
-    "problem",
     `Node ${node} is too old: vc needs ${NODE_MIN.join(".")} or newer.`,
     "Install a supported version of Node: https://nodejs.org",
   );
@@ -68,13 +67,12 @@ function nodeVersion({ node }: MachineFacts): Finding {
 
 function openFiles({ openFilesMax }: MachineFacts): Finding {
   if (openFilesMax === undefined) {
-    return finding("open-files", "skipped", "The system does not tell the limit of open files.");
+    return finding.skipped("open-files", "The system does not tell the limit of open files.");
   }
   const message = `A process can open ${openFilesMax.toLocaleString("en-US")} files and sockets`;
-  if (openFilesMax >= OPEN_FILES_MIN) return finding("open-files", "ok", message);
-  return finding(
+  if (openFilesMax >= OPEN_FILES_MIN) return finding.ok("open-files", message);
+  return finding.warning(
     "open-files",
-    "warning",
     `${message}. A server needs one for each client.`,
     "Raise the limit before you start vc serve: ulimit -n 4096, or LimitNOFILE= in a systemd unit.",
   );
@@ -82,30 +80,28 @@ function openFiles({ openFilesMax }: MachineFacts): Finding {
 
 function wallClock({ nowMs }: MachineFacts): Finding {
   const message = `The clock shows ${new Date(nowMs).toISOString()}`;
-  if (nowMs >= EARLIEST_MS) return finding("clock", "ok", message);
-  return finding("clock", "warning", `${message}, which is wrong.`, SET_CLOCK);
+  if (nowMs >= EARLIEST_MS) return finding.ok("clock", message);
+  return finding.warning("clock", `${message}, which is wrong.`, SET_CLOCK);
 }
 
 function terminal({ isTerminal, columns, env }: MachineFacts): Finding {
-  if (!isTerminal) return finding("terminal", "ok", "The output does not go to a terminal");
+  if (!isTerminal) return finding.ok("terminal", "The output does not go to a terminal");
   const locale = env["LC_ALL"] || env["LC_CTYPE"] || env["LANG"] || "";
   if (process.platform !== "win32" && !/utf-?8/i.test(locale)) {
-    return finding(
+    return finding.warning(
       "terminal",
-      "warning",
       `The locale${locale === "" ? "" : ` ${locale}`} is not UTF-8: the terminal may show diagrams incorrectly.`,
       advice`Set a UTF-8 locale, for example LANG=C.UTF-8, or draw with ASCII only:  ${vc("trace", "--ascii")}`,
     );
   }
   if (columns !== undefined && columns < COLUMNS_MIN) {
-    return finding(
+    return finding.warning(
       "terminal",
-      "warning",
       `The terminal is ${columns} columns wide: lines of tables will wrap.`,
       `Make it at least ${COLUMNS_MIN} columns wide, or use --json.`,
     );
   }
   const colour = env["NO_COLOR"] ? "no colour, because NO_COLOR is set" : "colour";
   const width = columns === undefined ? "" : ` with ${columns} columns`;
-  return finding("terminal", "ok", `A terminal${width}, ${colour}`);
+  return finding.ok("terminal", `A terminal${width}, ${colour}`);
 }

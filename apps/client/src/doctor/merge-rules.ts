@@ -5,37 +5,27 @@ import { escapeInLine, list, shellWord } from "@vclock/toolkit/text";
 
 import { advice, vc } from "../cli/hint.js";
 import { withFlag, type Call } from "../cli/suggestions.js";
-import type { ServerMergeRules } from "./ask-page.js";
-import { findingsOf, type Finding } from "./finding.js";
+import { findingsOf, groupBy, groupsText, type Finding } from "./finding.js";
 import type { PageReport } from "./pages.js";
 
 const finding = findingsOf("cluster");
 
 export function checkMergeRules(pages: readonly PageReport[]): Finding[] {
-  const servers = new Map<string, string[]>();
-  for (const { name, mergeRules } of pages) {
-    if (mergeRules === undefined) continue;
-    const rules = textOf(mergeRules);
-    servers.set(rules, [...(servers.get(rules) ?? []), name]);
+  const known = pages.filter(({ mergeRules }) => mergeRules !== undefined);
+  const groups = groupBy(known, ({ mergeRules }) => textOf(mergeRules));
+  const [rules = "none"] = groups.keys();
+  if (groups.size <= 1) {
+    return rules === "none" ? [] : [finding.ok("merge-rules", `Merge rules: ${rules}`)];
   }
-  const [rules = "none"] = servers.keys();
-  if (servers.size > 1) {
-    const each = [...servers].map(([theirs, names]) => `${theirs} (${list(names)})`);
-    const complete = servers.get(textOf(allRules(pages) ?? {})) ?? [];
-    const others = [...servers.values()].flat().filter((name) => !complete.includes(name));
-    return [
-      finding(
-        "merge-rules",
-        "warning",
-        `The servers have different merge rules, so clients can read different values: ${each.join("; ")}.`,
-        others.map(
-          (name) =>
-            advice`To give ${name} all rules, stop it, and run:  ${vc("serve", "--only", name)}`,
-        ),
-      ),
-    ];
-  }
-  return rules === "none" ? [] : [finding("merge-rules", "ok", `Merge rules: ${rules}`)];
+  const message = `The servers have different merge rules, so clients can read different values: ${groupsText(groups)}.`;
+  groups.delete(textOf(allRules(pages)));
+  const hints = [...groups.values()]
+    .flat()
+    .map(
+      ({ name }) =>
+        advice`To give ${name} all rules, stop it, and run:  ${vc("serve", "--only", name)}`,
+    );
+  return [finding.warning("merge-rules", message, hints)];
 }
 
 /** The same call, which starts servers with the rules of those that run. */
@@ -47,14 +37,14 @@ export function withRunningRules(call: Call, pages: readonly PageReport[]): Call
 }
 
 /** The rules of all servers together. `undefined` if none of them tells its rules. */
-function allRules(pages: readonly PageReport[]): ServerMergeRules | undefined {
+function allRules(pages: readonly PageReport[]): PageReport["mergeRules"] {
   const known = pages.filter(({ mergeRules }) => mergeRules !== undefined);
   if (known.length === 0) return undefined;
   return Object.fromEntries(known.flatMap(({ mergeRules = {} }) => Object.entries(mergeRules)));
 }
 
 /** As the flags of `vc serve` have them. */
-function textOf(rules: ServerMergeRules): string {
+function textOf(rules: PageReport["mergeRules"] = {}): string {
   const flags = Object.entries(rules).map((rule) => shellWord(rule.join("=")));
   return list(flags.sort());
 }

@@ -25,18 +25,10 @@ export function checkProtection(pages: readonly PageReport[]): Finding[] {
   );
   const [first] = all;
   if (first === undefined) {
-    const why = "No page tells how the cluster is protected.";
-    return [
-      finding(
-        "protection",
-        "skipped",
-        why,
-        "To check it, give the pages' ports with --admin-ports. Servers of the first release do not tell it.",
-      ),
-    ];
+    const hint =
+      "To check it, give the pages' ports with --admin-ports. Servers of the first release do not tell it.";
+    return [finding.skipped("protection", "No page tells how the cluster is protected.", hint)];
   }
-  const namesWhere = (is: (server: ServerProtection) => boolean): readonly string[] =>
-    all.filter(([, server]) => is(server)).map(([name]) => name);
   const { encryption, servers, access } = first[1];
   const line = protectionLine({
     encryption,
@@ -44,51 +36,44 @@ export function checkProtection(pages: readonly PageReport[]): Finding[] {
     users: access === null ? undefined : "from an access file",
     allowUnprotected: false,
   });
-  const differ = namesWhere(
-    (server) => server.encryption !== encryption || server.servers !== servers,
-  );
-  const otherFile = namesWhere((server) => server.access !== access);
-  const halfOpen = namesWhere(({ allowUnprotected }) => allowUnprotected);
-  const withoutUsers = namesWhere((server) => server.isOpen && server.access === null);
-  const plaintext = namesWhere(
-    (server) => server.isOpen && server.access !== null && server.encryption === "none",
-  );
   const warn = (
-    names: readonly string[],
     check: string,
+    applies: (server: ServerProtection) => boolean,
     message: (names: string) => string,
     hint: Hint,
-  ): Finding[] =>
-    names.length === 0 ? [] : [finding(check, "warning", message(list(names)), hint)];
+  ): Finding[] => {
+    const names = all.filter(([, server]) => applies(server)).map(([name]) => name);
+    return names.length === 0 ? [] : [finding.warning(check, message(list(names)), hint)];
+  };
   return [
-    finding("protection", "ok", line),
+    finding.ok("protection", line),
     ...warn(
-      differ,
       "protection-differs",
+      (server) => server.encryption !== encryption || server.servers !== servers,
       (names) => `${names} and ${first[0]} are protected in different ways.`,
       "Start all servers with the same certificates and cluster secret.",
     ),
     ...warn(
-      otherFile,
       "access-differs",
+      (server) => server.access !== access,
       (names) => `The access file of ${names} differs from that of ${first[0]}.`,
       "Copy the same file to every server. Servers read it again when it changes; if one does not, its log says why.",
     ),
     ...warn(
-      halfOpen,
       "allow-unprotected",
+      (server) => server.allowUnprotected,
       (names) => `Unprotected connections are accepted by ${names}.`,
       "When all servers and clients are protected, restart without --allow-unprotected.",
     ),
     ...warn(
-      withoutUsers,
       "open",
+      (server) => server.isOpen && server.access === null,
       (names) => `Other machines can connect to ${names}, and may then read and change all data.`,
       advice`Add users:  ${vc("access add", "NAME", "--all", "--access-file", "access.json")}\nThen start the servers with --access-file access.json. Or listen on this machine only: --bind 127.0.0.1`,
     ),
     ...warn(
-      plaintext,
       "open",
+      (server) => server.isOpen && server.access !== null && server.encryption === "none",
       (names) =>
         `Other machines can connect to ${names} without TLS, so tokens and data can be read on the way.`,
       advice`To make certificates:  ${vc("certs init")}`,

@@ -9,10 +9,10 @@ import { count, list, shellWord } from "@vclock/toolkit/text";
 
 import { advice, vc } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
-import { checkClusterSecret } from "../settings/cluster-secret.js";
+import { checkClusterSecret } from "../settings/credentials.js";
 import { isLoopback } from "../settings/locality.js";
-import { fileOf, type Security } from "../settings/security.js";
-import { ConfigError } from "../cli/errors.js";
+import { fileOf, type NamedFile, type Security } from "../settings/security.js";
+import { ConfigError, ignoringErrors } from "../cli/errors.js";
 import { checkExpiry } from "./certificates.js";
 import { findingsOf, type Finding } from "./finding.js";
 
@@ -37,32 +37,27 @@ export async function checkSecurityFiles(facts: SecurityFacts): Promise<Finding[
 
 /** The certificates on this machine, of the authority, the servers and the client. */
 function certificates({ security: { tls }, servers, nowMs }: SecurityFacts): Finding[] {
-  const paths = [tls?.ca, tls?.cert].flatMap((file) =>
-    file === undefined ? [] : namesOf(servers).map((name) => fileOf(file, name)),
-  );
+  const paths = [tls?.ca, tls?.cert].flatMap((file) => pathsOf(file, servers));
   return [...new Set(paths)].flatMap((path) => {
-    try {
-      return [checkExpiry(finding, path, new X509Certificate(readFileSync(path)), nowMs, tls)];
-    } catch {
-      // Commands that need the file report this.
-      return [];
-    }
+    // Commands that need the file report if it is invalid.
+    const cert = ignoringErrors(() => new X509Certificate(readFileSync(path)));
+    return cert === undefined ? [] : [checkExpiry(finding, path, cert, nowMs, tls)];
   });
 }
 
-/** Each name that can stand for `{name}`. */
-function namesOf(servers: readonly ServerAddress[]): readonly string[] {
-  return ["client", ...servers.map(({ name }) => name)];
+/** With each name that can stand for `{name}`. */
+function pathsOf(file: NamedFile | undefined, servers: readonly ServerAddress[]): string[] {
+  return file ? [fileOf(file), ...servers.map(({ name }) => fileOf(file, name))] : [];
 }
 
 function clusterSecret({ clusterSecretFile: file }: Security): Finding[] {
   if (file === undefined) return [];
   try {
     checkClusterSecret(file);
-    return [finding("cluster-secret", "ok", `Cluster secret in ${file.path}`)];
+    return [finding.ok("cluster-secret", `Cluster secret in ${file.path}`)];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    return [finding("cluster-secret", "problem", `${error.message}.`, error.hint)];
+    return [finding.problem("cluster-secret", `${error.message}.`, error.hint)];
   }
 }
 
@@ -71,22 +66,20 @@ async function accessFile({ accessFile: file }: Security): Promise<Finding[]> {
   const { parseAccess } = await import("@vclock/server/access");
   try {
     const users = Object.keys(parseAccess(readFileSync(file.path)).users).length;
-    return [finding("access-file", "ok", `${count(users, "user")} in ${file.path}`)];
+    return [finding.ok("access-file", `${count(users, "user")} in ${file.path}`)];
   } catch (error) {
     const { message } = error as Error;
     const hint = "Servers keep the permissions that they had, but cannot start again.";
-    return [finding("access-file", "problem", `${file.path}: ${message}`, hint)];
+    return [finding.problem("access-file", `${file.path}: ${message}`, hint)];
   }
 }
 
 /** The files with tokens, keys and secrets that exist here. */
 function secretFiles({ security, servers, configFile }: SecurityFacts): readonly string[] {
   const { tls, token, clusterSecretFile, accessFile: access } = security;
-  const key = tls?.key;
-  const keys = key === undefined ? [] : namesOf(servers).map((name) => fileOf(key, name));
   const isInConfig = token?.type === "text" && token.source !== "VC_TOKEN";
   const paths = [
-    ...keys,
+    ...pathsOf(tls?.key, servers),
     tls?.ca && join(dirname(tls.ca.path), "ca.key"),
     clusterSecretFile?.path,
     access?.path,
@@ -102,25 +95,14 @@ function readableByOthers(path: string): Finding[] {
     if ((statSync(folder).mode & 0o001) === 0) return [];
     if (dirname(folder) === folder) break;
   }
-  return [
-    finding(
-      "secret-files",
-      "warning",
-      `All users of this machine can read ${path}.`,
-      `To prevent this:  chmod 600 ${shellWord(path)}`,
-    ),
-  ];
+  const hint = `To prevent this:  chmod 600 ${shellWord(path)}`;
+  return [finding.warning("secret-files", `All users of this machine can read ${path}.`, hint)];
 }
 
 function tokenInPlaintext({ security: { tls, token }, servers }: SecurityFacts): Finding[] {
   const far = servers.filter(({ host }) => !isLoopback(host)).map(({ name }) => name);
   if (tls !== undefined || token === undefined || far.length === 0) return [];
-  return [
-    finding(
-      "token",
-      "warning",
-      `The token goes to ${list(far)} without encryption: others in the network can read it.`,
-      advice`Start the servers with certificates, and name their authority with --tls-ca. To make them:  ${vc("certs init")}`,
-    ),
-  ];
+  const message = `The token goes to ${list(far)} without encryption: others in the network can read it.`;
+  const hint = advice`Start the servers with certificates, and name their authority with --tls-ca. To make them:  ${vc("certs init")}`;
+  return [finding.warning("token", message, hint)];
 }

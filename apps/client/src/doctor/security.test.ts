@@ -9,7 +9,7 @@ import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates"
 import { afterAll, beforeAll, expect, it } from "vitest";
 
 import { printed } from "../../test/support/hints.js";
-import { howToRenew } from "../settings/new-certificates.js";
+import { howToRenew } from "../settings/security-hint.js";
 import { resolveSettings, type ClusterFlags } from "../settings/settings.js";
 import type { ServerProtection } from "./ask-page.js";
 import { checkServerCertificates } from "./certificates.js";

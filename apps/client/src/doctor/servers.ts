@@ -2,7 +2,7 @@
  * Checks of each server: is it up, is it the right one, is it ready.
  */
 import { listenError } from "@vclock/toolkit/ports";
-import { byteCount, count, list } from "@vclock/toolkit/text";
+import { areOrIs, byteCount, count } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
 import { advice, vc, type Hint } from "../cli/hint.js";
@@ -10,14 +10,11 @@ import { formatAddress, type ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
 import { securityHint } from "../cli/failure.js";
 import type { Security } from "../settings/security.js";
-import { connectedTo, type ServerState } from "../status/status.js";
+import { connectedTo, type DownServer, type ServerState, type UpServer } from "../status/status.js";
 import { elsewhere } from "../cli/errors.js";
 import type { WorkerStart } from "../cli/suggestions.js";
 import { lostNats, partsText } from "../site/workers.js";
 import { findingsOf, type Finding } from "./finding.js";
-
-type Up = Extract<ServerState, { readonly up: true }>;
-type Down = Extract<ServerState, { readonly up: false }>;
 
 /** @param workers how those that are down were started */
 export async function checkServers(
@@ -33,7 +30,12 @@ export async function checkServers(
     servers.map(async (server, i) => {
       const state = states[i];
       if (state === undefined) return [];
-      if (state.up) return [...checkUp(server, state), ...checkName(server, state, states)];
+      if (state.up)
+        return [
+          phase(server, state),
+          ...checkDisk(server, state),
+          ...checkName(server, state, states),
+        ];
       const isKnown = workers.some(({ name }) => name === server.name);
       const howToStart =
         isSite && !isKnown
@@ -49,27 +51,19 @@ export async function checkServers(
   return all.flat();
 }
 
-function checkUp(server: ServerAddress, { status, site }: Up): Finding[] {
-  const finding = findingsOf("servers", server.name);
-  const findings = [phase(server, status, site)];
-  if (status.storeFull) {
-    findings.push(
-      finding(
-        "store",
-        "problem",
-        "has a full disk and rejects updates.",
-        isWorker(status)
-          ? "Free space on that disk. The server then accepts updates again, without a restart."
-          : "Free space on that disk, or delete keys. The server then catches up and accepts updates again, without a restart. If it does not, its log says why.",
-      ),
-    );
-  }
-  return findings;
+function checkDisk({ name }: ServerAddress, { status }: UpServer): Finding[] {
+  if (!status.storeFull) return [];
+  const hint = isWorker(status)
+    ? "Free space on that disk. The server then accepts updates again, without a restart."
+    : "Free space on that disk, or delete keys. The server then catches up and accepts updates again, without a restart. If it does not, its log says why.";
+  return [
+    findingsOf("servers", name).problem("store", "has a full disk and rejects updates.", hint),
+  ];
 }
 
 function checkName(
   server: ServerAddress,
-  { status }: Up,
+  { status }: UpServer,
   states: readonly ServerState[],
 ): Finding[] {
   // Workers with the same share may have the same name, and no other server needs it.
@@ -81,35 +75,25 @@ function checkName(
   const other = states
     .flatMap((state) => (state.up ? state.status.peers : []))
     .find((peer) => peer.name === name && peer.up && peer.node !== node);
-  return [
-    ...(name === server.name
-      ? []
-      : [finding("name", "warning", `is called ${name} in the cluster.`, hint)]),
-    ...(other === undefined
-      ? []
-      : [
-          finding(
-            "second",
-            "problem",
-            `is a second ${name}: the others are connected to the one with the id ${other.node}.`,
-            `Stop the server at ${at}, and correct the address of ${name} in --hosts and --ports, VC_SERVERS or vclock.json.`,
-          ),
-        ]),
-  ];
+  const renamed = finding.warning("name", `is called ${name} in the cluster.`, hint);
+  const findings = name === server.name ? [] : [renamed];
+  if (other === undefined) return findings;
+  const message = `is a second ${name}: the others are connected to the one with the id ${other.node}.`;
+  const stop = `Stop the server at ${at}, and correct the address of ${name} in --hosts and --ports, VC_SERVERS or vclock.json.`;
+  return [...findings, finding.problem("second", message, stop)];
 }
 
-function phase(server: ServerAddress, status: Up["status"], site: Up["site"]): Finding {
+function phase(server: ServerAddress, { status, site }: UpServer): Finding {
   const { phase, keys, node, transfer } = status;
   const finding = findingsOf("servers", server.name);
   const at = formatAddress(server);
   if (phase === "serving") {
     const what = site === undefined ? `id ${node}` : `site ${partsText(site)}`;
-    return finding("server", "ok", `is ready at ${at}: ${count(keys, "key")}, ${what}`);
+    return finding.ok("server", `is ready at ${at}: ${count(keys, "key")}, ${what}`);
   }
   if (phase === "stopped") {
-    return finding(
+    return finding.problem(
       "server",
-      "problem",
       `at ${at} has left the cluster.`,
       "Its log has the reason. Fix that, then start the server again.",
     );
@@ -122,8 +106,24 @@ function phase(server: ServerAddress, status: Up["status"], site: Up["site"]): F
           ? "It installs what it has received, or makes room for it on a full disk."
           : "It waits until enough other servers are up."
       : `Received from ${transfer.source} so far: ${count(transfer.keysReceived, "key")}, ${byteCount(transfer.bytesReceived)}.`;
-  return finding("server", "warning", `at ${at} is ${phase} and not ready yet.`, progress);
+  return finding.warning("server", `at ${at} is ${phase} and not ready yet.`, progress);
 }
+
+const NOT_OURS = "The program at that port does not accept clients of this cluster.";
+
+/** By the code of the error: what is wrong with a program that answers, and what to do. */
+const REFUSALS: Readonly<Record<string, readonly [what: string, hint: string]>> = {
+  VC_WRONG_CLUSTER: [
+    "belongs to another cluster",
+    "Give the name of its cluster with --cluster, VC_CLUSTER or vclock.json.",
+  ],
+  VC_VERSION_MISMATCH: [
+    "has another version",
+    "Install the same version of vclock on all machines.",
+  ],
+  VC_REFUSED: ["rejected vc", NOT_OURS],
+  VC_WRONG_SERVER: ["rejected vc", NOT_OURS],
+};
 
 interface Advice {
   readonly security: Security;
@@ -134,48 +134,28 @@ interface Advice {
 
 async function checkDown(
   server: ServerAddress,
-  down: Down,
+  down: DownServer,
   { security, seenBy, start }: Advice,
 ): Promise<Finding> {
   const { code, detail, reason } = down;
   const { name, port } = server;
   const at = formatAddress(server);
+  const finding = findingsOf("servers", name);
   const problem = (message: string, hint: Hint): Finding =>
-    findingsOf("servers", name)("server", "problem", message, hint);
+    finding.problem("server", message, hint);
   const hint = securityHint(down, security);
   if (hint !== undefined) {
-    const isDenied = detail === "no-permission";
-    return findingsOf("servers", name)(
-      "server",
-      isDenied ? "skipped" : "problem",
-      isDenied ? `answers, but not to all questions: ${reason}` : `rejected vc: ${reason}`,
-      hint,
-    );
+    if (detail !== "no-permission") return problem(`rejected vc: ${reason}`, hint);
+    return finding.skipped("server", `answers, but not to all questions: ${reason}`, hint);
   }
-  if (code === "VC_WRONG_CLUSTER") {
-    return problem(
-      `belongs to another cluster: ${reason}`,
-      "Give the name of its cluster with --cluster, VC_CLUSTER or vclock.json.",
-    );
-  }
-  if (code === "VC_VERSION_MISMATCH") {
-    return problem(
-      `has another version: ${reason}`,
-      "Install the same version of vclock on all machines.",
-    );
-  }
-  if (code === "VC_REFUSED" || code === "VC_WRONG_SERVER") {
-    return problem(
-      `rejected vc: ${reason}`,
-      "The program at that port does not accept clients of this cluster.",
-    );
-  }
+  const refusal = REFUSALS[code];
+  if (refusal !== undefined) return problem(`${refusal[0]}: ${reason}`, refusal[1]);
   const isHere = isOnThisMachine(server);
   const taken = isHere ? await listenError(server) : undefined;
   // A second server of the same name would take the place of the one that runs.
   if (taken === undefined && seenBy.length > 0) {
     return problem(
-      `does not answer at ${at}, but it is running: ${list(seenBy)} ${seenBy.length === 1 ? "is" : "are"} connected to it.`,
+      `does not answer at ${at}, but it is running: ${areOrIs(seenBy)} connected to it.`,
       `Correct its address in --hosts and --ports, VC_SERVERS or vclock.json, and check that no firewall blocks the port. Do not start another ${name}.`,
     );
   }

@@ -1,7 +1,7 @@
 /**
  * Takes a consistent copy of all keys with a prefix, without stopping updates.
  *
- * It follows the changes from the beginning until it has all that its server has. A key that changes meanwhile is told again. So the
+ * It follows the changes from the beginning until it has all that its server has. A key that changes meanwhile is sent again. So the
  * latest states of all keys are the state at the clock of the last answer.
  *
  * @see SPEC.md R-10
@@ -23,63 +23,38 @@ export interface SnapshotOptions {
   readonly progress: (keys: number) => void;
 }
 
-export class Snapshot {
-  readonly header: ExportHeader;
-  readonly #spool: Spool;
-
-  private constructor(header: ExportHeader, spool: Spool) {
-    this.header = header;
-    this.#spool = spool;
-  }
-
-  /**
-   * Copies a state that has every update acknowledged before this call. Close the snapshot after use.
-   *
-   * @throws an error of the SDK, or a CliError
-   */
-  static async take(client: Client, prefix: string, options: SnapshotOptions): Promise<Snapshot> {
-    const { signal } = options;
-    const session = client.session(await contextOfAll(client, prefix, "watch", signal));
-    for (let attempt = 1; ; attempt += 1) {
-      const spool = new Spool();
-      try {
-        const changes = session.changes(prefix, {
-          since: "beginning",
-          once: true,
-          unmerged: true,
-          signal,
-        });
-        const conflicts = await collect(changes, spool, options);
-        if (signal.aborted) throw interrupted();
-        if (conflicts !== undefined) {
-          const token = changes.token ?? "";
-          const keys = spool.size;
-          return new Snapshot(
-            { vclock: "export", version: 1, prefix, token, keys, conflicts },
-            spool,
-          );
-        }
-      } catch (error) {
-        spool.close();
-        throw error;
-      }
+/**
+ * Copies a state that has every update acknowledged before this call.
+ *
+ * @param use gets the lines of the file, as bytes
+ * @throws an error of the SDK, or a CliError
+ */
+export async function withSnapshot(
+  client: Client,
+  prefix: string,
+  options: SnapshotOptions,
+  use: (lines: Iterable<Buffer>) => Promise<void>,
+): Promise<ExportHeader> {
+  const { signal } = options;
+  const session = client.session(await contextOfAll(client, prefix, "watch", signal));
+  const all = { since: "beginning", once: true, unmerged: true, signal } as const;
+  for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
+    const spool = new Spool();
+    try {
+      const changes = session.changes(prefix, all);
+      const conflicts = await collect(changes, spool, options);
+      if (signal.aborted) throw interrupted();
+      if (conflicts === undefined) continue;
+      const [token, keys] = [changes.token ?? "", spool.size];
+      const header = { vclock: "export", version: 1, prefix, token, keys, conflicts } as const;
+      await use(spool.lines(`${JSON.stringify(header)}\n`));
+      return header;
+    } finally {
       spool.close();
-      if (attempt === ATTEMPTS_MAX) {
-        const message = "The keys changed too fast for a consistent copy.";
-        throw new RequestFailedError("VC_BEHIND", ExitCode.unavailable, message, "Try again.");
-      }
     }
   }
-
-  /** The lines of the file, as bytes. */
-  *lines(): Generator<Buffer, void> {
-    yield Buffer.from(`${JSON.stringify(this.header)}\n`);
-    yield* this.#spool.lines();
-  }
-
-  close(): void {
-    this.#spool.close();
-  }
+  const message = "The keys changed too fast for a consistent copy.";
+  throw new RequestFailedError("VC_BEHIND", ExitCode.unavailable, message, "Try again.");
 }
 
 /**

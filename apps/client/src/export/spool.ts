@@ -58,8 +58,9 @@ export class Spool {
     this.#places.delete(key);
   }
 
-  /** All lines, in the order of their keys. */
-  *lines(): Generator<Buffer, void> {
+  /** The header, and then all lines in the order of their keys. */
+  *lines(header: string): Generator<Buffer, void> {
+    yield Buffer.from(header);
     this.#flush();
     for (const key of [...this.#places.keys()].sort()) {
       const { at, bytes } = this.#places.get(key) as Place;

@@ -22,7 +22,7 @@ export interface CounterState {
 
 /** Remembers the counters between copies. */
 export interface CounterRecord extends Copied {
-  /** What the keys of counters begin with, as the first copy was told. None of them was ever copied as a value. */
+  /** What the keys of counters begin with, as the first copy was given. None of them was ever copied as a value. */
   readonly prefixes: readonly string[];
   counterOf(key: string): CounterState | undefined;
   setCounter(key: string, state: CounterState): void;
@@ -47,14 +47,14 @@ export class CounterCopy {
   }
 
   /**
-   * @param isTold whether the cluster has told that the key has changed since the last copy
+   * @param isReported whether the cluster has reported that the key has changed since the last copy
    * @returns `undefined` if the key is no counter, or if it was copied as a value and has not changed in the cluster since
    */
   async put(
     key: string,
     source: readonly DottedVersion[],
     { versions, context }: Target,
-    isTold = false,
+    isReported = false,
   ): Promise<"copied" | "deleted" | "conflict" | "same" | "changed" | "absent" | undefined> {
     const known = this.#record.counterOf(key);
     if (known === undefined && !beginsWith(key, this.#prefixes)) return undefined;
@@ -67,7 +67,7 @@ export class CounterCopy {
     }
     if (known?.pending !== undefined) await this.#add(key, known);
     const isOver = known?.expiresMs !== undefined && known.expiresMs <= Date.now();
-    const sum = isOver ? 0 : (known?.sum ?? this.#copiedOf(key, source, versions, isTold));
+    const sum = isOver ? 0 : (known?.sum ?? this.#copiedOf(key, source, versions, isReported));
     if (sum === undefined) return undefined;
     const state = { sum: total, expiresMs: source[0]?.expiresMs };
     if (sum === "unknown") {
@@ -108,12 +108,12 @@ export class CounterCopy {
     key: string,
     source: readonly DottedVersion[],
     [copy]: readonly DottedVersion[],
-    isTold: boolean,
+    isReported: boolean,
   ): number | "unknown" | undefined {
     const record = this.#record;
     if (copy !== undefined && record.hasWritten(copy.dot)) return Number(copy.value);
     const isCopied = source.some(({ dot }) => record.hasCopied(dot));
-    if (isCopied && !isTold) return undefined;
+    if (isCopied && !isReported) return undefined;
     if (copy === undefined || source.length === 0) return 0;
     return !isCopied && beginsWith(key, record.prefixes) ? 0 : "unknown";
   }

@@ -37,18 +37,18 @@ export interface Difference {
 /**
  * @param source the versions of the cluster
  * @param target the versions of the site
- * @param isTold whether the cluster has told that the key has changed since the last copy
+ * @param isReported whether the cluster has reported that the key has changed since the last copy
  */
 export function difference(
   source: readonly DottedVersion[],
   target: readonly DottedVersion[],
   copied: Copied,
-  isTold = false,
+  isReported = false,
 ): Difference {
   const others = target.filter(isNotIn(source));
   const outdated = others.filter(({ dot }) => copied.hasWritten(dot));
   // A counter keeps its dot when another server adds to it.
-  const hasCounted = isTold || outdated.some(isNumber);
+  const hasCounted = isReported || outdated.some(isNumber);
   const isNew = (version: DottedVersion): boolean =>
     !copied.hasCopied(version.dot) || (hasCounted && isNumber(version));
   const absent = source.filter(isNotIn(target));

@@ -17,7 +17,7 @@ import {
   VersionVector,
 } from "@vclock/clock";
 
-import { FileError, UsageError } from "../cli/errors.js";
+import { FileError, ignoringErrors, UsageError } from "../cli/errors.js";
 import { saveBytes } from "../files/save-bytes.js";
 import { entryOf } from "../site/workers.js";
 import type { CounterRecord, CounterState } from "./counter-copy.js";
@@ -201,7 +201,7 @@ export class MigrationRecord implements CounterRecord {
     };
     try {
       for await (const line of lines) {
-        const content = parsed(line);
+        const content = ignoringErrors((): unknown => JSON.parse(line));
         // A process that was killed may have written a part of its last line.
         if (!isFirst && content === undefined) break;
         if (isFirst) this.#start(content as Partial<Header> | undefined);
@@ -245,14 +245,6 @@ function entryDot({ node, counter }: Dot): Dot {
 
 function textOf(dots: BitmappedVersionVector): string {
   return Buffer.from(dots.toBytes()).toString("base64");
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function isRunning(pid: number): boolean {

@@ -35,8 +35,8 @@ const OF_SESSION = { consistency: "one", unmerged: true } as const;
 type Outcome = "copied" | "deleted" | "conflict" | "same" | "changed" | "absent" | "rejected";
 
 interface PutOptions {
-  /** Whether the cluster has told that the key has changed since the last copy. */
-  readonly isTold?: boolean;
+  /** Whether the cluster has reported that the key has changed since the last copy. */
+  readonly isReported?: boolean;
   /** Whether the newest state of the site is needed, because this key was just written. */
   readonly isFresh?: boolean;
 }
@@ -109,12 +109,13 @@ export class Migration {
       if (change.type === "gap") return;
       progress("copying", ++keys);
       const versions = change.versions.map(dotted);
-      // An interrupted copy has told some of the changes before.
-      const isTold = !record.isInterrupted;
-      this.#count(change.key, await this.#carry(change.key, versions, { isTold }));
+      // An interrupted copy has reported some of the changes before.
+      const isReported = !record.isInterrupted;
+      this.#count(change.key, await this.#carry(change.key, versions, { isReported }));
     });
     if (signal.aborted) throw interrupted();
-    const reached = changes.token === undefined ? since : cutOf(changes.token);
+    const reached =
+      changes.token === undefined ? since : CausalContext.fromToken(changes.token).cut;
     await record.reached(reached, this.#rejectedDots.splice(0));
   }
 
@@ -169,7 +170,7 @@ export class Migration {
     key: string,
     versions: readonly DottedVersion[],
     isRepeated: boolean,
-    { isTold, isFresh = isRepeated }: PutOptions,
+    { isReported, isFresh = isRepeated }: PutOptions,
   ): Promise<Outcome> {
     const { site, record } = this.#options;
     const source = versions.filter(({ expiresMs = Infinity }) => expiresMs > Date.now());
@@ -179,13 +180,13 @@ export class Migration {
         : await this.#reader.read(key, OF_SESSION);
     const target = found.map(dotted);
     const there = { versions: target, context: all };
-    const counted = await this.#counters.put(key, source, there, isTold);
+    const counted = await this.#counters.put(key, source, there, isReported);
     if (counted !== undefined) return counted;
     if (isRepeated || record.isInterrupted) {
       const dots = unrecorded(source, target, record);
       if (dots.length > 0) record.add([], dots);
     }
-    const { missing, outdated: old, isSame } = difference(source, target, record, isTold);
+    const { missing, outdated: old, isSame } = difference(source, target, record, isReported);
     // An update that seemed to have failed can arrive after its repetition.
     const own = found.map(({ dot }) => dot).filter((dot) => record.hasWritten(dot));
     const outdated = [...old, ...copiesOf(found, own)];
@@ -228,10 +229,6 @@ export class Migration {
 function dotted(version: Version): DottedVersion {
   const stored = version.type === "value" ? version.value : raw(version.raw.tag, version.raw.bytes);
   return { ...toFileVersion(version), dot: version.dot, stored };
-}
-
-function cutOf(token: string): VersionVector {
-  return CausalContext.fromToken(token).cut;
 }
 
 function show(keys: string[], key: string): void {

@@ -3,6 +3,7 @@
  */
 import { escapeControls, escapeInLine, indent } from "@vclock/toolkit/text";
 
+import { ignoringErrors } from "../cli/errors.js";
 import type { Style } from "../cli/style.js";
 
 /** Fields that are not shown. Fields whose value is part of the message are not shown either. */
@@ -20,10 +21,10 @@ const LEFT_OUT = new Set([
 
 /** `17:04:05.123 message field=value`. A line that is not JSON is shown as it is. */
 export function showLogLine(line: string, style: Style): string {
-  const entry = parse(line);
-  if (entry === undefined) return escapeInLine(line);
+  const entry = ignoringErrors(() => JSON.parse(line) as Record<string, unknown> | null);
+  if (typeof entry !== "object" || entry === null) return escapeInLine(line);
   const { level, time, msg, event, err } = entry;
-  const text = escapeInLine(isString(msg) ? msg : isString(event) ? event : "");
+  const text = escapeInLine([msg, event].find((each) => typeof each === "string") ?? "");
   return [
     style.dim(clockTime(Number(time))),
     colourOf(Number(level), style)(text),
@@ -41,19 +42,6 @@ function stackOf(error: unknown): string[] {
   return isExpected ? [] : [`\n${indent(escapeControls(String(error.stack)), "  ")}`];
 }
 
-function parse(line: string): Record<string, unknown> | undefined {
-  try {
-    const entry: unknown = JSON.parse(line);
-    return typeof entry === "object" && entry !== null ? { ...entry } : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function isString(value: unknown): value is string {
-  return typeof value === "string";
-}
-
 /** pino's levels: 40 warn, 50 error, 60 fatal. */
 function colourOf(level: number, style: Style): (text: string) => string {
   if (level >= 50) return style.red;
@@ -68,14 +56,11 @@ function clockTime(ms: number): string {
 
 function fields(entry: Readonly<Record<string, unknown>>, message: string): string {
   return Object.entries(entry)
-    .filter(([field, value]) => !LEFT_OUT.has(field) && value !== undefined)
-    .map(([field, value]) => ({
-      field,
-      text: typeof value === "string" ? value : (JSON.stringify(value) ?? ""),
-    }))
-    .filter(({ text }) => !message.includes(text))
-    .map(({ field, text }) => {
-      return escapeInLine(`${field}=${/^\S+$/.test(text) ? text : JSON.stringify(text)}`);
+    .filter(([field]) => !LEFT_OUT.has(field))
+    .flatMap(([field, value]) => {
+      const text = typeof value === "string" ? value : JSON.stringify(value);
+      if (message.includes(text)) return [];
+      return [escapeInLine(`${field}=${/^\S+$/.test(text) ? text : JSON.stringify(text)}`)];
     })
     .join(" ");
 }

@@ -8,9 +8,8 @@ import type { AccessList } from "@vclock/server/access";
 import { count, shellWord } from "@vclock/toolkit/text";
 
 import { advice, vc } from "../cli/hint.js";
-import { checkClusterSecret } from "../settings/cluster-secret.js";
-import { readCredentials, readText, readTls } from "../settings/credentials.js";
-import { howToRenew } from "../settings/new-certificates.js";
+import { checkClusterSecret, readCredentials, readText, readTls } from "../settings/credentials.js";
+import { howToRenew } from "../settings/security-hint.js";
 import { allowedHostsOf, fileOf, type NamedFile, type Security } from "../settings/security.js";
 import { ConfigError } from "../cli/errors.js";
 import { protectionLine } from "../status/protection-line.js";

@@ -72,14 +72,9 @@ export function serverNamed(
     ? servers[Number(word) - 1]
     : servers.find(({ name }) => name === word);
   if (found !== undefined) return found;
-  throw new Failure(
-    `${source}: unknown server ${JSON.stringify(word)}`,
-    `Use a number from 1 to ${servers.length}, or a name: ${list(
-      servers.map(({ name }) => name),
-      "none",
-      "or",
-    )}.`,
-  );
+  const names = servers.map(({ name }) => name);
+  const hint = `Use a number from 1 to ${servers.length}, or a name: ${list(names, "none", "or")}.`;
+  throw new Failure(`${source}: unknown server ${JSON.stringify(word)}`, hint);
 }
 
 /**

@@ -1,6 +1,5 @@
 /**
- * What a client shows to a protected cluster, and how it checks the servers. Errors name the setting and the file, and quote no
- * content.
+ * Reads tokens, certificates, keys and the cluster secret. Errors name the setting and the file, and quote no content.
  */
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { accessSync, constants, readFileSync } from "node:fs";
@@ -99,16 +98,12 @@ function isReadable(path: string): boolean {
  * @throws ConfigError
  */
 export function readTls({ ca, cert, key }: TlsSettings, name?: string): TlsContents {
-  const read = <T>(
-    file: NamedFile | undefined,
-    what: string,
-    parse: (pem: string) => T,
-  ): { readonly pem: string; readonly parsed: T } | undefined => {
+  const read = <T>(file: NamedFile | undefined, what: string, parse: (pem: string) => T) => {
     if (file === undefined) return undefined;
     const path = fileOf(file, name);
     const pem = readText(path, file.source);
     try {
-      return { pem, parsed: parse(pem) };
+      return { path, pem, parsed: parse(pem) };
     } catch (cause) {
       throw new ConfigError(`${file.source}: ${path} is not ${what} in PEM format`, undefined, {
         source: file.source,
@@ -121,16 +116,35 @@ export function readTls({ ca, cert, key }: TlsSettings, name?: string): TlsConte
   const own = read(cert, "a certificate", certificate);
   const secret = read(key, "a private key without a passphrase", (pem) => createPrivateKey(pem));
   if (own !== undefined && secret !== undefined && !own.parsed.checkPrivateKey(secret.parsed)) {
-    throw ConfigError.of(
-      key?.source,
-      `${fileOf(key as NamedFile, name)} is not the key of ${fileOf(cert as NamedFile, name)}`,
-    );
+    throw ConfigError.of(key?.source, `${secret.path} is not the key of ${own.path}`);
   }
   return {
     ...(authority === undefined ? {} : { ca: authority.pem }),
     ...(own === undefined ? {} : { cert: own.pem }),
     ...(secret === undefined ? {} : { key: secret.pem }),
   };
+}
+
+const SECRET_CHARS_MIN = 32;
+
+/** @throws ConfigError if servers would not start with this file */
+export function checkClusterSecret({ path, source }: NamedFile): void {
+  const secrets = readText(path, source)
+    .split(/\r?\n/)
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+  const problem =
+    secrets.length === 0
+      ? "is empty"
+      : secrets.some(({ length }) => length < SECRET_CHARS_MIN)
+        ? `has a secret of fewer than ${SECRET_CHARS_MIN} characters`
+        : undefined;
+  if (problem === undefined) return;
+  throw ConfigError.of(
+    source,
+    `${path} ${problem}`,
+    "Copy the file from another server. For a new cluster, make a secret:  openssl rand -hex 32",
+  );
 }
 
 const PROBLEMS: Readonly<Record<string, string>> = {

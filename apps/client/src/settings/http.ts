@@ -32,14 +32,7 @@ export function httpGet(
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
-    const options = {
-      host,
-      port,
-      path,
-      headers,
-      agent: false,
-      ...(signal === undefined ? {} : { signal }),
-    } as const;
+    const options = { host, port, path, headers, agent: false, signal };
     const request = tls === undefined ? plainRequest(options) : tlsRequest({ ...options, ...tls });
     request.setTimeout(silenceMs, () =>
       request.destroy(new Error(`no data for ${Math.round(silenceMs / 1000)} s`)),

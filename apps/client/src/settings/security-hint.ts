@@ -2,9 +2,12 @@
  * What to do when a protected cluster rejects a client, or when TLS fails. The SDK's hints name options of functions; these name
  * the settings that the user gave.
  */
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+
 import { START_SERVERS } from "../cli/errors.js";
-import { advice, vc, type Hint } from "../cli/hint.js";
-import type { Security, TlsSettings, TokenSetting } from "./security.js";
+import { advice, vc, type Advice, type Hint } from "../cli/hint.js";
+import { fileOf, type Security, type TlsSettings, type TokenSetting } from "./security.js";
 
 export function unknownAuthorityHint(tls: TlsSettings | undefined): string {
   return tls?.ca === undefined
@@ -29,3 +32,17 @@ export function howToStart({ tls, token, accessFile }: Security): Hint {
     ? "To start the servers, run vc serve with the files that protect them."
     : START_SERVERS;
 }
+
+/** With the authority that the settings name: another folder would get another authority. */
+export function howToRenew(tls: TlsSettings | undefined): Advice {
+  const folders = [tls?.ca, tls?.cert].flatMap((file) => (file ? [dirname(fileOf(file))] : []));
+  if (folders.length === 0) return advice`To make certificates:  ${vc("certs init")}`;
+  const folder = folders.find((each) => existsSync(join(each, "ca.key")));
+  return folder === undefined
+    ? advice`To make new certificates, run this on the machine with ca.key, and name its folder:  ${vc("certs init", "--dir", "FOLDER")}`
+    : advice`To make new certificates:  ${vc("certs init", "--dir", folder)}`;
+}
+
+/** When servers use new certificates. */
+export const AFTER_RENEWAL =
+  "Servers use new certificates without a restart, except under systemd: restart them there, one at a time.";

@@ -6,20 +6,12 @@ import * as fs from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 
+import { ignoringErrors } from "../cli/errors.js";
 import type { Env } from "./table.js";
 
 /** A path in the user's state directory: `$XDG_STATE_HOME/vclock`, by default `~/.local/state/vclock`. */
 export function statePath(env: Env, file: string): string {
   return join(env["XDG_STATE_HOME"] || join(homedir(), ".local", "state"), "vclock", file);
-}
-
-/** @returns `undefined` if `work` throws */
-export function ignoringErrors<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch {
-    return undefined;
-  }
 }
 
 export function readJson(path: string): unknown {

@@ -2,23 +2,17 @@
  * Checks of workers together: whether they serve all parts, how far they have read the logs, and what NATS reports.
  */
 import { count, duration, escapeInLine, list } from "@vclock/toolkit/text";
-import {
-  coverOf,
-  rangeText,
-  SILENT_MS,
-  type Range,
-  type WorkerSite,
-} from "@vclock/toolkit/workers";
+import { coverOf, rangeText, SILENT_MS, type WorkerSite } from "@vclock/toolkit/workers";
 
 import type { Settings } from "../settings/settings.js";
 import { checkConflicts } from "../doctor/cluster.js";
-import { findingsOf, type Finding } from "../doctor/finding.js";
+import { findingsOf, groupBy, type Finding } from "../doctor/finding.js";
 import { asSentence } from "../cli/failure.js";
-import type { ClusterState } from "../status/status.js";
+import type { ClusterState, UpServer } from "../status/status.js";
 import { commandLine, type Call } from "../cli/suggestions.js";
 import { serverOfNode } from "../cli/report.js";
 import { flagsOf, howToServe, type List } from "./missing-parts.js";
-import { lostNats, workersIn, type WorkerState } from "./workers.js";
+import { lostNats, workersIn } from "./workers.js";
 
 /** With a `server`, the others of the list were not asked. */
 type Asked = List & Partial<Pick<Settings, "server">>;
@@ -33,11 +27,7 @@ const finding = findingsOf("cluster");
  * @param call for the command that starts a worker, with those that ran on this machine
  */
 export function checkSites(state: ClusterState, settings: Asked, call: Call): Finding[] {
-  const sites = new Map<string, WorkerState[]>();
-  for (const worker of workersIn(state)) {
-    const { node } = worker.status;
-    sites.set(node, [...(sites.get(node) ?? []), worker]);
-  }
+  const sites = groupBy(workersIn(state), ({ status }) => status.node);
   if (sites.size === 0) return [];
   const found = [...sites].flatMap(([id, workers]) =>
     checkSite(id, workers, state, settings, call),
@@ -47,38 +37,38 @@ export function checkSites(state: ClusterState, settings: Asked, call: Call): Fi
 
 function checkSite(
   id: string,
-  workers: readonly WorkerState[],
+  workers: readonly UpServer[],
   state: ClusterState,
   settings: Asked,
   call: Call,
 ): Finding[] {
   const name = escapeInLine(serverOfNode(id));
-  const told = workers.flatMap(({ site }) => site ?? []);
-  const [one] = told;
+  const reports = workers.flatMap(({ site }) => site ?? []);
+  const [one] = reports;
   if (one === undefined) return [unknownParts(name)];
-  const { gaps } = coverOf(told);
-  const lost = lostNats(told);
-  const parts =
-    gaps.length === 0
-      ? [finding("parts", "ok", `Workers serve all ${one.parts} parts of site ${name}`)]
-      : settings.server !== undefined
-        ? []
-        : told.length < workers.length
-          ? [unknownParts(name)]
-          : [missingParts(name, gaps, howToServe(one, gaps, state, settings, call))];
+  const { gaps } = coverOf(reports);
+  const lost = lostNats(reports);
+  const checkParts = (): Finding[] => {
+    if (gaps.length === 0)
+      return [finding.ok("parts", `Workers serve all ${one.parts} parts of site ${name}`)];
+    if (settings.server !== undefined) return [];
+    if (reports.length < workers.length) return [unknownParts(name)];
+    const message = `No worker in the list of servers serves these parts of site ${name}: ${list(gaps.map(rangeText))}.`;
+    return [finding.problem("parts", message, howToServe(one, gaps, state, settings, call))];
+  };
   // All else follows from it. Workers cannot start without NATS, either.
-  if (lost !== undefined) return [withoutNats(lost), ...parts];
+  if (lost !== undefined) return [withoutNats(lost), ...checkParts()];
   return [
-    ...parts,
+    ...checkParts(),
     ...logs(workers),
-    ...missingCopies(name, told, call),
-    ...retention(name, told),
-    ...nats(told),
+    ...missingCopies(name, reports, call),
+    ...retention(name, reports),
+    ...nats(reports),
   ];
 }
 
 /** How many keys of a site are in conflict. Several workers may have the same parts. */
-function conflicts(workers: readonly WorkerState[]): number {
+function conflicts(workers: readonly UpServer[]): number {
   const byParts = new Map(
     workers.map(({ name, site, status }) => [site?.first ?? name, status.conflicts]),
   );
@@ -89,33 +79,23 @@ function withoutNats(addresses: string): Finding {
   const message = `NATS does not answer at ${addresses}, so updates fail.`;
   const hint =
     "Start the servers of NATS, or check the connection to them, before you start workers.";
-  return finding("logs", "problem", message, hint);
+  return finding.problem("logs", message, hint);
 }
 
 function unknownParts(site: string): Finding {
-  return finding(
+  return finding.skipped(
     "parts",
-    "skipped",
     `Not all workers of site ${site} tell which parts they serve.`,
     "To check it, give the ports of their pages to vc doctor with --admin-ports.",
   );
 }
 
-function missingParts(site: string, gaps: readonly Range[], hint: string): Finding {
-  return finding(
-    "parts",
-    "problem",
-    `No worker in the list of servers serves these parts of site ${site}: ${list(gaps.map(rangeText))}.`,
-    hint,
-  );
-}
-
 /** Updates wait for those that they depend on. So a site also needs the logs that the sites it copies do. */
-function missingCopies(site: string, told: readonly WorkerSite[], call: Call): Finding[] {
-  const [one] = told;
+function missingCopies(site: string, reports: readonly WorkerSite[], call: Call): Finding[] {
+  const [one] = reports;
   if (one === undefined) return [];
   const missing = new Map(
-    told.flatMap(({ logs }) =>
+    reports.flatMap(({ logs }) =>
       logs.flatMap((log) => (log.lacks ?? []).map((id) => [serverOfNode(id), log.name])),
     ),
   );
@@ -123,11 +103,11 @@ function missingCopies(site: string, told: readonly WorkerSite[], call: Call): F
     const message = `Updates of site ${escapeInLine(log)} wait, because they depend on updates of site ${escapeInLine(other)}, which the workers of site ${site} do not read.`;
     const command = commandLine(call, "site init", [], [...flagsOf(one), "--copy", other]);
     const hint = `To copy them, too:  ${command}\nIf its NATS servers have another JetStream domain, write ${other}@DOMAIN. Then restart the workers.`;
-    return finding("logs", "problem", message, hint);
+    return finding.problem("logs", message, hint);
   });
 }
 
-function logs(workers: readonly WorkerState[]): Finding[] {
+function logs(workers: readonly UpServer[]): Finding[] {
   const all = workers.flatMap(({ name, site }) =>
     (site?.logs ?? []).map((log) => ({ name, log, nats: site?.nats })),
   );
@@ -141,48 +121,44 @@ function logs(workers: readonly WorkerState[]): Finding[] {
       const hint = known
         ? `${asSentence(escapeInLine(known.message))} ${asSentence(escapeInLine(known.hint))}`
         : "Check the servers of NATS, and the connection to them.";
-      return [finding("logs", "problem", message, hint)];
+      return [finding.problem("logs", message, hint)];
     }
     if (lag <= FAR_BEHIND) return [];
     const message = `${name} has still to read ${count(lag, "entry", "entries")} of the log of site ${site}.`;
     const hint = "If this number grows, start more workers with smaller shares.";
-    return [finding("logs", "warning", message, hint)];
+    return [finding.warning("logs", message, hint)];
   });
   if (found.length > 0) return found;
   const most = Math.max(0, ...all.map(({ log }) => log.lag));
   const behind = most === 0 ? "" : `, except for the last ${count(most, "entry", "entries")}`;
-  return [finding("logs", "ok", `Workers have read everything that has arrived${behind}`)];
+  return [finding.ok("logs", `Workers have read everything that has arrived${behind}`)];
 }
 
-function retention(site: string, told: readonly WorkerSite[]): Finding[] {
-  if (!isOverdue(told)) return [];
-  return [
-    finding(
-      "snapshots",
-      "warning",
-      `The logs of site ${site} keep all entries and grow, because a part has no recent snapshot.`,
-      "Check that workers serve all parts. If they do, their logs say why snapshots failed.",
-    ),
-  ];
+function retention(site: string, reports: readonly WorkerSite[]): Finding[] {
+  if (!isOverdue(reports)) return [];
+  const message = `The logs of site ${site} keep all entries and grow, because a part has no recent snapshot.`;
+  const hint =
+    "Check that workers serve all parts. If they do, their logs say why snapshots failed.";
+  return [finding.warning("snapshots", message, hint)];
 }
 
-function isOverdue(told: readonly WorkerSite[]): boolean {
-  return told.some((site) => site.retention?.isTrimming === false);
+function isOverdue(reports: readonly WorkerSite[]): boolean {
+  return reports.some((site) => site.retention?.isTrimming === false);
 }
 
-function nats(told: readonly WorkerSite[]): Finding[] {
-  const healths = told.flatMap((site) => site.nats ?? []);
+function nats(reports: readonly WorkerSite[]): Finding[] {
+  const healths = reports.flatMap((site) => site.nats ?? []);
   if (healths.length === 0) return [];
   const warnings = new Map(
     healths
       .flatMap((health) => health.warnings)
       // `retention` has reported it.
-      .filter(({ code }) => code !== "old-snapshots" || !isOverdue(told))
+      .filter(({ code }) => code !== "old-snapshots" || !isOverdue(reports))
       // Workers asked at different times.
       .map((warning) => [warning.message.replace(/(?:\b\d+ )?entries/, ""), warning]),
   );
-  if (warnings.size === 0) return [finding("nats", "ok", "NATS reports no problems")];
+  if (warnings.size === 0) return [finding.ok("nats", "NATS reports no problems")];
   return [...warnings.values()].map(({ message, hint }) =>
-    finding("nats", "warning", asSentence(escapeInLine(message)), asSentence(escapeInLine(hint))),
+    finding.warning("nats", asSentence(escapeInLine(message)), asSentence(escapeInLine(hint))),
   );
 }

@@ -9,17 +9,15 @@ import { formatAddress, type ServerAddress } from "../settings/address.js";
 import { readCredentials } from "../settings/credentials.js";
 import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
 import { askPage } from "../doctor/ask-page.js";
-import type { ClusterState, ServerState } from "../status/status.js";
+import type { ClusterState, ServerState, UpServer } from "../status/status.js";
 import type { WorkerStart } from "../cli/suggestions.js";
 import { adminPortsOf } from "../serve/plan.js";
 
 /** What a worker says if NATS does not answer. */
 const DISCONNECTED = "disconnected";
 
-export type WorkerState = Extract<ServerState, { readonly up: true }>;
-
-export function workersIn({ servers }: ClusterState): readonly WorkerState[] {
-  return servers.filter((server): server is WorkerState => server.up && isWorker(server.status));
+export function workersIn({ servers }: ClusterState): readonly UpServer[] {
+  return servers.filter((server): server is UpServer => server.up && isWorker(server.status));
 }
 
 /** Up to which entry a worker has read a log. */
@@ -59,7 +57,7 @@ export async function withSites(state: ClusterState, settings: Settings): Promis
       const port = ports[i];
       const worker = workers.find(({ address }) => address === formatAddress(server));
       if (worker === undefined || port === undefined) return undefined;
-      const page = await askPage({ host: server.host, port }, credentials);
+      const page = (await askPage({ host: server.host, port }, credentials))?.status;
       return page?.node === worker.status.node ? page.site : undefined;
     }),
   );

@@ -1,5 +1,4 @@
 /** The report of `vc status`: a table of the servers, and a table of their clocks. */
-import type { ServerStatus } from "@vclock/sdk";
 import { byteCount, columns, count, escapeInLine, type Cell } from "@vclock/toolkit/text";
 import { isWorker } from "@vclock/toolkit/workers";
 
@@ -9,13 +8,11 @@ import { howToStart } from "../settings/security-hint.js";
 import type { Security } from "../settings/security.js";
 import type { Finding } from "../doctor/finding.js";
 import { ExitCode, OTHER_CLUSTER, SERVERS_ELSEWHERE, START_SERVERS } from "../cli/errors.js";
-import type { ClusterState, ServerState } from "./status.js";
+import type { ClusterState, ServerState, UpServer } from "./status.js";
 import { entryOf, partsText } from "../site/workers.js";
 import { commandLine } from "../cli/suggestions.js";
 import { serverOfNode, type Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
-
-type UpServer = Extract<ServerState, { up: true }>;
 
 /** What to do about each server that runs, but that TLS, a limit or a missing permission keeps from answering. By its name. */
 type Troubles = ReadonlyMap<string, Hint>;
@@ -33,7 +30,9 @@ export function statusReport(
   sites: readonly Finding[] = [],
 ): Report {
   const troubles = troublesOf(state, security);
-  const up = state.servers.filter((server): server is UpServer => server.up);
+  const up = state.servers.filter((server) => server.up);
+  const isSame = up.length > 1 && up.every(({ lag, status }) => lag === 0 && !isWorker(status));
+  const which = up.length === state.servers.length ? "All servers" : "The servers that are up";
   return {
     document: statusDocument(state),
     text: [
@@ -41,22 +40,13 @@ export function statusReport(
       ...(up.length > 0 ? ["", clockTable(up, view)] : []),
     ].join("\n"),
     notes: [...notes(state, up, troubles, view, security), ...siteNotes(sites, view)],
-    remarks:
-      up.length > 1 && up.every(({ lag, status }) => lag === 0 && !isWorker(status))
-        ? [
-            view.err.dim(
-              up.length === state.servers.length
-                ? "All servers have the same data."
-                : "The servers that are up have the same data.",
-            ),
-          ]
-        : [],
+    remarks: isSame ? [view.err.dim(`${which} have the same data.`)] : [],
     exitCode: up.length > 0 ? ExitCode.done : ExitCode.unavailable,
   };
 }
 
 /** The document of `vc status --json`. */
-export function statusDocument(state: ClusterState): unknown {
+function statusDocument(state: ClusterState): unknown {
   return {
     cluster: state.cluster,
     servers: state.servers.map((server) => {
@@ -140,10 +130,11 @@ function serverRows(servers: readonly ServerState[], troubles: Troubles, view: V
       continue;
     }
     const { status, lag, site } = server;
+    const phase = status.storeFull ? `${status.phase}, disk full` : status.phase;
     rows.push([
       name,
       { text: server.address },
-      { text: phaseText(status), style: status.phase === "serving" ? out.green : out.yellow },
+      { text: phase, style: status.phase === "serving" ? out.green : out.yellow },
       numberCell(status.keys, view),
       numberCell(status.conflicts, view, status.conflicts > 0 ? out.yellow : undefined),
       numberCell(lag, view, lag > 0 ? out.yellow : undefined),
@@ -159,10 +150,6 @@ function numberCell(n: number, { terminal }: View, style?: (text: string) => str
   return { text, right: true, style };
 }
 
-function phaseText(status: ServerStatus): string {
-  return status.storeFull ? `${status.phase}, disk full` : status.phase;
-}
-
 /**
  * One row per node id, one column per server that is up. Counters behind those of another server are yellow. For workers, the
  * entry that each has come to in each log; it need not be the newest, if the others are of other parts.
@@ -171,9 +158,7 @@ function clockTable(servers: readonly UpServer[], view: View): string {
   const { out } = view;
   const isSite = servers.some(({ status }) => isWorker(status));
   const clocks = servers.map(({ status }) => new Map<string, number>(status.clock));
-  const nodes = [...new Set(clocks.flatMap((clock) => [...clock.keys()]))].sort((a, b) =>
-    a < b ? -1 : Number(a > b),
-  );
+  const nodes = [...new Set(clocks.flatMap((clock) => [...clock.keys()]))].sort();
   if (nodes.length === 0) return out.dim("The clocks are empty: there have been no updates yet.");
   const rows: Cell[][] = [
     [
@@ -204,8 +189,8 @@ function notes(
   security?: Security,
 ): string[] {
   const notes: string[] = [];
-  for (const server of state.servers) {
-    if (server.up) continue;
+  const down = state.servers.filter((server) => !server.up);
+  for (const server of down) {
     const isRunning = server.code === "VC_WRONG_CLUSTER" || troubles.has(server.name);
     const what = isRunning ? server.name : `${server.name} is down`;
     notes.push(err.red(`${what}: ${server.reason}`));
@@ -228,7 +213,6 @@ function notes(
       notes.push(err.yellow(`The server at the address of ${name} is ${actual}.`));
     }
   }
-  const down = state.servers.filter((server) => !server.up);
   if (down.some(({ code }) => code === "VC_WRONG_CLUSTER")) notes.push(OTHER_CLUSTER);
   else if (troubles.size > 0) {
     notes.push(...new Set([...troubles.values()].map((hint) => hintText(hint, call))));

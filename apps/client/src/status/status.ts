@@ -9,23 +9,26 @@ import { openClient } from "../settings/connect.js";
 import type { Settings } from "../settings/settings.js";
 import { isSdkError, type Trouble } from "../cli/failure.js";
 
-export type ServerState =
-  | {
-      readonly up: true;
-      readonly name: string;
-      readonly address: string;
-      readonly status: ServerStatus;
-      /** How many operations other servers have and this one does not. For a worker: how many entries of logs it has still to read. */
-      readonly lag: number;
-      /** What a worker of a site says of it. */
-      readonly site?: WorkerSite;
-    }
-  | (Trouble & {
-      readonly up: false;
-      readonly name: string;
-      readonly address: string;
-      readonly reason: string;
-    });
+interface Listed {
+  readonly name: string;
+  readonly address: string;
+}
+
+export interface UpServer extends Listed {
+  readonly up: true;
+  readonly status: ServerStatus;
+  /** How many operations other servers have and this one does not. For a worker: how many entries of logs it has still to read. */
+  readonly lag: number;
+  /** What a worker of a site says of it. */
+  readonly site?: WorkerSite;
+}
+
+export interface DownServer extends Listed, Trouble {
+  readonly up: false;
+  readonly reason: string;
+}
+
+export type ServerState = UpServer | DownServer;
 
 export interface ClusterState {
   readonly cluster: string;
@@ -56,17 +59,8 @@ export async function clusterState(
  */
 export function unreachableState(error: unknown, cluster: string): ClusterState {
   if (!isSdkError(error) || !("attempts" in error)) throw error;
-  const attempts = error.attempts as readonly {
-    readonly address: string;
-    readonly name: string;
-    readonly error: VclockError;
-  }[];
-  const reports = attempts.map(({ address, name, error: reason }, index) => ({
-    type: "down" as const,
-    server: { index, address, name, node: undefined },
-    error: reason,
-  }));
-  return describeReports(reports, cluster);
+  const attempts = error.attempts as readonly (Listed & { readonly error: VclockError })[];
+  return { cluster, servers: attempts.map((attempt) => downServer(attempt, attempt.error)) };
 }
 
 /** Asks each server over a connection of its own: some may reject this user, and others not. */
@@ -80,13 +74,9 @@ export async function statesAlone(settings: Settings): Promise<ClusterState> {
         client = await openClient({ ...settings, server }, signal);
         return (await clusterState(client, cluster, { timeoutMs, signal })).servers;
       } catch (error) {
-        if (isSdkError(error) && "attempts" in error) {
-          return unreachableState(error, cluster).servers;
-        }
         if (!isSdkError(error)) throw error;
-        const { code, detail, user, message: reason } = error;
-        const { name } = server;
-        return [{ up: false, name, address: formatAddress(server), code, detail, user, reason }];
+        if ("attempts" in error) return unreachableState(error, cluster).servers;
+        return [downServer({ name: server.name, address: formatAddress(server) }, error)];
       } finally {
         await client?.close();
       }
@@ -97,38 +87,30 @@ export async function statesAlone(settings: Settings): Promise<ClusterState> {
 
 /** The names of the servers that are connected to a server. */
 export function connectedTo(server: string, states: readonly ServerState[]): readonly string[] {
-  return states.flatMap((state) => {
-    const isConnected =
-      state.up && state.status.peers.some(({ name, up }) => name === server && up);
-    return isConnected ? [state.name] : [];
-  });
+  return states
+    .filter((state) => state.up && state.status.peers.some(({ name, up }) => name === server && up))
+    .map(({ name }) => name);
 }
 
 /** Adds to the SDK's reports how far each server lags behind the others. */
 export function describeReports(reports: readonly ServerReport[], cluster: string): ClusterState {
-  const newest = new Map<string, number>();
-  for (const report of reports) {
-    if (report.type === "down") continue;
-    for (const [node, counter] of report.status.clock) {
-      newest.set(node, Math.max(newest.get(node) ?? 0, counter));
-    }
-  }
-  return {
-    cluster,
-    servers: reports.map((report): ServerState => {
-      const { name, address } = report.server;
-      if (report.type === "down") {
-        const { code, detail, user, message } = report.error;
-        return { up: false, name, address, code, detail, user, reason: message };
-      }
-      return { up: true, name, address, status: report.status, lag: lagOf(report.status, newest) };
-    }),
-  };
+  const statuses = reports.flatMap((report) => (report.type === "down" ? [] : [report.status]));
+  const servers = reports.map((report): ServerState => {
+    if (report.type === "down") return downServer(report.server, report.error);
+    const { server, status } = report;
+    const { name, address } = server;
+    return { up: true, name, address, status, lag: lagOf(status, statuses) };
+  });
+  return { cluster, servers };
 }
 
-function lagOf({ clock }: ServerStatus, newest: ReadonlyMap<string, number>): number {
-  const own = new Map<string, number>(clock);
-  let lag = 0;
-  for (const [node, counter] of newest) lag += counter - (own.get(node) ?? 0);
-  return lag;
+/** How many operations a server lacks that one of the others has. */
+export function lagOf({ clock }: ServerStatus, others: readonly ServerStatus[]): number {
+  const newest = others.reduce((all, other) => all.merge(other.clock), clock);
+  return [...newest].reduce((lag, [node, counter]) => lag + counter - clock.get(node), 0);
+}
+
+function downServer({ name, address }: Listed, error: Trouble & Error): DownServer {
+  const { code, detail, user, message: reason } = error;
+  return { up: false, name, address, code, detail, user, reason };
 }

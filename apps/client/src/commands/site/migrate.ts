@@ -29,6 +29,12 @@ const COUNTED_TWICE =
   "With --merge, counters get the sum of both sides. So those that were copied before would count twice.";
 const AGAIN = "To continue, run the same command again.";
 
+interface RecordFlags {
+  readonly record: string;
+  readonly merge: boolean;
+  readonly counters?: readonly string[] | undefined;
+}
+
 /** `vc site migrate` */
 export default class SiteMigrate extends VcCommand {
   static override summary = "Copy the keys of a cluster into a site.";
@@ -117,11 +123,7 @@ export default class SiteMigrate extends VcCommand {
 
   private async migrate(
     from: Settings,
-    flags: {
-      readonly record: string;
-      readonly merge: boolean;
-      readonly counters?: readonly string[] | undefined;
-    },
+    flags: RecordFlags,
     { client: site, signal, progress }: RequestScope,
   ): Promise<{ readonly migration: Migration; readonly site: string }> {
     const [{ Migration }, { MigrationRecord }] = await Promise.all([
@@ -165,11 +167,8 @@ export default class SiteMigrate extends VcCommand {
 
   /** Says what was done, and how to continue. */
   private failure(error: unknown, { changes }: Migration): RequestFailedError {
-    const { asked } = this;
-    const { code, exitCode, message, hint } = toCliError(error, {
-      ifUnknown: "",
-      security: asked?.security,
-    });
+    const security = this.asked?.security;
+    const { code, exitCode, message, hint } = toCliError(error, { ifUnknown: "", security });
     const done =
       changes === 0
         ? "Nothing was copied."
@@ -218,13 +217,7 @@ async function siteOf(site: Client): Promise<ServerStatus["node"]> {
 }
 
 /** @throws RequestFailedError */
-async function checkEmpty(
-  site: Client,
-  {
-    record,
-    counters = [],
-  }: { readonly record: string; readonly counters?: readonly string[] | undefined },
-): Promise<void> {
+async function checkEmpty(site: Client, { record, counters = [] }: RecordFlags): Promise<void> {
   const { done } = await site.keys("", { pageSize: 1 }).next();
   if (done === true) return;
   throw new RequestFailedError(

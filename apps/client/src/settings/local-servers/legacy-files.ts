@@ -4,7 +4,8 @@
  */
 import { basename, dirname } from "node:path";
 
-import { ignoringErrors, readTextMap, statePath } from "../state.js";
+import { ignoringErrors } from "../../cli/errors.js";
+import { readTextMap, statePath } from "../state.js";
 import type { Env } from "../table.js";
 
 /** What the files say, in the shape of records, the newest first. The caller checks them. */

@@ -8,7 +8,8 @@ import { createHash } from "node:crypto";
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { ignoringErrors, readJson, statePath, writeJson } from "../state.js";
+import { ignoringErrors } from "../../cli/errors.js";
+import { readJson, statePath, writeJson } from "../state.js";
 import type { Env } from "../table.js";
 import { readLegacyRecords } from "./legacy-files.js";
 

@@ -119,12 +119,11 @@ export function serveAgain(
     if (word.startsWith("--")) isRemoved = without.includes(word.slice(2).split("=", 1)[0] ?? "");
     return !isRemoved;
   });
-  return [...env, vc, "serve", ...kept.map(shellWord), ...more.map(flagText)].join(" ");
+  return [...env, vc, "serve", ...[...kept, ...more.flatMap(flagWords)].map(shellWord)].join(" ");
 }
 
-/** Quoted for a shell. */
-export function flagText([name, ...values]: Flag): string {
-  return [`--${name}`, ...values.map(shellWord)].join(" ");
+export function flagWords([name, ...values]: Flag): readonly string[] {
+  return [`--${name}`, ...values];
 }
 
 export function hasFlag({ flags }: Call, name: string): boolean {
