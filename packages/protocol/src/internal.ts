@@ -1,7 +1,9 @@
 /** What the other packages of vclock share, but users do not need. It can change in any minor release. */
 export * from "./address.js";
+export * from "./change-cursor.js";
 export * from "./client-requests.js";
-export { replaceNumbers } from "./values/json-text.js";
+export * from "./values/json-notation.js";
+export { inexactNumber, replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
 export { withDetail } from "./legacy/details.js";
-export { checkPacked, forEachItem } from "./values/unpack-value.js";
+export { checkPacked, fits64Bits, forEachItem, VALUE_DEPTH_MAX } from "./values/unpack-value.js";

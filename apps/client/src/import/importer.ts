@@ -8,7 +8,7 @@ import type { Access, Client, Storable } from "@vclock/sdk";
 
 import type { Applied } from "../cli/errors.js";
 import { Copies } from "./copies.js";
-import { fileValueOf } from "../values/file-value.js";
+import { fileValueOf } from "../values/json-value.js";
 import {
   type FileVersion,
   isSameVersion,

@@ -8,7 +8,7 @@ import { TTL_MS_MAX } from "@vclock/protocol";
 
 import type { Version } from "@vclock/sdk";
 
-import { toFileValue } from "./file-value.js";
+import { toFileValue } from "./json-value.js";
 
 /** The clocks of two machines may differ by this much. */
 const CLOCKS_DIFFER_MS_MAX = 60_000;

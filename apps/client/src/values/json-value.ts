@@ -1,74 +1,79 @@
 /**
- * Data as JSON, and back. What JSON lacks is an object with one field: `{"$binary": base64}`, `{"$bigint": decimal}` or
- * `{"$number": "NaN"}`.
+ * Values as JSON, and back, in two notations. That of arguments and output shows dates as strings. From that of the files of `vc export`,
+ * `vc import` makes exactly the same value: it also has `$date`, `$raw` and `$object`.
  */
-import type { Data, RawValue, Storable } from "@vclock/sdk";
+import {
+  BIGINT_FIELD,
+  fromJson as read,
+  type Notation,
+  NUMBER_FIELD,
+  OBJECT_FIELD,
+  toJson as write,
+} from "@vclock/protocol/internal";
+import { type Data, raw, RawValue, type Storable, type Version } from "@vclock/sdk";
 
 import { UsageError } from "../cli/errors.js";
+import { parseDate } from "../import/formats/dates.js";
 
-/** A field that makes an object stand for something else. */
-export interface SpecialField {
-  /** For errors: completes the sentence "It takes …". */
-  readonly takes: string;
-  /** Returns `undefined` for invalid content. */
-  readonly read: (content: unknown) => Storable | undefined;
-}
-
-export type SpecialFields = Readonly<Record<string, SpecialField>>;
-
-export const SPECIAL_FIELDS: SpecialFields = {
-  $binary: { takes: "text in base64", read: fromBase64 },
-  $bigint: {
-    takes: "a whole number of at most 64 bits, as text. Store a larger one as plain text",
-    read: (content) =>
-      typeof content === "string" && /^-?\d{1,20}$/.test(content) ? BigInt(content) : undefined,
+const PLAIN: Notation = {
+  fields: {
+    $binary: { takes: "text in base64", read: fromBase64 },
+    $bigint: BIGINT_FIELD,
+    $number: NUMBER_FIELD,
   },
-  $number: {
-    takes: '"NaN", "Infinity", "-Infinity" or "-0"',
-    read: (content) =>
-      typeof content === "string" && /^(?:NaN|-?Infinity|-0)$/.test(content)
-        ? Number(content)
-        : undefined,
+  toBase64,
+  invalid: (name, content, takes) => {
+    const given = JSON.stringify(content)?.slice(0, 40);
+    return new UsageError(`${name}: ${given} is not valid here. It takes ${takes}.`);
   },
 };
 
-/**
- * Objects keep `__proto__` as an ordinary field.
- *
- * @param exact the special fields of a notation that loses nothing. Without them, dates become texts.
- */
-export function toJson(data: Data, exact?: SpecialFields): unknown {
-  if (typeof data === "bigint") return { $bigint: data.toString() };
-  if (typeof data === "number") {
-    const isLost = !Number.isFinite(data) || (exact !== undefined && Object.is(data, -0));
-    return isLost ? { $number: Object.is(data, -0) ? "-0" : String(data) } : data;
-  }
-  if (typeof data !== "object" || data === null) return data;
-  if (data instanceof Uint8Array) return { $binary: toBase64(data) };
-  if (data instanceof Date) {
-    return exact === undefined ? data.toISOString() : { $date: data.toISOString() };
-  }
-  if (Array.isArray(data)) return data.map((item) => toJson(item, exact));
-  const fields = Object.entries(data).map(([name, field]) => [name, toJson(field, exact)] as const);
-  const object = Object.fromEntries(fields);
-  const [[name] = [""], ...others] = fields;
-  const looksSpecial = exact !== undefined && others.length === 0 && Object.hasOwn(exact, name);
-  return looksSpecial ? { $object: object } : object;
+const FILE: Notation = {
+  ...PLAIN,
+  fields: {
+    ...PLAIN.fields,
+    $date: { takes: 'a date, such as "2026-12-31T12:00:00Z"', read: readDate },
+    $raw: {
+      takes: 'a tag from 0 to 255 and base64, such as {"tag": 7, "bytes": "AQI="}',
+      read: readRaw,
+    },
+    $object: OBJECT_FIELD,
+  },
+};
+
+export function toJson(data: Data): unknown {
+  return write(data, PLAIN);
 }
 
-/** Bytes that the SDK does not decode. */
-export function rawToJson({ tag, bytes }: Pick<RawValue, "tag" | "bytes">): unknown {
+/** The value of a version. Bytes that the SDK cannot decode become `{"$raw": {"tag", "bytes"}}`. */
+export function versionToJson(version: Version): unknown {
+  return version.type === "value" ? toJson(version.value) : rawToJson(version.raw);
+}
+
+/** @example `toFileValue(version)` of a version with the value 5n `//=> { $bigint: "5" }` */
+export function toFileValue(version: Version): unknown {
+  return version.type === "value" ? write(version.value, FILE) : rawToJson(version.raw);
+}
+
+/** The same for a value that is about to be written, to compare it with those that exist. */
+export function fileValueOf(value: Storable): unknown {
+  if (!(value instanceof RawValue)) return write(value, FILE);
+  return value.tag === 0 ? toJson(value.bytes) : rawToJson(value);
+}
+
+function rawToJson({ tag, bytes }: Pick<RawValue, "tag" | "bytes">): unknown {
   return { $raw: { tag, bytes: toBase64(bytes) } };
 }
 
-/**
- * The inverse of {@link toJson}, except for dates that became texts.
- *
- * @throws UsageError if a special field has invalid content
- */
-export function fromJson(json: unknown, special: SpecialFields = SPECIAL_FIELDS): Storable {
-  checkDepth(json, 0);
-  return partFromJson(json, special);
+/** The inverse of {@link toJson}, except for dates. @throws UsageError if a special field has invalid content */
+export function fromJson(value: unknown, notation: Notation = PLAIN): Storable {
+  checkDepth(value, 0);
+  return read(value, notation) as Storable;
+}
+
+/** The inverse of {@link toFileValue}. @throws UsageError if a special field has invalid content */
+export function fromFileValue(value: unknown): Storable {
+  return fromJson(value, FILE);
 }
 
 /** Far more than the SDK stores, and far less than overflows the stack. */
@@ -80,25 +85,16 @@ function checkDepth(json: unknown, depth: number): void {
   for (const part of Object.values(json)) checkDepth(part, depth + 1);
 }
 
-function partFromJson(json: unknown, special: SpecialFields): Storable {
-  if (typeof json !== "object" || json === null) return json as Storable;
-  if (Array.isArray(json)) return json.map((item) => partFromJson(item, special));
-  const [[name, content] = ["", undefined], ...others] = Object.entries(json);
-  const field = others.length === 0 && Object.hasOwn(special, name) ? special[name] : undefined;
-  if (field === undefined) return fieldsFromJson(json, special);
-  const value = field.read(content);
-  if (value !== undefined) return value;
-  const given = JSON.stringify(content)?.slice(0, 40);
-  throw new UsageError(`${name}: ${given} is not valid here. It takes ${field.takes}.`);
+function readDate(content: unknown): Date | undefined {
+  const ms = parseDate(content);
+  return ms === undefined ? undefined : new Date(ms);
 }
 
-/** An object that stands for itself. */
-export function fieldsFromJson(object: object, special: SpecialFields): Storable {
-  const fields = Object.entries(object).map(([name, field]) => [
-    name,
-    partFromJson(field, special),
-  ]);
-  return Object.fromEntries(fields) as Storable;
+function readRaw(content: unknown): RawValue | undefined {
+  const { tag, bytes } = (content ?? {}) as Readonly<Record<string, unknown>>;
+  const decoded = fromBase64(bytes);
+  const isTag = typeof tag === "number" && Number.isInteger(tag) && tag >= 0 && tag < 256;
+  return decoded === undefined || !isTag ? undefined : raw(tag, decoded);
 }
 
 function toBase64(bytes: Uint8Array): string {

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 
 import { version } from "../../test/support/fixtures.js";
 import type { Version } from "@vclock/sdk";
-import { toJson } from "./json-value.js";
-import { kindOf, parseJsonValue, showValue, showValueInLine, versionToJson } from "./value.js";
+import { toJson, versionToJson } from "./json-value.js";
+import { kindOf, parseJsonValue, showValue, showValueInLine } from "./value.js";
 
 const undecodable: Version = {
   type: "undecodable",

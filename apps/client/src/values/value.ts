@@ -2,21 +2,16 @@
  * Values as text for people, and as people give them.
  */
 import { repeatedField } from "@vclock/protocol";
-import { replaceNumbers } from "@vclock/protocol/internal";
+import { inexactNumber, isJson } from "@vclock/protocol/internal";
 import type { Data, Version } from "@vclock/sdk";
 import { byteCount, escapeControls, escapeInLine, shorten } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
 import { advice, vc, type Hint } from "../cli/hint.js";
-import { fromJson, rawToJson, toJson } from "./json-value.js";
+import { fromJson, toJson, versionToJson } from "./json-value.js";
 
 const HEX_BYTES_SHOWN = 16;
 const QUOTE_JSON = advice`Without --parse, the value is stored as text. Quote JSON for the shell:  ${vc("update", "--parse", "color", '{"name":"blue"}')}`;
-
-/** The value of a version as JSON. Bytes that the SDK cannot decode become `{"$raw": {"tag", "bytes"}}`. */
-export function versionToJson(version: Version): unknown {
-  return version.type === "value" ? toJson(version.value) : rawToJson(version.raw);
-}
 
 /** A value to print alone: a string as it is, bytes as a summary, anything else as JSON. */
 export function showValue(version: Version, terminal: boolean): string {
@@ -40,13 +35,6 @@ export function kindOf(version: Version): "JSON" | "data" | "bytes" | undefined 
   if (version.type === "undecodable" || version.value instanceof Uint8Array) return "bytes";
   if (typeof version.value === "string") return undefined;
   return isJson(version.value) ? "JSON" : "data";
-}
-
-function isJson(value: Data): boolean {
-  if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
-  if (typeof value !== "object" || value === null) return typeof value !== "bigint";
-  if (value instanceof Date || value instanceof Uint8Array) return false;
-  return Object.values(value).every(isJson);
 }
 
 /** Text as one line of at most `columns` characters. */
@@ -129,22 +117,17 @@ export function checkLossless(json: string, { isExport = false } = {}): void {
       "Remove or rename one of them.",
     );
   }
-  if (!/\d{16}|[eE]\+?\d{3}/.test(json)) return;
-  replaceNumbers(json, (token) => {
-    if (isExport && String(Number(token)) === token) return token;
-    const isWhole = /^-?\d+$/.test(token) && Number.isFinite(Number(token));
-    if (isWhole && BigInt(token) !== BigInt(Number(token))) {
-      throw new UsageError(
-        `VALUE: the number ${shorten(token, 40)} would be rounded`,
-        `Write it as text: ${shorten(JSON.stringify(token), 42)}; or, up to 64 bits, as {"$bigint": ${shorten(JSON.stringify(token), 42)}}.`,
-      );
-    }
-    if (!Number.isFinite(Number(token))) {
-      throw new UsageError(
-        `VALUE: the number ${shorten(token, 40)} is too large`,
-        'For infinity, write {"$number": "Infinity"}.',
-      );
-    }
-    return token;
-  });
+  const token = inexactNumber(json, isExport);
+  if (token === undefined) return;
+  if (!Number.isFinite(Number(token))) {
+    throw new UsageError(
+      `VALUE: the number ${shorten(token, 40)} is too large`,
+      'For infinity, write {"$number": "Infinity"}.',
+    );
+  }
+  const text = shorten(JSON.stringify(token), 42);
+  throw new UsageError(
+    `VALUE: the number ${shorten(token, 40)} would be rounded`,
+    `Write it as text: ${text}; or, up to 64 bits, as {"$bigint": ${text}}.`,
+  );
 }

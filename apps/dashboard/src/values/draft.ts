@@ -1,10 +1,10 @@
 /** Values as a person edits them: as a text that becomes a value of the same type again. */
 import { repeatedField } from "@vclock/protocol";
-import { replaceNumbers } from "@vclock/protocol/internal";
+import { inexactNumber } from "@vclock/protocol/internal";
 import type { RawValue } from "../api/types.js";
 import { fromBase64, fromHex, toBase64, toHex, toPlainText } from "./bytes.js";
 import { type Data, encode, type Json } from "./msgpack.js";
-import { fromJson, writeData } from "./notation.js";
+import { readData, writeData } from "./notation.js";
 import { dataOf } from "./show.js";
 
 const BYTES = 0;
@@ -97,23 +97,15 @@ function parse(text: string): Data {
   if (repeated !== undefined) {
     throw new DraftError(`An object has the field ${JSON.stringify(repeated)} twice. Remove one.`);
   }
-  replaceNumbers(text, (number) => {
-    if (isExact(number)) return number;
+  const number = inexactNumber(text, true);
+  if (number !== undefined) {
     throw new DraftError(
       `The page would round ${number}. Write it as text, or up to 64 bits as {"$bigint": "${number}"}.`,
     );
-  });
+  }
   try {
-    return fromJson(json);
+    return readData(json);
   } catch (error) {
     throw new DraftError(`${(error as Error).message}.`);
   }
-}
-
-/** Whether a number in JSON keeps its size, and all digits of an integer. */
-function isExact(number: string): boolean {
-  const value = Number(number);
-  if (!Number.isFinite(value)) return false;
-  const isInteger = /^-?\d+$/.test(number);
-  return !isInteger || String(value) === number || BigInt(value) === BigInt(number);
 }

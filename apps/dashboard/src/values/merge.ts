@@ -3,8 +3,9 @@
  * or deleted elsewhere. So the merged value begins with the items of all, and the reader leaves out what they do not want. With the ancestor,
  * it begins with the changes of all: what one value lacks is left out. Where only one value can stay, the reader chooses it.
  */
+import { isObject } from "@vclock/protocol/internal";
 import { align, areSimilar } from "./align.js";
-import { type Data, isObject } from "./msgpack.js";
+import type { Data } from "./msgpack.js";
 import { writeData } from "./notation.js";
 
 export interface Option {

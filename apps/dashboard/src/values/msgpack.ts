@@ -1,4 +1,4 @@
-/** Data as clients store it: in msgpack. `unpackValue` of `@vclock/protocol` decodes it. */
+/** Data as clients store it: in msgpack. `unpackValue` of `@vclock/protocol` decodes it. Its `packValue` would store -0 as 0. */
 
 /** A decoded value. */
 export type Data =
@@ -20,25 +20,6 @@ export type Json =
   | string
   | readonly Json[]
   | { readonly [name: string]: Json };
-
-/** Whether JSON can express all of a value. */
-export function isJson(value: Data): value is Json {
-  if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);
-  if (Array.isArray(value)) return (value as readonly Data[]).every(isJson);
-  if (isObject(value)) return Object.values(value).every(isJson);
-  return value === null || typeof value === "boolean" || typeof value === "string";
-}
-
-/** Whether a value is an object with names, and not an array, a date or bytes. */
-export function isObject<T extends Data>(
-  value: T,
-): value is Extract<T, { readonly [name: string]: unknown }> {
-  return (
-    typeof value === "object" &&
-    value !== null &&
-    !(Array.isArray(value) || value instanceof Date || value instanceof Uint8Array)
-  );
-}
 
 /** Encodes data as msgpack. What has a type of its own keeps it: dates, bytes, and integers of 64 bits. */
 export function encode(value: Data): Uint8Array {

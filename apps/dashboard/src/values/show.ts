@@ -1,8 +1,9 @@
 /** Values as a person reads them. */
 import { StructureError, unpackValue } from "@vclock/protocol";
+import { isJson } from "@vclock/protocol/internal";
 import type { RawValue, Version } from "../api/types.js";
 import { fromBase64, toHex, toPlainText } from "./bytes.js";
-import { type Data, isJson } from "./msgpack.js";
+import type { Data } from "./msgpack.js";
 import { writeData } from "./notation.js";
 
 const MSGPACK = 1;

@@ -65,6 +65,24 @@ export function replaceNumbers(json: string, replace: (number: string) => string
   return replaced + json.slice(copied);
 }
 
+/**
+ * Finds the first number in a JSON text that `JSON.parse` would change: an integer that it rounds, or a number that becomes infinite.
+ *
+ * @param acceptsPrinted accepts a large double as JavaScript prints it, with zeros in place of its last digits
+ */
+export function inexactNumber(json: string, acceptsPrinted: boolean): string | undefined {
+  if (!/\d{16}|[eE]\+?\d{3}/.test(json)) return undefined;
+  let found: string | undefined;
+  replaceNumbers(json, (token) => {
+    const number = Number(token);
+    if (acceptsPrinted && String(number) === token) return token;
+    if (!Number.isFinite(number) || (/^-?\d+$/.test(token) && BigInt(token) !== BigInt(number)))
+      found ??= token;
+    return token;
+  });
+  return found;
+}
+
 /** @returns the position behind the closing quote */
 function endOfString(json: string, start: number): number {
   for (let end = json.indexOf('"', start); end >= 0; end = json.indexOf('"', end + 1)) {

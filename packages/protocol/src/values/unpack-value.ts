@@ -14,7 +14,13 @@ import {
   TruncatedError,
 } from "../errors.js";
 
-const DEPTH_MAX = 128;
+/** The deepest nesting of arrays and objects in a value. */
+export const VALUE_DEPTH_MAX = 128;
+
+/** Whether a value can hold this integer: with 64 bits, signed or not. */
+export function fits64Bits(integer: bigint): boolean {
+  return integer >= -(2n ** 63n) && integer < 2n ** 64n;
+}
 
 /** Up to this length, checking for ASCII here is cheaper than a call into the host. */
 const SHORT_TEXT_BYTES = 48;
@@ -167,7 +173,7 @@ class ValueReader {
 
   /** Each part takes at least a byte, so an impossible length is rejected before any part is read. */
   #nest(parts: number, depth: number): void {
-    if (depth >= DEPTH_MAX) throw new TooDeepError(this.at, DEPTH_MAX);
+    if (depth >= VALUE_DEPTH_MAX) throw new TooDeepError(this.at, VALUE_DEPTH_MAX);
     if (parts > this.#bytes.length - this.at) throw new TruncatedError(this.at);
   }
 

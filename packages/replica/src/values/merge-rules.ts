@@ -10,7 +10,7 @@ import {
   ValueTag,
   type Version,
 } from "@vclock/protocol";
-import { checkPacked } from "@vclock/protocol/internal";
+import { checkPacked, isDate, isObject } from "@vclock/protocol/internal";
 import { compareBytes } from "../compare-bytes.js";
 import { unionOfPacked } from "./union.js";
 
@@ -156,7 +156,7 @@ function mergeField([first, ...others]: readonly unknown[]): unknown {
   let isJoined = false;
   for (const value of others) {
     const [head] = run;
-    if (Array.isArray(head) ? Array.isArray(value) : isFields(head) && isFields(value)) {
+    if (Array.isArray(head) ? Array.isArray(value) : isObject(head) && isObject(value)) {
       run.push(value);
       continue;
     }
@@ -201,13 +201,4 @@ function rank(value: unknown): number {
 
 function isNumber(value: unknown): value is number | bigint {
   return typeof value === "number" || typeof value === "bigint";
-}
-
-function isDate(value: unknown): value is { getTime(): number } {
-  return Object.prototype.toString.call(value) === "[object Date]";
-}
-
-function isFields(value: unknown): value is Fields {
-  if (typeof value !== "object" || value === null) return false;
-  return !(Array.isArray(value) || value instanceof Uint8Array || isDate(value));
 }

@@ -1,6 +1,7 @@
 /** Follows changes: sends request after request to whichever server answers, and yields what is new. */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import type { ChangedKey, ChangesReply } from "@vclock/protocol";
+import type { ChangesReply } from "@vclock/protocol";
+import { ChangeCursor, isComplete } from "@vclock/protocol/internal";
 import { budgetFor } from "../time/deadline.js";
 import type { Change, Changes, ChangesOptions } from "./change.js";
 import type { Codec } from "../values/codec.js";
@@ -8,7 +9,6 @@ import { InvalidOptionError } from "../errors.js";
 import { isAborted, pause } from "../time/on-abort.js";
 import { changesPlan, contextOfToken, pageSizeOf, prefixOf } from "../keys/plans.js";
 import type { Route } from "../routing/route.js";
-import type { Version } from "../keys/read-result.js";
 import { isTroubleOfServer } from "../routing/server-error.js";
 import type { SessionState } from "../keys/session-state.js";
 import { deadlineIn, steadyNow } from "../time/steady-time.js";
@@ -34,12 +34,7 @@ export class ChangeStream<T> implements Changes<T> {
   readonly #options: ChangesOptions;
   readonly #limit: number;
   readonly #items: AsyncGenerator<Change<T>, void, undefined>;
-  /** All changes up to here were told. Changes beyond it were read at `#session`. */
-  #since: VersionVector | undefined;
-  #session: VersionVector | undefined;
-  /** The clock of the first full listing: a stream that began with nothing misses no delete up to it. */
-  #begun: VersionVector = VersionVector.empty;
-  #token: string | undefined;
+  readonly #cursor: ChangeCursor;
   #isAnswered = false;
 
   /** @throws {InvalidOptionError}, {InvalidKeyError}, {InvalidContextError} */
@@ -51,14 +46,12 @@ export class ChangeStream<T> implements Changes<T> {
     const { giveUpMs = GIVE_UP_MS } = options;
     if (!(giveUpMs >= 0))
       throw new InvalidOptionError(`giveUpMs must be a number of at least 0, not ${giveUpMs}`);
-    this.#since = sinceOf(options.since);
-    this.#session = deps.state?.clock;
-    if (this.#since !== undefined) this.#token = tokenOf(this.#since);
+    this.#cursor = new ChangeCursor(sinceOf(options.since), deps.state?.clock);
     this.#items = this.#follow();
   }
 
   get token(): string | undefined {
-    return this.#token;
+    return this.#cursor.token;
   }
 
   next(): Promise<IteratorResult<Change<T>, void>> {
@@ -79,9 +72,8 @@ export class ChangeStream<T> implements Changes<T> {
     while (!isAborted(signal)) {
       const reply = await this.#ask(waitMs);
       if (reply === undefined) return;
-      const isAll = reply.next.dominates(reply.clock);
-      yield* this.#take(reply, isAll);
-      if (isAll && once) return;
+      yield* this.#take(reply);
+      if (once && isComplete(reply)) return;
       waitMs = once ? 0 : WAIT_MS;
     }
   }
@@ -97,8 +89,8 @@ export class ChangeStream<T> implements Changes<T> {
         const plan = changesPlan(
           {
             prefix: this.#prefix,
-            since: this.#since,
-            session: this.#session,
+            since: this.#cursor.since,
+            session: this.#cursor.session,
             limit: this.#limit,
             unmerged: this.#options.unmerged ?? false,
           },
@@ -121,44 +113,25 @@ export class ChangeStream<T> implements Changes<T> {
     }
   }
 
-  async *#take(reply: ChangesReply, isAll: boolean): AsyncGenerator<Change<T>, void, undefined> {
-    const { changes, next, clock, floor, server } = reply;
-    const since = this.#since ?? next;
-    if (since.size === 0) this.#begun = clock;
-    const mayMiss = !since.merge(this.#begun).dominates(floor);
-    this.#since = next;
-    this.#session = clock;
-    this.#deps.state?.saw(clock);
-    // A token covers only complete answers. One for part of an answer would depend on the disk of the server that sent it.
-    const before = this.#token ?? tokenOf(next);
-    if (mayMiss) yield { type: "gap", token: before, server };
-    const after = isAll ? tokenOf(next) : before;
-    for (const [i, change] of changes.entries()) {
-      const token = i === changes.length - 1 ? after : before;
-      if (token === after) this.#token = after;
+  async *#take(reply: ChangesReply): AsyncGenerator<Change<T>, void, undefined> {
+    const { state, codec } = this.#deps;
+    const { clock, server } = reply;
+    state?.saw(clock);
+    for (const { change, token } of this.#cursor.take(reply)) {
+      if (change === undefined) {
+        yield { type: "gap", token, server };
+        continue;
+      }
+      const { key } = change;
       // The workers of a site have clocks of their own. So the answer may show a key newer than the clock that all of them have.
-      const context = CausalContext.of(
-        clock,
-        change.versions.map(({ dot }) => dot),
-      );
-      this.#deps.state?.saw(context.ceiling());
-      const versions = await this.#deps.codec.decode<T>(change.key, change.versions);
-      yield { ...keyChange(change, versions, context), token, server };
+      const dots = change.versions.map(({ dot }) => dot);
+      const context = CausalContext.of(clock, dots);
+      state?.saw(context.ceiling());
+      const versions = await codec.decode<T>(key, change.versions);
+      const conflict = versions.length > 1;
+      yield { type: "changed", key, versions, conflict, context, token, server };
     }
-    this.#token = after;
   }
-}
-
-function keyChange<T>(
-  { key }: ChangedKey,
-  versions: readonly Version<T>[],
-  context: CausalContext,
-) {
-  return { type: "changed" as const, key, versions, conflict: versions.length > 1, context };
-}
-
-function tokenOf(clock: VersionVector): string {
-  return CausalContext.of(clock).toToken();
 }
 
 function sinceOf(since: ChangesOptions["since"]): VersionVector | undefined {

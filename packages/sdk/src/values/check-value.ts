@@ -1,11 +1,6 @@
 /** Checks that a value is plain data, so that a read returns exactly what was written. */
+import { fits64Bits, VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
 import { InvalidValueError, TooLargeError } from "../errors.js";
-
-/** The deepest nesting of arrays and objects. `unpackValue` decodes as many levels. */
-export const VALUE_DEPTH_MAX = 128;
-
-const INT64_MIN = -(2n ** 63n);
-const UINT64_MAX = 2n ** 64n - 1n;
 
 /**
  * Checks a value and all its parts.
@@ -38,8 +33,7 @@ class Walk {
       case "boolean":
         return;
       case "bigint":
-        if (value < INT64_MIN || value > UINT64_MAX)
-          this.#fail("A bigint beyond 64 bits cannot be stored");
+        if (!fits64Bits(value)) this.#fail("A bigint beyond 64 bits cannot be stored");
         return;
       case "object":
         if (value !== null) this.#object(value);

@@ -1,4 +1,4 @@
-import { VALUE_DEPTH_MAX } from "./check-value.js";
+import { VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
 
 /**
  * Copies a value without the properties that are `undefined`, as JSON does. Elements of arrays stay: without them, others would

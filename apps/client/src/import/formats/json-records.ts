@@ -6,7 +6,7 @@ import type { Storable } from "@vclock/sdk";
 import { UsageError } from "../../cli/errors.js";
 import { checkLossless } from "../../values/value.js";
 import { parseExpires } from "./dates.js";
-import { fromFileValue } from "../../values/file-value.js";
+import { fromFileValue } from "../../values/json-value.js";
 import { type JsonDocument, jsonDocuments } from "./json-documents.js";
 import type { Notes } from "./notes.js";
 import {

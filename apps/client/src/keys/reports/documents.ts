@@ -3,8 +3,7 @@
  */
 import type { CausalContext, Dot } from "@vclock/clock";
 import type { Change, KeyEntry, ReadResult, Version, WriteBase } from "@vclock/sdk";
-
-import { versionToJson } from "../../values/value.js";
+import { versionToJson } from "../../values/json-value.js";
 
 function dotDocument({ node, counter }: Dot) {
   return { node, counter };

@@ -1,6 +1,7 @@
 /** `GET /v1/changes`: a stream of changes, as JSON lines or server-sent events. */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
+import { ChangeCursor, isComplete } from "@vclock/protocol/internal";
 import { described, type Input, OPTIONAL_STRING, TOKEN } from "../fields.js";
 import { PageError } from "../http-error.js";
 import type { Call } from "../router.js";
@@ -72,7 +73,7 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
   const { accept = "" } = request.headers;
   const isEvents = accept.includes(EVENTS) && accepts(accept, EVENTS);
   const resumed = request.headers["last-event-id"];
-  const position = new Position(sinceOf(resumed ?? input.since), input.session);
+  const cursor = new ChangeCursor(sinceOf(resumed ?? input.since), input.session);
   response.setHeader("content-type", `${isEvents ? EVENTS : LINES}; charset=utf-8`);
   for (const [name, value] of Object.entries(UNBUFFERED)) response.setHeader(name, value);
   if (request.method === "HEAD") {
@@ -83,7 +84,7 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
   let waitMs = 0;
   while (!stream.isOver) {
     await services.memory.room();
-    const { since, session } = position;
+    const { since, session } = cursor;
     const timeoutMs = waitMs + TIMEOUT_MS;
     const asked = { type: "changes", prefix, since, session, limit: LIMIT, waitMs } as const;
     const asking = services.client.ask(asker.user, { ...asked, timeoutMs, unmerged });
@@ -92,12 +93,11 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
       if (isEvents && isPassing(error)) response.flushHeaders();
       throw error;
     });
-    const isAll = reply.next.dominates(reply.clock);
-    for (const event of position.take(reply, isAll, isOnce)) {
+    for (const event of eventsOf(cursor, reply, isOnce)) {
       const line = writeJson(event);
       await stream.write(isEvents ? `id: ${event.token}\ndata: ${line}\n\n` : `${line}\n`);
     }
-    if (isAll && isOnce) stream.end();
+    if (isOnce && isComplete(reply)) stream.end();
     waitMs = isOnce ? 0 : WAIT_MS;
   }
 }
@@ -123,51 +123,25 @@ function openStream({ services, asker, response }: Call): Stream {
   return stream;
 }
 
-/** How far a stream has come. */
-class Position {
-  /** The clock of the first answer to a stream from the beginning, which misses no delete up to it. */
-  #begun = VersionVector.empty;
-  /** Covers complete answers only: a part of one depends on the disk of this server. */
-  #token: string | undefined;
-
-  constructor(
-    public since: VersionVector | undefined,
-    public session: VersionVector | undefined,
-  ) {
-    this.#token = since && CausalContext.of(since).toToken();
-  }
-
-  *take(
-    { changes, next, clock, floor, server }: ChangesReply,
-    isAll: boolean,
-    isOnce: boolean,
-  ): Generator<ChangeEvent> {
-    const since = this.since ?? next;
-    if (since.size === 0) this.#begun = clock;
-    const mayMiss = !since.merge(this.#begun).dominates(floor);
-    this.since = next;
-    this.session = clock;
-    const after = CausalContext.of(next).toToken();
-    const before = this.#token ?? after;
-    if (mayMiss) yield { type: "gap", token: before, server };
-    const common = CausalContext.of(clock).toToken();
-    for (const [i, { key, versions }] of changes.entries()) {
-      const token = isAll && i === changes.length - 1 ? after : before;
-      const documents = versions.map(versionDocument);
-      const isCovered = versions.every(({ dot }) => clock.covers(dot));
-      yield {
-        type: "changed",
-        key,
-        versions: documents,
-        context: isCovered ? common : contextFor(versions, clock).toToken(),
-        token,
-        server,
-      };
+function* eventsOf(
+  cursor: ChangeCursor,
+  reply: ChangesReply,
+  isOnce: boolean,
+): Generator<ChangeEvent> {
+  const { changes, clock, server } = reply;
+  const common = CausalContext.of(clock).toToken();
+  for (const { change, token } of cursor.take(reply)) {
+    if (change === undefined) {
+      yield { type: "gap", token, server };
+      continue;
     }
-    if (!isAll) return;
-    this.#token = after;
-    if (changes.length === 0 || isOnce) yield { type: "progress", token: after, server };
+    const { key, versions } = change;
+    const isCovered = versions.every(({ dot }) => clock.covers(dot));
+    const context = isCovered ? common : contextFor(versions, clock).toToken();
+    yield { type: "changed", key, versions: versions.map(versionDocument), context, token, server };
   }
+  if (isComplete(reply) && (changes.length === 0 || isOnce))
+    yield { type: "progress", token: cursor.token as string, server };
 }
 
 function isPassing(error: unknown): boolean {

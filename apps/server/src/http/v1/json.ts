@@ -1,18 +1,14 @@
 /** JSON that keeps integers of 64 bits, which `JSON.parse` would round and `JSON.stringify` rejects. */
 import { randomUUID } from "node:crypto";
 import { repeatedField, utf8Length } from "@vclock/protocol";
-import { replaceNumbers } from "@vclock/protocol/internal";
+import { fits64Bits, replaceNumbers, VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
 import { PageError } from "../http-error.js";
 
 /** What may be a number that `JSON.parse` rounds. */
 const SUSPICIOUS = /\d{16}|\d[eE]\+?\d{3}/;
 const INTEGER = /^-?[1-9]\d{15,}$/;
-const INTEGER_MIN = -(2n ** 63n);
-const INTEGER_MAX = 2n ** 64n - 1n;
 /** What may be half a surrogate pair, which is no text. */
 const HALF_PAIR = /\\u[dD]/;
-/** Clients decode no value that is nested more deeply. */
-const DEPTH_MAX = 128;
 
 /**
  * Parses JSON. Integers beyond 2^53 become bigints.
@@ -71,7 +67,7 @@ function withBigints(value: unknown, mark: string): unknown {
 
 function integer(digits: string): bigint {
   const number = digits.length <= 20 && INTEGER.test(digits) ? BigInt(digits) : undefined;
-  if (number !== undefined && number >= INTEGER_MIN && number <= INTEGER_MAX) return number;
+  if (number !== undefined && fits64Bits(number)) return number;
   throw PageError.badRequest(`The number ${digits.slice(0, 40)} is too large. Send it as text`);
 }
 
@@ -80,8 +76,8 @@ function check(value: unknown, depth: number, hasEscapes: boolean): void {
     throw PageError.badRequest("The JSON has a text with half a surrogate pair");
   }
   if (typeof value !== "object" || value === null) return;
-  if (depth >= DEPTH_MAX) {
-    throw PageError.badRequest(`The JSON is nested more than ${DEPTH_MAX} deep`);
+  if (depth >= VALUE_DEPTH_MAX) {
+    throw PageError.badRequest(`The JSON is nested more than ${VALUE_DEPTH_MAX} deep`);
   }
   if (hasEscapes) for (const name of Object.keys(value)) check(name, depth, hasEscapes);
   for (const part of Object.values(value)) check(part, depth + 1, hasEscapes);

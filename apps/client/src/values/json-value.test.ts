@@ -2,7 +2,7 @@ import { nodeId } from "@vclock/clock";
 import { type Data, raw, type Version } from "@vclock/sdk";
 import { expect, it } from "vitest";
 
-import { fileValueOf, fromFileValue, toFileValue } from "./file-value.js";
+import { fileValueOf, fromFileValue, toFileValue } from "./json-value.js";
 
 const dot = { node: nodeId("s1~x"), counter: 1 };
 
@@ -60,6 +60,7 @@ it.each([
   [{ $date: "soon" }, "a date"],
   [{ $raw: { tag: 300, bytes: "" } }, "0 to 255"],
   [{ $object: 1 }, "an object"],
+  [{ $object: [1] }, "an object"],
 ])("%j is rejected, and the error says what is valid", (value, valid) => {
   expect(() => fromFileValue([value])).toThrow(/^\$\w+: .* is not valid here\. It takes /);
   expect(() => fromFileValue([value])).toThrow(valid);
