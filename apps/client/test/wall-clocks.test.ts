@@ -109,6 +109,18 @@ it("one wrong clock among three is reported, and expires nothing", async () => {
   expect(await skews(0)).toEqual([0, 0]);
 });
 
+it("one slow clock among three neither stops a TTL nor extends one that is kept", async () => {
+  const { shift, start, skews } = await servers(3);
+  shift(2, -HOUR_MS);
+  const [s1, s2] = await Promise.all([start(0), start(1), start(2)]);
+  await expect.poll(() => skews(1), PATIENT).toContain(-60);
+  await s1.update("session", "v", { ...HALF_HOUR, consistency: "all" });
+  const minutesLeft = async () => ((await s2.read("session")).versions[0]?.ttlMs ?? 0) / 60_000;
+  await expect.poll(minutesLeft, PATIENT).toBeLessThan(30);
+  await s2.update("session", "w", { keepTtl: true, consistency: "all" });
+  await expect.poll(minutesLeft, PATIENT).toBeLessThan(29.99);
+});
+
 it("a value is hidden when it expires, although its server is down", async () => {
   const { running, shift, start, get, skews } = await servers(3);
   const [s1, s2] = await Promise.all([start(0), start(1), start(2)]);

@@ -166,6 +166,7 @@ export class Server {
         status,
         site,
         skewsMs,
+        wallClock: () => this.#wallClocks.report(),
         workers: () => this.#incarnations.current?.askWorkers?.(),
         writingMs: () =>
           this.#over ? undefined : (this.#incarnations.current?.loop.writingMs ?? 0),

@@ -46,6 +46,7 @@ it.each([
   [999.4, "999 ms"],
   [1_440, "1.4 s"],
   [125_000, "2 min 5 s"],
+  [3_599_990, "60 min 0 s"],
 ])("duration(%d)", (ms, expected) => expect(duration(ms)).toBe(expected));
 
 it("counts", () => {

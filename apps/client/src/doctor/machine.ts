@@ -25,7 +25,7 @@ const COLUMNS_MIN = 60;
 
 /** What to do about a wrong clock. */
 export const SET_CLOCK =
-  "vclock does not depend on clocks, but times in logs and traces do. Turn on NTP:  timedatectl set-ntp true";
+  "TTLs and the times in logs depend on the clock. Turn on NTP:  timedatectl set-ntp true";
 
 const finding = findingsOf("machine");
 

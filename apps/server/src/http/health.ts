@@ -12,8 +12,8 @@ const routes = [
   route("GET /readyz", { need: "nothing", run: readiness }),
   route("GET /clock", {
     need: "nothing",
-    run: ({ services: { settings } }) =>
-      json(200, { name: settings.name, timeMs: Date.now() } satisfies ClockDocument),
+    run: ({ services: { settings, wallClock } }) =>
+      json(200, { name: settings.name, ...wallClock() } satisfies ClockDocument),
   }),
   route("GET /status", { need: "monitor", run: ({ services }) => json(200, services.describe()) }),
   route("GET /metrics", {

@@ -8,6 +8,7 @@ import type { Settings } from "../config/options.js";
 import type { SiteWorkers } from "../site/roll-call.js";
 import type { SiteDocument, WorkerStatus } from "../site/status.js";
 import type { Complaints } from "../telemetry/complaints.js";
+import type { WallClocks } from "../incarnation/wall-clocks.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { TraceAnswers } from "../telemetry/trace/answers.js";
 import { protectionOf } from "../trust/protection.js";
@@ -34,6 +35,7 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
   readonly site: () => SiteDocument | undefined;
   /** Asks the workers of this server's site; `undefined` if it has none. */
   readonly workers: () => Promise<SiteWorkers> | undefined;
+  readonly wallClock: WallClocks["report"];
   readonly skewsMs: () => Record<string, number>;
   /** How long the disk has been writing the current batch. `undefined` once the server has stopped. */
   readonly writingMs: () => number | undefined;

@@ -14,6 +14,8 @@ import type { Trust } from "../trust/trust.js";
 export interface ClockDocument {
   readonly name: string;
   readonly timeMs: number;
+  /** What the server adds to its clock for expiry times, because most other clocks are ahead. */
+  readonly correctionMs: number;
 }
 
 /** Clocks are kept as offsets from the monotonic clock, so a measurement stays true when this server's wall clock jumps. */
@@ -21,6 +23,7 @@ interface Measurement {
   readonly offsetMs: number;
   /** Half the round trip. */
   readonly errorMs: number;
+  readonly correctionMs: number;
   readonly ownOffsetMs: number;
 }
 
@@ -56,21 +59,34 @@ export class WallClocks {
     clearInterval(this.#timer);
   }
 
-  /** This server's clock or, if most of the clocks are ahead of it, their median. So the errors that remain make values stay longer. */
+  /** The corrected clock, and its lead over the slowest corrected clock of a member. So the errors that remain make values stay longer. */
   read(): WallTime {
     const own = ownOffsetMs();
-    const skews = [0];
-    for (const each of this.#measured.values()) skews.push(skewMs(each, own));
-    // Called for every read, and clocks seldom differ.
-    if (skews.some((ms) => ms !== 0)) skews.sort((a, b) => a - b);
-    const behindMs = Math.max(0, skews[(skews.length - 1) >> 1] ?? 0);
-    return { timeMs: Date.now() + behindMs, leadMs: behindMs - (skews[0] ?? 0) };
+    const correctionMs = this.#correctionMs(own);
+    let leadMs = 0;
+    for (const each of this.#measured.values())
+      leadMs = Math.max(leadMs, -skewMs(each, own + correctionMs - each.correctionMs));
+    return { timeMs: Date.now() + correctionMs, leadMs };
+  }
+
+  /** This server's clock, as the other members get it. */
+  report(): Omit<ClockDocument, "name"> {
+    return { timeMs: Date.now(), correctionMs: this.#correctionMs(ownOffsetMs()) };
   }
 
   /** By member, how far its clock is at least ahead of this server's. Negative if it is behind. */
   skewsMs(): Record<string, number> {
     const own = ownOffsetMs();
     return Object.fromEntries([...this.#measured].map(([name, each]) => [name, skewMs(each, own)]));
+  }
+
+  /** If most of the clocks are ahead of this server's, the distance to their median. */
+  #correctionMs(own: number): number {
+    const skews = [0];
+    for (const each of this.#measured.values()) skews.push(skewMs(each, own));
+    // Called for every read, and clocks seldom differ.
+    if (skews.some((ms) => ms !== 0)) skews.sort((a, b) => a - b);
+    return Math.max(0, skews[(skews.length - 1) >> 1] ?? 0);
   }
 
   #tick(peers: readonly PeerStatus[]): void {
@@ -89,11 +105,12 @@ export class WallClocks {
     const options = { timeoutMs: MEASURE_MS, token: undefined };
     const sentMs = performance.now();
     const reply = await this.#neighbours.ask(peer, "/clock", options).catch(() => undefined);
-    const { name, timeMs } = (reply ?? {}) as Partial<ClockDocument>;
-    if (name !== peer.name || typeof timeMs !== "number") return this.#missed(peer);
+    const { name, timeMs, correctionMs } = (reply ?? {}) as Partial<ClockDocument>;
+    if (name !== peer.name || typeof timeMs !== "number" || typeof correctionMs !== "number")
+      return this.#missed(peer);
     const errorMs = (performance.now() - sentMs) / 2;
     const offsetMs = timeMs - sentMs - errorMs;
-    this.#measured.set(name, { offsetMs, errorMs, ownOffsetMs: ownOffsetMs() });
+    this.#measured.set(name, { offsetMs, errorMs, correctionMs, ownOffsetMs: ownOffsetMs() });
   }
 
   /**
