@@ -166,6 +166,7 @@ describe("a server with data on disk", () => {
     const server = await startMember("s1", { members });
     const old = server.node;
     const call = await peer.call(1);
+    await call.next("credentials");
     expect(decodeHello(await call.next("a hello"))).toMatchObject({ name: "s1", node: old });
     call.send(encodeHello(serverHello("s2")));
     say(call, {
@@ -174,7 +175,7 @@ describe("a server with data on disk", () => {
     });
     await waitFor("the new life", () => server.node !== old);
     const hello = await waitFor("a call in its name", async () => {
-      const [frame] = peer.calls.at(-1)?.frames ?? [];
+      const [, frame] = peer.calls.at(-1)?.frames ?? [];
       const latest = frame && decodeHello(frame);
       return latest?.role === "server" && latest.node === server.node && latest;
     });

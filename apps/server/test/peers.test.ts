@@ -118,6 +118,7 @@ describe("a server that dials a peer", () => {
     );
     await peer.listen(members[1]?.port ?? 0);
     const call = await peer.call(1);
+    await call.next("its credentials");
     await call.next("its hello");
     call.send(encodeHello(serverHello("s2")));
     expect(await hear(call)).toMatchObject({ type: "greet" });
@@ -149,9 +150,12 @@ describe("a server that dials a peer", () => {
     const peer = new FakeListener();
     await peer.listen(members[1]?.port ?? 0);
     const call = await peer.call(1);
+    await call.next("its credentials");
     await call.next("its hello");
     call.send("type" in answer ? encodeHello(answer) : answer);
     await call.untilClosed();
+    // After a refusal of the version, it calls as an older server would.
+    (await peer.call(2)).send("type" in answer ? encodeHello(answer) : answer);
     await waitFor("the line", () =>
       lines.some(
         ({ event, code, msg }) =>

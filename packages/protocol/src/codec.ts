@@ -11,7 +11,9 @@
  * decodeClientRequest(frame.subarray(FRAME_HEADER_BYTES)) //=> { type: "status", id: 1 }
  */
 import type { VectorClock } from "@vclock/clock";
-import type { ClientReply, ClientRequest, ErrorReply } from "./messages/client-messages.js";
+import type { ClientReply, ClientRequest } from "./messages/client-messages.js";
+import { denialOf, errorOf } from "./legacy/denial.js";
+import { LISTING_CREDENTIALS_VERSION } from "./messages/capabilities.js";
 import {
   CREDENTIALS_VERSION,
   FULL_CREDENTIALS_VERSION,
@@ -37,7 +39,7 @@ import { decodePulled, encodeFramed } from "./containers/pulled-frame.js";
 import { readShort, SHORT_BYTES_MAX, SHORT_PEER_BYTES_MAX } from "./msgpack/read-short.js";
 import { scanMessage } from "./msgpack/scan.js";
 import { CLIENT_REQUESTS } from "./schema/requests.js";
-import { REPLIES_AND_DENIALS, type Denial } from "./schema/replies.js";
+import { REPLIES_AND_DENIALS } from "./schema/replies.js";
 import { CREDENTIALS, PROOFS } from "./schema/credentials.js";
 import {
   GREETINGS,
@@ -53,6 +55,12 @@ import { PEER_FRAMES } from "./schema/peer.js";
  * and the decoder's error names the field.
  */
 const SHAPED_BYTES_MIN = 4096;
+
+const CREDENTIALS_VERSIONS: ReadonlySet<unknown> = new Set([
+  CREDENTIALS_VERSION,
+  FULL_CREDENTIALS_VERSION,
+  LISTING_CREDENTIALS_VERSION,
+]);
 
 /**
  * Encodes a hello or a refusal as a whole frame.
@@ -96,10 +104,6 @@ export function encodeClientReply(message: ClientReply): Uint8Array {
   return packFrame(REPLIES_AND_DENIALS.encode(sent), REPLY_FRAME_BYTES_MAX);
 }
 
-function denialOf({ id, message, server }: ErrorReply): Denial {
-  return { type: "denial", id, message, server };
-}
-
 /**
  * Encodes a message to another server as a whole frame.
  *
@@ -126,8 +130,7 @@ export function decodeHello(body: Uint8Array): Hello {
 export function decodeOpening(body: Uint8Array): Hello | Credentials {
   const plain = unpackGreeting(body);
   if (!Array.isArray(plain)) return HELLOS.decode(plain);
-  const version: unknown = plain[HELLO_VERSION_INDEX];
-  const isKnown = version === CREDENTIALS_VERSION || version === FULL_CREDENTIALS_VERSION;
+  const isKnown = CREDENTIALS_VERSIONS.has(plain[HELLO_VERSION_INDEX]);
   return isKnown && CREDENTIALS.isVersioned(plain[0])
     ? CREDENTIALS.decode(plain)
     : decodeGreeting(HELLOS, plain);
@@ -172,21 +175,6 @@ export function decodeClientRequest(body: Uint8Array): ClientRequest {
 export function decodeClientReply(body: Uint8Array): ClientReply {
   const reply = decodeFrom(REPLIES_AND_DENIALS, body, SERVER_SCAN);
   return reply.type === "denial" ? errorOf(reply) : reply;
-}
-
-function errorOf({ id, message, server }: Denial): ErrorReply {
-  return {
-    type: "errorReply",
-    id,
-    code: "bad-request",
-    reason: "not-allowed",
-    message,
-    applied: "no",
-    dot: undefined,
-    server,
-    answered: [server],
-    unreachable: [],
-  };
 }
 
 /**

@@ -32,6 +32,11 @@ import {
   goldenFullReplies,
   goldenFullRequests,
 } from "../test/support/golden-full.js";
+import {
+  goldenListingCredentials,
+  goldenOptionalHellos,
+  goldenOptionalReplies,
+} from "../test/support/golden-optional.js";
 import { readNaively } from "../test/support/naive-msgpack.js";
 
 const hex = (bytes: Uint8Array): string =>
@@ -83,6 +88,9 @@ const rows: readonly Row[] = [
   ...rowsOf(goldenFullCredentials, encodeCredentials, decodeOpening),
   ...rowsOf(goldenFullRequests, encodeClientRequest, decodeClientRequest),
   ...rowsOf(goldenFullReplies, encodeClientReply, decodeClientReply),
+  ...rowsOf(goldenListingCredentials, encodeCredentials, decodeOpening),
+  ...rowsOf(goldenOptionalHellos, encodeHello, decodeAnyHello),
+  ...rowsOf(goldenOptionalReplies, encodeClientReply, decodeClientReply),
 ];
 
 const read = (url: URL): unknown => JSON.parse(readFileSync(url, "utf8"));

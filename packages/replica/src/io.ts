@@ -16,7 +16,14 @@ export type Input =
   /** These requests of a client must not take effect. Each fails with `stopped`, unless it is a write that may have been made. */
   | { readonly type: "cancel"; readonly client: ClientHandle; readonly ids: readonly number[] }
   /** A peer is connected, after both sides said hello. Replaces an earlier connection to that name. `run` is the peer's boot id. */
-  | { readonly type: "peerUp"; readonly peer: string; readonly node: NodeId; readonly run: string }
+  | {
+      readonly type: "peerUp";
+      readonly peer: string;
+      readonly node: NodeId;
+      readonly run: string;
+      /** Those that its hello listed. */
+      readonly capabilities?: readonly string[] | undefined;
+    }
   | { readonly type: "peerDown"; readonly peer: string }
   /** A message from a connected peer. Messages may be lost, doubled or reordered. */
   | { readonly type: "message"; readonly peer: string; readonly message: PeerMessage }

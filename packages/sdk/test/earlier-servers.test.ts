@@ -49,10 +49,10 @@ describe("the version that a server knows", () => {
   it("is remembered when only the connection broke", async () => {
     const fake = await startFake({ credentials: 2 });
     const client = await startClient([fake]);
-    expect(fake.connections).toBe(2);
+    expect(fake.connections).toBe(3);
     fake.hangUp();
     await client.read("k");
-    expect(fake.connections).toBe(3);
+    expect(fake.connections).toBe(4);
   });
 
   it("is found out again after the server was updated", async () => {

@@ -89,7 +89,7 @@ describe("a server of the first release", () => {
     const fake = await startFake({ credentials: 0 });
     const client = await startClient([fake], { token });
     expect((await client.read("k")).type).toBe("absent");
-    expect(fake.connections).toBe(3);
+    expect(fake.connections).toBe(4);
     fake.hangUp();
     const events = client.events();
     await client.read("k");

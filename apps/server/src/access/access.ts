@@ -28,12 +28,12 @@ export interface Asker {
 /** A user, or why the caller is rejected. */
 export type Identified =
   | { readonly type: "user"; readonly user: User }
-  | {
+  | ({
       readonly type: "rejected";
       /** For the refusal of a connection. */
       readonly code: Extract<Refusal["code"], "role" | "busy">;
       readonly message: string;
-    };
+    } & Pick<Refusal, "detail" | "user">);
 
 export interface AccessParts {
   /** Of the access file; without one, everybody may do everything. */
@@ -107,7 +107,7 @@ export class Access {
     const { name, connections } = identified.user;
     const message = `${name} has reached its limit of connections: ${connections}.`;
     this.#parts.complaints.of("too-many-clients", caller.address, message);
-    return { type: "rejected", code: "busy", message };
+    return { type: "rejected", code: "busy", message, detail: "connection-limit", user: name };
   }
 
   /** The user that a caller is at the moment. */

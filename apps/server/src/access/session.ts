@@ -10,8 +10,8 @@ import { narrow, visible, whyDenied } from "./visible.js";
 /** A client that may connect. */
 export interface Guest extends Asker {
   readonly agent: string;
-  /** Whether it has sent credentials, and so understands denials. */
-  readonly hasCredentials: boolean;
+  /** The features that it understands. */
+  readonly capabilities: readonly string[];
 }
 
 export interface SessionUser {

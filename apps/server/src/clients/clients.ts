@@ -6,6 +6,7 @@ import {
   encodeClientReply,
   requestFrameBytesMax,
 } from "@vclock/protocol";
+import { replyFor } from "@vclock/protocol/internal";
 import type { Access } from "../access/access.js";
 import { type Guest, USER_GONE } from "../access/session.js";
 import type { User } from "../access/user.js";
@@ -167,7 +168,7 @@ export class Clients {
     const { client, connection, guest } = connected;
     let sent = reply;
     try {
-      connection.send(encodeClientReply(guest.hasCredentials ? reply : withoutReason(reply)));
+      connection.send(encodeClientReply(replyFor(reply, guest.capabilities)));
     } catch (error) {
       sent = tooLarge(this.#parts.server, request, reply, messageOf(error));
       connection.send(encodeClientReply(sent));
@@ -270,11 +271,4 @@ export class Clients {
       complaints.of(fault, connection.remote, reason, agent);
     }
   }
-}
-
-/** A reply in words that a client without credentials knows. */
-function withoutReason(reply: ClientReply): ClientReply {
-  if (reply.type !== "errorReply" || reply.reason === undefined) return reply;
-  const { reason: _, ...known } = reply;
-  return known;
 }

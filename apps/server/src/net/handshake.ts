@@ -10,7 +10,7 @@ import {
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
-import { withDetail } from "@vclock/protocol/internal";
+import { CAPABILITIES, withDetail } from "@vclock/protocol/internal";
 import { nameOfNode } from "@vclock/replica";
 
 /** Who this server is, to those who call. */
@@ -30,6 +30,8 @@ export interface PeerIdentity {
   readonly name: string;
   readonly node: NodeId;
   readonly run: string;
+  /** `undefined` for an older server, which lists none. */
+  readonly capabilities?: readonly string[] | undefined;
 }
 
 export type Verdict =
@@ -63,7 +65,8 @@ export function explain(refusal: Refusal): string {
   return `${message} To do: ${(detail && DETAIL_ADVICE[detail]) ?? ADVICE[code]}`;
 }
 
-export function helloOf(self: Self): ServerHello {
+/** @param lists whether the other side can read a list of capabilities */
+export function helloOf(self: Self, lists = false): ServerHello {
   return {
     type: "hello",
     version: PROTOCOL_VERSION,
@@ -72,6 +75,7 @@ export function helloOf(self: Self): ServerHello {
     name: self.name,
     node: self.node,
     run: self.run,
+    ...(lists && { capabilities: CAPABILITIES }),
   };
 }
 
@@ -102,7 +106,10 @@ function judge(
   if (nameOfNode(hello.node) !== hello.name) {
     return refuse("unknown-member", `${hello.name} has the id of another server: ${hello.node}.`);
   }
-  return { type: "peer", peer: { name: hello.name, node: hello.node, run: hello.run } };
+  return {
+    type: "peer",
+    peer: { name: hello.name, node: hello.node, run: hello.run, capabilities: hello.capabilities },
+  };
 }
 
 function refuse(code: Refusal["code"], message: string): Verdict {

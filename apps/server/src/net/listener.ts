@@ -1,12 +1,7 @@
 /** The port for clients and peers: accepts connections, waits for a hello, and passes them on. */
 import { createServer, type Socket } from "node:net";
-import {
-  encodeHello,
-  FULL_CREDENTIALS_VERSION,
-  TLS_REQUIRED,
-  type Hello,
-  type Refusal,
-} from "@vclock/protocol";
+import { encodeHello, TLS_REQUIRED, type Hello, type Refusal } from "@vclock/protocol";
+import { capabilitiesOf, refusalFor, supports } from "@vclock/protocol/internal";
 import type { Access, Caller } from "../access/access.js";
 import type { Guest } from "../access/session.js";
 import type { User } from "../access/user.js";
@@ -96,7 +91,7 @@ export class Listener {
         }
         greeted = true;
         this.#door.met(socket);
-        if (heard.type === "refusal") this.#refuse(connection, heard);
+        if (heard.type === "refusal") this.#refuse(connection, heard, undefined);
         else this.#greet(connection, heard, introduction);
       },
       onClosed: ({ reason, fault }) => {
@@ -110,15 +105,20 @@ export class Listener {
     const verdict = judgeCaller(self(), hello);
     if (verdict.type === "refuse") {
       const who = hello.role === "client" ? hello.agent : hello.name;
-      this.#refuse(connection, verdict.refusal, who);
+      this.#refuse(connection, verdict.refusal, hello.capabilities, who);
     } else if (verdict.type === "peer") {
       this.#acceptPeer(connection, verdict.peer, introduction);
     } else {
-      this.#admitClient(connection, verdict.agent, introduction);
+      this.#admitClient(connection, verdict.agent, hello, introduction);
     }
   }
 
-  #admitClient(connection: Connection, agent: string, { socket, client }: Introduction): void {
+  #admitClient(
+    connection: Connection,
+    agent: string,
+    hello: Hello,
+    { socket, client }: Introduction,
+  ): void {
     const { self, access, hasRoomFor, onClient } = this.#parts;
     const caller: Caller = {
       token: client?.token,
@@ -127,21 +127,21 @@ export class Listener {
     };
     const admitted = access.admit(caller);
     if (admitted.type === "rejected") {
-      const { code, message } = admitted;
-      turnAway(connection, { type: "refusal", code, message });
+      turnAway(connection, { ...admitted, type: "refusal" }, hello.capabilities);
       return;
     }
     const { user } = admitted;
     const own = self();
     if (!hasRoomFor(user)) {
       const message = `${own.name} has reached its limit of clients.`;
-      this.#refuse(connection, { type: "refusal", code: "busy", message }, agent);
+      const refusal = { type: "refusal", code: "busy", detail: "client-limit", message } as const;
+      this.#refuse(connection, refusal, hello.capabilities, agent);
       return;
     }
-    const hello = helloOf(own);
-    const knowsParts = client?.version === FULL_CREDENTIALS_VERSION;
-    connection.send(encodeHello(knowsParts ? { ...hello, parts: own.parts } : hello));
-    onClient(connection, { agent, caller, user, hasCredentials: client !== undefined });
+    const capabilities = capabilitiesOf(hello, client?.version);
+    const parts = supports(capabilities, "parts") ? own.parts : undefined;
+    connection.send(encodeHello({ ...helloOf(own, hello.capabilities !== undefined), parts }));
+    onClient(connection, { agent, caller, user, capabilities });
   }
 
   /**
@@ -153,11 +153,17 @@ export class Listener {
     const { trust } = this.#parts;
     const lack = trust.lackOf(introduction, peer.name);
     if (lack !== undefined && !trust.allowsUnprotected) {
-      const refusal = { type: "refusal", code: "unknown-member", message: `${lack}.` } as const;
-      this.#refuse(connection, refusal, peer.name, "unproven");
+      const { detail, text } = lack;
+      const refusal = {
+        type: "refusal",
+        code: "unknown-member",
+        detail,
+        message: `${text}.`,
+      } as const;
+      this.#refuse(connection, refusal, peer.capabilities, peer.name, "unproven");
       return;
     }
-    const trusted = { secrets: introduction.secrets, lack };
+    const trusted = { secrets: introduction.secrets, lack: lack?.text };
     setImmediate(() => {
       setImmediate(() => void this.#admitPeer(connection, peer, trusted));
     });
@@ -168,23 +174,30 @@ export class Listener {
     if (this.#closing) connection.destroy("this server stops");
     if (connection.isClosed) return;
     if (refusal === undefined) {
-      connection.send(encodeHello(helloOf(this.#parts.self())));
+      connection.send(encodeHello(helloOf(this.#parts.self(), peer.capabilities !== undefined)));
       this.#parts.onPeer(connection, peer, trusted);
     } else {
       // Servers have no limit on peers.
       const why = refusal.code === "busy" ? "name-taken" : undefined;
-      this.#refuse(connection, refusal, peer.node, why);
+      this.#refuse(connection, refusal, peer.capabilities, peer.node, why);
     }
   }
 
-  #refuse(connection: Connection, refusal: Refusal, who?: string, why?: RefusalReason): void {
+  #refuse(
+    connection: Connection,
+    refusal: Refusal,
+    listed: Hello["capabilities"],
+    who?: string,
+    why?: RefusalReason,
+  ): void {
     const reason = refusal.code === "busy" ? "too-many-clients" : refusal.code;
     this.#parts.complaints.of(why ?? reason, connection.remote, explain(refusal), who);
-    turnAway(connection, refusal);
+    turnAway(connection, refusal, listed);
   }
 }
 
-function turnAway(connection: Connection, refusal: Refusal): void {
-  connection.send(encodeHello(refusal));
+/** @param listed the capabilities of the caller */
+function turnAway(connection: Connection, refusal: Refusal, listed: Hello["capabilities"]): void {
+  connection.send(encodeHello(refusalFor(refusal, listed)));
   void connection.end(refusal.code, REFUSAL_PATIENCE_MS);
 }

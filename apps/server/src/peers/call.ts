@@ -2,6 +2,7 @@
 import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 import {
+  CREDENTIALS_VERSION,
   decodeHelloReply,
   decodeProof,
   encodeHello,
@@ -9,12 +10,12 @@ import {
   type Refusal,
   type ServerHello,
 } from "@vclock/protocol";
-import { formatAddress } from "@vclock/protocol/internal";
+import { LISTING_CREDENTIALS_VERSION, formatAddress } from "@vclock/protocol/internal";
 import { Connection } from "../net/connection.js";
 import { helloOf, judgeAnswer, type PeerIdentity, type Self } from "../net/handshake.js";
 import type { Limits } from "../config/limits.js";
 import type { Member } from "../config/options.js";
-import { Announcement } from "../trust/announcement.js";
+import { Announcement, credentialsOf } from "../trust/announcement.js";
 import { plainReason } from "../trust/certificate-fault.js";
 import type { Trust, Trusted } from "../trust/trust.js";
 
@@ -43,6 +44,8 @@ export interface CallOptions {
   readonly limits: Limits;
   readonly trust: Trust;
   readonly protection: Protection;
+  /** Whether to list capabilities. Older servers refuse such a call with `version`. */
+  readonly lists: boolean;
   readonly onUp: (dialled: Dialled) => void;
   /** @param weaker set if the other side may accept a call with this protection */
   readonly onFailure: (failure: DialFailure, weaker: Protection | undefined) => void;
@@ -67,9 +70,10 @@ export class Call {
 
   constructor(options: CallOptions) {
     this.#options = options;
-    const { self, member, limits, trust, protection } = options;
+    const { self, member, limits, trust, protection, lists } = options;
     if (protection.proof && trust.secrets !== undefined) {
-      this.#announcement = new Announcement(trust.secrets, self, member.name);
+      const version = lists ? LISTING_CREDENTIALS_VERSION : CREDENTIALS_VERSION;
+      this.#announcement = new Announcement(trust.secrets, self, member.name, version);
     }
     const socket = open(options);
     this.#connection = new Connection({
@@ -108,12 +112,16 @@ export class Call {
 
   #begin(): void {
     this.#isShakingHands = false;
-    if (this.#announcement === undefined) this.#sayHello();
-    else this.#connection.send(this.#announcement.credentials);
+    const { self, member, lists } = this.#options;
+    if (this.#announcement !== undefined) this.#connection.send(this.#announcement.credentials);
+    else if (lists) this.#sayHello(credentialsOf(self, member.name, LISTING_CREDENTIALS_VERSION));
+    else this.#sayHello();
   }
 
-  #sayHello(): void {
-    this.#connection.send(encodeHello(helloOf(this.#options.self)));
+  /** @param before goes in the same write: a server that closes with unread bytes resets the connection, and its refusal is lost */
+  #sayHello(before: Uint8Array = new Uint8Array()): void {
+    const { self, lists } = this.#options;
+    this.#connection.send(Buffer.concat([before, encodeHello(helloOf(self, lists))]));
   }
 
   #hearChallenge(body: Uint8Array, announcement: Announcement): void {
@@ -130,7 +138,12 @@ export class Call {
     if (secrets.length === 0) {
       const lack = `${member.name} has not proved that it knows the cluster's secret`;
       if (!trust.allowsUnprotected) {
-        this.#fail(lack, { type: "refusal", code: "unknown-member", message: `${lack}.` });
+        this.#fail(lack, {
+          type: "refusal",
+          code: "unknown-member",
+          detail: "no-secret",
+          message: `${lack}.`,
+        });
         return;
       }
       this.#trusted = { secrets, lack };
@@ -138,8 +151,7 @@ export class Call {
       this.#trusted = { secrets, lack: undefined };
     }
     this.#announcement = undefined;
-    this.#connection.send(proof);
-    this.#sayHello();
+    this.#sayHello(proof);
   }
 
   #hearHello(body: Uint8Array): void {

@@ -165,7 +165,13 @@ export class Peers {
       onClosed: (closed) => this.#lost(link, connection, closed),
     });
     this.#parts.tracer?.record({ kind: "member-up", peer: peer.name, node: peer.node });
-    this.#parts.put({ type: "peerUp", peer: peer.name, node: peer.node, run: peer.run });
+    this.#parts.put({
+      type: "peerUp",
+      peer: peer.name,
+      node: peer.node,
+      run: peer.run,
+      capabilities: peer.capabilities,
+    });
     this.#parts.log.info(
       { event: "peer-connected", peer: peer.name, node: peer.node, remote: connection.remote },
       `connected to ${peer.name} (${peer.node})`,
@@ -196,7 +202,7 @@ export class Peers {
     const holder = await this.#holderOf(link, node);
     if (holder !== undefined) {
       const message = `${name} is already running as ${holder}, and answers ${self}.`;
-      return { type: "refusal", code: "busy", message };
+      return { type: "refusal", code: "busy", detail: "name-taken", message };
     }
     if (!link.dialsIt) return undefined;
     const known = this.#parts.status()?.peers.find((peer) => peer.name === name)?.node ?? node;

@@ -159,7 +159,8 @@ export class Workers {
       applied: isTooLarge || !isWrite(request) ? "no" : (appliedOf(error) ?? "unknown"),
       message: messageOf(error),
     });
-    return new FailedRequest(reply);
+    const isSilent = codeOf(error) === "VC_WORKER_UNAVAILABLE";
+    return new FailedRequest(isSilent ? { ...reply, detail: "part-unavailable" } : reply);
   }
 }
 

@@ -1,8 +1,18 @@
 /** How a dialling server proves who it is, and checks the same of the server that answers. The counterpart is `introduction.ts`. */
 import { randomBytes } from "node:crypto";
-import { encodeCredentials, CREDENTIALS_VERSION, type Challenge } from "@vclock/protocol";
+import { encodeCredentials, type Challenge } from "@vclock/protocol";
 import type { Self } from "../net/handshake.js";
 import { NONCE_BYTES, proofOf, type ClusterSecrets, type Secret } from "./cluster-secrets.js";
+
+/** The first frame of a call. @param nonce empty if this server has no secret to prove */
+export function credentialsOf(
+  { name }: Self,
+  dialled: string,
+  version: number,
+  nonce: Uint8Array = new Uint8Array(),
+): Uint8Array {
+  return encodeCredentials({ type: "credentials", version, role: "server", name, dialled, nonce });
+}
 
 export class Announcement {
   /** The first frame. The other side answers with a challenge. */
@@ -12,18 +22,11 @@ export class Announcement {
   readonly #dialled: string;
   readonly #nonce: Uint8Array = randomBytes(NONCE_BYTES);
 
-  constructor(secrets: ClusterSecrets, self: Self, dialled: string) {
+  constructor(secrets: ClusterSecrets, self: Self, dialled: string, version: number) {
     this.#secrets = secrets;
     this.#self = self;
     this.#dialled = dialled;
-    this.credentials = encodeCredentials({
-      type: "credentials",
-      version: CREDENTIALS_VERSION,
-      role: "server",
-      name: self.name,
-      dialled,
-      nonce: this.#nonce,
-    });
+    this.credentials = credentialsOf(self, dialled, version, this.#nonce);
   }
 
   /**

@@ -3,6 +3,7 @@
  *
  *     client: [credentials]         hello
  *     server: [credentials → challenge, proof] hello
+ *     server without a secret: [credentials] hello
  */
 import { randomBytes } from "node:crypto";
 import type { Socket } from "node:net";
@@ -17,6 +18,7 @@ import {
   type Refusal,
   type ServerCredentials,
 } from "@vclock/protocol";
+import { LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import type { Self } from "../net/handshake.js";
 import {
   NONCE_BYTES,
@@ -58,8 +60,10 @@ export class Introduction {
     if (opening.type === "hello") this.#checkName(opening);
     if (opening.type !== "credentials") return opening;
     if ((this.client ?? this.#server) !== undefined) throw new Error("sent credentials twice");
-    if (opening.role === "server") return this.#challenge(opening);
-    this.client = opening;
+    if (opening.role === "client") this.client = opening;
+    else if (opening.version === LISTING_CREDENTIALS_VERSION && opening.nonce.byteLength === 0)
+      this.#server = opening;
+    else return this.#challenge(opening);
     return undefined;
   }
 

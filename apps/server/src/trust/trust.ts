@@ -6,6 +6,7 @@
 import type { Log } from "../telemetry/log.js";
 import type { Settings } from "../config/options.js";
 import { ClusterSecrets, type Secret } from "./cluster-secrets.js";
+import type { DetailCode } from "@vclock/protocol";
 import type { Introduction } from "./introduction.js";
 import { Certificates, hasCertificateOf, isEncrypted } from "./tls.js";
 
@@ -15,6 +16,12 @@ export interface Trusted {
   readonly secrets: readonly Secret[];
   /** Which protection the connection lacks. Set only where that is allowed. */
   readonly lack: string | undefined;
+}
+
+/** The protection that a peer lacks. */
+interface Lack {
+  readonly detail: DetailCode;
+  readonly text: string;
 }
 
 export class Trust {
@@ -38,14 +45,20 @@ export class Trust {
   }
 
   /** Which protection a connection from another server lacks, as a part of a sentence; `undefined` if it lacks none. */
-  lackOf({ socket, secrets }: Introduction, name: string): string | undefined {
+  lackOf({ socket, secrets }: Introduction, name: string): Lack | undefined {
     if (this.secrets !== undefined && secrets.length === 0) {
-      return `${name} has not proved that it knows the cluster's secret`;
+      return {
+        detail: "no-secret",
+        text: `${name} has not proved that it knows the cluster's secret`,
+      };
     }
     if (this.certificates === undefined) return undefined;
-    if (!isEncrypted(socket)) return `${name} does not use TLS`;
+    if (!isEncrypted(socket)) return { detail: "tls-required", text: `${name} does not use TLS` };
     if (this.secrets !== undefined || hasCertificateOf(socket, name)) return undefined;
-    return `${name} has not shown a certificate for its name from the cluster's authority`;
+    return {
+      detail: "no-certificate",
+      text: `${name} has not shown a certificate for its name from the cluster's authority`,
+    };
   }
 
   close(): void {

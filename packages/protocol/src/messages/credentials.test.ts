@@ -25,7 +25,7 @@ describe("credentials", () => {
   it("may be left out", () => {
     const hello: Hello = { type: "hello", version: 1, cluster: "c", role: "client", agent: "a" };
     expect(decodeOpening(bodyOf(encodeHello(hello)))).toStrictEqual(hello);
-    const later = bodyOf(encodeHello({ ...hello, version: 4 }));
+    const later = bodyOf(encodeHello({ ...hello, version: 5 }));
     expect(() => decodeOpening(later)).toThrow(UnsupportedVersionError);
   });
 });

@@ -31,7 +31,7 @@ export interface ServerCredentials {
   readonly name: string;
   /** The member that it dials. */
   readonly dialled: string;
-  /** Random bytes, new for each connection. */
+  /** Random bytes, new for each connection. In version 4, empty if the sender has no secret: then its hello follows at once. */
   readonly nonce: Uint8Array;
 }
 

@@ -11,6 +11,8 @@ export interface ClientHello {
   readonly role: "client";
   /** Identifies the client in logs. */
   readonly agent: string;
+  /** The names of the features that the sender understands. Only after credentials of version 4. */
+  readonly capabilities?: readonly string[] | undefined;
 }
 
 export interface ServerHello {
@@ -22,8 +24,10 @@ export interface ServerHello {
   readonly node: NodeId;
   /** The boot id: new each time the process starts. */
   readonly run: string;
-  /** What a worker of a site tells clients that have sent credentials of version 3. */
+  /** What a worker of a site tells clients with the capability `parts`. */
   readonly parts?: KeyParts | undefined;
+  /** The names of the features that the sender understands. Only after credentials of version 4. */
+  readonly capabilities?: readonly string[] | undefined;
 }
 
 /** The parts of the keys that a worker has. `partOf` tells which part a key is in. */
@@ -47,7 +51,7 @@ export interface Refusal {
   readonly user?: string | undefined;
 }
 
-/** The answer to a client without TLS on a port that requires it. Clients recognise it by its message. */
+/** The answer to a client without TLS on a port that requires it. It has no `detail`, because the caller's capabilities are unknown. */
 export const TLS_REQUIRED: Refusal = {
   type: "refusal",
   code: "role",

@@ -8,6 +8,7 @@
 import type { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest } from "./client-messages.js";
 import { decodeFrom } from "../codec.js";
+import { replyFor } from "../legacy/older-readers.js";
 import { optional } from "../schema/kind.js";
 import { versionVector } from "../schema/kind-causal.js";
 import { SERVER_SCAN } from "../limits.js";
@@ -67,7 +68,8 @@ export function decodeWorkerRequest(bytes: Uint8Array): WorkerRequest {
  * @throws {ShapeError} if a field breaks its limits.
  */
 export function encodeWorkerReply(reply: WorkerReply): Uint8Array {
-  return pack(WORKER_REPLIES.encode(reply));
+  // Workers exchange no hellos, so the reader may be of any release.
+  return pack(WORKER_REPLIES.encode({ ...reply, reply: replyFor(reply.reply, undefined) }));
 }
 
 /** @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but a reply. */

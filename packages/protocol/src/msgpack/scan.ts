@@ -136,6 +136,7 @@ function shapeOfArray(
   const { length: siblings, items } = shapeAt[depth] as ArrayShape;
   const found = items[siblings === undefined ? 0 : siblings - (expectedAt[depth] as number)];
   const shape = typeof found === "function" ? found(codeAt(bytes, at)) : found;
+  if (shape?.extended?.length === length) return shape.extended;
   if (shape === undefined || (shape.length ?? length) !== length) {
     throw new ForbiddenTypeError(start, `An array of ${length}`);
   }

@@ -1,11 +1,11 @@
 /** Hellos on the wire. Their codes and the version's position never change, so that servers can always refuse another version. */
 import type { ClientHello, Hello, KeyParts, Refusal, ServerHello } from "../messages/hello.js";
-import { integer, oneOf, prose, text } from "./kind.js";
+import { integer, oneOf, prose, text, type Kind } from "./kind.js";
 import { node } from "./kind-causal.js";
 import { NAME_BYTES_MAX, PROSE_BYTES_MAX, RUN_BYTES_MAX } from "../limits.js";
 import { MessageSet, type MessageEntry } from "./message-set.js";
 import { fieldList, record, type MessageSpec } from "./record.js";
-import { count } from "./shared.js";
+import { count, detail } from "./shared.js";
 
 /** The version follows the code. */
 export const HELLO_VERSION_INDEX = 1;
@@ -14,25 +14,35 @@ export const REFUSAL_CODE = 3;
 const version = integer(0);
 const name = text(1, NAME_BYTES_MAX);
 
-const clientHello: MessageSpec<Omit<ClientHello, "type" | "role">> = {
-  code: 1,
-  fields: { version, cluster: name, agent: prose(PROSE_BYTES_MAX) },
+const words = text(0, PROSE_BYTES_MAX);
+const capabilities: Kind<readonly string[]> = {
+  label: `names with spaces between them, as ${words.label}`,
+  encode: (names) => words.encode(names.join(" ")),
+  decode: (plain) => words.decode(plain).match(/[^ ]+/g) ?? [],
 };
 
-type PlainHello = Omit<ServerHello, "type" | "role" | "parts">;
+const clientHello: MessageSpec<Omit<ClientHello, "type" | "role" | "capabilities">> = {
+  code: 1,
+  fields: { version, cluster: name, agent: prose(PROSE_BYTES_MAX) },
+  optional: { capabilities },
+};
+
+type PlainHello = Omit<ServerHello, "type" | "role" | "parts" | "capabilities">;
 
 const serverHello: MessageSpec<PlainHello> = {
   code: 2,
   fields: { version, cluster: name, name, node, run: text(1, RUN_BYTES_MAX) },
+  optional: { capabilities },
 };
 
-/** Only for clients that have sent credentials of version 3. */
+/** Only for clients with the capability `parts`. */
 const workerHello: MessageSpec<PlainHello & { readonly parts: KeyParts }> = {
   code: 6,
   fields: {
     ...serverHello.fields,
     parts: record<KeyParts>("parts", { count, first: count, last: count }),
   },
+  optional: { capabilities },
 };
 
 const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {
@@ -41,6 +51,7 @@ const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {
     code: oneOf(["version", "cluster", "role", "unknown-member", "self", "busy", "stopping"]),
     message: prose(PROSE_BYTES_MAX),
   },
+  optional: { detail, user: name },
 };
 
 const client = entry("clientHello", { type: "hello", role: "client" }, clientHello);
@@ -66,9 +77,9 @@ export const GREETINGS: MessageSet<Hello | Refusal> = new MessageSet<Hello | Ref
 function entry<T>(
   name: string,
   constants: MessageEntry["constants"],
-  spec: MessageSpec<T>,
+  { code, fields, optional = {} }: MessageSpec<T>,
 ): MessageEntry {
-  return { name, code: spec.code, fields: fieldList(spec.fields), constants };
+  return { name, code, fields: fieldList(fields), optional: fieldList(optional), constants };
 }
 
 function nameOf(message: Hello | Refusal): string {

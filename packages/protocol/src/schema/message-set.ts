@@ -4,20 +4,23 @@ import { arrayOf, Mismatch, within, type Kind } from "./kind.js";
 import type { Plain } from "../msgpack/msgpack.js";
 import {
   decodeFields,
+  decodeOptional,
   encodeFields,
+  encodeOptional,
   fieldList,
   orElse,
   type Direct,
   type Field,
   type MessageTable,
 } from "./record.js";
-import { tuple, type ArrayShape } from "./shape.js";
+import { messageShape, type ArrayShape } from "./shape.js";
 
 /** One message of a set. */
 export interface MessageEntry {
   readonly name: string;
   readonly code: number;
   readonly fields: readonly Field[];
+  readonly optional?: readonly Field[] | undefined;
   /** Properties with the same value in all messages of this code, such as `type`. */
   readonly constants: Readonly<Record<string, string>>;
   readonly direct?: Direct<never> | undefined;
@@ -26,7 +29,7 @@ export interface MessageEntry {
 /** How a message of a set is converted. */
 interface Converter<M> {
   readonly encode: (message: M) => Plain[];
-  readonly decode: (plain: unknown) => M;
+  readonly decode: (items: readonly unknown[]) => M;
 }
 
 /** Encodes and decodes the messages of one union. */
@@ -45,7 +48,7 @@ export class MessageSet<M extends object> {
       const converter = converterOf<M>(entry);
       this.byCode.set(entry.code, converter);
       this.byName.set(entry.name, converter);
-      this.shapes.set(entry.code, tuple(undefined, ...entry.fields.map(({ kind }) => kind.shape)));
+      this.shapes.set(entry.code, messageShape(entry.fields.map(({ kind }) => kind.shape)));
     }
   }
 
@@ -85,26 +88,35 @@ export class MessageSet<M extends object> {
 }
 
 function converterOf<M extends object>(entry: MessageEntry): Converter<M> {
-  const { name, code, fields } = entry;
+  const { name, code, fields, optional = [] } = entry;
+  const length = fields.length + 1;
   const encode = (message: M): Plain[] => {
     try {
-      return encodeFields([code], fields, message);
+      const items = encodeFields([code], fields, message);
+      return optional.length === 0 ? items : encodeOptional(items, optional, message);
     } catch (error) {
       throw named(error, name);
     }
   };
-  const decode = (plain: unknown): M => {
+  const decode = (items: readonly unknown[]): M => {
     try {
-      return decodeFields(begin(entry), fields, arrayOf(plain, fields.length + 1), 1) as M;
+      const pairs = items.length === length + 1 ? items[length] : undefined;
+      if (!Array.isArray(pairs))
+        return decodeFields(begin(entry), fields, arrayOf(items, length), 1) as M;
+      return decodeOptional(decodeFields(begin(entry), fields, items, 1), optional, pairs) as M;
     } catch (error) {
       throw named(error, name);
     }
   };
   const direct = entry.direct as Direct<M> | undefined;
-  if (direct === undefined) return { encode, decode };
+  // A direct conversion would drop the optional fields.
+  if (direct === undefined || optional.length > 0) return { encode, decode };
   return {
     encode: orElse((message) => direct.encode(message, code), encode),
-    decode: orElse((plain) => direct.decode(arrayOf(plain, fields.length + 1)), decode),
+    decode: orElse(
+      (items) => (items.length === length ? direct.decode(items) : decode(items)),
+      decode,
+    ),
   };
 }
 
@@ -131,12 +143,14 @@ export function entriesOf(
   const specs = Object.entries<{
     readonly code: number;
     readonly fields: object;
+    readonly optional?: object;
     readonly direct?: unknown;
   }>(table as Record<string, never>);
-  return specs.map(([name, { code, fields, direct }]) => ({
+  return specs.map(([name, { code, fields, optional = {}, direct }]) => ({
     name,
     code,
     fields: fieldList(fields),
+    optional: fieldList(optional),
     constants: { type: typeOf(name) },
     direct: direct as Direct<never> | undefined,
   }));

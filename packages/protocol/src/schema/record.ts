@@ -22,6 +22,8 @@ export interface MessageSpec<T, M = T> {
   /** The first item of the array on the wire. Never reused for another message. */
   readonly code: number;
   readonly fields: Fields<T>;
+  /** Fields that follow by name if they have a value, and that a reader skips if it does not know them. Scalars only. */
+  readonly optional?: object;
   readonly direct?: Direct<M>;
 }
 
@@ -105,6 +107,30 @@ export function decodeFields(
     }
   } catch (error) {
     throw within(error, (fields[i] as Field).name);
+  }
+  return target;
+}
+
+/** Appends the optional fields that have a value as one array, `[name, value, name, value, …]`, unless none has. @throws {Mismatch} */
+export function encodeOptional(target: Plain[], fields: readonly Field[], value: object): Plain[] {
+  const values = value as Readonly<Record<string, unknown>>;
+  const present = fields.filter(({ name }) => values[name] !== undefined);
+  const pairs = present.flatMap((field) => encodeFields([field.name], [field], value));
+  if (pairs.length > 0) target.push(pairs);
+  return target;
+}
+
+/** Sets the optional fields of `target` that are among `pairs`, and skips unknown names. @throws {Mismatch} */
+export function decodeOptional(
+  target: object,
+  fields: readonly Field[],
+  pairs: readonly unknown[],
+): object {
+  for (let i = 0; i < pairs.length; i += 2) {
+    if (typeof pairs[i] !== "string" || i + 1 === pairs.length || Array.isArray(pairs[i + 1]))
+      throw new Mismatch("optional fields, each a name and a scalar", pairs);
+    const field = fields.find(({ name }) => name === pairs[i]);
+    if (field !== undefined) decodeFields(target, [field], pairs, i + 1);
   }
   return target;
 }

@@ -15,10 +15,20 @@ import {
 } from "../messages/client-messages.js";
 import { boolean, integer, key, list, oneOf, optional, pair, prose } from "./kind.js";
 import { causalContext, dot, node, vectorClock, versionVector } from "./kind-causal.js";
+import { DENIAL, type Denial } from "../legacy/denial.js";
 import { PROSE_BYTES_MAX } from "../limits.js";
 import { entriesOf, MessageSet } from "./message-set.js";
 import { record, type MessageTable } from "./record.js";
-import { count, name, phase, receivedValue, version, type FullSpec, shortName } from "./shared.js";
+import {
+  count,
+  detail,
+  name,
+  phase,
+  receivedValue,
+  version,
+  type FullSpec,
+  shortName,
+} from "./shared.js";
 import type { Version } from "../values/value.js";
 import { EVENT_KINDS, type TracedEvent } from "../messages/traced-event.js";
 
@@ -74,14 +84,6 @@ const event = record<TracedEvent>("event", {
 });
 
 const changedKey = record<ChangedKey>("changed key", { key, versions: list(version) });
-
-/** An error with the reason `not-allowed`, in a form of its own because released clients reject further fields and codes. */
-export interface Denial {
-  readonly type: "denial";
-  readonly id: number;
-  readonly message: string;
-  readonly server: string;
-}
 
 type PlainReply =
   | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply>
@@ -144,6 +146,7 @@ const replies: MessageTable<PlainReply> = {
       dot: optional(dot),
       ...participation,
     },
+    optional: { detail },
   },
   statusReply: { code: 36, fields: { id: count, status } },
   traceReply: {
@@ -269,14 +272,10 @@ export const CLIENT_REPLIES: MessageSet<ClientReply> = new MessageSet<ClientRepl
   replyName,
 );
 
-const denial: MessageTable<Denial> = {
-  denial: { code: 39, fields: { id: count, message: prose(PROSE_BYTES_MAX), server: name } },
-};
-
 /** The same, and denials: for clients that have sent credentials. */
 export const REPLIES_AND_DENIALS: MessageSet<ClientReply | Denial> = new MessageSet<
   ClientReply | Denial
->("client reply", [...entriesOf(replies), ...entriesOf(denial), ...fullEntries], replyName);
+>("client reply", [...entriesOf(replies), ...entriesOf(DENIAL), ...fullEntries], replyName);
 
 function replyName(reply: ClientReply | Denial): string {
   if (reply.type === "changesReply" && reply.unmerged !== undefined) return "changesFullReply";

@@ -12,6 +12,8 @@ export interface ArrayShape {
    * items.
    */
   readonly items: readonly (Shape | undefined)[];
+  /** Of a message: the same array with optional fields at its end. */
+  readonly extended?: ArrayShape;
 }
 
 /** An array, or a function from a message's code to its array. @throws {UnknownMessageError} for an unknown code */
@@ -29,3 +31,8 @@ export function listOf(item: Shape | undefined): ArrayShape {
 
 /** An array that contains no arrays, such as ids and counters. */
 export const FLAT: ArrayShape = listOf(undefined);
+
+/** A message: its code, these fields, and perhaps an array of optional ones. */
+export function messageShape(fields: readonly (Shape | undefined)[]): ArrayShape {
+  return { ...tuple(undefined, ...fields), extended: tuple(undefined, ...fields, FLAT) };
+}

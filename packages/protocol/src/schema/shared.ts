@@ -1,5 +1,6 @@
 /** Kinds that several messages use. */
 import { PHASES, type Phase } from "../messages/client-messages.js";
+import type { DetailCode } from "../messages/detail.js";
 import { binary, integer, oneOf, sharedBinary, text, type Kind } from "./kind.js";
 import { dot } from "./kind-causal.js";
 import { NAME_BYTES_MAX } from "../limits.js";
@@ -11,6 +12,9 @@ export const count: Kind<number> = integer(0);
 
 /** A server's or cluster's name. */
 export const name: Kind<string> = text(1, NAME_BYTES_MAX);
+
+/** A later release may send a name that this one does not know. */
+export const detail: Kind<DetailCode> = name as unknown as Kind<DetailCode>;
 
 export const phase: Kind<Phase> = oneOf(PHASES);
 

@@ -16,6 +16,7 @@ All messages of vclock's wire format, version 1, with the codes, the order and t
 [wire format guide](../../docs/guides/wire-format.md) has the rules for using them. A test keeps this page equal to the code.
 
 On the wire, a message is an array: its code, then all its fields. A record is an array of its fields, without a code.
+A message may end with one more array, \`[name, value, name, value, …]\`: its optional fields, marked with \`?\` here. Skip the names that you do not know.
 
 | kind               | on the wire                                                                                    |
 | ------------------ | ---------------------------------------------------------------------------------------------- |
@@ -32,7 +33,7 @@ export function messagesDocument(): string {
   const records = new Map<string, KindDescription>();
   const sets: readonly (readonly [string, MessageSet<never>])[] = [
     ["Hellos", GREETINGS as unknown as MessageSet<never>],
-    ["Credentials, version 2 or 3", CREDENTIALS as unknown as MessageSet<never>],
+    ["Credentials, version 2, 3 or 4", CREDENTIALS as unknown as MessageSet<never>],
     ["Proofs between servers", PROOFS as unknown as MessageSet<never>],
     ["Client requests", CLIENT_REQUESTS as unknown as MessageSet<never>],
     ["Client replies", REPLIES_AND_DENIALS as unknown as MessageSet<never>],
@@ -45,7 +46,12 @@ export function messagesDocument(): string {
     for (const { fields } of entries) collect(fields, records);
     return section(
       heading,
-      entries.map(({ code, name, fields }) => item(`${code} ${name}`, fields)),
+      entries.map(({ code, name, fields, optional = [] }) =>
+        item(`${code} ${name}`, [
+          ...fields,
+          ...optional.map((field) => ({ ...field, name: `${field.name}?` })),
+        ]),
+      ),
     );
   });
   const described = Array.from(records, ([label, { fields = [] }]) => item(label, fields));

@@ -3,8 +3,8 @@
  *
  * @see SPEC.md R-6
  */
-import { type ClientRequest, needsFullRequest } from "@vclock/protocol";
-import { withTimeLeft } from "@vclock/protocol/internal";
+import { needsFullRequest } from "@vclock/protocol";
+import { supports, withoutTtls, withTimeLeft } from "@vclock/protocol/internal";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
@@ -27,11 +27,15 @@ export class Forwards {
   forward(waiting: WaitingRequest): boolean {
     const { nowMs } = this.#core;
     const returnMs = Math.min(RETURN_MS, (waiting.deadlineMs - nowMs) / 4);
-    // A request that was forwarded once stays here, or it might go round in a circle. Servers of the first release know only plain ones.
-    const request = plain(withTimeLeft(waiting.request, waiting.deadlineMs - (nowMs + returnMs)));
-    const isForwarded = waiting.origin.type === "client" && !needsFullRequest(request);
-    const target = isForwarded ? this.#members.serving()[0] : undefined;
+    const asked = withTimeLeft(waiting.request, waiting.deadlineMs - (nowMs + returnMs));
+    const plain = withoutTtls(asked);
+    // A request that was forwarded once stays here, or it might go round in a circle. So does one that older servers do not know.
+    if (waiting.origin.type !== "client" || needsFullRequest(plain)) return false;
+    const serving = this.#members.serving();
+    const full = serving.find(({ connection }) => supports(connection?.capabilities, "full"));
+    const target = full ?? serving[0];
     if (target === undefined) return false;
+    const request = full === undefined ? plain : asked;
     const { name: peer } = target;
     const forward = ++this.#last;
     this.#out.set(forward, { peer, waiting });
@@ -53,15 +57,4 @@ export class Forwards {
     for (const [forward] of unanswered) this.#out.delete(forward);
     return unanswered.map(([, { waiting }]) => waiting);
   }
-}
-
-/** Changes, and a read of one key, also work without what later releases added: only the time that values have left is missing then. */
-function plain(request: ClientRequest): ClientRequest {
-  if (request.type === "changes" && request.unmerged === false) {
-    return { ...request, unmerged: undefined };
-  }
-  if (request.type !== "read" || request.others?.length !== 0 || request.page !== undefined)
-    return request;
-  const { others: _, unmerged, ...rest } = request;
-  return unmerged === true ? request : rest;
 }

@@ -182,10 +182,10 @@ export class Replica {
     request: ({ client, request }) => this.#requests.accept({ type: "client", client }, request),
     clientGone: ({ client }) => this.#requests.clientGone(client),
     cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
-    peerUp: ({ peer, node, run }) => {
+    peerUp: ({ peer, node, run, capabilities = [] }) => {
       this.#peerGone(peer);
       this.#operations.dropNode(node);
-      this.#announcements.connected(peer, node, run);
+      this.#announcements.connected(peer, node, run, capabilities);
     },
     peerDown: ({ peer }) => {
       this.#core.outbox.note("debug", "peer gone", { peer });

@@ -14,6 +14,8 @@ export interface Connection {
   readonly node: NodeId;
   /** Names the peer's process. */
   readonly boot: string;
+  /** The features that the peer understands. */
+  readonly capabilities: readonly string[];
   /** The peer has announced itself, and what it knows fits this server's disk. */
   announced: boolean;
   /** This server has announced itself: the peer takes what is sent after that. */

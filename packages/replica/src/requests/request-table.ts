@@ -2,6 +2,7 @@
  * All requests that are not answered yet, and the one way to answer them.
  */
 import type { ClientReply, ClientRequest, Participation, ServerStatus } from "@vclock/protocol";
+import { replyFor } from "@vclock/protocol/internal";
 import { StoreError } from "../errors.js";
 import type { ClientHandle } from "../io.js";
 import type { Members } from "../members/members.js";
@@ -161,8 +162,13 @@ export class RequestTable {
     }
     const { peer, boot, forward } = origin;
     // The process that forwarded it is gone; the next one uses the number for another request.
-    if (this.#members.get(peer)?.connection?.boot !== boot) return;
-    outbox.send(peer, { type: "forwarded", forward, reply });
+    const connection = this.#members.get(peer)?.connection;
+    if (connection?.boot !== boot) return;
+    outbox.send(peer, {
+      type: "forwarded",
+      forward,
+      reply: replyFor(reply, connection.capabilities),
+    });
   }
 
   fail(waiting: WaitingRequest, failure: Failure): void {

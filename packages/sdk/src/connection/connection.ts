@@ -12,13 +12,13 @@ import type { Socket } from "node:net";
 import {
   decodeClientReply,
   encodeClientRequest,
-  FULL_CREDENTIALS_VERSION,
   needsFullRequest,
   REPLY_FRAME_BYTES_MAX,
   type ClientReply,
   type FrameDecoder,
   type ServerHello,
 } from "@vclock/protocol";
+import { capabilitiesOf, supports } from "@vclock/protocol/internal";
 import type { Budget } from "../time/deadline.js";
 import { Deadlines } from "../time/timers.js";
 import {
@@ -74,7 +74,7 @@ export class Connection {
     onClose: (error: VclockError) => void,
   ) {
     this.hello = hello;
-    this.isFull = opening === FULL_CREDENTIALS_VERSION;
+    this.isFull = supports(capabilitiesOf(hello, opening), "full");
     this.#socket = socket;
     this.#decoder = decoder;
     this.#inFlightMax = inFlightMax;

@@ -9,6 +9,7 @@ import {
   FrameDecoder,
   PROTOCOL_VERSION,
 } from "@vclock/protocol";
+import { CAPABILITIES, LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import type { Address } from "@vclock/protocol/internal";
 import { ConnectFailedError, ProtocolViolationError, type VclockError } from "../errors.js";
 import { errorOfRefusal } from "../routing/server-error.js";
@@ -46,13 +47,21 @@ export async function dial(
   const { cluster, agent } = options;
   const token = options.token();
   const role = "client";
-  const hello = encodeHello({ type: "hello", version: PROTOCOL_VERSION, cluster, role, agent });
   const deadlineMs = deadlineIn(options.connectTimeoutMs);
   const connect = (version: number | undefined): Promise<Dialled> => {
     const credentials =
       version === undefined
         ? new Uint8Array()
         : encodeCredentials({ type: "credentials", version, role, token });
+    const capabilities = version === LISTING_CREDENTIALS_VERSION ? CAPABILITIES : undefined;
+    const hello = encodeHello({
+      type: "hello",
+      version: PROTOCOL_VERSION,
+      cluster,
+      role,
+      agent,
+      capabilities,
+    });
     const opening = Buffer.concat([credentials, hello]);
     return greet(address, opening, options, deadlineMs, signal);
   };

@@ -9,13 +9,19 @@ import {
   FULL_CREDENTIALS_VERSION,
   type ServerHello,
 } from "@vclock/protocol";
+import { LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import { VersionMismatchError } from "../errors.js";
 
 /** The version of the credentials that a client sends; `undefined`: none, for servers of the first release. */
 export type Opening = number | undefined;
 
 /** The latest first. */
-const OPENINGS: readonly Opening[] = [FULL_CREDENTIALS_VERSION, CREDENTIALS_VERSION, undefined];
+const OPENINGS: readonly Opening[] = [
+  LISTING_CREDENTIALS_VERSION,
+  FULL_CREDENTIALS_VERSION,
+  CREDENTIALS_VERSION,
+  undefined,
+];
 
 /** What takes the chunks that a socket reads: first the dialling, then the connection. */
 export interface Input {

@@ -36,7 +36,7 @@ export interface FakeOptions {
   readonly port?: number;
   readonly behaviour?: Behaviour;
   /** The latest version of credentials that it accepts; 0: none, as servers of the first release. */
-  readonly credentials?: 0 | 2 | 3;
+  readonly credentials?: 0 | 2 | 3 | 4;
   /** The boot id. */
   readonly run?: string;
   /** What it answers to a hello; `"silence"`: nothing; bytes: those. */
@@ -62,7 +62,7 @@ export class FakeServer {
     this.name = options.name ?? "s1";
     this.behaviour = options.behaviour ?? answer;
     this.#greeting = options.greeting;
-    this.#credentials = options.credentials ?? 3;
+    this.#credentials = options.credentials ?? 4;
     this.#run = options.run ?? "r";
     this.#server = createServer((socket) => this.#accept(socket));
   }

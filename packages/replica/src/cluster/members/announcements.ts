@@ -30,7 +30,7 @@ export class Announcements {
     this.#deps = deps;
   }
 
-  connected(name: string, node: NodeId, boot: string): void {
+  connected(name: string, node: NodeId, boot: string, capabilities: readonly string[]): void {
     const { core, members, retiredIds } = this.#deps;
     const { outbox } = core;
     const member = members.get(name);
@@ -38,7 +38,14 @@ export class Announcements {
       outbox.note("warn", "peer refused: not a member", { peer: name, node });
       return;
     }
-    member.connection = { node, boot, announced: false, told: false, forwards: new Once() };
+    member.connection = {
+      node,
+      boot,
+      capabilities,
+      announced: false,
+      told: false,
+      forwards: new Once(),
+    };
     if (retiredIds.has(node)) {
       outbox.note("warn", "peer runs under a retired id", { peer: name, node });
     } else if (member.node !== node) {

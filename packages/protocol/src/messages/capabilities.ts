@@ -1,0 +1,24 @@
+/**
+ * How the protocol grows. Both sides of a connection list what they understand in their hellos, and each uses a feature only if
+ * the other has listed it.
+ */
+
+/** The last version of the credentials. It says that the hello lists capabilities, which older servers cannot read. */
+export const LISTING_CREDENTIALS_VERSION = 4;
+
+/**
+ * What this release understands. A name never changes its meaning.
+ *
+ * - `denials`: the reply `denial`.
+ * - `details`: `detail` and `user` in errors and refusals.
+ * - `full`: the messages whose names end in `Full`, also when they are forwarded.
+ * - `parts`: the `workerHello`.
+ */
+export const CAPABILITIES = ["denials", "details", "full", "parts"] as const;
+
+export type Capability = (typeof CAPABILITIES)[number];
+
+/** Whether the other side understands a feature. @param listed may have names of later releases */
+export function supports(listed: readonly string[] | undefined, capability: Capability): boolean {
+  return listed?.includes(capability) === true;
+}
