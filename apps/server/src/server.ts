@@ -17,7 +17,6 @@ import type { LoopOutput } from "./incarnation/loop.js";
 import { Metrics } from "./telemetry/metrics/metrics.js";
 import { logListening, logLostBatch, logNote } from "./telemetry/news.js";
 import { LOOPBACK, type Settings } from "./config/options.js";
-import { LOCAL_CLIENT, LocalClient } from "./clients/local-client.js";
 import { Peers } from "./peers/peers.js";
 import { loadWorker } from "./site/load.js";
 import { SteadyClock } from "./incarnation/steady-clock.js";
@@ -58,7 +57,6 @@ export class Server {
   readonly #access: Access;
   readonly #listener: Listener;
   readonly #admin: HttpServer | undefined;
-  readonly #local: LocalClient;
   readonly #tracer: EventTracer | undefined;
   readonly #traces: TraceAnswers;
   readonly #incarnations: Incarnations;
@@ -131,7 +129,6 @@ export class Server {
       valueBytesMax: tuning.valueBytesMax,
       admission,
     });
-    this.#local = new LocalClient(put, this.#metrics);
     this.#wallClocks = new WallClocks(settings, trust, log);
     this.#peers = new Peers({
       ...shared,
@@ -161,8 +158,7 @@ export class Server {
         settings,
         access,
         trust,
-        traces,
-        client: this.#local,
+        admission,
         status,
         site,
         skewsMs,
@@ -272,7 +268,6 @@ export class Server {
     await this.#changing?.catch(() => undefined);
     this.#listener.close();
     this.#admission.stop("this server stops");
-    this.#local.failAll("this server stops");
     const slow = setTimeout(() => {
       const what = "still writing the latest updates from the journal to the data file";
       this.#log.info({ event: "closing-store" }, what);
@@ -318,7 +313,6 @@ export class Server {
     this.#listener.close();
     this.#clients.destroyAll("this server has failed");
     this.#admission.stop("this server has failed");
-    this.#local.failAll("this server has failed");
     this.#peers.destroy("this server has failed");
     this.#finish({ type: "failed", error });
     void this.#abandon();
@@ -338,8 +332,7 @@ export class Server {
     return {
       stepped: (effects) => this.#stepped(effects),
       messages: (envelopes) => this.#peers.send(envelopes),
-      reply: (reply) =>
-        reply.client === LOCAL_CLIENT ? this.#local.reply(reply) : this.#admission.reply(reply),
+      reply: (reply) => this.#admission.reply(reply),
       note: (note) => logNote(this.#log, note),
       end: (end) => void this.#ended(end),
       failed: (error) => this.#fail(error),
@@ -371,7 +364,6 @@ export class Server {
 
   #hangUpOnAll(message: string): void {
     this.#admission.failAll(message);
-    this.#local.failAll(message);
     void this.#clients.dismiss(message, 0);
     this.#peers.hangUpAll(message);
   }

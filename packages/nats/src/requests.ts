@@ -98,6 +98,10 @@ export class Requests {
     const reply = `${this.#inbox}.${++this.#last}`;
     const ends = headers();
     if (signal !== undefined) ends.set(ENDS, "1");
+    const end = (): void => {
+      if (signal === undefined) this.#publish(cancelSubject(this.#site), reply);
+      else this.#publish(endOf(reply));
+    };
     let leave: () => void = () => undefined;
     let timer: NodeJS.Timeout | undefined;
     try {
@@ -105,10 +109,13 @@ export class Requests {
         const fail = (applied: "no" | "unknown") => () =>
           reject(new WorkerUnavailableError(part, applied));
         this.#waiting.set(reply, { pieces: [], answered, refused: fail("no") });
-        timer = setTimeout(fail("unknown"), timeoutMs);
+        timer = setTimeout(() => {
+          // A worker that is only slow must not answer it beside its repetition.
+          if (ending !== undefined) end();
+          fail("unknown")();
+        }, timeoutMs);
         leave = () => {
-          if (signal === undefined) this.#publish(cancelSubject(this.#site), reply);
-          else this.#publish(endOf(reply));
+          end();
           reject(ending?.reason as Error);
         };
         ending?.addEventListener("abort", leave);
@@ -149,6 +156,14 @@ export class Requests {
       await nextTurn();
     };
     return { close };
+  }
+
+  /** Resolves when NATS has the replies that are returned in this turn of the event loop, or the connection is lost. */
+  async flush(): Promise<void> {
+    // They are published in the next one.
+    await nextTurn();
+    await nextTurn();
+    await this.#nats.connection.flush().catch(() => undefined);
   }
 
   async #answer(

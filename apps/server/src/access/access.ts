@@ -44,6 +44,8 @@ export interface AccessParts {
   readonly now: () => number;
 }
 
+export const TOKEN_UNKNOWN = "The token is unknown, or was revoked.";
+
 /** An administrative operation that a user repeats is logged again after a pause of this length. */
 const PAUSE_MS = 60_000;
 const REPEATED_MAX = 1_000;
@@ -87,7 +89,7 @@ export class Access {
     const user = this.userOf(caller) ?? this.#newUserOf(caller);
     if (isGuess) this.#guesses[user === undefined ? "failed" : "worked"](address, token);
     if (user !== undefined) return { type: "user", user };
-    if (token !== undefined) return this.#reject(caller, "The token is unknown, or was revoked.");
+    if (token !== undefined) return this.#reject(caller, TOKEN_UNKNOWN);
     const message = "A token is required.";
     // The page asks without a token first, to learn whether it needs one.
     return route.includes(" /api/") ? rejected(message) : this.#reject(caller, message);

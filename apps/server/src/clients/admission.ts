@@ -25,7 +25,7 @@ import type { TraceAnswers } from "../telemetry/trace/answers.js";
 import { BriefMap } from "./brief-map.js";
 import { type Client, KINDS, type Transport, type Waiting } from "./client.js";
 import { appliedIfLost, failure, tooLarge } from "./failure.js";
-import { MemoryBudget } from "./memory-budget.js";
+import { MemoryBudget, SMALL_BYTES } from "./memory-budget.js";
 import { Pool } from "./pool.js";
 import { bytesOfReply, expectedBytes } from "./reply-bytes.js";
 
@@ -38,9 +38,6 @@ export interface AdmissionParts {
   /** Answers requests to the process instead of its replica. */
   readonly traces: TraceAnswers;
 }
-
-/** A reply of up to this size never waits for memory. */
-const SMALL_BYTES = 16_384;
 
 export class Admission {
   readonly memory: MemoryBudget;
@@ -211,7 +208,9 @@ export class Admission {
   /** A request is valid if a socket could carry it, since a worker may have to pass it on. */
   #fault(request: ClientRequest): ErrorReply | undefined {
     try {
-      encodeClientRequest(request);
+      // Only within the process can a page have the empty prefix.
+      const isOfAll = request.type === "read" && request.page !== undefined && request.key === "";
+      encodeClientRequest(isOfAll ? { ...request, key: "*" } : request);
       return undefined;
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;

@@ -1,92 +1,103 @@
-/** The page's requests to its own server, without a connection in between. */
+/** A client within the process: an HTTP request, or a worker's request. It takes the same way in as a client with a socket. */
+import type { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
-import type { ClientHandle, Input, Reply } from "@vclock/replica";
-import type { User } from "../access/user.js";
-import { narrow, visible, whyDenied } from "../access/visible.js";
-import { PageError } from "../http/http-error.js";
-import type { Metrics } from "../telemetry/metrics/metrics.js";
+import { SERVER_ITSELF, type Session, type SessionUser } from "../access/session.js";
+import type { Admission } from "./admission.js";
+import { type Client, KINDS, type Transport } from "./client.js";
+import { SMALL_BYTES } from "./memory-budget.js";
+import { bytesOfReply } from "./reply-bytes.js";
 
-/** Clients that are connected are counted from 1. */
-export const LOCAL_CLIENT: ClientHandle = 0;
+export type LocalTransport = Omit<Transport, "send" | "changed">;
 
-/** A request before it is numbered. */
-export type LocalRequest = ClientRequest extends infer R
-  ? R extends ClientRequest
-    ? Omit<R, "id">
-    : never
-  : never;
+/** Its replies count in the memory budget until it releases them, or is closed. */
+export class LocalClient {
+  readonly #admission: Admission;
+  readonly #client: Client;
+  readonly #waiting = new Map<number, (reply: ClientReply | undefined) => void>();
+  #isClosed = false;
 
-export type ReplyOf<T extends ClientRequest["type"]> = Extract<
-  ClientReply,
-  { type: T extends "update" | "delete" ? "writeReply" : `${T}Reply` }
->;
+  constructor(admission: Admission, user: SessionUser, transport: LocalTransport) {
+    this.#admission = admission;
+    this.#client = admission.open(user, { ...transport, send: (_, reply) => this.#take(reply) });
+  }
 
-interface Waiting {
-  readonly request: ClientRequest;
-  readonly since: number;
-  readonly answered: (reply: ClientReply) => void;
-  readonly failed: (error: Error) => void;
-  readonly timer: NodeJS.Timeout;
+  get session(): Session {
+    return this.#client.session;
+  }
+
+  get heldBytes(): number {
+    return this.#client.heldBytes;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /**
+   * @param at for a read that a worker has answered before: the clock of that reply
+   * @returns `undefined` if the client is closed first
+   */
+  send(request: ClientRequest, at?: VersionVector): Promise<ClientReply | undefined> {
+    if (this.#isClosed) return Promise.resolve(undefined);
+    return new Promise((resolve) => {
+      this.#waiting.set(request.id, resolve);
+      this.#admission.submit(this.#client, request, 0, at);
+    });
+  }
+
+  /** Counts more memory; a negative number frees it. */
+  hold(bytes: number): void {
+    this.#admission.hold(this.#client, this.heldBytes + bytes);
+  }
+
+  /** Frees the memory of a reply that has left the process. */
+  release(reply: ClientReply): void {
+    this.hold(-this.#weigh(reply));
+  }
+
+  /** Cancels its requests. */
+  close(): void {
+    this.#isClosed = true;
+    this.#admission.close(this.#client);
+    for (const resolve of this.#waiting.values()) resolve(undefined);
+    this.#waiting.clear();
+  }
+
+  #take(reply: ClientReply): ClientReply {
+    this.hold(this.#weigh(reply));
+    this.#waiting.get(reply.id)?.(reply);
+    this.#waiting.delete(reply.id);
+    return reply;
+  }
+
+  #weigh(reply: ClientReply): number {
+    return bytesOfReply(reply) * KINDS[this.#client.transport.kind].replyCopies;
+  }
 }
 
-/** The replica answers within the request's own time limit. This much later, no answer will come. */
-const OVERDUE_MS = 2_000;
+/** Sends one request of the server itself. Rejects with the reason of `signal` when that cancels it. */
+export type AskOnce = (
+  request: ClientRequest,
+  signal: AbortSignal,
+  at?: VersionVector,
+) => Promise<ClientReply>;
 
-export class LocalClient {
-  readonly #put: (input: Input) => void;
-  readonly #metrics: Pick<Metrics, "request">;
-  readonly #waiting = new Map<number, Waiting>();
-  #lastId = 0;
-
-  constructor(put: (input: Input) => void, metrics: Pick<Metrics, "request">) {
-    this.#put = put;
-    this.#metrics = metrics;
-  }
-
-  /** @throws PageError with what the replica's error says, or if the user may not ask this */
-  async ask<R extends LocalRequest & { readonly timeoutMs: number }>(
-    user: User,
-    asked: R,
-  ): Promise<ReplyOf<R["type"]>> {
-    this.#lastId += 1;
-    const id = this.#lastId;
-    const request = { ...asked, id } as ClientRequest;
-    const why = whyDenied(user, request);
-    if (why !== undefined) throw PageError.notAllowed(user, why);
-    const reply = await new Promise<ClientReply>((answered, failed) => {
-      const overdue = () => this.#fail(id, "no answer in time");
-      const timer = setTimeout(overdue, asked.timeoutMs + OVERDUE_MS);
-      this.#waiting.set(id, { request, since: performance.now(), answered, failed, timer });
-      this.#put({ type: "request", client: LOCAL_CLIENT, request: narrow(user, request) });
-    });
-    if (reply.type === "errorReply") throw PageError.ofReply(reply);
-    return visible(user, request, reply) as ReplyOf<R["type"]>;
-  }
-
-  /** Takes what the replica answers to {@link LOCAL_CLIENT}. */
-  reply({ reply }: Reply): void {
-    this.#take(reply.id, reply.type === "errorReply" ? reply.code : "ok")?.answered(reply);
-  }
-
-  /** Fails all waiting requests. */
-  failAll(message: string): void {
-    for (const id of this.#waiting.keys()) this.#fail(id, message);
-  }
-
-  #fail(id: number, message: string): void {
-    const waiting = this.#take(id, "stopped");
-    const type = waiting?.request.type;
-    const applied = type === "update" || type === "delete" ? "unknown" : "no";
-    waiting?.failed(new PageError(503, "stopped", message, { applied }));
-  }
-
-  #take(id: number, outcome: string): Waiting | undefined {
-    const waiting = this.#waiting.get(id);
-    if (waiting === undefined) return undefined;
-    this.#waiting.delete(id);
-    clearTimeout(waiting.timer);
-    const seconds = (performance.now() - waiting.since) / 1_000;
-    this.#metrics.request(waiting.request.type, outcome, seconds);
-    return waiting;
-  }
+/** @param sent resolves when a reply has left the process. A large one counts until then */
+export function askingOnce(
+  admission: Admission,
+  transport: LocalTransport,
+  sent?: () => Promise<void>,
+): AskOnce {
+  return async (request, signal, at) => {
+    signal.throwIfAborted();
+    const client = new LocalClient(admission, SERVER_ITSELF, transport);
+    const close = (): void => client.close();
+    signal.addEventListener("abort", close);
+    const reply = await client.send(request, at);
+    signal.removeEventListener("abort", close);
+    if (sent === undefined || client.heldBytes <= SMALL_BYTES) close();
+    else void sent().then(close);
+    if (reply === undefined) throw signal.reason as Error;
+    return reply;
+  };
 }

@@ -6,8 +6,10 @@
 import { totalmem } from "node:os";
 import { Pool } from "./pool.js";
 
+/** A reply of up to this size never waits for memory. */
+export const SMALL_BYTES = 16_384;
 /** How slow a client may be while others wait. */
-const PATIENCE_MS = 2_000;
+export const PATIENCE_MS = 2_000;
 const CHECK_EVERY_MS = 250;
 
 /** A client that can be too slow. */

@@ -3,6 +3,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { CausalContext } from "@vclock/clock";
 import { checkKey, type Consistency, TTL_MS_MAX } from "@vclock/protocol";
 import { messageOf } from "../errors.js";
+import type { HttpClient } from "./http-client.js";
 import { PageError } from "./http-error.js";
 
 /** A JSON schema. */
@@ -47,6 +48,12 @@ export const OPTIONAL_STRING: Field<string | undefined> = {
     if (typeof given === "string") return given;
     throw PageError.badRequest(`${name} is not a text`);
   },
+};
+
+/** Where a listing continues. An empty string is the beginning. */
+export const AFTER: Field<string | undefined> = {
+  ...OPTIONAL_STRING,
+  parse: (given, name) => OPTIONAL_STRING.parse(given, name) || undefined,
 };
 
 export const KEY: Field<string> = {
@@ -107,6 +114,11 @@ export function decode(text: string, what: string): string {
   }
 }
 
+interface Sender {
+  readonly request: IncomingMessage;
+  readonly client: Pick<HttpClient, "reserve">;
+}
+
 /** Beside the value in base64. */
 const BODY_SLACK_BYTES = 65_536;
 const MEGABYTE = 1_048_576;
@@ -116,15 +128,13 @@ function bodyBytesMaxOf(valueBytesMax: number): number {
   return Math.ceil((valueBytesMax * 4) / 3) + BODY_SLACK_BYTES;
 }
 
-/** How many bytes {@link readBytes} may keep of a body that has not arrived yet. */
-export function bodyBytesOf({ headers }: IncomingMessage, valueBytesMax: number): number {
-  const length = Number(headers["content-length"] ?? Number.POSITIVE_INFINITY);
-  return Math.min(length, bodyBytesMaxOf(valueBytesMax));
-}
-
-/** @throws PageError when the body is too long for such a value */
-export async function readBytes(request: IncomingMessage, valueBytesMax: number): Promise<Buffer> {
+/** Waits for memory, which the body keeps until the response is closed. @throws PageError when it is too long for such a value */
+export async function readBytes(
+  { request, client }: Sender,
+  valueBytesMax: number,
+): Promise<Buffer> {
   const bytesMax = bodyBytesMaxOf(valueBytesMax);
+  await client.reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax), bytesMax));
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
@@ -140,8 +150,8 @@ export async function readBytes(request: IncomingMessage, valueBytesMax: number)
 }
 
 /** @throws PageError when the body is too long for such a value, or no JSON object */
-export async function readBody(request: IncomingMessage, valueBytesMax: number): Promise<Given> {
-  const bytes = await readBytes(request, valueBytesMax);
+export async function readBody(sender: Sender, valueBytesMax: number): Promise<Given> {
+  const bytes = await readBytes(sender, valueBytesMax);
   try {
     const body: unknown = JSON.parse(bytes.toString("utf8"));
     if (typeof body === "object" && body !== null && !Array.isArray(body)) return body as Given;

@@ -1,9 +1,7 @@
 /** Asks at every route of this port: is the request for this server, who makes it, and may they? */
 import type { IncomingMessage } from "node:http";
-import { isDeepStrictEqual } from "node:util";
 import type { Access, Asker } from "../access/access.js";
 import { isAllowed, type Need, ROUTE_NEEDS } from "../access/rules.js";
-import type { User } from "../access/user.js";
 import { denial } from "../access/visible.js";
 import { certificateName, ipOf } from "../trust/tls.js";
 import type { Guard } from "./guard.js";
@@ -21,26 +19,17 @@ export class Gate {
   }
 
   /**
-   * Lets a request pass if the rules allow it.
+   * Lets a request pass if the rules allow it, and counts it for its user's rate.
    *
-   * @param route as the table of rules names it, such as `GET /metrics`
-   * @throws PageError
-   */
-  check(request: IncomingMessage, route: string): void {
-    if (needOf(route) === "nothing") this.#guard.checkVisit(request.headers);
-    else this.enter(request, route);
-  }
-
-  /**
-   * The same for a route that needs a user.
-   *
+   * @param route the name of a route that needs a user, such as `GET /metrics`
    * @returns the user, who may do it with some keys at least; see {@link checkKey}
    */
   enter(request: IncomingMessage, route: string): Asker {
     this.#guard.checkVisit(request.headers);
     const asker = this.#identify(request, route);
-    this.#checkLimit(asker.user);
-    this.count(asker.user, 1);
+    const waitMs = this.#access.limits.waitMs(asker.user);
+    if (waitMs > 0) throw PageError.tooMany(asker.user, waitMs);
+    this.#access.limits.requested(asker.user);
     this.#demand(asker, route);
     return asker;
   }
@@ -57,32 +46,16 @@ export class Gate {
     if (!mayPass) throw PageError.notAllowed(asker.user, denial(asker.user, need, key));
   }
 
-  /** Counts further operations of a request that was let in. The next request may have to wait for them. */
-  count(user: User, operations: number): void {
-    for (let i = 0; i < operations; i++) this.#access.limits.requested(user);
-  }
-
-  /** @throws PageError for a user who has made too many requests */
-  #checkLimit(user: User): void {
-    const waitMs = this.#access.limits.waitMs(user);
-    if (waitMs > 0) throw PageError.tooMany(user, waitMs);
-  }
-
   #identify({ headers, socket }: IncomingMessage, route: string): Asker {
     const { authorization } = headers;
     const token = authorization === undefined ? undefined : BEARER.exec(authorization)?.[1];
     if (authorization !== undefined && token === undefined) {
-      throw unauthorized("Send the token in the header Authorization: Bearer TOKEN");
+      throw PageError.unauthorized("Send the token in the header Authorization: Bearer TOKEN");
     }
     const caller = { token, certificate: certificateName(socket), address: ipOf(socket) };
     const identified = this.#access.identify(caller, route);
-    if (identified.type === "rejected") throw unauthorized(identified.message);
+    if (identified.type === "rejected") throw PageError.unauthorized(identified.message);
     return { user: identified.user, caller };
-  }
-
-  /** Whether the access file still says the same about a user. */
-  isCurrent({ user, caller }: Asker): boolean {
-    return isDeepStrictEqual(this.#access.userOf(caller), user);
   }
 }
 
@@ -90,8 +63,4 @@ export class Gate {
 function needOf(route: string): Need {
   const need = Object.hasOwn(ROUTE_NEEDS, route) ? ROUTE_NEEDS[route] : undefined;
   return need ?? (route.includes(" /api/") ? "administer" : "nothing");
-}
-
-function unauthorized(message: string): PageError {
-  return new PageError(401, "unauthorized", message);
 }

@@ -32,6 +32,10 @@ export class PageError extends ServerError {
     return new PageError(400, "bad-request", message);
   }
 
+  static unauthorized(message: string): PageError {
+    return new PageError(401, "unauthorized", message);
+  }
+
   /** The user has no permission. A token may help a user without one. */
   static notAllowed({ name }: User, message: string): PageError {
     return new PageError(name === ANONYMOUS ? 401 : 403, "not-allowed", message);

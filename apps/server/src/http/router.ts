@@ -4,11 +4,13 @@
  * A route is one declaration, from which dispatch, `Allow`, permissions and OpenAPI are derived. It belongs to a family, which
  * has the guard, the headers and the error format that its routes share.
  */
+import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
 import { declareNeed, type Need } from "../access/rules.js";
 import { messageOf } from "../errors.js";
 import { decode } from "./fields.js";
+import { HttpClient } from "./http-client.js";
 import { PageError } from "./http-error.js";
 import type { Services } from "./services.js";
 
@@ -35,6 +37,8 @@ export interface Exchange {
 /** A request that has passed the gate. */
 export interface Call extends Exchange {
   readonly asker: Asker;
+  /** Sends requests as that user, until the response is closed. */
+  readonly client: HttpClient;
   /** The rest of the path after the route's folder; empty in routes without a placeholder. */
   readonly key: string;
 }
@@ -60,7 +64,7 @@ export interface Family {
   /** Of every response. */
   readonly headers: Headers;
   /** Runs before the route is looked up. @throws PageError */
-  readonly guard: (exchange: Exchange) => void | Promise<void>;
+  readonly guard: (exchange: Exchange) => void;
   /** Answers a request without a route. @param methods of the path; empty if it is unknown */
   readonly noRoute: (exchange: Exchange, methods: readonly string[]) => Outcome;
   readonly formatError: (error: PageError, method: string) => Reply;
@@ -85,7 +89,9 @@ export async function respond(family: Family, exchange: Exchange): Promise<void>
   const { services, request, response, method } = exchange;
   for (const [name, value] of Object.entries(family.headers)) response.setHeader(name, value);
   try {
-    await family.guard(exchange);
+    // A client need not wait for an answer before it sends the next request, which must see its updates. @see RFC 9112 §9.3.2
+    if (response.socket === null) await once(response, "socket");
+    family.guard(exchange);
     const reply = await dispatch(family, exchange);
     if (reply !== undefined) send(exchange, reply);
   } catch (error) {
@@ -103,13 +109,13 @@ export async function respond(family: Family, exchange: Exchange): Promise<void>
 }
 
 function dispatch(family: Family, exchange: Exchange): Outcome {
-  const { services, request, method, path } = exchange;
+  const { services, request, response, method, path } = exchange;
   const { found, key, methods } = findRoute(family.routes, method, path);
   if (found === undefined) return family.noRoute(exchange, methods);
-  if (found.need === "nothing") return found.run({ ...exchange, asker: NOBODY, key });
-  const asker = services.gate.enter(request, found.name);
+  const asker = found.need === "nothing" ? NOBODY : services.gate.enter(request, found.name);
   if (key !== "") services.gate.checkKey(asker, found.name, key);
-  return found.run({ ...exchange, asker, key });
+  const client = new HttpClient(services.admission, asker, response);
+  return found.run({ ...exchange, asker, client, key });
 }
 
 /** @throws PageError for a key that is not percent-encoded UTF-8 */

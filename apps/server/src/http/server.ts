@@ -80,8 +80,8 @@ export class HttpServer {
   }
 
   close(): void {
-    for (const stream of this.#services.events) stream.end();
-    for (const stream of this.#services.changes) stream.break();
+    for (const stream of this.#services.events.open) stream.end();
+    for (const stream of this.#services.changes.open) stream.break();
     this.#door.close();
     this.#server.closeAllConnections();
   }

@@ -3,23 +3,22 @@ import type { ServerStatus } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Access } from "../access/access.js";
 import { Backup, type BackupParts } from "../backup/backup.js";
-import type { LocalClient } from "../clients/local-client.js";
+import type { Admission } from "../clients/admission.js";
 import type { Settings } from "../config/options.js";
 import type { SiteWorkers } from "../site/roll-call.js";
 import type { SiteDocument, WorkerStatus } from "../site/status.js";
 import type { Complaints } from "../telemetry/complaints.js";
 import type { WallClocks } from "../incarnation/wall-clocks.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
-import type { TraceAnswers } from "../telemetry/trace/answers.js";
 import { protectionOf } from "../trust/protection.js";
 import type { Trust } from "../trust/trust.js";
 import { Gate } from "./gate.js";
 import { Guard } from "./guard.js";
+import { askAsServer } from "./http-client.js";
 import { Neighbours } from "./page/neighbours.js";
 import { parentPlayground, type Playground } from "./page/playground.js";
-import type { Stream } from "./stream.js";
+import { Streams } from "./stream.js";
 import { KnownKeys } from "./v1/known-keys.js";
-import { Memory } from "./v1/memory.js";
 
 /** What the HTTP port gets from its server. */
 export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
@@ -28,8 +27,7 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
   readonly trust: Trust;
   readonly metrics: Metrics;
   readonly complaints: Complaints;
-  readonly client: LocalClient;
-  readonly traces: TraceAnswers;
+  readonly admission: Admission;
   readonly status: () => ServerStatus;
   /** `undefined` if this server is no worker of a site. */
   readonly site: () => SiteDocument | undefined;
@@ -45,11 +43,10 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
 export interface Services extends HttpParts {
   readonly guard: Guard;
   readonly gate: Gate;
-  readonly memory: Memory;
   readonly known: KnownKeys;
   /** The open streams of `/v1/changes` and of `/api/events`. */
-  readonly changes: Set<Stream>;
-  readonly events: Set<Stream>;
+  readonly changes: Streams;
+  readonly events: Streams;
   readonly backup: Backup;
   readonly neighbours: Neighbours;
   readonly playground: Playground | undefined;
@@ -57,16 +54,13 @@ export interface Services extends HttpParts {
   readonly describe: () => WorkerStatus;
 }
 
+const CHANGE_STREAMS_MAX = 512;
+const PAGES_MAX = 16;
+
 export function createServices(parts: HttpParts): Services {
-  const { settings, access, trust, client } = parts;
+  const { settings, access, trust, admission } = parts;
   const { name, members, mergeRules } = settings;
   const guard = new Guard(settings, trust.certificates);
-  const gate = new Gate(guard, access);
-  const changes = new Set<Stream>();
-  const events = new Set<Stream>();
-  access.onChange(() => {
-    for (const stream of [...changes, ...events]) if (!gate.isCurrent(stream.asker)) stream.break();
-  });
   const describe = () => ({
     ...parts.status(),
     site: parts.site(),
@@ -79,12 +73,11 @@ export function createServices(parts: HttpParts): Services {
   return {
     ...parts,
     guard,
-    gate,
-    changes,
-    events,
+    gate: new Gate(guard, access),
+    changes: new Streams(access, CHANGE_STREAMS_MAX, "streams of changes are open"),
+    events: new Streams(access, PAGES_MAX, "pages are open. Close one first"),
     describe,
-    memory: new Memory(settings.limits.clientBytesMax),
-    known: new KnownKeys(client),
+    known: new KnownKeys(askAsServer(admission)),
     backup: new Backup({ ...parts, name, isProtected, status: describe }),
     neighbours: new Neighbours(members, name, trust),
     playground: settings.playground ? parentPlayground() : undefined,

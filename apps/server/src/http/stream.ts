@@ -1,6 +1,9 @@
 /** A response that goes on until its reader leaves, or is told to. */
 import type { ServerResponse } from "node:http";
-import type { Asker } from "../access/access.js";
+import { isDeepStrictEqual } from "node:util";
+import type { Access, Asker } from "../access/access.js";
+import { Pool } from "../clients/pool.js";
+import { PageError } from "./http-error.js";
 
 /** Asks proxies to pass on each line at once: nginx would buffer the response, and others would compress it. */
 export const UNBUFFERED = {
@@ -64,5 +67,39 @@ export class Stream {
         resolve();
       }
     });
+  }
+}
+
+/** The open streams of one route. Each user has a share of them, and they break when their user's permissions change. */
+export class Streams {
+  readonly open: Set<Stream> = new Set();
+  readonly #pool: Pool;
+  readonly #whenFull: string;
+
+  /** @param whenFull follows the number of streams in the error */
+  constructor(access: Access, max: number, whenFull: string) {
+    this.#pool = new Pool(max);
+    this.#whenFull = whenFull;
+    access.onChange(() => {
+      for (const stream of this.open) {
+        const { user, caller } = stream.asker;
+        if (!isDeepStrictEqual(access.userOf(caller), user)) stream.break();
+      }
+    });
+  }
+
+  /** Keeps a stream until it is over. @throws PageError if its user may not open another */
+  add<S extends Stream>(stream: S): S {
+    const { name } = stream.asker.user;
+    if (!this.#pool.hasRoomFor(name)) {
+      throw new PageError(503, "overloaded", `${this.#pool.max} ${this.#whenFull}`);
+    }
+    this.#pool.take(name, 1);
+    this.open.add(stream);
+    stream.signal.addEventListener("abort", () => {
+      this.#pool.take(name, -1);
+      this.open.delete(stream);
+    });
+    return stream;
   }
 }

@@ -6,7 +6,7 @@ import { decodeWorkerRequest, encodeWorkerReply } from "@vclock/protocol";
 import { DamagedValueError, type Input } from "@vclock/replica";
 import { type PartRange, type SiteConfig, type SiteInput, SiteReplica } from "@vclock/replica/site";
 import { checkFolder, type OpenedStore } from "../incarnation/data-dir.js";
-import { askingOnce, type AskOnce } from "../clients/in-process.js";
+import { askingOnce, type AskOnce } from "../clients/local-client.js";
 import { SiteFailedError } from "../errors.js";
 import type { Edge, Incarnation } from "../incarnation/incarnation.js";
 import { Loop, type WallTime } from "../incarnation/loop.js";
@@ -174,7 +174,7 @@ export class Worker implements Incarnation {
   #serve(): void {
     const { site, config } = this.#parts;
     const { first, last } = config.parts;
-    const ask = this.#asking("worker");
+    const ask = this.#asking("worker", () => site.requests.flush());
     this.#saver.start();
     this.#serving = site.requests.serve(config.parts, async (bytes, signal) => {
       const { request, at } = decodeWorkerRequest(bytes);
@@ -184,9 +184,9 @@ export class Worker implements Incarnation {
   }
 
   /** These requests are for this worker's own parts, so they go past the router. */
-  #asking(kind: "worker" | "part"): AskOnce {
+  #asking(kind: "worker" | "part", sent?: () => Promise<void>): AskOnce {
     const put = (input: Input): void => this.loop.put(input as SiteInput);
-    return askingOnce(this.#parts.edge.admission, { kind, put });
+    return askingOnce(this.#parts.edge.admission, { kind, put }, sent);
   }
 
   /** A log cannot be read any further, or the disk not be copied. */

@@ -13,8 +13,8 @@ import { isWrite, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 import { codeOf, messageOf } from "../errors.js";
 import { failure } from "../clients/failure.js";
-import type { ReplyOf } from "../clients/local-client.js";
-import type { AskOnce } from "../clients/in-process.js";
+import type { ReplyOf } from "../clients/operations.js";
+import type { AskOnce } from "../clients/local-client.js";
 import { has } from "./place.js";
 
 /** Carries requests to the other workers. */

@@ -5,7 +5,7 @@ import { keepingTtl } from "@vclock/protocol/internal";
 import { type CounterVersion, mergeSiblings, nameOfNode } from "@vclock/replica";
 import type { Need } from "../../access/rules.js";
 import { may, type User } from "../../access/user.js";
-import { CONSISTENCY, type Field, type Given, KEY, OPTIONAL_STRING } from "../fields.js";
+import { AFTER, CONSISTENCY, type Field, type Given, KEY, OPTIONAL_STRING } from "../fields.js";
 import { parseFields, readBody, TOKEN, TTL } from "../fields.js";
 import { PageError } from "../http-error.js";
 import {
@@ -91,7 +91,7 @@ function pageRoute(name: RouteName, need: Need, handle: Handler): Route {
     const { services, asker, request, method } = call;
     const given =
       method === "POST"
-        ? await readBody(request, services.settings.tuning.valueBytesMax)
+        ? await readBody(call, services.settings.tuning.valueBytesMax)
         : Object.fromEntries(new URL(request.url ?? "/", "http://page").searchParams);
     services.gate.checkKey(asker, name, given["key"]);
     return json(200, await handle(call, given));
@@ -117,6 +117,7 @@ function forwardable(handle: Handler): Handler {
     const {
       services: { settings, neighbours },
       asker,
+      client,
       method,
       path,
     } = call;
@@ -127,6 +128,8 @@ function forwardable(handle: Handler): Handler {
     if (method === "POST") return neighbours.ask(neighbour, path, { ...asking, body: given });
     const query = new URLSearchParams(given as Record<string, string>);
     const answer = await neighbours.ask(neighbour, `${path}?${query.toString()}`, asking);
+    // As a document, and as the response.
+    client.holdForwarded(2 * JSON.stringify(answer).length);
     return path === "/api/keys" ? visibleKeys(asker.user, answer as KeysDocument) : answer;
   };
 }
@@ -144,19 +147,16 @@ function capped(fallback: number, max: number): Field<number> {
 }
 
 /** Keys that contain a text, or all: a page of them. */
-async function searchKeys(
-  { services, asker: { user } }: Call,
-  query: Given,
-): Promise<KeysDocument> {
+async function searchKeys({ client }: Call, query: Given): Promise<KeysDocument> {
   const search = OPTIONAL_STRING.parse(query["search"], "search")?.toLowerCase() ?? "";
   const conflictsOnly = query["conflicts"] === "1";
   const limit = Math.max(1, capped(100, PAGE_KEYS_MAX).parse(query["limit"], "limit"));
   const found: KeyEntry[] = [];
-  let after = OPTIONAL_STRING.parse(query["after"], "after");
+  let after = AFTER.parse(query["after"], "after");
   let searched = 0;
   do {
     const asked = search === "" ? limit - found.length : PAGE_KEYS_MAX;
-    const reply = await services.client.ask(user, {
+    const reply = await client.ask({
       type: "keys",
       prefix: "",
       after,
@@ -164,6 +164,7 @@ async function searchKeys(
       conflictsOnly,
       timeoutMs: REQUEST_MS,
     });
+    client.release(reply);
     after = reply.after;
     searched += asked;
     for (const entry of reply.keys) {
@@ -182,7 +183,7 @@ async function searchKeys(
  *
  * @param query with the dots of versions that the reader has in `known`: their values are left out of the response
  */
-async function readKey({ services, asker }: Call, query: Given): Promise<unknown> {
+async function readKey({ services, client }: Call, query: Given): Promise<unknown> {
   const { mergeRules } = services.settings;
   const fields = {
     ...KEY_TERMS,
@@ -190,9 +191,7 @@ async function readKey({ services, asker }: Call, query: Given): Promise<unknown
     timeoutMs: capped(REQUEST_MS, REQUEST_MS),
   };
   const { key, known, ...terms } = parseFields(fields, query);
-  const reply = await services.client.ask(asker.user, {
-    type: "read",
-    key,
+  const reply = await client.keys.read(key, {
     ...terms,
     session: undefined,
     // A server that is catching up forwards only requests that every release knows.
@@ -213,21 +212,18 @@ async function readKey({ services, asker }: Call, query: Given): Promise<unknown
 }
 
 /** A value with a TTL is inside `expiring`, so that a member of an earlier release rejects it, and does not drop the TTL. */
-async function updateKey({ services, asker }: Call, body: Given): Promise<unknown> {
+async function updateKey({ client }: Call, body: Given): Promise<unknown> {
   const content = (body["expiring"] ?? body) as Given;
   const value = parseValue(content["value"]);
-  const reply = await services.client.ask(asker.user, {
-    type: "update",
-    ...parseWrite(body),
-    value: content["keepTtl"] === true ? keepingTtl(value) : value,
-    ttlMs: TTL.parse(content["ttlMs"], "ttlMs"),
-  });
-  return writeDocument(reply);
+  const { key, ...terms } = parseWrite(body);
+  const ttlMs = TTL.parse(content["ttlMs"], "ttlMs");
+  const sent = content["keepTtl"] === true ? keepingTtl(value) : value;
+  return writeDocument(await client.keys.update(key, sent, { ...terms, ttlMs }));
 }
 
-async function deleteKey({ services, asker }: Call, body: Given): Promise<unknown> {
-  const request = { type: "delete", ...parseWrite(body) } as const;
-  return writeDocument(await services.client.ask(asker.user, request));
+async function deleteKey({ client }: Call, body: Given): Promise<unknown> {
+  const { key, ...terms } = parseWrite(body);
+  return writeDocument(await client.keys.delete(key, terms));
 }
 
 /** An update that needs the context of a read: it replaces the siblings of that read. */
@@ -238,7 +234,7 @@ function resolveKey(call: Call, body: Given): Promise<unknown> {
 
 function parseWrite(body: Given) {
   const write = parseFields({ ...KEY_TERMS, context: TOKEN }, body);
-  return { ...write, session: undefined, timeoutMs: REQUEST_MS, returnVersions: false };
+  return { ...write, session: undefined, timeoutMs: REQUEST_MS };
 }
 
 /** `{ tag, base64 }`: servers never look into values. */
@@ -251,17 +247,14 @@ function parseValue(given: unknown): Value {
   return { tag, bytes: new Uint8Array(bytes) };
 }
 
-function trace({ services, asker, response }: Call, given: Given): Promise<unknown> {
+function trace({ client }: Call, given: Given): Promise<unknown> {
   const fields = {
     host: OPTIONAL_STRING,
     after: capped(0, Number.MAX_SAFE_INTEGER),
     limit: capped(1_000, 1_000),
     waitMs: capped(0, TRACE_WAIT_MS_MAX),
   };
-  const gone = new AbortController();
-  response.on("close", () => gone.abort());
-  const query = parseFields(fields, given) as TraceQuery;
-  return readTrace(services.traces, asker.user, query, gone.signal);
+  return readTrace(client, parseFields(fields, given) as TraceQuery);
 }
 
 interface KeysDocument {

@@ -5,7 +5,7 @@
  */
 import { isAllowed } from "../../access/rules.js";
 import { messageOf } from "../../errors.js";
-import { PageError } from "../http-error.js";
+import type { HttpClient } from "../http-client.js";
 import type { Call } from "../router.js";
 import type { Services } from "../services.js";
 import { Stream, UNBUFFERED } from "../stream.js";
@@ -22,29 +22,23 @@ const TRACE_LIMIT = 1_000;
 const BETWEEN_MS = 100;
 /** Before asking a member again that could not be asked; for browsers, before they ask this server again. */
 const AGAIN_MS = 1_000;
-const STREAMS_MAX = 16;
 
 /**
  * Goes on until the reader leaves, their permissions change, or the server stops.
  *
  * @throws PageError when there are too many readers
  */
-export function openEvents({ services, asker, response }: Call): void {
-  if (services.events.size >= STREAMS_MAX) {
-    throw new PageError(503, "overloaded", `${STREAMS_MAX} pages are open. Close one first`);
-  }
+export function openEvents({ services, asker, client, response }: Call): void {
+  const stream = services.events.add(new NewsStream(asker, response));
   const type = { "content-type": "text/event-stream; charset=utf-8" };
   response.writeHead(200, { ...UNBUFFERED, ...type });
   response.write(`retry: ${AGAIN_MS}\n\n`);
-  const stream = new NewsStream(asker, response);
-  services.events.add(stream);
-  stream.signal.addEventListener("abort", () => services.events.delete(stream));
   void stream.send("me", userDocument(asker.user));
   void beat(stream);
   void sendCluster(services, stream);
   if (!isAllowed(asker.user, "administer")) return;
-  void follow(services, stream, undefined);
-  for (const neighbour of services.neighbours.all) void follow(services, stream, neighbour);
+  void follow(services, client, stream, undefined);
+  for (const neighbour of services.neighbours.all) void follow(services, client, stream, neighbour);
 }
 
 async function beat(stream: NewsStream): Promise<void> {
@@ -64,6 +58,7 @@ async function sendCluster(services: Services, stream: NewsStream): Promise<void
 /** @param neighbour `undefined`: this server */
 async function follow(
   services: Services,
+  client: HttpClient,
   stream: NewsStream,
   neighbour: Neighbour | undefined,
 ): Promise<void> {
@@ -71,7 +66,7 @@ async function follow(
   let after = 0;
   while (!stream.isOver) {
     try {
-      const trace = await readMember(services, stream, neighbour, { host, after });
+      const trace = await readMember(services, client, stream, neighbour, { host, after });
       if (trace.events.length > 0 || trace.host !== host) await stream.send("trace", trace);
       host = trace.host;
       after = trace.next;
@@ -86,12 +81,13 @@ async function follow(
 
 async function readMember(
   services: Services,
+  client: HttpClient,
   { asker: { user, caller }, signal }: NewsStream,
   neighbour: Neighbour | undefined,
   from: Pick<TraceQuery, "host" | "after">,
 ): Promise<TraceDocument> {
   const asked = { ...from, limit: TRACE_LIMIT, waitMs: TRACE_WAIT_MS };
-  if (neighbour === undefined) return readTrace(services.traces, user, asked, signal);
+  if (neighbour === undefined) return readTrace(client, asked);
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(asked))
     if (value !== undefined) query.set(name, String(value));

@@ -1,5 +1,4 @@
 /** The public API under `/v1/`, for programs in any language. `docs/guides/http.md` describes it. */
-import { once } from "node:events";
 import { PageError } from "../http-error.js";
 import type { Exchange, Family } from "../router.js";
 import { batch } from "./batch.js";
@@ -76,10 +75,8 @@ export const PUBLIC_API: Family = {
     vary: "Accept, Origin",
     "x-content-type-options": "nosniff",
   },
-  async guard(exchange) {
+  guard(exchange) {
     const { services, request, response } = exchange;
-    // A client need not wait for a response before it sends the next request, which must see its updates. @see RFC 9112 §9.3.2
-    if (response.socket === null) await once(response, "socket");
     response.setTimeout(STALLED_MS, () => response.destroy());
     services.guard.checkProgram(request.headers);
     allowOrigin(exchange);

@@ -1,11 +1,9 @@
 /** A batch with `"atomic": true`: updates and deletes that happen together, or reads of one moment. */
 import type { CausalContext, VersionVector } from "@vclock/clock";
 import type { KeyChange, KeyOutcome, ReadReply, Value, WriteReply } from "@vclock/protocol";
-import type { User } from "../../access/user.js";
+import type { Operations, Terms } from "../../clients/operations.js";
 import { PageError } from "../http-error.js";
-import type { Services } from "../services.js";
 import { readDocument, readProblem, writeDocument } from "./documents.js";
-import type { Terms } from "./parameters.js";
 
 /** One operation of a batch. */
 export type Operation = { readonly key: string } & (
@@ -26,8 +24,7 @@ export interface Results {
 
 /** @throws PageError if one of them fails: then nothing was changed, or the error says that it is unknown */
 export async function runGroup(
-  { client }: Pick<Services, "client">,
-  user: User,
+  operations: Operations,
   [first, ...others]: readonly Operation[],
   terms: Terms,
 ): Promise<Results> {
@@ -40,25 +37,17 @@ export async function runGroup(
   }
   const { key } = first;
   if (isRead) {
-    const asked = {
-      type: "read",
-      key,
-      others: others.map((other) => other.key),
+    const reply = await operations.read(key, {
       ...terms,
-    } as const;
-    const reply = await client.ask(user, asked);
+      others: others.map((other) => other.key),
+    });
     const keys = [{ key, versions: reply.versions }, ...(reply.others ?? [])];
     const documents = keys.map((each) =>
       readResult(each.key, { ...reply, versions: each.versions }),
     );
     return { documents, clock: reply.clock };
   }
-  const { value, context, ttlMs } = changeOf(first);
-  const write = { key, context, returnVersions: false, others: others.map(changeOf), ...terms };
-  const reply =
-    value === undefined
-      ? await client.ask(user, { type: "delete", ...write })
-      : await client.ask(user, { type: "update", value, ttlMs, ...write });
+  const reply = await operations.changeMany(changeOf(first), others.map(changeOf), terms);
   const outcomes = [reply, ...(reply.others ?? [])];
   const documents = outcomes.map((outcome, at) =>
     writeResult(at === 0 ? key : (others[at - 1]?.key ?? ""), reply, outcome),

@@ -1,25 +1,27 @@
 /** `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless they are to be atomic. */
 import { VersionVector } from "@vclock/clock";
+import type { ReadReply, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
-import type { User } from "../../access/user.js";
-import { bodyBytesOf, described, type Field, type Given, KEY, orBadRequest } from "../fields.js";
+import type { Operations, Terms } from "../../clients/operations.js";
+import { described, type Field, type Given, KEY, orBadRequest } from "../fields.js";
 import { parseFields, readBytes, type Schema, TOKEN, TTL } from "../fields.js";
 import { PageError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
-import type { Services } from "../services.js";
 import { Stream } from "../stream.js";
 import { type Operation, readResult, runGroup } from "./atomic-batch.js";
 import { extract, JSON_TYPE } from "./content.js";
 import { sessionToken, writeDocument } from "./documents.js";
 import { parseJson, writeJson } from "./json.js";
-import { flag, type Terms, TERMS } from "./parameters.js";
+import { flag, TERMS } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, problemOf } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
 
 const OPERATIONS_MAX = 1_000;
-/** How many are under way at once, which bounds the memory for their results. */
+/** How many are in flight at once. */
 const AT_ONCE = 64;
+/** Shorter results are written together. */
+const CHUNK_CHARACTERS = 16_384;
 /** A body may have as many bytes as a few of the longest values. */
 const VALUES = 4;
 
@@ -80,71 +82,82 @@ export const batch: PublicRoute = publicRoute("POST /v1/batch", {
 });
 
 async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
-  const { services, asker, request, response } = call;
-  const { memory, gate } = services;
+  const { services, asker, client, request, response } = call;
+  const { access, gate } = services;
   const { valueBytesMax } = services.settings.tuning;
   if (request.headers["vclock-context"] !== undefined) {
     throw PageError.badRequest(
       "Vclock-Context is for one key. Give each operation its own context",
     );
   }
-  await memory.room();
-  memory.hold(response, bodyBytesOf(request, VALUES * valueBytesMax));
-  const body = await readBytes(request, VALUES * valueBytesMax);
+  const body = await readBytes(call, VALUES * valueBytesMax);
   const given = membersOf(parseJson(body.toString("utf8")), BATCH, "Unknown member");
   const { operations, atomic } = parseFields(BATCH, given);
-  gate.count(asker.user, operations.length - 1);
+  // The gate has counted the first.
+  access.limits.requested(asker.user, operations.length - 1);
   if (atomic) {
     for (const { method, key } of operations) gate.checkKey(asker, `${method} /v1/keys/{key}`, key);
-    const { documents, clock } = await runGroup(services, asker.user, operations, terms);
+    const { documents, clock } = await runGroup(client.keys, operations, terms);
     return jsonReply({ results: documents, session: sessionToken(clock) });
   }
   let seen = terms.session ?? VersionVector.empty;
   const stream = new Stream(asker, response);
   response.setHeader("content-type", JSON_TYPE);
-  const run = async (operation: Operation): Promise<object> => {
+  const run = async (operation: Operation): Promise<Result> => {
     const { method, key } = operation;
     try {
       gate.checkKey(asker, `${method} /v1/keys/{key}`, key);
-      const [document, clock] = await carryOut(services, asker.user, operation, terms);
-      seen = seen.merge(clock);
-      return document;
+      const reply = await carryOut(client.keys, operation, terms);
+      seen = seen.merge(reply.clock);
+      return { key, reply };
     } catch (error) {
-      if (!(error instanceof PageError)) throw error;
-      return { key, ...problemOf(error, method !== "GET") };
+      return { key, error, isWrite: method !== "GET" };
     }
   };
-  for (let at = 0; at < operations.length; at += AT_ONCE) {
-    const results = await Promise.all(operations.slice(at, at + AT_ONCE).map(run));
-    const text = results.map(writeJson).join(",");
-    // All operations are carried out, even if the client has left.
-    await stream.write(`${at === 0 ? '{"results":[' : ","}${text}`);
+  let text = '{"results":[';
+  for (let at = 0; at < operations.length && !stream.isOver; at += AT_ONCE) {
+    const running = operations.slice(at, at + AT_ONCE).map(run);
+    // One after the other, so that each frees its memory for those that follow.
+    for (const [i, pending] of running.entries()) {
+      const result = await pending;
+      text += `${at + i === 0 ? "" : ","}${writeJson(resultDocument(result))}`;
+      if (text.length >= CHUNK_CHARACTERS || i === running.length - 1) {
+        await stream.write(text);
+        text = "";
+      }
+      if ("reply" in result) client.release(result.reply);
+    }
   }
   response.end(`],"session":"${sessionToken(seen)}"}\n`);
 }
 
-async function carryOut(
-  { client }: Services,
-  user: User,
+type Result = { readonly key: string } & (
+  | { readonly reply: ReadReply | WriteReply }
+  | { readonly error: unknown; readonly isWrite: boolean }
+);
+
+function carryOut(
+  keys: Operations,
   operation: Operation,
   terms: Terms,
-): Promise<readonly [document: object, clock: VersionVector]> {
-  const { method, key } = operation;
-  if (method === "GET") {
-    const reply = await client.ask(user, { type: "read", key, ...terms });
-    return [readResult(key, reply), reply.clock];
+): Promise<ReadReply | WriteReply> {
+  const { key } = operation;
+  if (operation.method === "GET") return keys.read(key, terms);
+  const write = { ...terms, context: operation.context };
+  if (operation.method === "DELETE") return keys.delete(key, write);
+  return keys.update(key, operation.value, { ...write, ttlMs: operation.ttlMs });
+}
+
+function resultDocument(result: Result): object {
+  const { key } = result;
+  if ("error" in result) {
+    if (!(result.error instanceof PageError)) throw result.error;
+    return { key, ...problemOf(result.error, result.isWrite) };
   }
-  const write = { key, context: operation.context, returnVersions: false, ...terms };
-  const reply =
-    method === "PUT"
-      ? await client.ask(user, {
-          type: "update",
-          ...write,
-          value: operation.value,
-          ttlMs: operation.ttlMs,
-        })
-      : await client.ask(user, { type: "delete", ...write });
-  return [{ status: 200, ...writeDocument(key, reply) }, reply.clock];
+  const { reply } = result;
+  return reply.type === "readReply"
+    ? readResult(key, reply)
+    : { status: 200, ...writeDocument(key, reply) };
 }
 
 /** @throws PageError for a member that is not known */

@@ -16,7 +16,6 @@ import * as is from "./schemas.js";
 const EVENTS = "text/event-stream";
 const LINES = "application/x-ndjson";
 
-const STREAMS_MAX = 512;
 /** After such a pause, a stream tells its progress: proxies close silent connections. */
 const WAIT_MS = 10_000;
 const LIMIT = 256;
@@ -68,7 +67,7 @@ export const followChanges: PublicRoute = publicRoute("GET /v1/changes", {
  * for all of them.
  */
 async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
-  const { services, asker, request, response } = call;
+  const { client, request, response } = call;
   const { prefix, once: isOnce, unmerged } = input;
   const { accept = "" } = request.headers;
   const isEvents = accept.includes(EVENTS) && accepts(accept, EVENTS);
@@ -83,11 +82,10 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
   const stream = openStream(call);
   let waitMs = 0;
   while (!stream.isOver) {
-    await services.memory.room();
     const { since, session } = cursor;
     const timeoutMs = waitMs + TIMEOUT_MS;
     const asked = { type: "changes", prefix, since, session, limit: LIMIT, waitMs } as const;
-    const asking = services.client.ask(asker.user, { ...asked, timeoutMs, unmerged });
+    const asking = client.ask({ ...asked, timeoutMs, unmerged });
     const reply = await asking.catch((error: unknown) => {
       // EventSource reconnects after a broken answer, but gives up after an error.
       if (isEvents && isPassing(error)) response.flushHeaders();
@@ -98,6 +96,7 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
       await stream.write(isEvents ? `id: ${event.token}\ndata: ${line}\n\n` : `${line}\n`);
     }
     if (isOnce && isComplete(reply)) stream.end();
+    else client.release(reply);
     waitMs = isOnce ? 0 : WAIT_MS;
   }
 }
@@ -106,20 +105,13 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
 function openStream({ services, asker, response }: Call): Stream {
   const { limits } = services.access;
   const { user } = asker;
-  if (services.changes.size >= STREAMS_MAX) {
-    throw new PageError(503, "overloaded", `${STREAMS_MAX} streams of changes are open`);
-  }
   if (limits.isFull(user)) {
     const message = `${user.name} has reached its limit of connections: ${user.connections}`;
     throw new PageError(429, "busy", message, { retryAfterS: 1 });
   }
-  const stream = new Stream(asker, response);
-  services.changes.add(stream);
+  const stream = services.changes.add(new Stream(asker, response));
   limits.connected(user);
-  response.once("close", () => {
-    services.changes.delete(stream);
-    limits.disconnected(user);
-  });
+  response.once("close", () => limits.disconnected(user));
   return stream;
 }
 

@@ -1,8 +1,8 @@
 /** `/v1/keys/{key}` and `/v1/counters/{key}`: the operations on one key. */
 import type { IncomingHttpHeaders } from "node:http";
 import type { ReadReply, WriteReply } from "@vclock/protocol";
-import { addRequest, keepingTtl } from "@vclock/protocol/internal";
-import { bodyBytesOf, described, type Field, readBytes, TOKEN, TTL } from "../fields.js";
+import { keepingTtl } from "@vclock/protocol/internal";
+import { described, type Field, readBytes, TOKEN, TTL } from "../fields.js";
 import { PageError } from "../http-error.js";
 import type { Call, Headers } from "../router.js";
 import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, valueOf } from "./content.js";
@@ -72,12 +72,8 @@ export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
   input: { ...TERMS, unmerged: UNMERGED },
   reply: VALUE,
   statuses: { 300: "The key has several values, in versions.", 404: "There is no such key." },
-  async run({ services: { client, memory }, asker, request, response, key }, input) {
-    const asked = { type: "read", key, ...input, others: [] } as const;
-    await memory.room();
-    const reply = await client.ask(asker.user, asked);
-    const bytes = reply.versions.reduce((sum, { value }) => sum + value.bytes.length, 0);
-    memory.hold(response, bytes);
+  async run({ client, request, key }, input) {
+    const reply = await client.keys.read(key, { ...input, others: [] });
     const headers = tokens(reply);
     const [version, ...others] = reply.versions;
     if (version === undefined || others.length > 0) {
@@ -103,12 +99,10 @@ export const updateKey: PublicRoute = publicRoute("PUT /v1/keys/{key}", {
   body: VALUE,
   reply: is.asJson(WRITTEN),
   async run(call, { keepTtl, ...input }) {
-    const { services, asker, request, key } = call;
+    const { client, request, key } = call;
     checkUnconditional(request.headers);
     const given = valueOf(request.headers["content-type"], await readValue(call));
-    const value = keepTtl ? keepingTtl(given) : given;
-    const asked = { type: "update", key, ...input, value, returnVersions: false } as const;
-    const reply = await services.client.ask(asker.user, asked);
+    const reply = await client.keys.update(key, keepTtl ? keepingTtl(given) : given, input);
     return jsonReply(writeDocument(key, reply), tokens(reply));
   },
 });
@@ -119,10 +113,9 @@ export const deleteKey: PublicRoute = publicRoute("DELETE /v1/keys/{key}", {
   need: "write",
   input: { context: CONTEXT, ...TERMS },
   reply: is.asJson(WRITTEN),
-  async run({ services, asker, request, key }, input) {
+  async run({ client, request, key }, input) {
     checkUnconditional(request.headers);
-    const asked = { type: "delete", key, ...input, returnVersions: false } as const;
-    const reply = await services.client.ask(asker.user, asked);
+    const reply = await client.keys.delete(key, input);
     return jsonReply(writeDocument(key, reply), tokens(reply));
   },
 });
@@ -142,7 +135,7 @@ export const addToCounter: PublicRoute = publicRoute("POST /v1/counters/{key}", 
     ),
   },
   reply: is.asJson(WRITTEN),
-  async run({ services, asker, request: { headers }, key }, { id, amount, retry, ...input }) {
+  async run({ client, request: { headers }, key }, { id, amount, retry, ...input }) {
     checkUnconditional(headers);
     if (headers["vclock-context"] !== undefined) {
       throw PageError.badRequest("Vclock-Context does not concern counters. Leave it out");
@@ -151,14 +144,7 @@ export const addToCounter: PublicRoute = publicRoute("POST /v1/counters/{key}", 
       throw PageError.badRequest("Send what to add in the path: ?amount=5");
     if (retry && id === undefined)
       throw PageError.badRequest("retry needs the Idempotency-Key of the first request");
-    const reply = await services.client.ask(asker.user, {
-      type: "update",
-      key,
-      ...input,
-      context: undefined,
-      ...addRequest({ amount, id, settled: undefined }, retry),
-      returnVersions: true,
-    });
+    const reply = await client.keys.add(key, { amount, id, settled: undefined }, retry, input);
     return jsonReply(additionDocument(key, reply), tokens(reply));
   },
 });
@@ -170,13 +156,9 @@ function checkUnconditional(headers: IncomingHttpHeaders): void {
   throw PageError.badRequest(message);
 }
 
-async function readValue({ services, request, response }: Call): Promise<Uint8Array> {
-  const { memory, settings } = services;
-  const { valueBytesMax } = settings.tuning;
-  checkWhole(request.headers);
-  await memory.room();
-  memory.hold(response, bodyBytesOf(request, valueBytesMax));
-  const body = await readBytes(request, valueBytesMax);
+async function readValue(call: Call): Promise<Uint8Array> {
+  checkWhole(call.request.headers);
+  const body = await readBytes(call, call.services.settings.tuning.valueBytesMax);
   if (isProblem(body)) throw PageError.badRequest(NOT_A_VALUE);
   return body;
 }

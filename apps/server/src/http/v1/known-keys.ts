@@ -5,8 +5,7 @@
  * They are listed once. Before each answer, the server's own changes since then are added.
  */
 import type { VersionVector } from "@vclock/clock";
-import { UNRESTRICTED } from "../../access/user.js";
-import type { LocalClient } from "../../clients/local-client.js";
+import type { Ask } from "../../clients/operations.js";
 import { PageError } from "../http-error.js";
 import { firstAt, type SortedKeys } from "./key-tree.js";
 
@@ -29,7 +28,7 @@ interface Known extends SortedKeys {
 const nothing = (): Known => ({ keys: [], conflicts: [], siblings: new Map() });
 
 export class KnownKeys {
-  readonly #client: LocalClient;
+  readonly #ask: Ask;
   /** What all of them begin with: a server can have too many keys for all to be known. */
   #prefix = "";
   #known = nothing();
@@ -38,8 +37,8 @@ export class KnownKeys {
   #working: Promise<unknown> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(client: LocalClient) {
-    this.#client = client;
+  constructor(ask: Ask) {
+    this.#ask = ask;
   }
 
   /**
@@ -82,7 +81,7 @@ export class KnownKeys {
     let after: string | undefined;
     do {
       const asked = { type: "keys", prefix: this.#prefix, after, limit: LIMIT } as const;
-      const page = await this.#client.ask(UNRESTRICTED, {
+      const page = await this.#ask({
         ...asked,
         conflictsOnly: false,
         timeoutMs: TIMEOUT_MS,
@@ -123,7 +122,7 @@ export class KnownKeys {
   }
 
   #changes(since: VersionVector | undefined) {
-    return this.#client.ask(UNRESTRICTED, {
+    return this.#ask({
       type: "changes",
       prefix: this.#prefix,
       since,

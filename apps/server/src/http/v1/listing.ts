@@ -2,7 +2,7 @@
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
 import { keysOfAll } from "../../site/status.js";
-import { described, type Input, OPTIONAL_STRING } from "../fields.js";
+import { AFTER, described, type Input, OPTIONAL_STRING } from "../fields.js";
 import { PageError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
 import type { Services } from "../services.js";
@@ -22,7 +22,7 @@ import * as is from "./schemas.js";
 
 const INPUT = {
   prefix: PREFIX,
-  after: described(OPTIONAL_STRING, "The member after of the previous page."),
+  after: described(AFTER, "The member after of the previous page."),
   limit: integer("The most keys of a page. Pages can be shorter.", 1, 1_000, 100),
   conflicts: flag("Only keys with several values."),
   values: flag("Also the values."),
@@ -72,10 +72,9 @@ export const listKeys: PublicRoute = publicRoute("GET /v1/keys", {
 });
 
 async function list(
-  { services, asker: { user }, response }: Call,
+  { services, asker: { user }, client }: Call,
   { conflicts, values, delimiters, session, ...range }: Input<typeof INPUT>,
 ): Promise<Reply> {
-  const { client, memory } = services;
   const asked = {
     type: "keys",
     ...range,
@@ -94,7 +93,6 @@ async function list(
   const reading: PageRequest = { client, user, asked, session };
   let page: Page<object>;
   if (values) {
-    await memory.room();
     const { site, phase } = services.describe();
     const isRange = listLevel === undefined && site === undefined && phase === "serving";
     const { keys, after } = await (isRange
@@ -103,11 +101,11 @@ async function list(
     page = { keys: keys.map((each) => entryDocument(user, each)), after };
   } else {
     if (session !== undefined) await changesOf(reading, undefined, session);
-    page = await (listLevel?.() ?? client.ask(user, asked));
+    page = await (listLevel?.() ?? client.ask(asked));
   }
   const { branches, total } = level ?? {};
   const reply = jsonReply({ keys: page.keys, branches, total, after: page.after ?? null });
-  memory.hold(response, reply.body.length);
+  if (level !== undefined) client.hold(reply.body.length);
   return reply;
 }
 

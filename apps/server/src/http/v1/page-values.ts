@@ -1,14 +1,14 @@
 /** Reads a page of keys with their values, so that it never shows a part of an atomic update. */
 import type { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
-import { may, UNRESTRICTED, type User } from "../../access/user.js";
+import { may, type User } from "../../access/user.js";
 import { narrow, visible, whyDenied } from "../../access/visible.js";
 import { PageError } from "../http-error.js";
-import type { LocalClient } from "../../clients/local-client.js";
+import type { HttpClient } from "../http-client.js";
 import { contextFor } from "./documents.js";
 
 export interface PageRequest {
-  readonly client: LocalClient;
+  readonly client: HttpClient;
   readonly user: User;
   readonly asked: Omit<KeysRequest, "id">;
   readonly session: VersionVector | undefined;
@@ -40,7 +40,7 @@ export async function readAtOnce(request: PageRequest): Promise<Page<KeyValues>>
   const listing = { ...asked, id: 0 };
   const why = whyDenied(user, listing);
   if (why !== undefined) throw PageError.notAllowed(user, why);
-  const reply = await client.ask(UNRESTRICTED, {
+  const reply = await client.askUnfiltered({
     type: "read",
     key: (narrow(user, listing) as KeysRequest).prefix,
     page: { after: asked.after, limit: asked.conflictsOnly ? SCANNED_MAX : asked.limit },
@@ -69,7 +69,7 @@ export async function readAndCorrect(
   let { clock: since } = await changesOf(request, undefined, request.session);
   // That was the newest clock of the workers. Each must have reached it before it lists its keys.
   await changesOf(request, undefined, since);
-  const listed = await (listLevel?.() ?? client.ask(user, asked));
+  const listed = await (listLevel?.() ?? client.ask(asked));
   const { keys, after } = await readEach({ ...request, session: since }, listed);
   const found = new Map(keys.map((each) => [each.key, each]));
   const isInRange = (key: string): boolean =>
@@ -99,7 +99,7 @@ export function changesOf(
   session: VersionVector | undefined,
 ): Promise<ChangesReply> {
   const terms = { limit: SCANNED_MAX, waitMs: 0, timeoutMs, unmerged: false };
-  return client.ask(UNRESTRICTED, { type: "changes", prefix, since, session, ...terms });
+  return client.askUnfiltered({ type: "changes", prefix, since, session, ...terms });
 }
 
 async function readEach(
@@ -108,7 +108,7 @@ async function readEach(
 ): Promise<Page<KeyValues>> {
   const terms = { type: "read", others: [], consistency: "one", session, timeoutMs } as const;
   const read = async ({ key }: KeyEntry): Promise<KeyValues> => {
-    const { versions, clock } = await client.ask(UNRESTRICTED, { ...terms, key });
+    const { versions, clock } = await client.askUnfiltered({ ...terms, key });
     return { key, versions, context: contextFor(versions, clock) };
   };
   const keys: KeyValues[] = [];

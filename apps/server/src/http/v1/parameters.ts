@@ -1,20 +1,11 @@
 /** The query parameters and headers of several routes of the public API. */
-import type { VersionVector } from "@vclock/clock";
-import type { Consistency } from "@vclock/protocol";
+import type { Terms } from "../../clients/operations.js";
 import { CONSISTENCY, type Field, TOKEN } from "../fields.js";
 import { PageError } from "../http-error.js";
 
 /** How long a request may take, if it does not say. */
 export const TIMEOUT_MS = 5_000;
 const TIMEOUT_MS_MAX = 60_000;
-
-/** How to carry out reads and updates. */
-export interface Terms {
-  readonly consistency: Consistency;
-  readonly timeoutMs: number;
-  /** What the client has seen, and so the response must cover. */
-  readonly session: VersionVector | undefined;
-}
 
 export const TERMS: { readonly [Name in keyof Terms]: Field<Terms[Name]> } = {
   consistency: CONSISTENCY,

@@ -1,0 +1,110 @@
+/** An HTTP request as a client of the admission. It is closed with its response, which cancels its requests and frees its memory. */
+import type { ServerResponse } from "node:http";
+import type { ClientRequest } from "@vclock/protocol";
+import { TOKEN_UNKNOWN } from "../access/access.js";
+import { SERVER_ITSELF, type SessionUser } from "../access/session.js";
+import type { Admission } from "../clients/admission.js";
+import { LocalClient } from "../clients/local-client.js";
+import { type Holder, PATIENCE_MS, SMALL_BYTES } from "../clients/memory-budget.js";
+import { type Ask, Operations, type ReplyOf, type Unnumbered } from "../clients/operations.js";
+import { PageError } from "./http-error.js";
+
+export class HttpClient extends LocalClient implements Holder {
+  readonly keys: Operations = new Operations((request) => this.ask(request));
+  readonly #admission: Admission;
+  readonly #asker: SessionUser;
+  readonly #response: ServerResponse | undefined;
+  #unfiltered: HttpClient | undefined;
+  #lastId = 0;
+  /** When its memory changed last. */
+  #heldAtMs = 0;
+
+  /** @param response `undefined`: the caller closes the client */
+  constructor(admission: Admission, asker: SessionUser, response?: ServerResponse) {
+    super(admission, asker, { kind: "http" });
+    this.#admission = admission;
+    this.#asker = asker;
+    this.#response = response;
+    if (response?.closed === true) this.close();
+    else response?.once("close", () => this.close());
+  }
+
+  get user(): string {
+    return this.session.account;
+  }
+
+  /** @throws PageError with what the error reply says, or if the HTTP client has left */
+  async ask<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
+    const reply = await this.send({ ...request, id: ++this.#lastId } as ClientRequest);
+    if (reply === undefined) throw cancelled();
+    if (reply.type !== "errorReply") return reply as ReplyOf<R["type"]>;
+    if (reply.reason === "not-allowed")
+      throw PageError.notAllowed(this.session.user, reply.message);
+    if (this.session.isGone && reply.applied === "no") throw PageError.unauthorized(TOKEN_UNKNOWN);
+    throw PageError.ofReply(reply);
+  }
+
+  /** Asks beyond the user's permissions, which the caller then applies. Fails if they have changed since the request began. */
+  askUnfiltered<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
+    const asker = { ...this.#asker, isUnfiltered: true };
+    if (this.#unfiltered === undefined) {
+      this.#unfiltered = new HttpClient(this.#admission, asker, this.#response);
+      this.#unfiltered.session.renew();
+    }
+    return this.#unfiltered.ask(request);
+  }
+
+  /** Waits until there is memory for something that has not arrived yet. @throws PageError if the client leaves meanwhile */
+  async reserve(bytes: number): Promise<void> {
+    const { memory } = this.#admission;
+    const patientUntilMs = performance.now() + PATIENCE_MS;
+    // Sockets that keep the budget full do not starve small requests.
+    const isUrgent = (): boolean => bytes <= SMALL_BYTES && performance.now() > patientUntilMs;
+    while (!this.isClosed && !memory.hasRoomFor(this.user, isUrgent())) {
+      await new Promise<void>((resume) => memory.wait(resume));
+    }
+    if (this.isClosed) throw cancelled();
+    this.hold(bytes);
+  }
+
+  /** Counts a response that another member has made. @throws PageError if there is no memory for it */
+  holdForwarded(bytes: number): void {
+    if (bytes > SMALL_BYTES && !this.#admission.memory.hasRoomFor(this.user)) {
+      throw new PageError(503, "overloaded", "this server has no memory for the reply");
+    }
+    this.hold(bytes);
+  }
+
+  override hold(bytes: number): void {
+    if (bytes === 0) return;
+    super.hold(bytes);
+    this.#heldAtMs = performance.now();
+    const { holders } = this.#admission.memory;
+    if (this.heldBytes > 0) holders.add(this);
+    else holders.delete(this);
+  }
+
+  expelIfStalled(beforeMs: number): void {
+    const response = this.#response;
+    if (response === undefined || this.#heldAtMs >= beforeMs) return;
+    if (!response.req.complete || response.writableEnded || response.writableNeedDrain)
+      response.destroy();
+  }
+
+  override close(): void {
+    super.close();
+    this.#admission.memory.holders.delete(this);
+  }
+}
+
+/** Asks for the server itself, and counts no reply after it has arrived. */
+export function askAsServer(admission: Admission): Ask {
+  return (request) => {
+    const client = new HttpClient(admission, SERVER_ITSELF);
+    return client.ask(request).finally(() => client.close());
+  };
+}
+
+function cancelled(): PageError {
+  return new PageError(503, "stopped", "the request was cancelled");
+}
