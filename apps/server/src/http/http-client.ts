@@ -1,6 +1,5 @@
 /** An HTTP request as a client of the admission. It is closed with its response, which cancels its requests and frees its memory. */
 import type { ServerResponse } from "node:http";
-import type { ClientRequest } from "@vclock/protocol";
 import { TOKEN_UNKNOWN } from "../access/access.js";
 import { SERVER_ITSELF, type SessionUser } from "../access/session.js";
 import type { Admission } from "../clients/admission.js";
@@ -35,7 +34,7 @@ export class HttpClient extends LocalClient implements Holder {
 
   /** @throws PageError with what the error reply says, or if the HTTP client has left */
   async ask<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
-    const reply = await this.send({ ...request, id: ++this.#lastId } as ClientRequest);
+    const reply = await this.send({ ...request, id: ++this.#lastId });
     if (reply === undefined) throw cancelled();
     if (reply.type !== "errorReply") return reply as ReplyOf<R["type"]>;
     if (reply.reason === "not-allowed")
