@@ -70,7 +70,7 @@ export class Server {
   #over = false;
   #close: (reason: ClosedReason) => void = () => undefined;
 
-  /** @param ownsProcess whether the process does nothing but run this server. The metrics then tell of all of it. */
+  /** @param ownsProcess whether the process does nothing but run this server. The metrics then cover the whole process. */
   constructor(settings: Settings, log: Log, ownsProcess: boolean) {
     this.#settings = settings;
     this.#log = log;

@@ -3,6 +3,7 @@
  * is up.
  */
 import type { ErrorReply, TraceReply, TraceRequest } from "@vclock/protocol";
+import { failure } from "../../clients/failure.js";
 import type { EventTracer } from "./tracer.js";
 
 /** Fewer than a client may request, to keep the event loop responsive. */
@@ -40,7 +41,12 @@ export class TraceAnswers {
   ): (() => void) | undefined {
     const tracer = this.#tracer;
     if (tracer === undefined) {
-      answer(this.#off(request.id));
+      const server = this.#server;
+      const message = `${server} does not trace events: it was started with \`traceEvents\` 0`;
+      answer({
+        ...failure(server, { id: request.id, code: "bad-request", message }),
+        answered: [server],
+      });
       return undefined;
     }
     if (this.#stopped || request.waitMs === 0 || afterOf(request, tracer) < tracer.newest) {
@@ -50,7 +56,10 @@ export class TraceAnswers {
     const timer = setTimeout(() => this.#settle(waiting, tracer), request.waitMs);
     const waiting: Waiting = { request, answer, timer };
     this.#waiting.add(waiting);
-    this.#listen(tracer);
+    tracer.onNext(() => {
+      if (this.#waiting.size > 0)
+        this.#gathering ??= setTimeout(() => this.#answerAll(tracer), GATHER_MS);
+    });
     return () => this.#drop(waiting);
   }
 
@@ -58,13 +67,6 @@ export class TraceAnswers {
   stop(): void {
     this.#stopped = true;
     if (this.#tracer !== undefined) this.#answerAll(this.#tracer);
-  }
-
-  #listen(tracer: EventTracer): void {
-    tracer.onNext(() => {
-      if (this.#waiting.size === 0) return;
-      this.#gathering ??= setTimeout(() => this.#answerAll(tracer), GATHER_MS);
-    });
   }
 
   #answerAll(tracer: EventTracer): void {
@@ -87,20 +89,6 @@ export class TraceAnswers {
     const { host } = tracer;
     const read = tracer.read(afterOf(request, tracer), Math.min(request.limit, EVENTS_MAX));
     return { type: "traceReply", id: request.id, server: this.#server, host, ...read };
-  }
-
-  #off(id: number): ErrorReply {
-    return {
-      type: "errorReply",
-      id,
-      code: "bad-request",
-      message: `${this.#server} does not trace events: it was started with \`traceEvents\` 0`,
-      applied: "no",
-      dot: undefined,
-      server: this.#server,
-      answered: [this.#server],
-      unreachable: [],
-    };
   }
 }
 

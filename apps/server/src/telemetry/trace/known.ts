@@ -20,7 +20,7 @@ export class KnownEvents {
   /** Lines that were forgotten, and how much was known of them, the earliest first. */
   readonly #forgotten = new Map<NodeId, number>();
 
-  /** @param self the own line, of which nobody else can tell anything new */
+  /** @param self the own line, of which no stamp has news */
   constructor(self: NodeId) {
     this.#self = self;
   }
@@ -30,7 +30,7 @@ export class KnownEvents {
     return this.#clock;
   }
 
-  /** Learns what a stamp tells. O(its entries). @returns whether any of it was new */
+  /** Merges a stamp. O(its entries). @returns whether any of it was new */
   take(stamp: VectorClock): boolean {
     const before = this.#clock;
     for (const [line, count] of stamp) {
