@@ -18,7 +18,8 @@ import { UsageError } from "../cli/errors.js";
 import { advice, vc } from "../cli/hint.js";
 import { hasToken } from "../keys/tokens.js";
 
-export type Permission = "read" | "write" | "list" | "watch" | "administer" | "monitor";
+export const PERMISSIONS = ["read", "write", "list", "watch", "administer", "monitor"] as const;
+export type Permission = (typeof PERMISSIONS)[number];
 
 /** What `vc access add` found and did. */
 export interface Added {

@@ -5,17 +5,17 @@
 import { confirm, select, text } from "@clack/prompts";
 import type { Access, Client, Data, ReadResult } from "@vclock/sdk";
 
-import { formatAddress } from "../settings/address.js";
-import type { Settings } from "../settings/settings.js";
 import { toCliError } from "../cli/failure.js";
+import type { Report } from "../cli/report.js";
+import { commandLine, withFlag } from "../cli/suggestions.js";
+import type { Ui } from "../cli/ui.js";
 import * as actions from "../keys/actions.js";
 import { askForChoice, problemOf, type Terminal } from "../keys/ask-which.js";
 import { listedText, listKeys } from "../keys/list-keys.js";
 import { isForJson, typedValue } from "../keys/resolve.js";
 import { ttlLeft } from "../keys/ttl.js";
-import { commandLine, withFlag } from "../cli/suggestions.js";
-import type { Report } from "../cli/report.js";
-import type { Ui } from "../cli/ui.js";
+import { formatAddress } from "../settings/address.js";
+import type { Settings } from "../settings/settings.js";
 
 const ANY = "any";
 

@@ -1,17 +1,19 @@
 /**
  * The base of all commands: reads settings, connects, handles Ctrl-C and reports errors.
  */
-import type { Config } from "@oclif/core/config";
-import type { Client } from "@vclock/sdk";
-import { CheckedCommand } from "@vclock/toolkit/command-line";
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 
+import type { Config } from "@oclif/core/config";
+import type { Client } from "@vclock/sdk";
+import { CheckedCommand } from "@vclock/toolkit/command-line";
+
 import type { Scope, Outcome } from "../keys/actions.js";
-import type { About } from "./about.js";
+import { withoutTokens } from "../keys/tokens.js";
 import { openClient } from "../settings/connect.js";
 import { mayLackWrite } from "../settings/security.js";
 import { resolveSettings, type ClusterFlags, type Settings } from "../settings/settings.js";
+import type { About } from "./about.js";
 import {
   CliError,
   ConfigError,
@@ -25,10 +27,9 @@ import {
 import { toCliError } from "./failure.js";
 import { advice, linesOf, suggests, vc, type Hint } from "./hint.js";
 import { startProgress, withProgress } from "./progress.js";
-import { callOf, type Call } from "./suggestions.js";
 import type { Report } from "./report.js";
+import { callOf, type Call } from "./suggestions.js";
 import { failIfOutputFails, Ui } from "./ui.js";
-import { withoutTokens } from "../keys/tokens.js";
 
 /** After SIGTERM, the reader of a pipe has this long to take the last lines. */
 const READER_GRACE_MS = 2_000;
@@ -45,12 +46,6 @@ export interface RequestScope extends Scope {
   readonly progress: (doing: string) => void;
   /** Runs a question to the user without the progress line. */
   readonly asking: <T>(question: () => Promise<T>) => Promise<T>;
-}
-
-/** The result of a request, and how long it took. */
-export interface Timed<T> {
-  readonly result: T;
-  readonly elapsedMs: number;
 }
 
 export type VcCommandClass = (new (argv: string[], config: Config) => VcCommand) & typeof VcCommand;
@@ -113,32 +108,35 @@ export abstract class VcCommand extends CheckedCommand {
     settings: Settings,
     doing: string,
     work: (scope: RequestScope) => Promise<T>,
-  ): Promise<Timed<T>> {
+  ): Promise<{ readonly result: T; readonly elapsedMs: number }> {
     this.asked = settings;
     this.ui.view = { ...this.ui.view, mayLackWrite: mayLackWrite(settings.security) };
     const signal = this.interruptSignal();
-    let progress = startProgress(
-      `connecting to ${settings.server?.name ?? "the cluster"}`,
-      process.stderr,
-    );
+    const server = settings.server?.name ?? "the cluster";
+    const {
+      stop: quiet,
+      update: progress,
+      asking,
+    } = startProgress(`connecting to ${server}`, process.stderr);
     const startedAt = performance.now();
-    const asking = async <A>(question: () => Promise<A>): Promise<A> => {
-      progress.stop();
-      const answer = await question();
-      progress = startProgress(doing, process.stderr);
-      return answer;
-    };
     let client: Client | undefined;
     try {
       client = await openClient(settings, signal);
-      progress.update(doing);
-      const quiet = (): void => progress.stop();
-      const update = (text: string): void => progress.update(text);
-      const scope = { client, settings, signal, ui: this.ui, startedAt };
-      const result = await work({ ...scope, quiet, progress: update, asking });
+      progress(doing);
+      const { ui } = this;
+      const result = await work({
+        client,
+        settings,
+        signal,
+        ui,
+        startedAt,
+        quiet,
+        progress,
+        asking,
+      });
       return { result, elapsedMs: performance.now() - startedAt };
     } finally {
-      progress.stop();
+      quiet();
       await client?.close();
     }
   }

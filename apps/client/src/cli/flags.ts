@@ -92,15 +92,6 @@ export const contextFlag = {
   }),
 };
 
-/** The same flag for reads. */
-export const readContextFlag = {
-  context: Flags.string({
-    helpGroup: "REQUEST",
-    helpValue: "TOKEN|none",
-    description: "wait until the server has every update that this context covers [default: none]",
-  }),
-};
-
 /** oclif would fill a missing argument from standard input, which may hold a value or a script. */
 export function optionalArg(description: string) {
   return Args.string({ ignoreStdin: true, description });

@@ -12,38 +12,42 @@ const CLEAR_LINE = "\r\u001b[2K";
 /** A progress line. */
 export interface Progress {
   /** Changes the text. */
-  update(text: string): void;
+  readonly update: (text: string) => void;
   /** Removes the line. */
-  stop(): void;
+  readonly stop: () => void;
+  /** Asks the user a question without the line. The time starts over afterwards. */
+  readonly asking: <T>(question: () => Promise<T>) => Promise<T>;
 }
-
-const NONE: Progress = { update: () => undefined, stop: () => undefined };
 
 /** Shows a line after one second, with the time that has passed. */
 export function startProgress(text: string, stderr: Sink): Progress {
-  if (stderr.isTTY !== true) return NONE;
-  const startedAt = performance.now();
   let current = text;
   let shown = false;
-  const show = (): void => {
-    stderr.write(
-      `${CLEAR_LINE}${escapeInLine(current)} (${duration(performance.now() - startedAt)})`,
-    );
-    shown = true;
+  let timer: NodeJS.Timeout | undefined;
+  const start = (): void => {
+    const startedAt = performance.now();
+    const show = (): void => {
+      const time = duration(performance.now() - startedAt);
+      stderr.write(`${CLEAR_LINE}${escapeInLine(current)} (${time})`);
+      shown = true;
+      timer = setTimeout(show, REFRESH_MS).unref();
+    };
+    if (stderr.isTTY === true) timer = setTimeout(show, QUIET_MS).unref();
   };
-  let repeat: NodeJS.Timeout | undefined;
-  const first = setTimeout(() => {
-    show();
-    repeat = setInterval(show, REFRESH_MS).unref();
-  }, QUIET_MS).unref();
+  const stop = (): void => {
+    clearTimeout(timer);
+    if (shown) stderr.write(CLEAR_LINE);
+    shown = false;
+  };
+  start();
   return {
-    update(next) {
-      current = next;
-    },
-    stop() {
-      clearTimeout(first);
-      clearInterval(repeat);
-      if (shown) stderr.write(CLEAR_LINE);
+    update: (next) => void (current = next),
+    stop,
+    async asking(question) {
+      stop();
+      const answer = await question();
+      start();
+      return answer;
     },
   };
 }

@@ -7,9 +7,9 @@ import { escapeControls } from "@vclock/toolkit/text";
 import { withoutTokens } from "../keys/tokens.js";
 import type { Applied } from "./errors.js";
 import { hintText, type Hint } from "./hint.js";
-import { DEFAULT_CALL, type Call } from "./suggestions.js";
 import type { Report } from "./report.js";
 import { makeStyle, wantsColour, type View } from "./style.js";
+import { DEFAULT_CALL, type Call } from "./suggestions.js";
 
 /**
  * Reports once that standard output cannot be written, and makes the process fail. Call it before `new Ui`.

@@ -6,10 +6,10 @@ import { VcCommand } from "../cli/command.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
 import { clientFlags, failOnConflictFlag, keyArg, ttlFlag, optionalArg } from "../cli/flags.js";
 import type { Hint } from "../cli/hint.js";
+import { commandLine } from "../cli/suggestions.js";
 import * as actions from "../keys/actions.js";
 import { parseAmount } from "../keys/input.js";
 import { ttlOption } from "../keys/ttl.js";
-import { commandLine } from "../cli/suggestions.js";
 
 /** `vc add KEY [AMOUNT]` */
 export default class Add extends VcCommand {
@@ -54,11 +54,9 @@ export default class Add extends VcCommand {
     }
     const amount = parseAmount(args.amount);
     const options = { ...ttlOption(flags.ttl), id: flags.id };
-    const report = await this.act(
-      this.settings(flags),
-      flags,
-      `adding to ${escapeInLine(key)}`,
-      (scope) => actions.add(scope, key, amount, options),
+    const doing = `adding to ${escapeInLine(key)}`;
+    const report = await this.act(this.settings(flags), flags, doing, (scope) =>
+      actions.add(scope, key, amount, options),
     );
     this.print(report);
   }

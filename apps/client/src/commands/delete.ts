@@ -1,16 +1,16 @@
 import * as Flags from "@oclif/core/flags";
 import { count, escapeInLine, list } from "@vclock/toolkit/text";
 
-import type { ClusterFlags } from "../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, interrupted, UsageError } from "../cli/errors.js";
 import { clientFlags, contextFlag, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
-import * as actions from "../keys/actions.js";
-import { contextOption } from "../keys/input.js";
-import { deleteKeys, type KeysToDelete, listToDelete } from "../keys/delete-keys.js";
 import { commandLine } from "../cli/suggestions.js";
+import * as actions from "../keys/actions.js";
+import { deleteKeys, type KeysToDelete, listToDelete } from "../keys/delete-keys.js";
+import { contextOption } from "../keys/input.js";
 import { showKey } from "../keys/reports/siblings.js";
+import type { ClusterFlags } from "../settings/settings.js";
 
 /** The keys that a question names. */
 const KEYS_NAMED = 3;

@@ -5,8 +5,8 @@ import { count } from "@vclock/toolkit/text";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { clientFlags, failOnConflictFlag } from "../cli/flags.js";
-import { listKeys, remarkOn } from "../keys/list-keys.js";
 import { conflictExit } from "../cli/report.js";
+import { listKeys, remarkOn } from "../keys/list-keys.js";
 
 /** `vc keys [PREFIX]` */
 export default class Keys extends VcCommand {

@@ -1,19 +1,13 @@
 import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
-import type { ClusterFlags } from "../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import {
-  clientFlags,
-  failOnConflictFlag,
-  hasPrefix,
-  keyArg,
-  readContextFlag,
-} from "../cli/flags.js";
+import { clientFlags, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
+import { conflictExit } from "../cli/report.js";
 import * as actions from "../keys/actions.js";
 import { contextOption } from "../keys/input.js";
-import { conflictExit } from "../cli/report.js";
+import type { ClusterFlags } from "../settings/settings.js";
 
 /** `vc read KEY` */
 export default class Read extends VcCommand {
@@ -48,7 +42,12 @@ export default class Read extends VcCommand {
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,
-    ...readContextFlag,
+    context: Flags.string({
+      helpGroup: "REQUEST",
+      helpValue: "TOKEN|none",
+      description:
+        "wait until the server has every update that this context covers [default: none]",
+    }),
     ...failOnConflictFlag,
     raw: Flags.boolean({
       helpGroup: "OUTPUT",
@@ -86,17 +85,12 @@ export default class Read extends VcCommand {
     }
     const { args, flags } = await this.parse(Read);
     const { key } = args;
-    const { context = "none" } = await contextOption(flags.context);
+    const seen = await contextOption(flags.context);
     const { output, quiet } = flags;
     const options = { unmerged: flags.versions, raw: flags.raw || output !== undefined };
-    let report = await this.act(
-      this.settings(flags),
-      flags,
-      `reading ${escapeInLine(key)}`,
-      (scope) => {
-        const client = context === "none" ? scope.client : scope.client.session(context);
-        return actions.read({ ...scope, client }, key, options);
-      },
+    const doing = `reading ${escapeInLine(key)}`;
+    let report = await this.act(this.settings(flags), flags, doing, (scope) =>
+      actions.read(actions.after(scope, seen), key, options),
     );
     if (output !== undefined && report.bytes !== undefined) {
       const { saveBytes } = await import("../files/save-bytes.js");

@@ -5,9 +5,13 @@ import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
 import { clientFlags, failOnConflictFlag, keyArg } from "../cli/flags.js";
+import { dotText } from "../cli/report.js";
+import { PLAIN_VIEW } from "../cli/style.js";
+import { commandLine } from "../cli/suggestions.js";
 import * as actions from "../keys/actions.js";
 import { askForChoice } from "../keys/ask-which.js";
 import { contextOption, standardInput, valueFrom } from "../keys/input.js";
+import { siblingList } from "../keys/reports/siblings.js";
 import {
   isForJson,
   SEE_VALUES,
@@ -15,10 +19,6 @@ import {
   type Choice,
   type Conflict,
 } from "../keys/resolve.js";
-import { commandLine } from "../cli/suggestions.js";
-import { dotText } from "../cli/report.js";
-import { siblingList } from "../keys/reports/siblings.js";
-import { PLAIN_VIEW } from "../cli/style.js";
 
 interface ChoiceFlags {
   readonly keep?: string | undefined;
@@ -72,7 +72,7 @@ export default class Resolve extends VcCommand {
     const { args, flags } = await this.parse(Resolve);
     this.key = args.key;
     const settings = this.settings(flags);
-    const { context } = await contextOption(flags.context);
+    const seen = await contextOption(flags.context);
     if (flags.context !== undefined && /^\d+$/.test(flags.keep ?? "")) {
       throw new UsageError(
         "With --context, --keep needs a dot: by now, the number can stand for another value.",
@@ -80,19 +80,11 @@ export default class Resolve extends VcCommand {
       );
     }
     const choose = await this.chooser(flags);
-    const report = await this.act(
-      settings,
-      flags,
-      `resolving ${escapeInLine(args.key)}`,
-      (scope) => {
-        const client =
-          context === undefined || context === "none"
-            ? scope.client
-            : scope.client.session(context);
-        const ask = (conflict: Conflict): Promise<Choice> => scope.asking(() => choose(conflict));
-        return actions.resolve({ ...scope, client }, args.key, ask, { context });
-      },
-    );
+    const doing = `resolving ${escapeInLine(args.key)}`;
+    const report = await this.act(settings, flags, doing, (scope) => {
+      const ask = (conflict: Conflict): Promise<Choice> => scope.asking(() => choose(conflict));
+      return actions.resolve(actions.after(scope, seen), args.key, ask, seen);
+    });
     this.print(report);
   }
 

@@ -3,15 +3,15 @@ import { callbackify } from "node:util";
 
 import type { Client } from "@vclock/sdk";
 
+import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
+import { VcCommand } from "../cli/command.js";
 import { ExitCode } from "../cli/errors.js";
+import { clientFlags } from "../cli/flags.js";
+import { Ui } from "../cli/ui.js";
+import { standardInput } from "../keys/input.js";
 import { formatAddress } from "../settings/address.js";
 import { mayLackWrite } from "../settings/security.js";
 import type { Settings } from "../settings/settings.js";
-import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
-import { VcCommand } from "../cli/command.js";
-import { clientFlags } from "../cli/flags.js";
-import { standardInput } from "../keys/input.js";
-import { Ui } from "../cli/ui.js";
 import { SHELL_COMMANDS } from "../shell/commands.js";
 import { complete } from "../shell/complete.js";
 import { appendHistory, historyPath, loadHistory } from "../shell/history.js";

@@ -219,16 +219,12 @@ export default class Trace extends VcCommand {
     const { since } = flags;
     const sinceMs = since === undefined ? undefined : Date.now() - parseDuration(since, "--since");
     const fits = filterOf(flags, sinceMs);
-    await this.request(
-      this.settings(flags),
-      "asking all servers",
-      async ({ client, signal, quiet }) => {
-        quiet();
-        await whileRead(this.ui, signal, (whileSignal) =>
-          followServers(client, this.ui, { format, fits, drawing, signal: whileSignal }),
-        );
-      },
-    );
+    await this.request(this.settings(flags), "asking all servers", ({ client, signal, quiet }) => {
+      quiet();
+      return whileRead(this.ui, signal, (whileSignal) =>
+        followServers(client, this.ui, { format, fits, drawing, signal: whileSignal }),
+      );
+    });
   }
 
   private async files(names: readonly string[], flags: LogFlags): Promise<Source> {

@@ -7,9 +7,9 @@ import { VcCommand } from "../cli/command.js";
 import { RequestFailedError } from "../cli/errors.js";
 import { toCliError } from "../cli/failure.js";
 import { clientFlags, optionalArg } from "../cli/flags.js";
-import { reportOutages, watchChanges } from "../keys/watch.js";
 import { commandLine } from "../cli/suggestions.js";
 import { whileRead } from "../cli/while-read.js";
+import { reportOutages, watchChanges } from "../keys/watch.js";
 
 /** The codes of errors after which the same token fails again. */
 const USELESS_TOKEN: ReadonlySet<string> = new Set(["VC_INVALID_CONTEXT", "VC_LOST"]);

@@ -1,7 +1,7 @@
 /**
  * Reports an unknown command, and suggests one.
  */
-import type { Hook } from "@oclif/core";
+import type { Hook, Interfaces } from "@oclif/core";
 import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine } from "@vclock/toolkit/text";
 
@@ -11,26 +11,35 @@ import { callOf } from "../cli/suggestions.js";
 import { Ui } from "../cli/ui.js";
 import { nameOf, type Described } from "./tables.js";
 
-/** oclif's `command_not_found` hook; also for `vc help` with an unknown command. */
-export const commandNotFound: Hook.CommandNotFound = async ({ id, argv, config }) => {
+/** oclif's `command_not_found` hook. */
+export const commandNotFound: Hook.CommandNotFound = async ({ id, argv = [], config }) =>
+  reportUnknown(id, argv, config);
+
+export function reportUnknown(
+  id: string,
+  argv: readonly string[],
+  config: Interfaces.Config,
+): void {
   const commands = config.commands.filter((command) => !command.hidden);
   // oclif may take further words for parts of the command's name.
   const [first = id, second] = id.split(":");
   const isTopic = commands.some((command) => command.id.startsWith(`${first}:`));
   const word = isTopic && second !== undefined ? `${first} ${second}` : first;
-  const error = new UsageError(
-    word.startsWith("-")
-      ? `Missing command before ${escapeInLine(word)}.`
-      : `Unknown command: ${escapeInLine(word)}`,
-    hintFor(word, commands),
+  const message = word.startsWith("-")
+    ? `Missing command before ${escapeInLine(word)}.`
+    : `Unknown command: ${escapeInLine(word)}`;
+  const { stdout, stderr, env } = process;
+  const ui = new Ui(
+    stdout,
+    stderr,
+    env,
+    word === "--json" || argv.includes("--json"),
+    callOf([], env),
   );
-  const isJson = word === "--json" || (argv?.includes("--json") ?? false);
-  const call = callOf([], process.env);
-  const ui = new Ui(process.stdout, process.stderr, process.env, isJson, call);
-  const { code, message, hint } = error;
-  ui.error({ code, message, hint });
+  const { code } = new UsageError(message);
+  ui.error({ code, message, hint: hintFor(word, commands) });
   process.exitCode = ExitCode.usage;
-};
+}
 
 function hintFor(word: string, commands: readonly Described[]): Hint {
   if (word.startsWith("-"))

@@ -2,7 +2,7 @@
  * Variables and files, for the help and the manual page.
  */
 
-export interface Entry {
+interface Entry {
   readonly name: string;
   readonly about: string;
 }

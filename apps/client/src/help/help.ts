@@ -3,7 +3,7 @@
  */
 import { Help, type Command } from "@oclif/core";
 
-import { commandNotFound } from "./command-not-found.js";
+import { reportUnknown } from "./command-not-found.js";
 import { failIfOutputFails } from "../cli/ui.js";
 import { VARIABLES } from "../settings/table.js";
 import { COMMON_VARIABLES, FILES } from "./facts.js";
@@ -26,13 +26,7 @@ export default class VcHelp extends Help {
     );
     if (word === undefined || isKnown || this.config.findTopic(id) !== undefined) {
       await super.showHelp(argv);
-      return;
-    }
-    const { config } = this;
-    await commandNotFound.call(
-      { config } as ThisParameterType<typeof commandNotFound>,
-      { id, argv, config } as Parameters<typeof commandNotFound>[0],
-    );
+    } else reportUnknown(id, argv, this.config);
   }
 
   override async showRootHelp(): Promise<void> {

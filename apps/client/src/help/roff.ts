@@ -3,7 +3,7 @@
  */
 
 /** Escapes the special characters of roff. */
-export function inLine(text: string): string {
+function inLine(text: string): string {
   return text
     .replaceAll("\\", String.raw`\e`)
     .replaceAll("-", String.raw`\-`)

@@ -2,7 +2,7 @@
  * The actions on one key, for the commands, the shell and `vc ask`. Each sends its requests and returns the report.
  */
 import type { CausalContext } from "@vclock/clock";
-import type { Access, Data, ReadResult, WriteBase } from "@vclock/sdk";
+import type { Access, Data, ReadResult, WriteBase, Client } from "@vclock/sdk";
 
 import type { AnswerOptions, Report } from "../cli/report.js";
 import type { Ui } from "../cli/ui.js";
@@ -150,4 +150,12 @@ async function hasMembers(
   const members = client.keys(`${key}/`, { pageSize: 1, signal })[Symbol.asyncIterator]();
   const first = await members.next().catch(() => undefined);
   return first?.done === false;
+}
+
+/** The same scope, in which a server first waits for every update that the context covers. */
+export function after(
+  scope: Scope & { readonly client: Client },
+  { context = "none" }: ContextOption,
+): Scope {
+  return context === "none" ? scope : { ...scope, client: scope.client.session(context) };
 }

@@ -1,12 +1,12 @@
 /**
  * What users give to the commands for keys: values, amounts and context tokens.
  */
-import type { CausalContext } from "@vclock/clock";
 import { fstatSync } from "node:fs";
 import type { Readable } from "node:stream";
-
-import type { Data } from "@vclock/sdk";
 import { isatty } from "node:tty";
+
+import type { CausalContext } from "@vclock/clock";
+import type { Data } from "@vclock/sdk";
 
 import { UsageError, FileError, COPY_TOKEN } from "../cli/errors.js";
 import { parseJsonValue } from "../values/value.js";

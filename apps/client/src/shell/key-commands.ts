@@ -6,8 +6,11 @@ import { shellWord } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
+import { dotText } from "../cli/report.js";
+import { PLAIN_VIEW } from "../cli/style.js";
 import * as actions from "../keys/actions.js";
 import { parseAmount } from "../keys/input.js";
+import { siblingList } from "../keys/reports/siblings.js";
 import {
   isForJson,
   siblingNamed,
@@ -16,9 +19,6 @@ import {
   type Conflict,
 } from "../keys/resolve.js";
 import { ttlOption } from "../keys/ttl.js";
-import { dotText } from "../cli/report.js";
-import { siblingList } from "../keys/reports/siblings.js";
-import { PLAIN_VIEW } from "../cli/style.js";
 import { parseJsonValue } from "../values/value.js";
 import { flagValue } from "./arguments.js";
 import type { Remembered } from "./contexts.js";

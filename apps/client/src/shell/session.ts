@@ -5,16 +5,16 @@ import type { Access, Client } from "@vclock/sdk";
 import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine } from "@vclock/toolkit/text";
 
+import { ExitCode, INTERRUPTED, UsageError } from "../cli/errors.js";
+import { toCliError } from "../cli/failure.js";
 import { suggests, type Hint } from "../cli/hint.js";
+import { startProgress, type Progress } from "../cli/progress.js";
+import type { Report } from "../cli/report.js";
+import { VC, type Call } from "../cli/suggestions.js";
+import type { Ui } from "../cli/ui.js";
 import type { Outcome, Scope } from "../keys/actions.js";
 import { formatAddress } from "../settings/address.js";
 import type { Settings } from "../settings/settings.js";
-import { ExitCode, INTERRUPTED, UsageError } from "../cli/errors.js";
-import { toCliError } from "../cli/failure.js";
-import { VC, type Call } from "../cli/suggestions.js";
-import { startProgress, type Progress } from "../cli/progress.js";
-import type { Report } from "../cli/report.js";
-import type { Ui } from "../cli/ui.js";
 import { parseArguments, type Arguments, type Syntax } from "./arguments.js";
 import { Contexts } from "./contexts.js";
 import { splitWords } from "./words.js";
@@ -139,10 +139,7 @@ export class ShellSession {
 
   /** Asks the user a question, without the progress line. */
   async question(text: string): Promise<string | undefined> {
-    this.quiet();
-    const answer = await this.ask?.(text);
-    this.progress = startProgress("working", this.ui.stderr);
-    return answer;
+    return this.progress?.asking(async () => this.ask?.(text));
   }
 
   /** An argument of a command. Asks for it if it is missing. @throws UsageError when the user gives none */
@@ -195,12 +192,10 @@ export class ShellSession {
     const failure = toCliError(error, { isWrite, ifUnknown, security, consistency });
     const { code, message, hint } = failure;
     const applied = isWrite ? failure.applied : undefined;
-    if (code === "VC_ABORTED")
-      this.ui.error({ code, message: INTERRUPTED[applied ?? "read"], applied });
-    else {
-      const call = suggests(hint, "serve") ? this.outside : this.ui.view.call;
-      this.ui.error({ code, message, hint, applied, key }, call);
-    }
+    const call = suggests(hint, "serve") ? this.outside : this.ui.view.call;
+    const said =
+      code === "VC_ABORTED" ? { message: INTERRUPTED[applied ?? "read"] } : { message, hint };
+    this.ui.error({ code, ...said, applied, key }, call);
     this.exitCode = failure.exitCode;
   }
 }

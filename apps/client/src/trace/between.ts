@@ -2,8 +2,8 @@
  * Finds which of two events happened before the other, and how they are connected.
  */
 import type { CausalOrder } from "@vclock/clock";
-import { type Execution, isUnseenUpdate, type TraceEvent, updateDot } from "@vclock/trace";
 import { count, escapeInLine, shellWord } from "@vclock/toolkit/text";
+import { type Execution, isUnseenUpdate, type TraceEvent, updateDot } from "@vclock/trace";
 
 import { UsageError } from "../cli/errors.js";
 import { serverOfNode } from "../cli/report.js";

@@ -8,11 +8,7 @@ import type { LogFiles } from "./log-files.js";
 import type { Source } from "./source.js";
 
 /** An event. It has a `line` if it is from a log, and a `file` if the log has several. */
-export function eventDocument(
-  execution: Execution,
-  event: TraceEvent,
-  files: LogFiles | undefined,
-): object {
+function eventDocument(execution: Execution, event: TraceEvent, files?: LogFiles): object {
   const { host, index, text, fields, line } = event;
   return {
     host,
@@ -46,7 +42,7 @@ export function* traceDocument(
 /** `--between` */
 export function betweenDocument(
   { execution, a, b, order, path }: Between,
-  files: LogFiles | undefined,
+  files?: LogFiles,
 ): object {
   return {
     a: eventDocument(execution, a, files),
@@ -75,7 +71,7 @@ function reading({ log, files, remarks }: Source): object {
 }
 
 /** Replaces line numbers of the whole log by those of its files. */
-function placedIn(files: LogFiles | undefined): <T extends Placed>(item: T) => T {
+function placedIn(files?: LogFiles): <T extends Placed>(item: T) => T {
   return (item) => {
     const { line, lastLine, message } = item;
     if (files === undefined || line === undefined) return item;

@@ -20,6 +20,8 @@ import { labelsOf } from "./remarks.js";
 export const FORMATS = ["text", "shiviz", "govector", "jsonl", "mermaid", "svg", "html"] as const;
 export type Format = (typeof FORMATS)[number];
 
+const LOG_WRITERS = { shiviz: shiVizLines, govector: goVectorLines, jsonl: jsonLines };
+
 /** How to draw. */
 export interface Drawing {
   readonly highlight: readonly TraceEvent[];
@@ -52,13 +54,9 @@ export function* write(
       }
       return;
     case "shiviz":
-      yield* shiVizLines(executions.map(renumber));
-      return;
     case "govector":
-      yield* goVectorLines(executions.map(renumber));
-      return;
     case "jsonl":
-      yield* jsonLines(executions.map(renumber));
+      yield* LOG_WRITERS[format](executions.map(renumber));
       return;
     case "mermaid":
       yield toMermaid(onlyOne(executions, format), { ...folded, highlight });

@@ -19,20 +19,19 @@ export function warningsOf({ log, files, remarks }: Source, style: Style): strin
   if (totals.problems > 0) {
     notes.push(style.yellow(`${count(totals.problems, "problem")}:`));
     notes.push(
-      ...some(problems, totals.problems, ({ line, message }) => {
-        return `${files?.words(line) ?? `line ${line}`}: ${message}`;
-      }),
+      ...some(problems, totals.problems, (each) => `${placeOf(each, files)}: ${each.message}`),
     );
   }
   if (totals.leftOut > 0) {
     const hidden = `${count(totals.leftOut, "event")} not shown, because the clocks are inconsistent`;
     notes.push(style.yellow(`${hidden}. For details, add --check.`));
   } else if (totals.violations > 0) {
-    notes.push(
-      style.yellow(
-        `${count(totals.violations, "inconsistent clock entry", "inconsistent clock entries")}. For details, add --check.`,
-      ),
+    const entries = count(
+      totals.violations,
+      "inconsistent clock entry",
+      "inconsistent clock entries",
     );
+    notes.push(style.yellow(`${entries}. For details, add --check.`));
   }
   if (totals.skipped > 0) {
     notes.push(style.yellow("Skipped, not part of an event:"));
@@ -54,11 +53,15 @@ export function summaryOf(
 }
 
 /** `lines 4–6: what is this?` */
-export function skippedText(
-  { line, lastLine, text }: SkippedText,
-  files: LogFiles | undefined,
+export function skippedText(skipped: SkippedText, files: LogFiles | undefined): string {
+  return `${placeOf(skipped, files)}: ${shorten(escapeInLine(skipped.text), 80)}`;
+}
+
+function placeOf(
+  { line, lastLine }: { line: number; lastLine?: number },
+  files?: LogFiles,
 ): string {
-  return `${files?.words(line, lastLine) ?? `line ${line}`}: ${shorten(escapeInLine(text), 80)}`;
+  return files?.words(line, lastLine) ?? `line ${line}`;
 }
 
 /** Guesses of the reader that may be wrong. */

@@ -8,20 +8,11 @@ import {
   removeOtherTokens,
   removePermissions,
   removeUser,
-  type Permission,
+  PERMISSIONS,
 } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode } from "../../cli/errors.js";
-
-const PERMISSIONS: readonly Permission[] = [
-  "read",
-  "write",
-  "list",
-  "watch",
-  "administer",
-  "monitor",
-];
 
 function permissionFlag(description: string) {
   return Flags.boolean({

@@ -5,13 +5,11 @@ import { escapeInLine, shellWord } from "@vclock/toolkit/text";
 import { accessPath, readAccess } from "../../access/file.js";
 import { accessFlags, userArg } from "../../access/flags.js";
 import { permissionsOf } from "../../access/report.js";
-import { userNamed, type Permission } from "../../access/users.js";
+import { PERMISSIONS, userNamed, type Permission } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode, UsageError } from "../../cli/errors.js";
 import { optionalArg } from "../../cli/flags.js";
-
-const PERMISSIONS = ["read", "write", "list", "watch", "administer", "monitor"] as const;
 
 /** `vc access test NAME PERMISSION KEY` */
 export default class AccessTest extends VcCommand {

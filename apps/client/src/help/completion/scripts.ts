@@ -18,11 +18,8 @@ export function completionScript(
   bin: string,
   commands: readonly CommandWords[],
 ): string {
-  return WRITERS[shell](bin, commands);
+  return { bash, zsh, fish }[shell](bin, commands);
 }
-
-const WRITERS: Readonly<Record<Shell, (bin: string, commands: readonly CommandWords[]) => string>> =
-  { bash, zsh, fish };
 
 /** Prints the names of the servers. */
 function serversOf(bin: string): string {
