@@ -12,7 +12,7 @@ import { assert } from "../../assert.js";
 import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { readPage } from "./listing.js";
-import { shown } from "./shown.js";
+import { pageBytes, shown } from "./shown.js";
 
 /** The keys of one read have more bytes than `replyBytesMax`. */
 export class ReplyTooLargeError extends Error {}
@@ -41,22 +41,9 @@ export function readReply(
     );
   const base = { type, id, versions, clock, server, answered, unreachable } as const;
   if (!needsFullRequest(request)) return base;
-  // A request can name a key many times, and merging its siblings can take long.
-  const found = new Map<string, ChangedKey>();
-  const show = (name: string): ChangedKey => {
-    const entry = found.get(name) ?? { key: name, versions: versionsOf(name) };
-    found.set(name, entry);
-    return entry;
-  };
+  const show = (name: string): ChangedKey => ({ key: name, versions: versionsOf(name) });
   if (page !== undefined) return { ...base, ...readPage(core, key, page, show) };
-  const { replyBytesMax } = core.tuning;
-  let bytes = bytesOfValues(versions);
-  const more = others.map((name) => {
-    const other = show(name);
-    bytes += bytesOfValues(other.versions);
-    if (bytes > replyBytesMax) throw new ReplyTooLargeError(replyTooLarge(replyBytesMax));
-    return other;
-  });
+  const more = others.length === 0 ? [] : readOthers(core, others, bytesOfValues(versions), show);
   // Spelt out, because spreading takes several times as long.
   return {
     type,
@@ -69,4 +56,24 @@ export function readReply(
     others: more,
     after: undefined,
   };
+}
+
+/** Reads each key once, however often the request names it: merging its siblings can take long. @throws ReplyTooLargeError */
+function readOthers(
+  core: Core,
+  keys: readonly string[],
+  firstBytes: number,
+  show: (key: string) => ChangedKey,
+): readonly ChangedKey[] {
+  const { replyBytesMax } = core.tuning;
+  const found = new Map<string, ChangedKey>();
+  let bytes = firstBytes;
+  return keys.map((key) => {
+    const known = found.get(key);
+    const entry = known ?? show(key);
+    found.set(key, entry);
+    bytes += known ? bytesOfValues(known.versions) : pageBytes(core, key, entry.versions);
+    if (bytes > replyBytesMax) throw new ReplyTooLargeError(replyTooLarge(replyBytesMax));
+    return entry;
+  });
 }

@@ -45,7 +45,7 @@ export function countPresented(core: Core, key: string, container: Container): n
   return versions.length > 1 && canMerge(mergeRules, key, versions) ? 1 : versions.length;
 }
 
-/** What a key's versions count towards the size of a page. A short merged value can stand for long siblings, which all had to be read. */
+/** What a key's versions count towards the size of a page or a batch. A short merged value can stand for long siblings, which all had to be read. */
 export function pageBytes(core: Core, key: string, versions: readonly Version[]): number {
   const hasRule = ruleFor(core.config.mergeRules ?? {}, key) !== undefined;
   return bytesOfValues(hasRule ? core.state.durableContainer(key) : versions);
