@@ -1,6 +1,6 @@
 /** Finds what the first release of this adapter stored under bare keys, among the keys of other programs. */
 import type { Client, Entry, Version } from "@vclock/sdk";
-import { hasCode } from "./has-code.js";
+import { hasCode } from "@vclock/sdk/internal";
 
 /** Reads a key. Returns `undefined` unless it holds only records of Keyv. */
 export async function readBareRecord(

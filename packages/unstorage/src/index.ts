@@ -3,15 +3,8 @@
  *
  * @packageDocumentation
  */
-import {
-  connect,
-  remove,
-  type Client,
-  type ClientOptions,
-  type ConflictError,
-  type Resolver,
-  type Sibling,
-} from "@vclock/sdk";
+import type { Client, ClientOptions } from "@vclock/sdk";
+import { Cache } from "@vclock/sdk/internal";
 import type { Driver } from "unstorage";
 
 /** The options of `connect`, and where the items are. */
@@ -24,11 +17,6 @@ export interface VclockDriverOptions extends ClientOptions {
   readonly client?: Client | undefined;
 }
 
-/** How many keys `clear` deletes with one request. */
-const DELETES = 1_000;
-/** An item with a longer TTL never expires. */
-const TTL_MS_MAX = 36_525 * 24 * 60 * 60 * 1000;
-
 /**
  * Creates a driver. It connects when it is used for the first time.
  *
@@ -39,39 +27,20 @@ export default function vclockDriver(
   options: VclockDriverOptions = {},
 ): Driver<VclockDriverOptions, Promise<Client>> {
   const prefix = options.base === undefined ? "" : `${options.base.replace(/:$/, "")}:`;
-  let connecting: Promise<Client> | undefined;
-  const open = (): Promise<Client> => {
-    if (options.client !== undefined) return Promise.resolve(options.client);
+  const cache = new Cache(() => {
     const { base: _, ttl: __, ...own } = options;
-    connecting ??= connect(own).catch((error: unknown) => {
-      connecting = undefined;
-      throw error;
-    });
-    return connecting;
-  };
-  /** The resolver of the options, or else that of the client, comes before the default. */
+    return own;
+  });
+  const open = (): Promise<Client> => cache.open();
   const get = async (key: string): Promise<unknown> => {
-    const resolver = options.resolver as Resolver<unknown> | undefined;
-    const value = await (await open()).get(prefix + key, { resolver }).catch((error: unknown) => {
-      if (!hasCode(error, "VC_CONFLICT")) throw error;
-      return longestLived((error as ConflictError).read.siblings);
-    });
+    const value = await cache.get(prefix + key);
     return bufferOf(value) ?? value ?? null;
   };
   const set = async (
     key: string,
     value: string | object,
     { ttl = options.ttl }: { readonly ttl?: number } = {},
-  ): Promise<void> => {
-    const client = await open();
-    const ttlMs = ttl && ttl * 1000 <= TTL_MS_MAX ? Math.ceil(ttl * 1000) : undefined;
-    try {
-      await client.update(prefix + key, value, { ttlMs });
-    } catch (error) {
-      if (!hasCode(error, "VC_OUTDATED_SERVER")) throw error;
-      await client.update(prefix + key, value);
-    }
-  };
+  ): Promise<void> => cache.set(prefix + key, value, ttl ? ttl * 1000 : undefined);
   const below = (base = ""): string => prefix + (base === "" ? "" : `${base.replace(/:$/, "")}:`);
   const getKeys = async (base?: string): Promise<string[]> => {
     const keys: string[] = [];
@@ -91,18 +60,8 @@ export default function vclockDriver(
     setItemRaw: (key, value: string | object, own) => set(key, bufferOf(value) ?? value, own),
     removeItem: async (key) => void (await (await open()).delete(prefix + key)),
     getKeys,
-    clear: async (base) => {
-      const client = await open();
-      const deletes: [string, typeof remove][] = [];
-      for await (const { key } of client.keys(below(base))) {
-        if (deletes.push([key, remove]) === DELETES) await client.updateMany(deletes.splice(0));
-      }
-      await client.updateMany(deletes);
-    },
-    dispose: async () => {
-      await (await connecting)?.close();
-      connecting = undefined;
-    },
+    clear: async (base) => cache.clear(below(base)),
+    dispose: () => cache.close(),
   };
 }
 
@@ -111,16 +70,4 @@ function bufferOf(value: unknown): Buffer | undefined {
   if (value instanceof ArrayBuffer) return Buffer.from(value);
   if (!ArrayBuffer.isView(value)) return undefined;
   return Buffer.from(value.buffer, value.byteOffset, value.byteLength);
-}
-
-/** Picks the sibling that expires last, so that the choice stands when the others expire. Of several, the one with the last dot. */
-function longestLived(siblings: readonly Sibling<unknown>[]): unknown {
-  return siblings.reduce((best, next) =>
-    (next.ttlMs ?? Infinity) >= (best.ttlMs ?? Infinity) ? next : best,
-  ).value;
-}
-
-/** Unlike `instanceof`, this also works if the client comes from another copy of the SDK. */
-function hasCode(error: unknown, code: string): boolean {
-  return error instanceof Error && "code" in error && error.code === code;
 }

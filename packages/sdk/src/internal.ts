@@ -1,0 +1,80 @@
+/** What the adapters for caches share, but users do not need. It can change in any minor release. */
+import { TTL_MS_MAX } from "@vclock/protocol";
+import type { Client, ClientOptions } from "./client.js";
+import { connect } from "./connect.js";
+import type { ConflictError } from "./errors.js";
+import { remove, type Resolver, type Storable } from "./options/options.js";
+
+type CacheOptions = ClientOptions & { readonly client?: Client | undefined };
+
+/** How many keys `clear` deletes with one request. */
+const DELETES = 1_000;
+
+/** A cluster as a cache, whose reads always return one value. It connects when it is used for the first time. */
+export class Cache {
+  readonly #options: () => CacheOptions;
+  #connecting: Promise<Client> | undefined;
+
+  /** @param options called for each use. With a `client`, the cache uses that one, and does not close it */
+  constructor(options: () => CacheOptions) {
+    this.#options = options;
+  }
+
+  open(): Promise<Client> {
+    const { client, ...options } = this.#options();
+    if (client !== undefined) return Promise.resolve(client);
+    this.#connecting ??= connect(options).catch((error: unknown) => {
+      this.#connecting = undefined;
+      throw error;
+    });
+    return this.#connecting;
+  }
+
+  /**
+   * Resolves a conflict with the resolver of the options, or else that of the client. Without one, it picks the sibling that expires
+   * last, so that the choice stands when the others expire. Of several, the one with the last dot.
+   */
+  async get(key: string): Promise<unknown> {
+    const resolver = this.#options().resolver as Resolver<unknown> | undefined;
+    try {
+      return await (await this.open()).get(key, { resolver });
+    } catch (error) {
+      if (!hasCode(error, "VC_CONFLICT")) throw error;
+      return (error as ConflictError).read.siblings.reduce((best, next) =>
+        (next.ttlMs ?? Infinity) >= (best.ttlMs ?? Infinity) ? next : best,
+      ).value;
+    }
+  }
+
+  /** @param ttlMs the value never expires if this is longer than servers accept, or if they run a release without TTLs */
+  async set(key: string, value: Storable, ttlMs: number | undefined): Promise<void> {
+    const client = await this.open();
+    const accepted = ttlMs !== undefined && ttlMs <= TTL_MS_MAX ? Math.ceil(ttlMs) : undefined;
+    try {
+      await client.update(key, value, { ttlMs: accepted });
+    } catch (error) {
+      if (!hasCode(error, "VC_OUTDATED_SERVER")) throw error;
+      await client.update(key, value);
+    }
+  }
+
+  /** Deletes the keys that start with `prefix`. */
+  async clear(prefix: string): Promise<void> {
+    const client = await this.open();
+    const deletes: [string, typeof remove][] = [];
+    for await (const { key } of client.keys(prefix)) {
+      if (deletes.push([key, remove]) === DELETES) await client.updateMany(deletes.splice(0));
+    }
+    await client.updateMany(deletes);
+  }
+
+  async close(): Promise<void> {
+    await (await this.#connecting)?.close();
+    this.#connecting = undefined;
+  }
+}
+
+/** Unlike `instanceof`, this also works if the client comes from another copy of the SDK. */
+export function hasCode(error: unknown, code: string): boolean {
+  return error instanceof Error && "code" in error && error.code === code;
+}
