@@ -94,7 +94,7 @@ class NewsStream {
       const end = await this.#connect(this.#connection.signal).catch(() => "lost" as const);
       if (end === "again") continue;
       this.isOver ||= end === "rejected";
-      this.#tell({ type: end });
+      this.#report({ type: end });
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
     }
   }
@@ -115,24 +115,24 @@ class NewsStream {
   }
 
   #hear(event: string, data: string): void {
-    if (event === "message") this.#tell({ type: "heartbeat" });
+    if (event === "message") this.#report({ type: "heartbeat" });
     else if (event === "me") {
       // New tabs must not get what the user may no longer see.
       if (data !== JSON.stringify(this.#me)) this.#feed = new LiveFeed();
       this.#me = JSON.parse(data) as Me;
-      this.#tell({ type: "me", me: this.#me });
+      this.#report({ type: "me", me: this.#me });
     } else if (event === "cluster") {
       const news = JSON.parse(data) as Cluster | { readonly error: unknown };
       if ("error" in news) return;
       this.#cluster = news;
-      this.#tell({ type: "cluster", cluster: news });
+      this.#report({ type: "cluster", cluster: news });
     } else if (event === "trace") {
       const events = this.#feed.take(feedEvents(JSON.parse(data) as TraceNews));
-      this.#tell({ type: "events", events });
+      this.#report({ type: "events", events });
     }
   }
 
-  #tell(news: News): void {
+  #report(news: News): void {
     if (news.type !== "lost") this.#silentTicks = 0;
     for (const tab of this.#tabs) post(tab, news);
   }

@@ -1,7 +1,7 @@
 /** Changes the value of a key, or writes the first one. */
 import { useMemo, useRef, useState } from "preact/hooks";
 import { NOTHING_SEEN, update } from "../api/client.js";
-import { DraftError, draftOf, EMPTY, valueOf } from "../values/draft.js";
+import { DraftError, draftOf, EMPTY, parseDraft } from "../values/draft.js";
 import { ChangedNote } from "./changed-note.js";
 import { useFocusInto } from "./focus.js";
 import { ttlOf } from "./ttl.js";
@@ -28,7 +28,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         if (isSame && isTtlSame && !isBlind && !isLatest && merged === undefined)
           throw new DraftError("Nothing to write: the value is unchanged.");
         // What was not edited is written as it is, byte for byte.
-        const value = isSame && current !== undefined ? current : valueOf(draft);
+        const value = isSame && current !== undefined ? current : parseDraft(draft);
         return update({ key, value, ttl, context: isBlind ? NOTHING_SEEN : context, ...asking });
       },
       "Written.",

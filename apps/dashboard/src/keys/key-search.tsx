@@ -52,7 +52,7 @@ function move(event: KeyboardEvent): void {
 async function search(
   query: { readonly search: string; readonly conflicts: boolean },
   gone: AbortSignal,
-  tell: (found: Found) => void,
+  report: (found: Found) => void,
 ): Promise<void> {
   let found: Found = { keys: [], after: null };
   do {
@@ -64,7 +64,7 @@ async function search(
       found = { ...found, error: messageOf(error) };
     }
     if (gone.aborted) return;
-    tell(found);
+    report(found);
   } while (found.after !== null && found.error === undefined && found.keys.length < KEYS_MAX);
 }
 

@@ -3,7 +3,7 @@ import { useMemo, useRef } from "preact/hooks";
 import { update } from "../api/client.js";
 import type { Reading } from "../api/types.js";
 import type { Documents } from "../values/documents.js";
-import { EMPTY, valueOf } from "../values/draft.js";
+import { EMPTY, parseDraft } from "../values/draft.js";
 import { pickOf } from "../values/merge.js";
 import { ChangedNote } from "./changed-note.js";
 import { useFocusInto } from "./focus.js";
@@ -36,7 +36,12 @@ export function MergeForm({
   const write = (isLatest: boolean) => {
     if (draft === undefined) return;
     const replace = ({ key, context }: Reading) =>
-      update({ key, context, value: valueOf(draft), ttl: ttlOf(editing.ttl, editing.expiresAtMs) });
+      update({
+        key,
+        context,
+        value: parseDraft(draft),
+        ttl: ttlOf(editing.ttl, editing.expiresAtMs),
+      });
     act(replace, "Merged.", { draft: typed, isLatest });
   };
   const submit = (event: Event) => {

@@ -4,7 +4,7 @@
  */
 import type { Reading, Version } from "../api/types.js";
 import { type Documents, documentsOf } from "../values/documents.js";
-import { type Draft, draftOfData, valueOf } from "../values/draft.js";
+import { type Draft, draftOfData, parseDraft } from "../values/draft.js";
 import { type Merge, mergeOf, type Picks } from "../values/merge.js";
 import { letterOf } from "./letter.js";
 import { bytesOf } from "./model.js";
@@ -45,10 +45,10 @@ export function mergingOf({ data, areBytes }: Documents): Merging {
  */
 export function mergeOwn(own: Own, latest: Reading, written?: Draft): Merging | undefined {
   const known = own.begun.versions.map(({ value }) => value);
-  const seen = new Set([...known, ...(written ? [valueOf(written)] : [])].map(bytesOf));
+  const seen = new Set([...known, ...(written ? [parseDraft(written)] : [])].map(bytesOf));
   const unseen = latest.versions.filter(({ value }) => !seen.has(bytesOf(value)));
   if (unseen.length === 0) return undefined;
-  const documents = documentsOf([valueOf(own.draft), ...unseen.map(({ value }) => value)]);
+  const documents = documentsOf([parseDraft(own.draft), ...unseen.map(({ value }) => value)]);
   if (documents === undefined) return undefined;
   const nameOf = (version: Version) =>
     latest.versions.length === 1 ? "the new state" : letterOf(latest.versions.indexOf(version));

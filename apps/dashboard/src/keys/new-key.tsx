@@ -6,7 +6,7 @@ import { ErrorNote } from "../ui/error-note.js";
 import { keyLink } from "../ui/route.js";
 import { useTask } from "../ui/task.js";
 import { useMe, whyNotWrite } from "../user/me.js";
-import { type Draft, EMPTY, valueOf } from "../values/draft.js";
+import { type Draft, EMPTY, parseDraft } from "../values/draft.js";
 import { quote } from "../values/show.js";
 import { KEPT, type TtlChoice, ttlOf } from "./ttl.js";
 import { TtlField } from "./ttl-field.js";
@@ -40,7 +40,7 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
   const submit = (event: Event) => {
     event.preventDefault();
     task.run(async () => {
-      const content = { value: valueOf(draft), ttl: ttlOf(ttl, undefined) };
+      const content = { value: parseDraft(draft), ttl: ttlOf(ttl, undefined) };
       // Where this cannot be found out, the write below still replaces nothing.
       const found = isThere ? undefined : await readKey(key).catch(() => undefined);
       if (found !== undefined && found.versions.length > 0) {

@@ -4,7 +4,7 @@ import { add, ApiError, NOTHING_SEEN, update } from "../api/client.js";
 import type { Cluster, RawValue, Reading, Written } from "../api/types.js";
 import { type Task, useTask } from "../ui/task.js";
 import { useMe, whyNotWrite } from "../user/me.js";
-import { type Draft, valueOf } from "../values/draft.js";
+import { type Draft, parseDraft } from "../values/draft.js";
 import { type Editing, useEditing } from "./editing.js";
 import { former, type Former, type LastChange, useLastChange } from "./last-change.js";
 import { bytesOf, dotsOf, standingOf } from "./model.js";
@@ -185,7 +185,7 @@ const LOST_MAX = 4;
 /** Whether one of the values equals the typed text. */
 function hasText({ versions }: Reading, draft: Draft | undefined): boolean {
   try {
-    const text = draft && bytesOf(valueOf(draft));
+    const text = draft && bytesOf(parseDraft(draft));
     return versions.some(({ value }) => bytesOf(value) === text);
   } catch {
     // It is no value yet.

@@ -8,7 +8,7 @@ import { hostClass, nodeNames, ServerName, serverNames, ShortName } from "../ui/
 import type { Task } from "../ui/task.js";
 import { PageLink } from "../ui/page-link.js";
 import { useMe, whyNotWrite } from "../user/me.js";
-import { valueOf } from "../values/draft.js";
+import { parseDraft } from "../values/draft.js";
 import { showShort } from "../values/show.js";
 import { TOUR_KEY } from "./tour.js";
 
@@ -96,7 +96,7 @@ function Write({ cluster, member: { name }, task, latest, suggestion, refreshHel
     task.run(async () => {
       await update({
         key: TOUR_KEY,
-        value: valueOf({ text, type: "text" }),
+        value: parseDraft({ text, type: "text" }),
         context: reading.context,
         server: name,
         // One server is enough here: so both sides of a partition accept updates.

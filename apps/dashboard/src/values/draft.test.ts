@@ -3,7 +3,7 @@ import { pack } from "msgpackr";
 import { describe, expect, it } from "vitest";
 import type { RawValue } from "../api/types.js";
 import { toBase64 } from "./bytes.js";
-import { DraftError, draftOf, isNumberAsText, retype, valueOf } from "./draft.js";
+import { DraftError, draftOf, isNumberAsText, retype, parseDraft } from "./draft.js";
 import type { Data, Json } from "./msgpack.js";
 import { dataOf } from "./show.js";
 
@@ -21,7 +21,7 @@ describe("a value that is edited", () => {
     ["", "a", "a"],
   ])("%j keeps its type", (value, text, changed) => {
     const draft = draftOf(stored(value));
-    expect(draft && dataOf(valueOf({ ...draft, text }))).toEqual(changed);
+    expect(draft && dataOf(parseDraft({ ...draft, text }))).toEqual(changed);
   });
 
   it("is a text without quotes if the reader chooses so", () => {
@@ -29,7 +29,7 @@ describe("a value that is edited", () => {
     expect(mixed?.type).toBe("json");
     const text = mixed && retype(mixed, "text");
     expect(text?.text).toBe("a\nb\nc");
-    expect(text && dataOf(valueOf(text))).toBe("a\r\nb\r\nc");
+    expect(text && dataOf(parseDraft(text))).toBe("a\r\nb\r\nc");
     expect(retype({ text: "{", type: "json" }, "text")).toEqual({ text: "{", type: "text" });
   });
 
@@ -45,7 +45,7 @@ describe("a value that is edited", () => {
     expect(isNumberAsText({ text, type: "text" })).toBe(isNumber);
     expect(isNumberAsText({ text, type: "json" })).toBe(false);
     if (isNumber)
-      expect(dataOf(valueOf(retype({ text, type: "text" }, "json")))).toBe(Number(text));
+      expect(dataOf(parseDraft(retype({ text, type: "text" }, "json")))).toBe(Number(text));
   });
 
   it("is the same when nothing was changed", () => {
@@ -54,7 +54,7 @@ describe("a value that is edited", () => {
         fc.pre(value !== "" && !JSON.stringify(value).includes("__proto__"));
         const before = stored(value);
         const draft = draftOf(before);
-        expect(draft && dataOf(valueOf(draft))).toEqual(dataOf(before));
+        expect(draft && dataOf(parseDraft(draft))).toEqual(dataOf(before));
       }),
     );
   });
@@ -69,7 +69,7 @@ describe("a value that is edited", () => {
     const draft = draftOf(stored(value));
     const text = draft?.text.replace(from, to) ?? "";
     expect(text).not.toBe(draft?.text);
-    expect(dataOf(valueOf({ type: "json", text }))).toStrictEqual(changed as Data);
+    expect(dataOf(parseDraft({ type: "json", text }))).toStrictEqual(changed as Data);
   });
 
   it.each([
@@ -79,8 +79,8 @@ describe("a value that is edited", () => {
     const value = { tag: 0, base64: toBase64(Uint8Array.from(bytes)) };
     const draft = draftOf(value);
     expect(draft).toEqual({ type, text });
-    expect(draft && valueOf(draft)).toEqual(value);
-    expect(draft && valueOf({ ...draft, text: typed })).toEqual({
+    expect(draft && parseDraft(draft)).toEqual(value);
+    expect(draft && parseDraft({ ...draft, text: typed })).toEqual({
       tag: 0,
       base64: toBase64(Uint8Array.from(changed)),
     });
@@ -102,12 +102,12 @@ describe("a value that is edited", () => {
     ["0 1 2", "hex", "two digits for each byte"],
     ["xy", "hex", "two digits for each byte"],
   ] as const)("rejects %j as %s", (text, type, why) => {
-    expect(() => valueOf({ text, type })).toThrow(DraftError);
-    expect(() => valueOf({ text, type })).toThrow(why);
+    expect(() => parseDraft({ text, type })).toThrow(DraftError);
+    expect(() => parseDraft({ text, type })).toThrow(why);
   });
 
   it("takes large numbers that are exact, and any digits in a text", () => {
     const text = `[9007199254740993.5, 1152921504606846976, "12345678901234567890 \\" 99999999999999999999"]`;
-    expect(dataOf(valueOf({ text, type: "json" }))).toEqual(JSON.parse(text));
+    expect(dataOf(parseDraft({ text, type: "json" }))).toEqual(JSON.parse(text));
   });
 });

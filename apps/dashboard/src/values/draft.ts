@@ -73,7 +73,7 @@ export function isNumberAsText({ text, type }: Draft): boolean {
 }
 
 /** The value of a draft. @throws DraftError */
-export function valueOf({ text, type, lineBreak }: Draft): RawValue {
+export function parseDraft({ text, type, lineBreak }: Draft): RawValue {
   if (type === "text" ? text === "" : text.trim() === "") {
     throw new DraftError('Enter a value. For an empty text, choose the type JSON and enter "".');
   }

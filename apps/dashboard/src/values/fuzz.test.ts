@@ -1,7 +1,7 @@
 import { fuzz } from "@vclock/toolkit/fuzz";
 import { it } from "vitest";
 import { parseRoute } from "../ui/route.js";
-import { DraftError, valueOf } from "./draft.js";
+import { DraftError, parseDraft } from "./draft.js";
 
 it.each([
   ["json", String.raw`{"a":[1000000000000000,"\""],"b":{"$binary":"YQ=="}}`],
@@ -9,7 +9,7 @@ it.each([
   ["hex", "00 ff\n1A"],
 ] as const)("a draft in %s survives fuzzing", async (type, sample) => {
   const options = { samples: [sample], errors: [DraftError], rounds: 100 };
-  await fuzz((text) => valueOf({ text, type }), options);
+  await fuzz((text) => parseDraft({ text, type }), options);
 });
 
 it("an address survives fuzzing", async () => {
