@@ -15,9 +15,9 @@ import { deadlineIn, steadyNow } from "./time/steady-time.js";
 import { traceAll } from "./streams/trace.js";
 import { Turns } from "./keys/turns.js";
 import { checkConnectOptions } from "./options/unknown-options.js";
+import { retry } from "./time/retry.js";
 
-const PAUSE_MS = 50;
-const PAUSE_MS_MAX = 1000;
+const BACKOFF = { firstMs: 50, maxMs: 1000 };
 
 /**
  * Connects to the first server that answers, in the order given. The client connects to others when it needs them.
@@ -78,16 +78,12 @@ async function findServer(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const deadlineMs = deadlineIn(waitMs);
-  for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
-    try {
-      await pool.choose(new Set(), [], new Budget(timeoutMs, signal));
-      return;
-    } catch (error) {
-      const leftMs = deadlineMs - steadyNow();
-      if (leftMs <= 0 || !mayBeStarting(error)) throw error;
-      await pause(Math.min(pauseMs, leftMs), signal);
-    }
-  }
+  const attempt = () => pool.choose(new Set(), [], new Budget(timeoutMs, signal));
+  await retry(BACKOFF, attempt, (error, pauseMs) => {
+    const leftMs = deadlineMs - steadyNow();
+    if (leftMs <= 0 || !mayBeStarting(error)) throw error;
+    return pause(Math.min(pauseMs, leftMs), signal);
+  });
 }
 
 class PooledClient extends RoutedAccess implements Client {

@@ -14,11 +14,10 @@ import type { WriteFields } from "../keys/plans.js";
 import type { Route } from "../routing/route.js";
 import { isTroubleOfServer } from "../routing/server-error.js";
 import { throwToCaller } from "../connection/throw-to-caller.js";
+import { RESTART, retry } from "../time/retry.js";
 
 /** For how many counters a client remembers its last addition. */
 const SETTLED_MAX = 1000;
-const PAUSE_MS = 20;
-const PAUSE_MS_MAX = 320;
 
 export const UNKNOWN = {
   applied: "unknown",
@@ -101,18 +100,15 @@ export class Additions {
 }
 
 /** Sends a repeatable request until its outcome is known, or the time is up. */
-async function persist(route: Route, plan: Plan<WriteReply>, budget: Budget): Promise<WriteReply> {
+function persist(route: Route, plan: Plan<WriteReply>, budget: Budget): Promise<WriteReply> {
   let unknown: VclockError | undefined;
-  for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
-    try {
-      return await route.call(plan, budget);
-    } catch (error) {
-      if (error instanceof VclockError && error.applied === "unknown") unknown ??= error;
-      // The route has already repeated what was certainly not applied.
-      const mayPass = unknown !== undefined && isTroubleOfServer(error);
-      const isOver = error instanceof TimeoutError || budget.remainingMs() <= pauseMs;
-      if (!mayPass || isOver) throwToCaller(unknown ?? error);
-      await pause(pauseMs, budget.signal);
-    }
-  }
+  const attempt = () => route.call(plan, budget);
+  return retry(RESTART, attempt, async (error, pauseMs) => {
+    if (error instanceof VclockError && error.applied === "unknown") unknown ??= error;
+    // The route has already repeated what was certainly not applied.
+    const mayPass = unknown !== undefined && isTroubleOfServer(error);
+    const isOver = error instanceof TimeoutError || budget.remainingMs() <= pauseMs;
+    if (!mayPass || isOver) throwToCaller(unknown ?? error);
+    await pause(pauseMs, budget.signal);
+  });
 }

@@ -9,7 +9,7 @@ import { SLACK_MS } from "../connection/pending.js";
 import { checkOptions, keyOf, ttlOf } from "../keys/plans.js";
 import { written } from "../keys/results.js";
 import { decodeVersion } from "../values/value-codec.js";
-import { valueOf } from "../values/value-of.js";
+import { resolveValue } from "../values/resolve-value.js";
 import { throwToCaller } from "../connection/throw-to-caller.js";
 
 interface Addition {
@@ -68,7 +68,7 @@ export class KeyCounter implements Counter {
 
   async value(options: MembersOptions = {}): Promise<number> {
     const read = await new KeyRequests<unknown>(this.#requester, this.key, options).read();
-    const value = await valueOf(read, undefined);
+    const value = await resolveValue(read, undefined);
     if (value === undefined) return 0;
     if (typeof value === "number") return value;
     // Such as what `vc update` writes. The next addition makes it a number.

@@ -9,7 +9,7 @@ import type { GetOptions, Storable } from "../options/options.js";
 import { keyOf } from "../keys/plans.js";
 import { pagesOf } from "../keys/read-many.js";
 import type { Entry } from "../keys/read-result.js";
-import { resolverOf, valueOf } from "../values/value-of.js";
+import { resolverOf, resolveValue } from "../values/resolve-value.js";
 
 /** What sets and maps have in common. */
 class Members {
@@ -82,7 +82,7 @@ export class KeyMap<T> extends Members implements StoredMap<T> {
   ): AsyncGenerator<readonly [string, T], void, undefined> {
     const resolver = resolverOf(options, this.access.shared.settings);
     for await (const entry of this.list<T>(options)) {
-      yield [this.nameOf(entry), (await valueOf(entry, resolver)) as T];
+      yield [this.nameOf(entry), (await resolveValue(entry, resolver)) as T];
     }
   }
 

@@ -1,4 +1,4 @@
-/** Several keys in one call, each with a request of its own. `group.ts` changes them together, if the server can. */
+/** Several keys in one call, each with a request of its own. `update-many.ts` changes them together, if the server can. */
 import type { KeyChange } from "@vclock/protocol";
 import {
   InvalidKeyError,
@@ -6,9 +6,10 @@ import {
   PartlyAppliedError,
   TooLargeError,
 } from "../errors.js";
-import { inOrder } from "./in-order.js";
 import { keyOf } from "./plans.js";
 
+/** How many requests `updateMany` has in flight. */
+const AT_ONCE = 100;
 const KEYS_MAX = 1000;
 const BYTES_MAX = 16 * 1024 * 1024;
 
@@ -68,4 +69,24 @@ export async function writeAll<R>(
     written.length === 0 &&
     errors.every((error) => (error as { applied?: unknown }).applied === "no");
   throw isUntouched ? errors[0] : new PartlyAppliedError(failed, changes.length, errors[0]);
+}
+
+/**
+ * Calls `start` for each item and yields the results in the order of the items. Starts the next call when a result is taken.
+ * When one fails, or the consumer leaves, the calls in flight continue, and their results are dropped.
+ */
+export async function* inOrder<T, R>(
+  items: AsyncIterable<T> | Iterable<T>,
+  start: (item: T) => Promise<R>,
+  atOnce: number = AT_ONCE,
+): AsyncGenerator<R, void, undefined> {
+  const running: Promise<R>[] = [];
+  for await (const item of items) {
+    const result = start(item);
+    // It is awaited only after those before it.
+    result.catch(() => {});
+    running.push(result);
+    if (running.length === atOnce) yield running.shift() as Promise<R>;
+  }
+  for (const result of running) yield result;
 }

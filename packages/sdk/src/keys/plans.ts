@@ -1,16 +1,20 @@
 /** Turns calls into requests, and checks all that the caller can get wrong before anything is sent. */
-import { CausalContext, type NodeId, type VersionVector } from "@vclock/clock";
+import { CausalContext, type VersionVector } from "@vclock/clock";
 import {
-  checkKey,
-  PAGE_KEYS_MAX,
-  TTL_MS_MAX,
   type ChangesReply,
+  type ChangesRequest,
+  checkKey,
+  type ClientReply,
   type Consistency,
   type KeyChange,
   type KeysReply,
+  type KeysRequest,
+  PAGE_KEYS_MAX,
   type ReadReply,
   type StatusReply,
   type TraceReply,
+  type TraceRequest,
+  TTL_MS_MAX,
   type Value,
   type WriteReply,
 } from "@vclock/protocol";
@@ -90,78 +94,43 @@ export function writePlan(
   };
 }
 
-export interface PageFields {
-  readonly prefix: string;
-  readonly after: string | undefined;
-  readonly limit: number;
-  readonly conflictsOnly: boolean;
+/** The plan of a request that changes nothing, and that any one server can answer. */
+function query<R extends ClientReply>(reply: R["type"], request: Plan["request"]): Plan<R> {
+  return { reply, writes: false, needsAll: false, request };
 }
 
-export function keysPlan(fields: PageFields): Plan<KeysReply> {
-  return {
-    reply: "keysReply",
-    writes: false,
-    needsAll: false,
-    request: (id, timeoutMs) => ({ type: "keys", id, timeoutMs, ...fields }),
-  };
-}
+/** The fields of a request that stay the same for each attempt. */
+type Fixed<R> = Omit<R, "type" | "id" | "timeoutMs" | "waitMs">;
 
-export interface ChangesFields {
-  readonly prefix: string;
-  readonly since: VersionVector | undefined;
-  readonly session: VersionVector | undefined;
-  readonly limit: number;
-  readonly unmerged: boolean;
+export function keysPlan(fields: Fixed<KeysRequest>): Plan<KeysReply> {
+  return query("keysReply", (id, timeoutMs) => ({ type: "keys", id, timeoutMs, ...fields }));
 }
 
 /** @param waitMs how much of its time the server may wait for a change */
 export function changesPlan(
-  { unmerged, ...fields }: ChangesFields,
+  fields: Fixed<ChangesRequest>,
+  unmerged: boolean,
   waitMs: number,
 ): Plan<ChangesReply> {
-  return {
-    reply: "changesReply",
-    writes: false,
-    needsAll: false,
-    request: (id, timeoutMs, { isFull }) => ({
-      type: "changes",
-      id,
-      timeoutMs,
-      waitMs: Math.min(waitMs, timeoutMs),
-      ...fields,
-      // A server that knows `unmerged` also tells how long values stay.
-      ...(isFull ? { unmerged } : {}),
-    }),
-  };
-}
-
-export interface TraceFields {
-  readonly host: NodeId | undefined;
-  readonly after: number;
-  readonly limit: number;
+  return query("changesReply", (id, timeoutMs, { isFull }) => ({
+    type: "changes",
+    id,
+    timeoutMs,
+    waitMs: Math.min(waitMs, timeoutMs),
+    ...fields,
+    // A server that knows `unmerged` also tells how long values stay.
+    ...(isFull ? { unmerged } : {}),
+  }));
 }
 
 /** @param waitMs how much of its time the server may wait for an event */
-export function tracePlan(fields: TraceFields, waitMs: number): Plan<TraceReply> {
-  return {
-    reply: "traceReply",
-    writes: false,
-    needsAll: false,
-    request: (id, timeoutMs) => ({
-      type: "trace",
-      id,
-      waitMs: Math.min(waitMs, timeoutMs),
-      ...fields,
-    }),
-  };
+export function tracePlan(fields: Fixed<TraceRequest>, waitMs: number): Plan<TraceReply> {
+  return query("traceReply", (id, timeoutMs) => {
+    return { type: "trace", id, waitMs: Math.min(waitMs, timeoutMs), ...fields };
+  });
 }
 
-export const statusPlan: Plan<StatusReply> = {
-  reply: "statusReply",
-  writes: false,
-  needsAll: false,
-  request: (id) => ({ type: "status", id }),
-};
+export const statusPlan: Plan<StatusReply> = query("statusReply", (id) => ({ type: "status", id }));
 
 /** Checks a key. @throws {InvalidKeyError} */
 export function keyOf(key: string): string {

@@ -1,9 +1,8 @@
 /** Reads of several keys from one cut: a state of the cluster that no change is half a part of. */
 import type { ChangedKey, KeyPage, ReadReply } from "@vclock/protocol";
 import { OutdatedServerError } from "../errors.js";
-import { inOrder } from "./in-order.js";
 import { KeyRequests, type Requester } from "./requests.js";
-import { checkKeys } from "./many.js";
+import { checkKeys, inOrder } from "./many.js";
 import type { EntriesOptions, ReadManyOptions } from "../options/options.js";
 import type { Plan } from "../connection/pending.js";
 import { keyOf, pageSizeOf } from "./plans.js";

@@ -18,6 +18,7 @@ import {
 import type { ConflictRead, ReadResult, ValueRead, Version } from "./read-result.js";
 import { maySucceedElsewhere } from "../routing/server-error.js";
 import type { DeleteResult, Updated, UpdateResult, Written } from "./write-result.js";
+import { retry } from "../time/retry.js";
 
 /** The operations on one key that the functions below need. */
 export interface KeyAccess<T> {
@@ -182,21 +183,17 @@ function giveWay(budget: Budget, rivals: number): Promise<void> {
  * Repeats `step` until it returns something other than `undefined`. Retries failures that changed nothing and may pass, with
  * growing pauses, at most `attemptsMax` times and within the budget.
  */
-async function persist<R>(
+function persist<R>(
   budget: Budget,
   attemptsMax: number,
   step: () => Promise<R | undefined>,
 ): Promise<R> {
-  for (let failures = 0; ;) {
-    try {
-      const result = await step();
-      if (result !== undefined) return result;
-    } catch (error) {
-      failures += 1;
-      const pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_MS * 2 ** failures) * (0.5 + Math.random());
-      if (!maySucceedElsewhere(error) || failures >= attemptsMax || budget.remainingMs() <= pauseMs)
-        throw error;
-      await budget.sleep(pauseMs);
-    }
-  }
+  const attempt = async (): Promise<R> => (await step()) ?? attempt();
+  let failures = 0;
+  return retry({ firstMs: 2 * PAUSE_MS, maxMs: PAUSE_MS_MAX }, attempt, (error, meanMs) => {
+    const pauseMs = meanMs * (0.5 + Math.random());
+    if (!maySucceedElsewhere(error) || ++failures >= attemptsMax || budget.remainingMs() <= pauseMs)
+      throw error;
+    return budget.sleep(pauseMs);
+  });
 }

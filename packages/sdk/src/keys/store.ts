@@ -36,9 +36,8 @@ import { OneServer, type Route } from "../routing/route.js";
 import { SessionState } from "./session-state.js";
 import { checkCount, type Settings } from "../options/settings.js";
 import type { Turns } from "./turns.js";
-import { checkNoValue } from "../collections/no-value.js";
-import { checkRequestOptions } from "../options/unknown-options.js";
-import { resolverOf, undecodable, valueOf } from "../values/value-of.js";
+import { checkNoValue, checkRequestOptions } from "../options/unknown-options.js";
+import { resolverOf, undecodable, resolveValue } from "../values/resolve-value.js";
 import type { ServerEvent, TraceOptions } from "../routing/server-info.js";
 import { traceServer } from "../streams/trace.js";
 import type { DeleteResult, UpdateResult, Written } from "./write-result.js";
@@ -79,7 +78,7 @@ export class RoutedAccess implements Access {
 
   async get<T>(key: string, options: GetOptions<T> = {}): Promise<T | undefined> {
     const read = await new KeyRequests<T>(this, key, options).read();
-    return valueOf(read, resolverOf(options, this.shared.settings));
+    return resolveValue(read, resolverOf(options, this.shared.settings));
   }
 
   async getMany<T>(
@@ -92,7 +91,7 @@ export class RoutedAccess implements Access {
     const resolver = resolverOf(options, this.shared.settings);
     const values: (T | undefined)[] = [];
     for await (const read of readEach(this, accesses, (access) => access)) {
-      values.push(await valueOf(read, resolver));
+      values.push(await resolveValue(read, resolver));
     }
     return values;
   }

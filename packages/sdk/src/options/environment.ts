@@ -21,28 +21,28 @@ export function processEnvironment(): Environment {
  * @throws {InvalidOptionError} if a file cannot be read; the error does not quote its content
  */
 export async function optionsOf(env: Environment): Promise<ClientOptions<never>> {
-  const valueOf = (name: string): string | undefined => env[name]?.trim() || undefined;
+  const variable = (name: string): string | undefined => env[name]?.trim() || undefined;
   const read = async (name: string): Promise<string | undefined> => {
-    const path = valueOf(name);
+    const path = variable(name);
     return path && readText(path.replaceAll("{name}", "client"), name);
   };
   // With `{name}`, one setting serves servers and clients. A client with a token needs no certificate.
   const readOwn = (name: string): Promise<string | undefined> =>
-    valueOf(name)?.includes("{name}") === true ? read(name).catch(() => undefined) : read(name);
+    variable(name)?.includes("{name}") === true ? read(name).catch(() => undefined) : read(name);
   // The file may have the token of another user.
-  if (env["VC_TOKEN"]?.trim() === "" && valueOf("VC_TOKEN_FILE") !== undefined) {
+  if (env["VC_TOKEN"]?.trim() === "" && variable("VC_TOKEN_FILE") !== undefined) {
     throw new InvalidOptionError("VC_TOKEN is set, but empty", {
       hint: "Give it a value, or unset it to use VC_TOKEN_FILE.",
     });
   }
   return {
-    servers: valueOf("VC_SERVERS") ?? DEFAULT_SERVERS,
-    cluster: valueOf("VC_CLUSTER"),
-    token: valueOf("VC_TOKEN") ?? (await read("VC_TOKEN_FILE"))?.trim(),
-    tls: TLS_VARIABLES.every((name) => valueOf(name) === undefined)
+    servers: variable("VC_SERVERS") ?? DEFAULT_SERVERS,
+    cluster: variable("VC_CLUSTER"),
+    token: variable("VC_TOKEN") ?? (await read("VC_TOKEN_FILE"))?.trim(),
+    tls: TLS_VARIABLES.every((name) => variable(name) === undefined)
       ? undefined
       : {
-          ca: valueOf("VC_TLS_CA") === "system" ? undefined : await read("VC_TLS_CA"),
+          ca: variable("VC_TLS_CA") === "system" ? undefined : await read("VC_TLS_CA"),
           cert: await readOwn("VC_TLS_CERT"),
           key: await readOwn("VC_TLS_KEY"),
         },

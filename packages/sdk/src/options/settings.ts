@@ -1,6 +1,12 @@
 /** The options of a client, checked and completed with defaults. */
 import type { SecureContext } from "node:tls";
-import { TOKEN_BYTES_MAX, utf8Length, VALUE_BYTES_MAX, type Consistency } from "@vclock/protocol";
+import {
+  type Consistency,
+  NAME_BYTES_MAX,
+  TOKEN_BYTES_MAX,
+  utf8Length,
+  VALUE_BYTES_MAX,
+} from "@vclock/protocol";
 import { type Address, parseAddress } from "@vclock/protocol/internal";
 import { checkTimeoutMs } from "../time/deadline.js";
 import type { ClientOptions } from "../client.js";
@@ -121,6 +127,8 @@ function checkToken(token: string | undefined): string | undefined {
 
 function checkName(value: string, name: string): string {
   const bytes = typeof value === "string" ? utf8Length(value) : -1;
-  if (bytes >= 1 && bytes <= 255) return value;
-  throw new InvalidOptionError(`${name}: ${JSON.stringify(value)} is not a name of 1 to 255 bytes`);
+  if (bytes >= 1 && bytes <= NAME_BYTES_MAX) return value;
+  throw new InvalidOptionError(
+    `${name}: ${JSON.stringify(value)} is not a name of 1 to ${NAME_BYTES_MAX} bytes`,
+  );
 }

@@ -7,6 +7,7 @@ import type { ChangesOptions } from "../streams/change.js";
 import type { ClientOptions } from "../client.js";
 import type { AddOptions } from "../collections/collections.js";
 import type { EntriesOptions, ReadOptions, UpdateManyOptions, UpdateOptions } from "./options.js";
+import { InvalidOptionError } from "../errors.js";
 
 type Names<T> = Readonly<Record<keyof T, true>>;
 type AllRequestOptions = ReadOptions &
@@ -87,4 +88,28 @@ function warn(fault: string, known: Readonly<Record<string, true>>, of: string):
   if (warned.has(text) || warned.size >= WARNINGS_MAX) return;
   warned.add(text);
   process.emitWarning(text, { type: "VclockWarning", code: "VC_UNKNOWN_OPTION" });
+}
+
+/** Options of the methods of counters, sets and maps. */
+const OF_COLLECTIONS = new Set(["consistency", "ttlMs", "timeoutMs", "signal", "resolver"]);
+
+/**
+ * In other stores, `set("key", "value")` writes a value. Here it would write nothing, without a word.
+ *
+ * Earlier releases ignored all further arguments. Those that a working program can have are still ignored: options, and what
+ * `names.map(client.set, client)` passes.
+ *
+ * @throws {InvalidOptionError}
+ */
+export function checkNoValue(method: string, key: string, more: readonly unknown[]): void {
+  const [value, list] = more;
+  if (value === undefined || Array.isArray(list) || isOptions(value)) return;
+  throw new InvalidOptionError(`${method}(key) takes no value, and would not store it`, {
+    hint: `To store a value, use update(${JSON.stringify(key)}, value).`,
+  });
+}
+
+function isOptions(value: unknown): boolean {
+  const isPlain = value !== null && Object.getPrototypeOf(value) === Object.prototype;
+  return isPlain && Object.keys(value as object).every((name) => OF_COLLECTIONS.has(name));
 }

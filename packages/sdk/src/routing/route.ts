@@ -15,6 +15,7 @@ import type { Plan, Recovery } from "../connection/pending.js";
 import { attemptOf, type Chosen, type Pool } from "./pool.js";
 import { isOfRestart, isTroubleOfServer, maySucceedElsewhere } from "./server-error.js";
 import { Workers } from "./workers.js";
+import { RESTART, retry } from "../time/retry.js";
 
 export interface Route {
   /** @throws {VclockError} */
@@ -28,10 +29,6 @@ interface Failure {
 }
 
 const NONE: ReadonlySet<Endpoint> = new Set();
-
-/** The pause before the client tries all servers again while one restarts. Doubles each time. */
-const PAUSE_MS = 20;
-const PAUSE_MS_MAX = 320;
 
 /** Uses any server. Tries another if nothing was applied, or if the request only reads. */
 export class AnyServer implements Route {
@@ -81,24 +78,21 @@ export class AnyServer implements Route {
   }
 
   /** Tries all servers, and again while one restarts. */
-  async #persist<R extends ClientReply>(
+  #persist<R extends ClientReply>(
     plan: Plan<R>,
     budget: Budget,
     failure: Failure | undefined,
   ): Promise<R> {
     let first = failure;
-    for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
-      try {
-        return (await this.#tryEach(plan, budget, new Set(), first)) as R;
-      } catch (error) {
-        first = undefined;
-        const passes = isOfRestart(error) && this.#pool.mayRecover;
-        if (!passes || budget.remainingMs() <= pauseMs) throw error;
-        await pause(pauseMs, budget.signal);
-        // The server's error says more than that the time is up.
-        if (budget.remainingMs() === 0) throw error;
-      }
-    }
+    const attempt = () => this.#tryEach(plan, budget, new Set(), first) as Promise<R>;
+    return retry(RESTART, attempt, async (error, pauseMs) => {
+      first = undefined;
+      const passes = isOfRestart(error) && this.#pool.mayRecover;
+      if (!passes || budget.remainingMs() <= pauseMs) throw error;
+      await pause(pauseMs, budget.signal);
+      // The server's error says more than that the time is up.
+      if (budget.remainingMs() === 0) throw error;
+    });
   }
 
   /** Tries one server after the other until one succeeds. @param first that of a server already tried */

@@ -12,11 +12,11 @@ import type { Route } from "../routing/route.js";
 import { isTroubleOfServer } from "../routing/server-error.js";
 import type { SessionState } from "../keys/session-state.js";
 import { deadlineIn, steadyNow } from "../time/steady-time.js";
+import { retry } from "../time/retry.js";
 
 /** How long a server may wait for a change before it replies. */
 const WAIT_MS = 20_000;
-const PAUSE_MS = 100;
-const PAUSE_MAX_MS = 2_000;
+const BACKOFF = { firstMs: 100, maxMs: 2_000 };
 const GIVE_UP_MS = 60_000;
 
 /** The parts that a stream of changes needs. */
@@ -70,47 +70,37 @@ export class ChangeStream<T> implements Changes<T> {
     const { signal, once = false } = this.#options;
     let waitMs = 0;
     while (!isAborted(signal)) {
-      const reply = await this.#ask(waitMs);
+      const reply = await this.#ask(waitMs).catch((error: unknown) => {
+        if (!isAborted(signal)) throw error;
+      });
       if (reply === undefined) return;
+      this.#isAnswered = true;
       yield* this.#take(reply);
       if (once && isComplete(reply)) return;
       waitMs = once ? 0 : WAIT_MS;
     }
   }
 
-  /** Requests changes, and retries for `giveUpMs` if servers are unavailable. Returns `undefined` once the signal fires. */
-  async #ask(waitMs: number): Promise<ChangesReply | undefined> {
-    const { signal, giveUpMs = GIVE_UP_MS } = this.#options;
+  /** Requests changes, and retries for `giveUpMs` if servers are unavailable. */
+  #ask(waitMs: number): Promise<ChangesReply> {
+    const { signal, giveUpMs = GIVE_UP_MS, unmerged } = this.#options;
     const { route, timeoutMs } = this.#deps;
+    const { since, session } = this.#cursor;
+    const fields = { prefix: this.#prefix, since, session, limit: this.#limit };
     let giveUpAtMs: number | undefined;
     let wait = waitMs;
-    for (let pauseMs = PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MAX_MS)) {
-      try {
-        const plan = changesPlan(
-          {
-            prefix: this.#prefix,
-            since: this.#cursor.since,
-            session: this.#cursor.session,
-            limit: this.#limit,
-            unmerged: this.#options.unmerged ?? false,
-          },
-          wait,
-        );
-        const reply = await route.call(plan, budgetFor(timeoutMs, wait, signal));
-        this.#isAnswered = true;
-        return reply;
-      } catch (error) {
-        if (isAborted(signal)) return undefined;
-        // Only a deadline keeps the clock running during long pauses.
-        giveUpAtMs ??= Number.isFinite(giveUpMs) ? deadlineIn(giveUpMs) : giveUpMs;
-        const isOver = steadyNow() >= giveUpAtMs;
-        if (!this.#isAnswered || isOver || !isTroubleOfServer(error)) throw error;
-        await pause(pauseMs, signal);
-        if (isAborted(signal)) return undefined;
-        // Without a wait, the next request shows soon whether the server answers.
-        wait = 0;
-      }
-    }
+    const attempt = async () =>
+      route.call(changesPlan(fields, unmerged ?? false, wait), budgetFor(timeoutMs, wait, signal));
+    return retry(BACKOFF, attempt, async (error, pauseMs) => {
+      // Only a deadline keeps the clock running during long pauses.
+      giveUpAtMs ??= Number.isFinite(giveUpMs) ? deadlineIn(giveUpMs) : giveUpMs;
+      const isOver = steadyNow() >= giveUpAtMs;
+      if (!this.#isAnswered || isOver || !isTroubleOfServer(error)) throw error;
+      await pause(pauseMs, signal);
+      if (isAborted(signal)) throw error;
+      // Without a wait, the next request shows soon whether the server answers.
+      wait = 0;
+    });
   }
 
   async *#take(reply: ChangesReply): AsyncGenerator<Change<T>, void, undefined> {

@@ -1,7 +1,7 @@
 /** Converts values with the client's options: how they are stored, and what they must be like. */
 import type { Value, Version as WireVersion } from "@vclock/protocol";
+import { VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
 import { InvalidValueError } from "../errors.js";
-import { omitUndefined } from "./omit-undefined.js";
 import { RawValue } from "./raw-value.js";
 import type { Version } from "../keys/read-result.js";
 import { validate, type Invalid, type SchemaOf } from "./schema.js";
@@ -77,4 +77,18 @@ function timed<T>(version: Version<T>, ttlMs: number | undefined): Version<T> {
 
 function faultOf({ message, path }: Invalid): string {
   return `The value does not fit the schema: ${message}${path === "" ? "" : ` (at ${path})`}`;
+}
+
+/**
+ * Copies a value without the properties that are `undefined`, as JSON does. Elements of arrays stay: without them, others would
+ * have another position. What is not an array or a plain object, or nested too deeply to be stored, is returned as it is.
+ */
+function omitUndefined(value: unknown, depth = 0): unknown {
+  if (typeof value !== "object" || value === null || depth > VALUE_DEPTH_MAX) return value;
+  if (Array.isArray(value)) return Array.from(value, (item) => omitUndefined(item, depth + 1));
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype !== null && prototype !== Object.prototype) return value;
+  if (Object.getOwnPropertySymbols(value).length > 0) return value;
+  const present = Object.entries(value).filter(([, item]) => item !== undefined);
+  return Object.fromEntries(present.map(([key, item]) => [key, omitUndefined(item, depth + 1)]));
 }

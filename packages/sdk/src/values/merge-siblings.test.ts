@@ -4,7 +4,7 @@ import { mergeSiblings } from "./merge-siblings.js";
 import type { Resolver } from "../options/options.js";
 import { readModifyWrite, readResolved } from "../keys/read-modify-write.js";
 import { mergeObjects } from "./resolvers.js";
-import { valueOf } from "./value-of.js";
+import { resolveValue } from "./resolve-value.js";
 import { OneKey } from "../../test/support/one-key.js";
 
 const siblings = ["a", "b"].map((text, index) => {
@@ -28,7 +28,7 @@ it.each<[string, (...values: any[]) => unknown, RegExp]>([
   const merge = resolver as Resolver<any>;
   const done = (read: object): object => ({ ...(read as { value?: object }).value, done: true });
   for (const call of [
-    async () => valueOf(await key.read(), merge),
+    async () => resolveValue(await key.read(), merge),
     () => readResolved(key, merge, 5),
     () => readModifyWrite(key, done as never, merge, 5),
   ]) {

@@ -12,7 +12,7 @@ import type { Settings } from "../options/settings.js";
  * @throws {UnresolvableError} for a version that cannot be decoded
  * @throws {InvalidValueError} if the resolver returns no value
  */
-export async function valueOf<T>(
+export async function resolveValue<T>(
   read: ReadResult<T>,
   resolver: Resolver<T> | undefined,
 ): Promise<T | undefined> {
