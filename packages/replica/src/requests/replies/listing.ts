@@ -7,14 +7,13 @@ import type {
   KeysRequest,
   ReadReply,
 } from "@vclock/protocol";
-import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { decodeContainer } from "../../state/layout/records.js";
 import { readable, soundRange } from "../../state/salvage.js";
 import { isOnePlainVersion } from "../../state/layout/single-version.js";
 import { countValues } from "../../values/view.js";
-import { countPresented, unhidden } from "./shown.js";
+import { countPresented, pageBytes, unhidden } from "./shown.js";
 
 /** One page of keys. @throws StoreReadError, StoreDamagedError */
 export function listKeys(core: Core, request: KeysRequest): KeysReply {
@@ -38,7 +37,7 @@ export function readPage(
   const after = walkPage(core, prefix, page, others, (key) => {
     const found = read(key);
     if (found.versions.length > 0) others.push(found);
-    return found.key.length + bytesOfValues(found.versions);
+    return found.key.length + pageBytes(core, key, found.versions);
   });
   return { others, after };
 }
