@@ -79,6 +79,7 @@ function isUnreachable(error: unknown): boolean {
   if (error instanceof errors.TimeoutError) return true;
   if (!(error instanceof Error)) return false;
   const { code } = (error.cause ?? error) as NodeJS.ErrnoException;
+  // oxlint-disable-next-line vclock/no-error-text -- an error of the NATS client
   return code === undefined ? CLOSED.test(error.message) : NETWORK.test(code);
 }
 

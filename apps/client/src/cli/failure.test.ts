@@ -77,7 +77,7 @@ describe("not available", () => {
       {
         address: "h:1",
         name: "s1",
-        error: sdkError("VC_CONNECT_FAILED", "h:1 refused the connection"),
+        error: sdkError("VC_CONNECT_FAILED", "h:1 refused the connection", { server: "h:1" }),
       },
       { address: "h:2", name: "s2", error: sdkError("VC_TIMEOUT", "no greeting") },
     ];
@@ -90,7 +90,11 @@ describe("not available", () => {
 
   it("names the limit of connections that a user has reached", () => {
     const message = "h:1 rejected the connection: ci has reached its limit of connections: 2.";
-    const full = sdkError("VC_OVERLOADED", message, { detail: "connection-limit", user: "ci" });
+    const full = sdkError("VC_OVERLOADED", message, {
+      server: "h:1",
+      detail: "connection-limit",
+      user: "ci",
+    });
     const attempts = [{ address: "h:1", name: "s1", error: full }];
     const error = Object.assign(sdkError("VC_NO_SERVER", "none"), { attempts });
     const { security } = resolveSettings({}, { VC_TOKEN: "secret" }, "/");

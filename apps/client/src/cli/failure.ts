@@ -261,8 +261,9 @@ function noServer(
   const refused = attempts.find(
     (attempt) => EXIT_CODES[attempt.error.code] === ExitCode.notAllowed,
   );
-  const each = attempts.map(({ name, address, error: { message } }) =>
-    message.includes(address) ? `${name}: ${message}` : `${name} at ${address}: ${message}`,
+  const each = attempts.map(({ name, address, error: { message, server } }) =>
+    // Such an error names the address itself.
+    server === address ? `${name}: ${message}` : `${name} at ${address}: ${message}`,
   );
   const isFull = attempts.every((attempt) => attempt.error.code === "VC_OVERLOADED");
   const does = isFull ? "accepts the connection" : "answers";
@@ -305,6 +306,6 @@ export function asSentence(message: string): string {
 }
 
 /** Adds a full stop, if there is none. */
-export function sentence(message: string): string {
-  return /[.!?]$/.test(message) ? message : `${message}.`;
+export function sentence(text: string): string {
+  return /[.!?]$/.test(text) ? text : `${text}.`;
 }

@@ -1,6 +1,6 @@
 import { statSync, writeFileSync } from "node:fs";
 
-import { FileError } from "../cli/errors.js";
+import { CliError, FileError } from "../cli/errors.js";
 import { NextFile } from "./next-file.js";
 
 /**
@@ -23,8 +23,9 @@ export async function saveBytes(path: string, bytes: Uint8Array): Promise<void> 
       next.discard();
     }
   } catch (cause) {
-    const { message } = cause as Error;
-    const reason = message.includes(path) ? message : `Cannot write ${path}: ${message}`;
+    const { message, path: named } = cause as NodeJS.ErrnoException;
+    const reason =
+      cause instanceof CliError || named === path ? message : `Cannot write ${path}: ${message}`;
     throw new FileError(reason, undefined, { cause });
   }
 }

@@ -54,12 +54,12 @@ function clockTime(ms: number): string {
   return `${time.toTimeString().slice(0, 8)}.${String(time.getMilliseconds()).padStart(3, "0")}`;
 }
 
-function fields(entry: Readonly<Record<string, unknown>>, message: string): string {
+function fields(entry: Readonly<Record<string, unknown>>, shown: string): string {
   return Object.entries(entry)
     .filter(([field]) => !LEFT_OUT.has(field))
     .flatMap(([field, value]) => {
       const text = typeof value === "string" ? value : JSON.stringify(value);
-      if (message.includes(text)) return [];
+      if (shown.includes(text)) return [];
       return [escapeInLine(`${field}=${/^\S+$/.test(text) ? text : JSON.stringify(text)}`)];
     })
     .join(" ");

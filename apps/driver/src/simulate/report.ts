@@ -40,7 +40,7 @@ export function failedSeedReport(
 /** The violated rule, and how it was found. */
 export function failureLines({ by, rule, message, at }: Failure, paint: Paint): readonly string[] {
   const where = at === undefined ? "" : `, after action ${at}`;
-  const text = message.startsWith(rule) ? message : `${rule}: ${message}`;
+  const text = by === "model" ? message : `${rule}: ${message}`;
   return [wrapped(text, "  ", "  "), paint("dim", `  ${FOUND_BY[by]}${where}.`)];
 }
 

@@ -91,6 +91,7 @@ export function isForMember(certificate: X509Certificate, member: string): boole
 
 /** The words in an error of OpenSSL, which also names functions and files. */
 export function plainReason(message: string): string {
+  // oxlint-disable-next-line vclock/no-error-text -- an error of OpenSSL
   return /:SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? message;
 }
 

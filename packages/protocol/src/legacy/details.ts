@@ -27,6 +27,7 @@ const SENTENCES: Readonly<Record<DetailCode, RegExp>> = {
 export function withDetail<E extends ErrorReply | Refusal>(error: E): E {
   if (error.detail !== undefined) return error;
   for (const [detail, sentence] of Object.entries(SENTENCES)) {
+    // oxlint-disable-next-line vclock/no-error-text -- older servers send nothing else
     const match = sentence.exec(error.message);
     if (match !== null) return { ...error, detail, ...match.groups };
   }

@@ -97,6 +97,7 @@ export function parseJson(text: string, line: number): unknown {
     return JSON.parse(text);
   } catch (cause) {
     const message = cause instanceof Error ? cause.message : String(cause);
+    // oxlint-disable-next-line vclock/no-error-text -- an error of JSON.parse
     const position = /position (\d+)/.exec(message)?.[1];
     const before = position === undefined ? "" : text.slice(0, Number(position));
     throw new TransactionSyntaxError(line + before.split("\n").length - 1, `not JSON: ${message}`, {
