@@ -1,5 +1,6 @@
 /** Certificates that openssl makes, as an operator's own authority would: a server names the reason why it could not connect with them. */
 import { execFileSync } from "node:child_process";
+import { X509Certificate } from "node:crypto";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -61,7 +62,8 @@ beforeAll(() => {
     issue(name, "root", extensions);
     issue(`of-${name}`, name, `${NAMES}\n${BOTH}`);
   }
-  issue("expired", "root", AUTHORITY, { days: -1 });
+  // OpenSSL 4 rejects a negative number.
+  issue("expired", "root", AUTHORITY, { days: 0 });
   issue("of-expired", "expired", NAMES);
 });
 afterAll(() => rmSync(dir, { recursive: true }));
@@ -93,6 +95,8 @@ describe("a server that proves its name by its certificate", () => {
   });
 
   it("starts with an expired authority, which can be replaced while it runs, and names it", async () => {
+    const { validTo } = new X509Certificate(readFileSync(path("expired.crt")));
+    await expect.poll(() => Date.now()).toBeGreaterThan(Date.parse(validTo) + 1_000);
     expect(await warningsOf("s1", { tls: files("of-expired+expired") })).toEqual([
       expect.stringContaining('the authority "CN=expired" expired on'),
     ]);

@@ -22,6 +22,11 @@ interface KeyvStoreAdapter {
 export interface KeyvVclockOptions extends ClientOptions {
   /** Uses this client instead of connecting. `disconnect` does not close it. */
   readonly client?: Client | undefined;
+  /**
+   * Also looks for values of the adapter's first release under bare keys that have a colon. Such a key may belong to another namespace,
+   * so use this only if no other Keyv uses the cluster.
+   */
+  readonly allBareKeys?: boolean | undefined;
 }
 
 /**
@@ -40,8 +45,12 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
 
   constructor(options: KeyvVclockOptions = {}) {
     super();
-    // Keyv 5 offers `iterator()` only for the dialects that it knows. Not enumerable, because `connect` warns about unknown options.
-    this.opts = Object.defineProperty({ ...options }, "dialect", { value: "etcd" });
+    // Keyv 5 offers `iterator()` only for the dialects that it knows. These are not enumerable, because `connect` warns about unknown options.
+    const { allBareKeys, ...others } = options;
+    this.opts = Object.defineProperties(others, {
+      dialect: { value: "etcd" },
+      allBareKeys: { value: allBareKeys },
+    });
     let namespace: string | undefined;
     Object.defineProperty(this, "namespace", {
       get: () => namespace,
@@ -113,7 +122,8 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
   ): Promise<[Entry<unknown> | undefined, Result]> {
     const stored = this.#namespaces.storedKey(key);
     const client = await this.#cache.open();
-    const bare = stored === key ? undefined : readBareRecord(client, key);
+    const isOurs = this.opts.allBareKeys === true || !this.#namespaces.mayBeForeign(key);
+    const bare = stored !== key && isOurs ? readBareRecord(client, key) : undefined;
     return Promise.all([bare, request(stored, client)]);
   }
 

@@ -39,10 +39,15 @@ export class Namespaces {
   /** The name in the cluster of a key that Keyv passed. */
   storedKey(key: string): string {
     if (!this.isAssigned && key.includes("::")) return key;
-    const owner = [...this.#names].find((name) => name !== undefined && key.startsWith(`${name}:`));
+    const owner = this.#ownerOf(key);
     // The key ":a" of Keyv 5 gets a second prefix, or it would pass for the bare key "a".
     if (owner !== undefined && !key.startsWith(`${owner}::`)) return key;
     return barePrefix(owner ?? this.#only()) + key;
+  }
+
+  /** Whether this key of the cluster could be in another namespace. */
+  mayBeForeign(key: string): boolean {
+    return key.includes(":", 1) && this.#ownerOf(key) === undefined;
   }
 
   /** @param asked the namespace that Keyv passed, if any. Keyv 6 takes the prefix off the keys itself. */
@@ -54,6 +59,10 @@ export class Namespaces {
       prefix: name === undefined ? bare : `${name}:`,
       keyOf: (stored) => (stored.startsWith(bare) ? stored.slice(bare.length) : stored),
     };
+  }
+
+  #ownerOf(key: string): string | undefined {
+    return [...this.#names].find((name) => name !== undefined && key.startsWith(`${name}:`));
   }
 
   /** @throws {InvalidOptionError} if there are several: Keyv 5 does not say which of them is calling */

@@ -113,6 +113,18 @@ describe.each(kinds)("%s", (_, open, firstPrefix) => {
   });
 });
 
+it("leaves a bare key that may be another namespace's alone, unless it is told otherwise", async () => {
+  const users = five("user");
+  const bare = (options = {}) =>
+    new Keyv5({ store: new KeyvVclock({ client, ...options }), useKeyPrefix: false });
+  await users.set("1", "Ada");
+  expect(await bare().get("user:1")).toBeUndefined();
+  await bare().set("user:1", "x");
+  await bare().delete("user:1");
+  expect(await users.get("1")).toBe("Ada");
+  expect(await bare({ allBareKeys: true }).get("user:1")).toBe("Ada");
+});
+
 it("prefers the resolver of a client to the default", async () => {
   const own = await connect({ servers: server.address, resolver: () => '{"value":"merged"}' });
   onTestFinished(() => own.close());

@@ -34,7 +34,9 @@ export function ttlLeft({ expiresAtMs }: Expiring): Ttl | undefined {
   if (expiresAtMs === undefined) return undefined;
   const ttlMs = expiresAtMs - Date.now();
   if (ttlMs >= 1) return { ttlMs };
-  throw new DraftError("The value has expired, so its TTL cannot be kept. Nothing was written.");
+  throw new DraftError(
+    "The value has expired, so its TTL cannot be kept. Nothing was written. Write it with a new TTL, or with none.",
+  );
 }
 
 /** @param expiresAtMs when the key expires now @throws DraftError */
