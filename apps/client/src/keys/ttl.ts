@@ -1,5 +1,6 @@
 /** How long a value is to stay, as users type it. */
 import { TTL_MS_MAX } from "@vclock/protocol";
+import { longestTtlMs } from "@vclock/protocol/internal";
 import type { Version } from "@vclock/sdk";
 
 import { UsageError } from "../cli/errors.js";
@@ -20,7 +21,7 @@ export function ttlOption(flag: string | undefined): { readonly ttlMs?: number }
  * @returns `undefined` if there is none, or one has no TTL
  */
 export function ttlLeft(versions: readonly Version[], readMs: number): number | undefined {
-  const times = versions.flatMap(({ ttlMs }) => ttlMs ?? []);
-  if (times.length === 0 || times.length < versions.length) return undefined;
-  return Math.max(1, Math.round(Math.max(...times) - (performance.now() - readMs)));
+  const ttlMs = longestTtlMs(versions);
+  if (ttlMs === undefined) return undefined;
+  return Math.max(1, Math.round(ttlMs - (performance.now() - readMs)));
 }

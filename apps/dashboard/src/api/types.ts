@@ -1,5 +1,8 @@
-/** What the server's page API answers: JSON, as `apps/server/src/page` writes it. */
+/** What the server's page API answers: JSON, as `apps/server/src/http/page` writes it. */
+import type { KeyEntry, Phase } from "@vclock/protocol";
 import type { WorkerSite } from "@vclock/toolkit/workers";
+
+export type { Consistency, KeyEntry } from "@vclock/protocol";
 
 /** Counters by node id. */
 export type Clock = Readonly<Record<string, number>>;
@@ -19,7 +22,7 @@ export interface ServerStatus {
   readonly name: string;
   readonly node: string;
   readonly cluster: string;
-  readonly phase: "catching-up" | "serving" | "applying" | "stopped";
+  readonly phase: Phase;
   readonly clock: Clock;
   readonly keys: number;
   readonly conflicts: number;
@@ -78,11 +81,6 @@ export interface Cluster {
   readonly playground: PlaygroundState | null;
   /** Set by the page while its server does not answer: this is what it said last. */
   readonly isOld?: boolean;
-}
-
-export interface KeyEntry {
-  readonly key: string;
-  readonly siblings: number;
 }
 
 export interface KeyPage {
@@ -161,5 +159,3 @@ export interface TraceNews {
   readonly dropped: number;
   readonly events: readonly TracedEvent[];
 }
-
-export type Consistency = "one" | "quorum" | "all";

@@ -1,14 +1,11 @@
 /** Values as a person edits them: as a text that becomes a value of the same type again. */
-import { repeatedField } from "@vclock/protocol";
+import { repeatedField, ValueTag } from "@vclock/protocol";
 import { inexactNumber } from "@vclock/protocol/internal";
 import type { RawValue } from "../api/types.js";
 import { fromBase64, fromHex, toBase64, toHex, toPlainText } from "./bytes.js";
 import { type Data, encode, type Json } from "./msgpack.js";
 import { readData, writeData } from "./notation.js";
 import { dataOf } from "./show.js";
-
-const BYTES = 0;
-const MSGPACK = 1;
 
 /** What the text of a draft stands for. `plain` and `hex` are both bytes. */
 export type DraftType = "text" | "json" | "plain" | "hex";
@@ -32,7 +29,7 @@ export class DraftError extends Error {}
 export function draftOf(value: RawValue): Draft | undefined {
   const data = dataOf(value);
   if (data !== undefined) return draftOfData(data);
-  if (value.tag !== BYTES) return undefined;
+  if (value.tag !== ValueTag.bytes) return undefined;
   const bytes = fromBase64(value.base64);
   const text = toPlainText(bytes);
   if (text !== undefined) return { text, type: "plain" };
@@ -78,11 +75,14 @@ export function parseDraft({ text, type, lineBreak }: Draft): RawValue {
     throw new DraftError('Enter a value. For an empty text, choose the type JSON and enter "".');
   }
   if (type === "text") {
-    return { tag: MSGPACK, base64: toBase64(encode(text.replaceAll("\n", lineBreak ?? "\n"))) };
+    return {
+      tag: ValueTag.msgpack,
+      base64: toBase64(encode(text.replaceAll("\n", lineBreak ?? "\n"))),
+    };
   }
-  if (type === "json") return { tag: MSGPACK, base64: toBase64(encode(parse(text))) };
+  if (type === "json") return { tag: ValueTag.msgpack, base64: toBase64(encode(parse(text))) };
   const bytes = type === "hex" ? fromHex(text) : new TextEncoder().encode(text);
-  if (bytes !== undefined) return { tag: BYTES, base64: toBase64(bytes) };
+  if (bytes !== undefined) return { tag: ValueTag.bytes, base64: toBase64(bytes) };
   throw new DraftError("Enter two digits for each byte, from 00 to ff.");
 }
 

@@ -1,12 +1,10 @@
 /** Values as a person reads them. */
-import { StructureError, unpackValue } from "@vclock/protocol";
+import { StructureError, unpackValue, ValueTag } from "@vclock/protocol";
 import { isJson } from "@vclock/protocol/internal";
 import type { RawValue, Version } from "../api/types.js";
 import { fromBase64, toHex, toPlainText } from "./bytes.js";
 import type { Data } from "./msgpack.js";
 import { writeData } from "./notation.js";
-
-const MSGPACK = 1;
 
 /** A value for people. */
 export interface Shown {
@@ -36,7 +34,7 @@ function describe(value: RawValue): Shown {
 
 /** What a client stored; `undefined` for bytes that only clients can read. */
 export function dataOf({ tag, base64 }: RawValue): Data | undefined {
-  if (tag !== MSGPACK) return undefined;
+  if (tag !== ValueTag.msgpack) return undefined;
   try {
     return unpackValue(fromBase64(base64)) as Data;
   } catch (error) {

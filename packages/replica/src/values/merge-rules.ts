@@ -10,7 +10,7 @@ import {
   ValueTag,
   type Version,
 } from "@vclock/protocol";
-import { checkPacked, isDate, isObject } from "@vclock/protocol/internal";
+import { checkPacked, isDate, isObject, longestTtlMs } from "@vclock/protocol/internal";
 import { compareBytes } from "../compare-bytes.js";
 import { unionOfPacked } from "./union.js";
 
@@ -57,7 +57,7 @@ export function merge(rule: MergeRule, siblings: readonly Version[]): readonly V
   if (!fits(rule, siblings)) return siblings;
   const { dot } = siblings.at(-1) as Version;
   const value = mergeOnce(rule, siblings);
-  const ttlMs = longestMs(siblings);
+  const ttlMs = longestTtlMs(siblings);
   return [ttlMs === undefined ? { dot, value } : { dot, value, ttlMs }];
 }
 
@@ -111,12 +111,6 @@ function mergeOnce(rule: MergeRule, siblings: readonly Version[]): Value {
   for (const each of all) each.merged = undefined;
   first.merged = { of, value };
   return value;
-}
-
-/** Each sibling expires by itself, so there is a value until the last one does. `undefined` if one of them stays. */
-function longestMs(siblings: readonly Version[]): number | undefined {
-  const times = siblings.flatMap(({ ttlMs }) => ttlMs ?? []);
-  return times.length < siblings.length ? undefined : Math.max(...times);
 }
 
 function mergePacked(rule: MergeRule, packed: readonly Uint8Array[]): Uint8Array {

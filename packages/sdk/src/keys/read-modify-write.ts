@@ -6,6 +6,7 @@
  * result, and running it twice could count twice.
  */
 import type { CausalContext } from "@vclock/clock";
+import { longestTtlMs } from "@vclock/protocol/internal";
 import type { Budget } from "../time/deadline.js";
 import { mergeSiblings } from "../values/merge-siblings.js";
 import {
@@ -15,7 +16,7 @@ import {
   type Storable,
   type UpdateFunction,
 } from "../options/options.js";
-import type { ConflictRead, ReadResult, ValueRead, Version } from "./read-result.js";
+import type { ConflictRead, ReadResult, ValueRead } from "./read-result.js";
 import { maySucceedElsewhere } from "../routing/server-error.js";
 import type { DeleteResult, Updated, UpdateResult, Written } from "./write-result.js";
 import { retry } from "../time/retry.js";
@@ -101,7 +102,7 @@ async function current<T>(
   const read = await access.read();
   if (read.type !== "conflict" || resolver === undefined) return read;
   const { siblings, ...rest } = read;
-  const ttlMs = longest(siblings);
+  const ttlMs = longestTtlMs(siblings);
   return {
     ...rest,
     ...(ttlMs === undefined ? {} : { ttlMs }),
@@ -132,15 +133,9 @@ async function afterwards<T>(
   return { ...updated, ...now, dot, value, siblings: 1, conflict: false };
 }
 
-/** The TTL of the value that expires last; `undefined` if one of them has none. */
-function longest<T>(versions: readonly Version<T>[]): number | undefined {
-  const times = versions.flatMap(({ ttlMs }) => ttlMs ?? []);
-  return times.length < versions.length ? undefined : Math.max(0, ...times);
-}
-
-/** What is left of it now. @param readMs when the read ended, by `performance.now()` */
+/** The remaining TTL of the value that expires last. @param readMs when the read ended, by `performance.now()` */
 function ttlLeft<T>({ versions }: ReadResult<T>, readMs: number): number | undefined {
-  const ttlMs = longest(versions);
+  const ttlMs = longestTtlMs(versions);
   if (ttlMs === undefined) return undefined;
   return Math.max(1, Math.ceil(ttlMs - (performance.now() - readMs)));
 }
