@@ -13,7 +13,7 @@
 // What a package publishes may import what its arrows allow; its tests also what devDependencies name.
 // And every environment variable that a test reads is part of the key of its cached results.
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
 
@@ -24,6 +24,10 @@ import { closureOf, externalsOf } from "./standalone.mjs";
 
 /** A longer file has more than one job. */
 const linesMax = 600;
+/** A folder with more source files needs subfolders. oclif wants all commands in one. */
+const filesMax = 20;
+const foldersWithMax =
+  /^(?:apps\/(?:server|client)|packages\/(?:sdk|protocol|replica))\/src(?!\/commands$)/;
 
 /** Which workspace packages the code of each may import. `bench` may import anything. */
 const allowed = {
@@ -125,6 +129,16 @@ export function checkFile(file, source, pkg) {
   return problems;
 }
 
+/** The folders that have too many source files, as messages. */
+export function checkFolders(files) {
+  const counts = new Map();
+  for (const folder of files.filter((file) => !isTestFile(file)).map((file) => dirname(file)))
+    counts.set(folder, (counts.get(folder) ?? 0) + 1);
+  return [...counts]
+    .filter(([folder, count]) => count > filesMax && foldersWithMax.test(folder))
+    .map(([folder, count]) => `${folder}: ${count} source files; group them by job`);
+}
+
 /** With `UPDATE_…`, tests write files: turbo does not pass it on. The others say how a program is run, not what it does. */
 const unkeyed = /^(?:UPDATE_.*|PATH|NODE_ENV)$/;
 
@@ -187,6 +201,7 @@ function checkTree() {
   const sources = listFiles().filter((file) => /\.tsx?$/.test(file));
   const problems = [
     ...checkRoot(),
+    ...checkFolders(sources),
     ...packages.flatMap(({ dir, manifest }) => checkManifest(dir, manifest)),
     ...sources.flatMap((file) => {
       const pkg = packages.find(({ dir }) => file.startsWith(`${dir}/`));

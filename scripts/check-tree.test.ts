@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 
-import { checkFile, checkVariables, importsOf, isTestFile } from "./check-tree.mjs";
+import { checkFile, checkFolders, checkVariables, importsOf, isTestFile } from "./check-tree.mjs";
 
 const clock = { name: "@vclock/clock", dir: "packages/clock", devDependencies: ["vitest"] };
 const sdk = { name: "@vclock/sdk", dir: "packages/sdk", devDependencies: ["@vclock/server"] };
@@ -78,4 +78,12 @@ describe("isTestFile", () => {
     ["packages/a/test/helper.ts", true],
     ["packages/a/src/latest.ts", false],
   ])("%s: %s", (file, expected) => expect(isTestFile(file)).toBe(expected));
+});
+
+it("a folder has at most 20 source files, apart from tests and commands", () => {
+  const files = (folder: string, count: number, ending = "ts") =>
+    Array.from({ length: count }, (_, at) => `apps/client/src/${folder}/${at}.${ending}`);
+  expect(checkFolders([...files("a", 20), ...files("a", 9, "test.ts")])).toEqual([]);
+  expect(checkFolders(files("commands", 21))).toEqual([]);
+  expect(checkFolders(files("a", 21))).toHaveLength(1);
 });
