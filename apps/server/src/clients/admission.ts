@@ -256,7 +256,10 @@ export class Admission {
     if (bytes <= SMALL_BYTES || KINDS[transport.kind].replyCopies === 0) return true;
     if (transport.kind === "socket") return this.memory.hasRoomFor(session.account, true);
     // An answer that is made of several replies frees none of them before it has the next one.
-    const isNext = client.heldBytes > SMALL_BYTES && client.waiting.values()[0] === waiting;
+    const isNext =
+      waiting !== undefined &&
+      client.heldBytes > SMALL_BYTES &&
+      client.waiting.values()[0] === waiting;
     return this.memory.hasRoomFor(session.account, isNext);
   }
 
