@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 import { EventEmitter } from "node:events";
-import type { Client, ClientOptions, Entry, Storable } from "@vclock/sdk";
+import { type Client, type ClientOptions, type Entry, type Storable } from "@vclock/sdk";
 import { Cache } from "@vclock/sdk/internal";
 import { readBareRecord } from "./bare-records.js";
 import { Namespaces } from "./namespaces.js";

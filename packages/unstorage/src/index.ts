@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-import type { Client, ClientOptions } from "@vclock/sdk";
+import { type Client, type ClientOptions } from "@vclock/sdk";
 import { Cache } from "@vclock/sdk/internal";
 import type { Driver } from "unstorage";
 
