@@ -8,6 +8,7 @@ import { ConflictCount } from "./keys/conflict-count.js";
 import { KeysView } from "./keys/keys-view.js";
 import { TraceView } from "./trace/trace-view.js";
 import { PlaygroundView } from "./playground/playground-view.js";
+import { Button } from "./ui/controls.js";
 import { GuideLink } from "./ui/guide-link.js";
 import { serverNames, ShortName } from "./ui/hosts.js";
 import { useRoute, type View } from "./ui/route.js";
@@ -194,10 +195,10 @@ function Top({
           <GuideLink section={route.view} class="button low">
             ?<span class="hidden">Guide to this view</span>
           </GuideLink>
-          <button type="button" class="button low" onClick={() => setTheme(other)}>
+          <Button look="low" onClick={() => setTheme(other)}>
             {theme === "dark" ? "☀" : "☾"}
             <span class="hidden">Switch to {other} colours</span>
-          </button>
+          </Button>
         </div>
       </div>
     </header>

@@ -1,16 +1,8 @@
 /** Asks the server that this page comes from. */
-import type {
-  Consistency,
-  KeyPage,
-  LevelPage,
-  PlaygroundState,
-  RawValue,
-  Reading,
-  Written,
-} from "./types.js";
+import { bearer, readText } from "./http.js";
+import type { Consistency, KeyPage, LevelPage, RawValue, Reading, Written } from "./types.js";
 import { KnownValues } from "./known-values.js";
-import { currentSession, onSession, reject, untilAccepted } from "./session.js";
-import { bearer } from "./token.js";
+import { currentSession, onOtherUser, reject, untilAccepted } from "./session.js";
 
 /** A request that the server rejected or did not answer. */
 export class ApiError extends Error {
@@ -97,21 +89,21 @@ export async function* readLines(
     signal,
   });
   if (!response.ok) throw await errorOf(response, false);
-  const decoder = new TextDecoder();
-  const reader = response.body?.getReader();
   let rest = "";
-  for (;;) {
-    const read = await reader?.read();
-    if (read === undefined || read.done) return;
-    const lines = `${rest}${decoder.decode(read.value, { stream: true })}`.split("\n");
+  for await (const piece of readText(response)) {
+    const lines = `${rest}${piece}`.split("\n");
     rest = lines.pop() ?? "";
     yield* lines;
   }
 }
 
-function get<T>(path: string, query: Readonly<Record<string, string | undefined>>): Promise<T> {
-  const given = Object.entries(query).filter((entry): entry is [string, string] => !!entry[1]);
-  return ask(`${path}?${new URLSearchParams(given)}`);
+/** Leaves out the parameters that are empty or false. */
+function get<T>(
+  path: string,
+  query: Readonly<Record<string, string | number | boolean | undefined>>,
+): Promise<T> {
+  const given = Object.entries(query).filter(([, value]) => value === 0 || Boolean(value));
+  return ask(`${path}?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`);
 }
 
 function post<T>(
@@ -132,20 +124,8 @@ export function readKeys(query: {
   readonly after?: string | undefined;
   readonly limit: number;
 }): Promise<KeyPage> {
-  const { search, conflicts, after, limit } = query;
-  if (!search) {
-    return get("/v1/keys", {
-      conflicts: conflicts ? "true" : undefined,
-      after,
-      limit: String(limit),
-    });
-  }
-  return get("/api/keys", {
-    search,
-    conflicts: conflicts ? "1" : undefined,
-    after,
-    limit: String(limit),
-  });
+  if (!query.search) return get("/v1/keys", query);
+  return get("/api/keys", { ...query, conflicts: query.conflicts && "1" });
 }
 
 /** Keys with a prefix; those that continue alike up to one of the delimiters are counted as a branch. */
@@ -156,9 +136,7 @@ export function readLevel(query: {
   readonly after: string | undefined;
   readonly limit: number;
 }): Promise<LevelPage> {
-  const { conflicts, limit, ...texts } = query;
-  const flags = { conflicts: conflicts ? "true" : undefined, limit: String(limit) };
-  return get("/v1/keys", { ...texts, ...flags });
+  return get("/v1/keys", query);
 }
 
 export interface Asking {
@@ -176,12 +154,7 @@ export interface AskingToRead extends Asking {
 const READ_MS = "1500";
 
 let known = new KnownValues();
-let knownTo = currentSession().users;
-onSession(({ users }) => {
-  if (users === knownTo) return;
-  known = new KnownValues();
-  knownTo = users;
-});
+onOtherUser(() => (known = new KnownValues()));
 
 export async function readKey(
   key: string,
@@ -256,17 +229,10 @@ async function write(
   throw new ApiError(result.detail, result.code, result.applied);
 }
 
-export function cutWire(a: string, b: string): Promise<PlaygroundState> {
-  return post("/api/playground/cut", { a, b });
+export async function switchWire(action: "cut" | "heal", a: string, b: string): Promise<void> {
+  await post(`/api/playground/${action}`, { a, b });
 }
 
-export function healWire(a: string, b: string): Promise<PlaygroundState> {
-  return post("/api/playground/heal", { a, b });
-}
-
-export function steer(
-  action: "pause" | "resume" | "restart",
-  server: string,
-): Promise<PlaygroundState> {
-  return post(`/api/playground/${action}`, { server });
+export async function steer(action: "pause" | "resume" | "restart", server: string): Promise<void> {
+  await post(`/api/playground/${action}`, { server });
 }

@@ -37,18 +37,3 @@ function eventOf(text: string): ServerEvent | undefined {
   }
   return data.length === 0 ? undefined : { event, data: data.join("\n") };
 }
-
-/** Calls back for each event until the stream ends. Rejects if it breaks. */
-export async function readEvents(
-  response: Response,
-  hear: (event: ServerEvent) => void,
-): Promise<void> {
-  const reader = response.body?.getReader();
-  const decoder = new TextDecoder();
-  const cutter = new EventCutter();
-  for (;;) {
-    const read = await reader?.read();
-    if (read === undefined || read.done) return;
-    for (const event of cutter.take(decoder.decode(read.value, { stream: true }))) hear(event);
-  }
-}

@@ -1,5 +1,6 @@
 /** Who uses this page: where the servers know users, they want a token. */
-import { bearer, storedToken, storeToken } from "./token.js";
+import { bearer } from "./http.js";
+import { store, stored } from "./storage.js";
 import type { Me } from "./types.js";
 
 export interface Session {
@@ -23,11 +24,12 @@ export type Asking =
   /** The user has pressed a button, and may change their mind. */
   | "wanted";
 
+const STORED = "vclock-token";
 const ANONYMOUS = "anonymous";
 const ANSWER_MS = 15_000;
 
 let session: Session = {
-  token: storedToken(),
+  token: stored(STORED),
   me: undefined,
   asks: undefined,
   logins: 0,
@@ -43,6 +45,15 @@ export function currentSession(): Session {
 export function onSession(listener: (session: Session) => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
+}
+
+/** Calls back when another user takes over the page. */
+export function onOtherUser(forget: () => void): void {
+  let { users } = session;
+  onSession((now) => {
+    if (now.users !== users) forget();
+    ({ users } = now);
+  });
 }
 
 function change(changed: Partial<Session>): void {
@@ -97,7 +108,7 @@ export async function signIn(
     const answer = (await response.json()) as Me & { error?: { message: string } };
     if (!response.ok) return answer.error?.message ?? `The server answers ${response.status}.`;
     accepted(answer.user);
-    storeToken(token);
+    store(STORED, token);
     const users = session.users + (isOther(answer) ? 1 : 0);
     change({ token, me: answer, asks: undefined, logins: session.logins + 1, users });
     return undefined;
@@ -107,7 +118,7 @@ export async function signIn(
 }
 
 export function signOut(): void {
-  storeToken(undefined);
+  store(STORED, undefined);
   const { logins, users } = session;
   change({
     token: undefined,

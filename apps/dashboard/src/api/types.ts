@@ -1,4 +1,4 @@
-/** What the server's page API answers: JSON, as `apps/server/src/http/page` writes it. */
+/** What the page reads of the server's answers: JSON, as `apps/server/src/http` writes it. */
 import type { KeyEntry, Phase } from "@vclock/protocol";
 import type { WorkerSite } from "@vclock/toolkit/workers";
 
@@ -13,9 +13,6 @@ export interface PeerStatus {
   readonly up: boolean;
   readonly phase?: string;
   readonly watermark: Clock;
-  readonly lag: number;
-  readonly lead: number;
-  readonly silentMs?: number;
 }
 
 export interface ServerStatus {
@@ -26,9 +23,6 @@ export interface ServerStatus {
   readonly clock: Clock;
   readonly keys: number;
   readonly conflicts: number;
-  readonly rememberedDeletes: number;
-  readonly waitingOperations: number;
-  readonly waitingRequests: number;
   readonly storeFull: boolean;
   readonly peers: readonly PeerStatus[];
   /** Only of a worker. */

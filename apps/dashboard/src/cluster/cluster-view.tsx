@@ -1,11 +1,18 @@
 /** The servers, their clocks side by side, and the connections between them. */
+import { count } from "@vclock/toolkit/text";
 import type { Cluster, Member } from "../api/types.js";
-import { hostClass, nodeNames, ServerName, serverNames, serverOf, ShortName } from "../ui/hosts.js";
-import { PageLink } from "../ui/page-link.js";
+import {
+  hostClass,
+  nodeNames,
+  PageLink,
+  ServerName,
+  serverNames,
+  serverOf,
+  ShortName,
+} from "../ui/hosts.js";
 import { type ClockTable, clockTable, isHidden, knownOf, lagOf, wiresOf } from "./model.js";
-import { topOf } from "./rate-chart.js";
 import type { RateMeter } from "./rates.js";
-import { KeyCounts, ServerCard } from "./server-card.js";
+import { KeyCounts, ServerCards } from "./server-card.js";
 import { ServerMap } from "./server-map.js";
 import { SiteView } from "./site-view.js";
 
@@ -13,18 +20,13 @@ export function ClusterView({ cluster, rates }: { cluster: Cluster; rates: RateM
   if (isHidden(cluster)) return <Names cluster={cluster} />;
   if (cluster.site !== undefined) return <SiteView cluster={cluster} rates={rates} />;
   const table = clockTable(cluster);
-  // All charts have the same scale, so that servers can be compared.
-  const top = topOf(cluster.members.flatMap(({ name }) => rates.history(name)));
   return (
     <>
       <h2 class="hidden">Cluster</h2>
-      <div class="servers">
-        {cluster.members.map((member) => (
-          <ServerCard key={member.name} {...{ cluster, member, rates, top }}>
-            <Facts {...{ cluster, member, table }} />
-          </ServerCard>
-        ))}
-      </div>
+      <ServerCards
+        {...{ cluster, rates }}
+        facts={(member) => <Facts {...{ cluster, member, table }} />}
+      />
       <div class="two">
         <section class="card">
           <h2>Connections</h2>
@@ -101,20 +103,16 @@ function Facts({
       </p>
     );
   }
+  const lag = lagOf(known.clock, table.newest);
   return (
     <dl>
       <dt>id</dt>
       <dd class="mono">{known.node}</dd>
       {member.status === undefined ? null : <KeyCounts status={member.status} />}
       <dt>lag</dt>
-      <dd>{lagText(lagOf(known.clock, table.newest))}</dd>
+      <dd>{lag === 0 ? "none" : `${count(lag, "update")} behind`}</dd>
     </dl>
   );
-}
-
-function lagText(lag: number): string {
-  if (lag === 0) return "none";
-  return `${lag.toLocaleString("en")} ${lag === 1 ? "update" : "updates"} behind`;
 }
 
 function Clocks({ cluster, table: { nodes, newest } }: { cluster: Cluster; table: ClockTable }) {

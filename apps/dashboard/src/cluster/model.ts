@@ -18,8 +18,8 @@ export function wiresOf({ members }: Cluster): Wire[] {
   const wires: Wire[] = [];
   for (const [i, a] of members.entries()) {
     for (const b of members.slice(i + 1)) {
-      const told = [says(a, b.name), says(b, a.name)].filter((up) => up !== undefined);
-      wires.push({ a: a.name, b: b.name, isUp: told.length > 0 && told.every(Boolean) });
+      const said = [says(a, b.name), says(b, a.name)].filter((up) => up !== undefined);
+      wires.push({ a: a.name, b: b.name, isUp: said.length > 0 && said.every(Boolean) });
     }
   }
   return wires;
@@ -30,20 +30,16 @@ function says({ status }: Member, peer: string): boolean | undefined {
 }
 
 /** A server's node id and clock: its own word, or what this page's server last heard of one that has no page. */
-export interface Known {
-  readonly node: string;
-  readonly clock: Clock;
-  readonly phase: string;
-}
-
-export function knownOf({ members }: Cluster, { name, status, isConnected }: Member) {
-  if (status !== undefined) return status satisfies Known;
+export function knownOf(
+  { members }: Cluster,
+  { name, status, isConnected }: Member,
+): { readonly node: string; readonly clock: Clock; readonly phase: string } | undefined {
+  if (status !== undefined) return status;
   if (isConnected !== true) return undefined;
   const self = members.find(({ isSelf }) => isSelf);
   const peer = self?.status?.peers.find((peer) => peer.name === name);
   if (peer?.node === undefined) return undefined;
-  const { node, watermark: clock, phase = "serving" } = peer;
-  return { node, clock, phase } satisfies Known;
+  return { node: peer.node, clock: peer.watermark, phase: peer.phase ?? "serving" };
 }
 
 /** The clocks of all servers, side by side. */
@@ -55,13 +51,17 @@ export interface ClockTable {
 }
 
 export function clockTable(cluster: Cluster): ClockTable {
-  const newest: Record<string, number> = {};
-  for (const member of cluster.members) {
-    for (const [node, counter] of Object.entries(knownOf(cluster, member)?.clock ?? {})) {
-      newest[node] = Math.max(newest[node] ?? 0, counter);
-    }
-  }
+  const newest = newestOf(cluster.members.map((member) => knownOf(cluster, member)?.clock ?? {}));
   return { nodes: Object.keys(newest).sort(), newest };
+}
+
+/** The highest counter of each node id. */
+export function newestOf(clocks: readonly Clock[]): Clock {
+  const newest: Record<string, number> = {};
+  for (const [node, counter] of clocks.flatMap((clock) => Object.entries(clock))) {
+    newest[node] = Math.max(newest[node] ?? 0, counter);
+  }
+  return newest;
 }
 
 /** How many updates that some server has this one lacks. */
@@ -73,18 +73,17 @@ export function lagOf(clock: Clock, newest: Clock): number {
 }
 
 /** A state for people, and how it is to be taken. */
-export function stateOf(
-  cluster: Cluster,
-  member: Member,
-): {
+interface State {
   readonly text: string;
   readonly tone: "good" | "warn" | "bad" | "";
-} {
+}
+
+export function stateOf(cluster: Cluster, member: Member): State {
   const state = lastStateOf(cluster, member);
   return cluster.isOld === true ? { text: `last known: ${state.text}`, tone: "" } : state;
 }
 
-function lastStateOf(cluster: Cluster, member: Member): ReturnType<typeof stateOf> {
+function lastStateOf(cluster: Cluster, member: Member): State {
   const { name, status, why } = member;
   const known = knownOf(cluster, member);
   if (known === undefined && cluster.site?.isNatsUp === false) return { text: "unknown", tone: "" };

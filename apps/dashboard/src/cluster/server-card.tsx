@@ -1,27 +1,38 @@
-/** One server: how it is, and its updates in the last minute. */
+/** A card for each server: how it is, and its updates in the last minute. */
 import type { ComponentChildren } from "preact";
 import type { Cluster, Member, ServerStatus } from "../api/types.js";
-import { hostClass, ServerName } from "../ui/hosts.js";
-import { PageLink } from "../ui/page-link.js";
+import { hostClass, PageLink, ServerName } from "../ui/hosts.js";
 import { knownOf, stateOf } from "./model.js";
-import { RateChart, rateText } from "./rate-chart.js";
+import { RateChart, rateText, topOf } from "./rate-chart.js";
 import type { RateMeter } from "./rates.js";
 
-export function ServerCard({
+interface Props {
+  readonly cluster: Cluster;
+  readonly rates: RateMeter;
+  /** What is known of a server. */
+  readonly facts: (member: Member) => ComponentChildren;
+}
+
+export function ServerCards(props: Props) {
+  const { members } = props.cluster;
+  // All charts have the same scale, so that servers can be compared.
+  const top = topOf(members.flatMap(({ name }) => props.rates.history(name)));
+  return (
+    <div class="servers">
+      {members.map((member) => (
+        <ServerCard key={member.name} {...props} member={member} top={top} />
+      ))}
+    </div>
+  );
+}
+
+function ServerCard({
   cluster,
-  member,
   rates,
+  facts,
+  member,
   top,
-  children,
-}: {
-  cluster: Cluster;
-  member: Member;
-  rates: RateMeter;
-  /** The upper end of all charts. */
-  top: number;
-  /** What is known of the server. */
-  children: ComponentChildren;
-}) {
+}: Props & { member: Member; top: number }) {
   const { name, status, isSelf, page } = member;
   const { text, tone } = stateOf(cluster, member);
   const known = knownOf(cluster, member);
@@ -33,7 +44,7 @@ export function ServerCard({
         </h2>
         <span class={`badge ${tone}`}>{text}</span>
       </header>
-      {children}
+      {facts(member)}
       <dl>
         <dt>updates per second</dt>
         <dd>{known === undefined ? "?" : rateText(rates.of(name))}</dd>

@@ -1,16 +1,14 @@
 /** The workers of a site, its logs, and how NATS serves them. */
 import { type NatsHealth, type Range, rangeText, type WorkerSite } from "@vclock/toolkit/workers";
 import type { Cluster, Member } from "../api/types.js";
-import { CopyButton } from "../keys/value-tools.js";
+import { CopyButton } from "../ui/copy-button.js";
 import { ServerName } from "../ui/hosts.js";
-import { topOf } from "./rate-chart.js";
 import type { RateMeter } from "./rates.js";
-import { KeyCounts, ServerCard } from "./server-card.js";
+import { KeyCounts, ServerCards } from "./server-card.js";
 import { addressFlags, coverIn, endsOf, logState, ownSite, shareFlag } from "./site.js";
 
 export function SiteView({ cluster, rates }: { cluster: Cluster; rates: RateMeter }) {
   const site = ownSite(cluster);
-  const top = topOf(cluster.members.flatMap(({ name }) => rates.history(name)));
   const isNatsUp = cluster.site?.isNatsUp === true;
   // Without NATS, this worker knows of no other.
   const gaps = isNatsUp && cluster.isOld !== true ? coverIn(cluster).gaps : [];
@@ -20,13 +18,10 @@ export function SiteView({ cluster, rates }: { cluster: Cluster; rates: RateMete
       {site === undefined
         ? null
         : gaps.map((gap) => <Missing key={gap.first} {...{ cluster, site, gap }} />)}
-      <div class="servers">
-        {cluster.members.map((member) => (
-          <ServerCard key={member.name} {...{ cluster, member, rates, top }}>
-            <Facts member={member} isNatsUp={isNatsUp} />
-          </ServerCard>
-        ))}
-      </div>
+      <ServerCards
+        {...{ cluster, rates }}
+        facts={(member) => <Facts member={member} isNatsUp={isNatsUp} />}
+      />
       <div class="two">
         <section class="card">
           <h2>Logs</h2>

@@ -1,6 +1,7 @@
 /** Changes the value of a key, or writes the first one. */
 import { useMemo, useRef, useState } from "preact/hooks";
 import { NOTHING_SEEN, update } from "../api/client.js";
+import { Button, submitting } from "../ui/controls.js";
 import { DraftError, draftOf, EMPTY, parseDraft } from "../values/draft.js";
 import { ChangedNote } from "./changed-note.js";
 import { useFocusInto } from "./focus.js";
@@ -11,7 +12,7 @@ import { ValueField } from "./value-field.js";
 import { defaultOptions, WriteOptions } from "./write-options.js";
 
 export function ChangeForm({ edited }: { edited: EditedKey }) {
-  const { cluster, editing, task, act } = edited;
+  const { cluster, editing, task, act, edit } = edited;
   const [options, setOptions] = useState(() => defaultOptions(cluster));
   const current = editing.reading?.versions[0]?.value;
   const start = useMemo(() => current && draftOf(current), [current]);
@@ -35,10 +36,6 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
       { draft: editing.draft, isLatest },
     );
   };
-  const submit = (event: Event) => {
-    event.preventDefault();
-    write(false);
-  };
   const leave = ({ currentTarget, relatedTarget }: FocusEvent) => {
     const isInside = (currentTarget as Node).contains(relatedTarget as Node | null);
     const isBegun = editing.isOpen || editing.draft !== undefined;
@@ -50,7 +47,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
     <form
       class="stack"
       ref={form}
-      onSubmit={submit}
+      onSubmit={submitting(() => write(false))}
       onFocusIn={() => editing.hold()}
       onFocusOut={leave}
     >
@@ -66,18 +63,12 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
       <ValueField
         label={current === undefined ? "Value" : "New value"}
         draft={draft}
-        change={(draft) => {
-          task.clear();
-          editing.hold({ draft });
-        }}
+        change={(draft) => edit({ draft })}
       />
       <TtlField
         choice={editing.ttl}
         expiresAtMs={editing.expiresAtMs}
-        change={(ttl) => {
-          task.clear();
-          editing.hold({ ttl });
-        }}
+        change={(ttl) => edit({ ttl })}
       />
       <WriteOptions cluster={cluster} options={options} change={setOptions} />
       <ChangedNote
@@ -86,13 +77,13 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         replace={options.isBlind ? undefined : () => write(true)}
       />
       <div class="row">
-        <button type="submit" class="button main" disabled={task.isBusy}>
+        <Button type="submit" look="main" disabled={task.isBusy}>
           {task.isBusy ? "Writing…" : editing.news === undefined ? "Write" : "Write anyway"}
-        </button>
+        </Button>
         {editing.isOpen || editing.draft !== undefined ? (
-          <button type="button" class="button" onClick={editing.release}>
+          <Button onClick={editing.release}>
             {editing.draft === undefined ? "Cancel" : "Discard my text"}
-          </button>
+          </Button>
         ) : null}
       </div>
     </form>

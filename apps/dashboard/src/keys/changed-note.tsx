@@ -1,4 +1,5 @@
 /** Says that a key has changed while the reader was editing it, what it is now, and what they can do with their text. */
+import { Button } from "../ui/controls.js";
 import { outlookText, presentText } from "./outlook.js";
 import type { EditedKey } from "./use-key.js";
 
@@ -28,18 +29,11 @@ export function ChangedNote({
         <p>To merge your text with the new state, load it. This writes nothing.</p>
       )}
       <div class="row">
-        <button type="button" class="button" onClick={() => task.run(async () => load())}>
-          Load the new state
-        </button>
+        <Button onClick={() => task.run(async () => load())}>Load the new state</Button>
         {replace === undefined || news.versions.length === 0 ? null : (
-          <button
-            type="button"
-            class="button"
-            disabled={task.isBusy || !isSettled}
-            onClick={replace}
-          >
+          <Button disabled={task.isBusy || !isSettled} onClick={replace}>
             Replace the new state
-          </button>
+          </Button>
         )}
       </div>
     </div>

@@ -1,12 +1,13 @@
 /** Saves all keys, or those of a branch, as a file for `vc import`. */
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../ui/controls.js";
+import { CopyButton } from "../ui/copy-button.js";
 import { download } from "../ui/download.js";
 import { messageOf } from "../ui/task.js";
 import { exportCommand, exportKeys } from "./export.js";
-import { CopyButton } from "./value-tools.js";
 
 export function ExportKeys({ prefix }: { prefix: string }) {
-  const [told, setTold] = useState("");
+  const [status, setStatus] = useState("");
   const [isBusy, setBusy] = useState(false);
   const gone = useRef(new AbortController());
   useEffect(() => () => gone.current.abort(), []);
@@ -16,12 +17,12 @@ export function ExportKeys({ prefix }: { prefix: string }) {
     try {
       const { signal } = gone.current;
       const progress = (keys: number) =>
-        keys % 1_000 === 0 ? setTold(`${keys.toLocaleString("en")} keys so far…`) : undefined;
+        keys % 1_000 === 0 ? setStatus(`${keys.toLocaleString("en")} keys so far…`) : undefined;
       const lines = await exportKeys(prefix, signal, progress);
       download("keys.jsonl", "application/jsonl", lines.join(""));
-      setTold(`Saved ${(lines.length - 1).toLocaleString("en")} keys.`);
+      setStatus(`Saved ${(lines.length - 1).toLocaleString("en")} keys.`);
     } catch (error) {
-      setTold(`${messageOf(error)} Run the command instead.`);
+      setStatus(`${messageOf(error)} Run the command instead.`);
     }
     setBusy(false);
   };
@@ -34,11 +35,11 @@ export function ExportKeys({ prefix }: { prefix: string }) {
           it.
         </p>
         <div class="row">
-          <button type="button" class="button" disabled={isBusy} onClick={() => void save()}>
+          <Button disabled={isBusy} onClick={() => void save()}>
             Save as file
-          </button>
+          </Button>
           <span class="small" role="status">
-            {told}
+            {status}
           </span>
         </div>
         <p class="small row">

@@ -1,15 +1,18 @@
 /** One key: its value or siblings, a way to change it, and what each server holds. */
+import { rangeText } from "@vclock/toolkit/workers";
+import { useEffect, useRef } from "preact/hooks";
+import { remove } from "../api/client.js";
 import type { Cluster, Reading } from "../api/types.js";
+import { Button } from "../ui/controls.js";
+import { CopyButton } from "../ui/copy-button.js";
+import { PageLink, ServerName } from "../ui/hosts.js";
 import { traceLink } from "../ui/route.js";
 import { useMe } from "../user/me.js";
 import { ChangeForm } from "./change-form.js";
-import { DeleteKey } from "./delete-key.js";
 import { HeldTable } from "./held-table.js";
-import { KeyWorker } from "./key-worker.js";
 import { Siblings } from "./siblings.js";
-import { useKey } from "./use-key.js";
+import { type EditedKey, useKey } from "./use-key.js";
 import { useHeld } from "./use-reading.js";
-import { CopyButton } from "./value-tools.js";
 
 export function KeyDetail({ cluster, name }: { cluster: Cluster; name: string }) {
   const { may } = useMe();
@@ -70,4 +73,74 @@ function StateBadge({ reading: { versions } }: { reading: Reading }) {
   if (versions.length === 0) return <span class="badge">absent</span>;
   if (versions.length === 1) return <span class="badge good">one value</span>;
   return <span class="badge bad">conflict: {versions.length} values</span>;
+}
+
+/** Which worker of a site has a key. Each key is in one part, so there are no copies to compare. */
+function KeyWorker({ cluster, reading: { key, server } }: { cluster: Cluster; reading: Reading }) {
+  const { may } = useMe();
+  const { page, status } = cluster.members.find(({ name }) => name === server) ?? {};
+  const site = status?.site;
+  return (
+    <section class="card">
+      <h2>Worker</h2>
+      <div class="stack">
+        <p>
+          <ServerName cluster={cluster} name={server} /> serves this key
+          {site === undefined
+            ? ""
+            : `: it has the parts ${rangeText(site)} of ${site.parts} of site ${site.name}`}
+          .
+        </p>
+        {!may.administer ? null : server === cluster.self ? (
+          <p class="small">
+            <a href={traceLink(key)}>Events of this key</a>
+          </p>
+        ) : page === undefined ? null : (
+          <PageLink page={`${page}${traceLink(key)}`} text={`Events of this key at ${server}`} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** Deletes a key, once the reader has confirmed it. */
+function DeleteKey({ edited: { editing, task, act } }: { edited: EditedKey }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const { reading } = editing;
+  const isGone = reading === undefined || reading.versions.length === 0;
+  useEffect(() => {
+    if (isGone) dialog.current?.close();
+  }, [isGone]);
+  if (isGone) return null;
+  const open = () => {
+    editing.hold();
+    dialog.current?.showModal();
+  };
+  const close = () => {
+    if (editing.draft === undefined && !editing.isOpen) editing.release();
+  };
+  const confirm = () => {
+    dialog.current?.close();
+    act((seen) => remove({ key: seen.key, context: seen.context }), "Deleted.", { valuesLeft: 0 });
+  };
+  return (
+    <>
+      <Button look="danger" disabled={task.isBusy} onClick={open}>
+        Delete…
+      </Button>
+      <dialog class="card" ref={dialog} aria-labelledby="delete-title" onClose={close}>
+        <h2 id="delete-title">Delete {reading.key}?</h2>
+        <p class="lead">
+          {reading.versions.length === 1 ? "Its value is" : "All its values are"} deleted on every
+          server.
+        </p>
+        <div class="row">
+          <Button onClick={() => dialog.current?.close()}>Cancel</Button>
+          <Button look="danger" onClick={confirm}>
+            Delete the key
+          </Button>
+        </div>
+      </dialog>
+    </>
+  );
 }

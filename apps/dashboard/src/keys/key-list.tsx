@@ -1,6 +1,8 @@
 /** All keys as a tree, and ways to find some. */
+import { count } from "@vclock/toolkit/text";
 import { useEffect, useState } from "preact/hooks";
 import type { Cluster } from "../api/types.js";
+import { Check } from "../ui/controls.js";
 import { branchLink, keyLink } from "../ui/route.js";
 import { KeySearch } from "./key-search.js";
 import { KeyTree } from "./key-tree.js";
@@ -34,6 +36,8 @@ export function KeyList({ cluster, chosen, prefix }: KeyListProps) {
   const { found } = level;
   const typed = useTypedPlaces();
   const total = found?.total ?? 0;
+  const isSmall = total <= SMALL;
+  const parts = { cluster, conflicts, chosen: link, opened, toggle, typed, isSmall };
   return (
     <section class="card stack" aria-label="All keys">
       <label class="field">
@@ -47,29 +51,13 @@ export function KeyList({ cluster, chosen, prefix }: KeyListProps) {
           onKeyDown={enterResults}
         />
       </label>
-      <label class="check small">
-        <input
-          type="checkbox"
-          checked={conflicts}
-          onChange={(event) => setConflicts(event.currentTarget.checked)}
-        />
+      <Check class="check small" checked={conflicts} change={setConflicts}>
         Only conflicts
-      </label>
+      </Check>
       {found === undefined ? (
         <p class="faint">Loading…</p>
       ) : found.rows.length > 0 ? (
-        <KeyTree
-          level={level}
-          parts={{
-            cluster,
-            conflicts,
-            chosen: link,
-            opened,
-            toggle,
-            typed,
-            isSmall: total <= SMALL,
-          }}
-        />
+        <KeyTree level={level} parts={parts} />
       ) : found.error !== undefined ? (
         <p class="note bad">{found.error}</p>
       ) : start === "" ? (
@@ -83,11 +71,7 @@ export function KeyList({ cluster, chosen, prefix }: KeyListProps) {
         <a class="button" href="#/keys">
           New key
         </a>
-        {total === 0 ? null : (
-          <span class="small faint">
-            {total.toLocaleString("en")} {total === 1 ? "key" : "keys"}
-          </span>
-        )}
+        {total === 0 ? null : <span class="small faint">{count(total, "key")}</span>}
       </div>
     </section>
   );

@@ -1,11 +1,12 @@
+import { useState } from "preact/hooks";
 import type { Cluster } from "../api/types.js";
-import { useRoute } from "../ui/route.js";
+import { Button, submitting } from "../ui/controls.js";
+import { keyLink, useRoute } from "../ui/route.js";
 import { mayKey, useMe, whyNotWrite } from "../user/me.js";
 import { ExportKeys } from "./export-keys.js";
 import { KeyDetail } from "./key-detail.js";
 import { KeyList } from "./key-list.js";
 import { NewKey } from "./new-key.js";
-import { OpenKey } from "./open-key.js";
 
 export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string | undefined }) {
   const me = useMe();
@@ -38,5 +39,40 @@ export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string
         <KeyDetail key={chosen} cluster={cluster} name={chosen} />
       )}
     </div>
+  );
+}
+
+/** In place of the list, for a user who may not list keys: a way to one whose name they know. */
+function OpenKey() {
+  const { may } = useMe();
+  const [key, setKey] = useState("");
+  const submit = () => {
+    globalThis.location.hash = keyLink(key);
+  };
+  return (
+    <section class="card" aria-label="Open a key">
+      <form class="stack" onSubmit={submitting(submit)}>
+        <p class="faint">
+          You have no permission to list keys. Enter the name of a key to open it.
+        </p>
+        <label class="field">
+          <span>Name of the key</span>
+          <input
+            class="input"
+            required
+            value={key}
+            onInput={(event) => setKey(event.currentTarget.value)}
+          />
+        </label>
+        <div class="row">
+          <Button type="submit">Open</Button>
+          {may.write.length === 0 ? null : (
+            <a class="button" href="#/keys">
+              New key
+            </a>
+          )}
+        </div>
+      </form>
+    </section>
   );
 }

@@ -3,7 +3,8 @@
  * value can be brought back after a look at other keys, a reload, or a write by another client.
  */
 import { useEffect, useState } from "preact/hooks";
-import { currentSession, onSession } from "../api/session.js";
+import { onOtherUser } from "../api/session.js";
+import { store, storedJson } from "../api/storage.js";
 import type { RawValue, Version } from "../api/types.js";
 
 /** A value that can be brought back, until it would have expired. */
@@ -35,24 +36,13 @@ const CHANGES_MAX = 50;
 /** Browsers keep five million. */
 const CHARACTERS_MAX = 4_000_000;
 
-const changes = new Map<string, LastChange>(restore());
+const changes = new Map(storedJson(STORED) as readonly [string, LastChange][] | null);
 const listeners = new Set<() => void>();
 
-let { users } = currentSession();
-onSession((session) => {
-  if (session.users === users) return;
-  ({ users } = session);
+onOtherUser(() => {
   changes.clear();
   keep();
 });
-
-function restore(): readonly (readonly [string, LastChange])[] {
-  try {
-    return JSON.parse(sessionStorage.getItem(STORED) ?? "[]") as [string, LastChange][];
-  } catch {
-    return [];
-  }
-}
 
 /** The page has all of them until it is reloaded; the browser has the latest ones that fit. */
 function keep(): void {
@@ -61,12 +51,7 @@ function keep(): void {
     length += JSON.stringify(entry).length;
     return length < CHARACTERS_MAX;
   });
-  try {
-    if (latest.length === 0) sessionStorage.removeItem(STORED);
-    else sessionStorage.setItem(STORED, JSON.stringify(latest.reverse()));
-  } catch {
-    // The browser blocks site data, or has no room.
-  }
+  store(STORED, latest.length === 0 ? undefined : JSON.stringify(latest.reverse()));
 }
 
 function set(key: string, change: LastChange | undefined): void {

@@ -6,12 +6,6 @@ export function letterOf(number: number): string {
   return rest < 0 ? letter : `${letterOf(rest)}${letter}`;
 }
 
-/** `A`, `A and B`, or `A, B and C`. */
-export function listOf(names: readonly string[]): string {
-  const last = names.at(-1) ?? "";
-  return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
-}
-
 export function Letter({ number }: { number: number }) {
   return <span class="letter">{letterOf(number)}</span>;
 }

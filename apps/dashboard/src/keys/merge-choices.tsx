@@ -1,4 +1,6 @@
 /** The differences between conflicting values as a list, from which the reader picks what the merged value has. */
+import { list } from "@vclock/toolkit/text";
+import { Button, Check } from "../ui/controls.js";
 import {
   BOTH,
   type Choice,
@@ -8,7 +10,6 @@ import {
   type Picks,
   picksLike,
 } from "../values/merge.js";
-import { listOf } from "./letter.js";
 
 interface Props {
   readonly merge: Merge;
@@ -27,9 +28,9 @@ export function MergeChoices({ merge, names, picks, pick, chooseAgain }: Props) 
     return (
       <div class="row">
         <span class="small faint">You have edited the merged value.</span>
-        <button type="button" class="button low" onClick={chooseAgain}>
+        <Button look="low" onClick={chooseAgain}>
           Discard my changes and choose again
-        </button>
+        </Button>
       </div>
     );
   }
@@ -56,19 +57,14 @@ export function MergeChoices({ merge, names, picks, pick, chooseAgain }: Props) 
       {choices.length < 2 ? null : (
         <div class="row small">
           {hasOptional ? (
-            <button type="button" class="button low" onClick={() => pick(new Map())}>
+            <Button look="low" onClick={() => pick(new Map())}>
               Begin again
-            </button>
+            </Button>
           ) : null}
           {names.map((name, owner) => (
-            <button
-              key={owner}
-              type="button"
-              class="button low"
-              onClick={() => pick(picksLike(merge, owner))}
-            >
+            <Button key={owner} look="low" onClick={() => pick(picksLike(merge, owner))}>
               All as in {name}
-            </button>
+            </Button>
           ))}
         </div>
       )}
@@ -76,59 +72,57 @@ export function MergeChoices({ merge, names, picks, pick, chooseAgain }: Props) 
   );
 }
 
-function Pick({
-  choice: { path, options, isMoved, areItems },
-  names,
-  at,
-  picked,
-  pick,
-}: {
-  choice: Choice;
-  names: readonly string[];
-  at: number;
-  picked: number | undefined;
-  pick: (option: number) => void;
-}) {
+interface PickProps {
+  readonly choice: Choice;
+  readonly names: readonly string[];
+  readonly at: number;
+  readonly picked: number | undefined;
+  readonly pick: (option: number) => void;
+}
+
+function Pick({ choice, names, at, picked, pick }: PickProps) {
+  const { path, options, isMoved, areItems } = choice;
   const [only, ...others] = options;
-  const namesOf = (owners: readonly number[]) => listOf(owners.map((owner) => names[owner] ?? ""));
+  const namesOf = (owners: readonly number[]) =>
+    list(
+      owners.map((owner) => names[owner] ?? ""),
+      "",
+    );
   if (only !== undefined && others.length === 0) {
     return (
-      <label class="pick">
-        <input
-          type="checkbox"
-          checked={picked !== LEFT_OUT}
-          onChange={(event) => pick(event.currentTarget.checked ? 0 : LEFT_OUT)}
-        />
+      <Check
+        class="pick"
+        checked={picked !== LEFT_OUT}
+        change={(isOn) => pick(isOn ? 0 : LEFT_OUT)}
+      >
         <Content path={path} text={only.text} />
         <span class="small faint">
           {isMoved ? "at this place" : "only"} in {namesOf(only.owners)}
         </span>
-      </label>
+      </Check>
     );
   }
+  const radio = (option: number) => (
+    <input
+      type="radio"
+      name={`choice-${at}`}
+      checked={picked === option}
+      onChange={() => pick(option)}
+    />
+  );
   return (
     <fieldset class="either">
       <legend>{path === "" ? "Choose one" : <code>{path}</code>}</legend>
       {options.map(({ text, owners }, option) => (
         <label key={option} class="pick">
-          <input
-            type="radio"
-            name={`choice-${at}`}
-            checked={picked === option}
-            onChange={() => pick(option)}
-          />
+          {radio(option)}
           <Content path="" text={text} />
           <span class="small faint">in {namesOf(owners)}</span>
         </label>
       ))}
       {areItems ? (
         <label class="pick">
-          <input
-            type="radio"
-            name={`choice-${at}`}
-            checked={picked === BOTH}
-            onChange={() => pick(BOTH)}
-          />
+          {radio(BOTH)}
           <span>both</span>
         </label>
       ) : null}

@@ -2,6 +2,7 @@
 import { useMemo, useRef } from "preact/hooks";
 import { update } from "../api/client.js";
 import type { Reading } from "../api/types.js";
+import { Button, submitting } from "../ui/controls.js";
 import type { Documents } from "../values/documents.js";
 import { EMPTY, parseDraft } from "../values/draft.js";
 import { pickOf } from "../values/merge.js";
@@ -22,7 +23,7 @@ export function MergeForm({
   /** `undefined` if the values cannot be merged: the reader typed a text before they were there. */
   documents: Documents | undefined;
 }) {
-  const { editing, task, act } = edited;
+  const { editing, task, act, edit } = edited;
   const merging = useMemo(
     () => editing.merging ?? (documents && mergingOf(documents)),
     [editing.merging, documents],
@@ -44,17 +45,13 @@ export function MergeForm({
       });
     act(replace, "Merged.", { draft: typed, isLatest });
   };
-  const submit = (event: Event) => {
-    event.preventDefault();
-    write(false);
-  };
   const form = useRef<HTMLFormElement>(null);
   useFocusInto(form, editing.isOpen);
   const openCount =
     merging?.merge.choices.filter((_, at) => pickOf(merging.merge, at, picks) === undefined)
       .length ?? 0;
   return (
-    <form class="stack" ref={form} onSubmit={submit}>
+    <form class="stack" ref={form} onSubmit={submitting(() => write(false))}>
       {merging === undefined ? null : (
         <MergeChoices
           merge={merging.merge}
@@ -70,31 +67,21 @@ export function MergeForm({
           value appears here.
         </p>
       ) : (
-        <ValueField
-          label="Merged value"
-          draft={draft}
-          change={(draft) => {
-            task.clear();
-            editing.hold({ draft });
-          }}
-        />
+        <ValueField label="Merged value" draft={draft} change={(draft) => edit({ draft })} />
       )}
       <TtlField
         choice={editing.ttl}
         expiresAtMs={editing.expiresAtMs}
-        change={(ttl) => {
-          task.clear();
-          editing.hold({ ttl });
-        }}
+        change={(ttl) => edit({ ttl })}
       />
       <ChangedNote edited={edited} replace={draft && (() => write(true))} />
       <div class="row">
-        <button type="submit" class="button main" disabled={task.isBusy || draft === undefined}>
+        <Button type="submit" look="main" disabled={task.isBusy || draft === undefined}>
           {editing.news === undefined ? "Write the merged value" : "Write anyway"}
-        </button>
-        <button type="button" class="button" onClick={editing.release}>
+        </Button>
+        <Button onClick={editing.release}>
           {isTyped || editing.merging !== undefined ? "Discard my text" : "Cancel"}
-        </button>
+        </Button>
       </div>
     </form>
   );

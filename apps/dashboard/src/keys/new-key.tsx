@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { NOTHING_SEEN, readKey, update } from "../api/client.js";
 import type { Cluster, Reading } from "../api/types.js";
+import { Button, submitting } from "../ui/controls.js";
 import { ErrorNote } from "../ui/error-note.js";
 import { keyLink } from "../ui/route.js";
 import { useTask } from "../ui/task.js";
@@ -34,11 +35,14 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
   const [options, setOptions] = useState(() => defaultOptions(cluster));
   const [existing, setExisting] = useState<Reading>();
   const task = useTask(cluster);
+  const edit = (edited: Partial<NewEntry>) => {
+    task.clear();
+    change(edited);
+  };
   const isThere = existing?.key === key;
   const me = useMe();
   const whyNot = key === "" ? undefined : whyNotWrite(me, key);
-  const submit = (event: Event) => {
-    event.preventDefault();
+  const submit = () => {
     task.run(async () => {
       const content = { value: parseDraft(draft), ttl: ttlOf(ttl, undefined) };
       // Where this cannot be found out, the write below still replaces nothing.
@@ -54,7 +58,7 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
     });
   };
   return (
-    <form class="stack" onSubmit={submit}>
+    <form class="stack" onSubmit={submitting(submit)}>
       <label class="field">
         <span>Key</span>
         <input
@@ -64,21 +68,8 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
           onInput={(event) => change({ key: event.currentTarget.value })}
         />
       </label>
-      <ValueField
-        label="Value"
-        draft={draft}
-        change={(draft) => {
-          task.clear();
-          change({ draft });
-        }}
-      />
-      <TtlField
-        choice={ttl}
-        change={(ttl) => {
-          task.clear();
-          change({ ttl });
-        }}
-      />
+      <ValueField label="Value" draft={draft} change={(draft) => edit({ draft })} />
+      <TtlField choice={ttl} change={(ttl) => edit({ ttl })} />
       <WriteOptions cluster={cluster} options={options} change={setOptions} />
       <ErrorNote task={task} />
       {isThere ? <Existing reading={existing} /> : null}
@@ -88,9 +79,9 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
         </p>
       )}
       <div class="row">
-        <button type="submit" class="button main" disabled={task.isBusy || whyNot !== undefined}>
+        <Button type="submit" look="main" disabled={task.isBusy || whyNot !== undefined}>
           {task.isBusy ? "Writing…" : isThere ? "Write anyway" : "Write"}
-        </button>
+        </Button>
       </div>
     </form>
   );

@@ -1,25 +1,24 @@
 /** The live versions of a key, side by side, and the ways to change the value or to resolve a conflict. */
+import { list } from "@vclock/toolkit/text";
 import type { ComponentChildren } from "preact";
-import { useMemo, useRef } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { update } from "../api/client.js";
 import type { Cluster, Version } from "../api/types.js";
+import { Button } from "../ui/controls.js";
 import { ErrorNote } from "../ui/error-note.js";
 import { hostClass, ServerName, ServerNames, serverOf } from "../ui/hosts.js";
 import { untilText } from "../ui/time.js";
 import { documentsOf } from "../values/documents.js";
-import { isWhole, quote, show } from "../values/show.js";
+import { isWhole, quote, quoteApart, show } from "../values/show.js";
 import { ChangedNote } from "./changed-note.js";
 import { Comparison } from "./comparison.js";
-import { CounterButtons } from "./counter-buttons.js";
 import { useFocusAfter } from "./focus.js";
 import { Letter, letterOf } from "./letter.js";
 import { MergeForm } from "./merge-form.js";
-import { dotsOf } from "./model.js";
-import { ToldNote } from "./told-note.js";
+import { bytesOf, dotsOf } from "./model.js";
 import { ttlLeft } from "./ttl.js";
 import type { EditedKey } from "./use-key.js";
-import { ValueText } from "./value-text.js";
-import { ValueTools } from "./value-tools.js";
+import { ValueText, ValueTools } from "./value-tools.js";
 
 export function Siblings({
   edited,
@@ -45,15 +44,20 @@ export function Siblings({
   const isMerge = whyNot === undefined && (isConflict || editing.merging !== undefined);
   const isMergeOpen = isMerge && isOpen && (documents ?? editing.draft) !== undefined;
   const isBusy = task.isBusy || !isSettled;
+  const keep = (version: Version) =>
+    act(
+      ({ key, context }) => update({ key, context, value: version.value, ttl: ttlLeft(version) }),
+      `Kept ${quote([version])}.`,
+    );
   // Always enabled, because it writes nothing: the key may change all the time.
   const openForm = (text: string) => (
-    <button type="button" class="button" data-opens onClick={() => editing.hold({ isOpen: true })}>
+    <Button data-opens onClick={() => editing.hold({ isOpen: true })}>
       {text}
-    </button>
+    </Button>
   );
   return (
     <div class="stack" ref={box}>
-      <ToldNote edited={edited} />
+      <OutcomeNote edited={edited} />
       <ErrorNote task={task} />
       {isFormOpen || isMergeOpen ? null : <ChangedNote edited={edited} />}
       {whyNot === undefined ? null : <p class="note">{whyNot}</p>}
@@ -67,20 +71,9 @@ export function Siblings({
               number={isConflict ? i : undefined}
             >
               {isConflict && whyNot === undefined ? (
-                <button
-                  type="button"
-                  class="button main"
-                  disabled={isBusy}
-                  onClick={() =>
-                    act(
-                      ({ key, context }) =>
-                        update({ key, context, value: version.value, ttl: ttlLeft(version) }),
-                      `Kept ${quote([version])}.`,
-                    )
-                  }
-                >
+                <Button look="main" disabled={isBusy} onClick={() => keep(version)}>
                   Keep this one
-                </button>
+                </Button>
               ) : null}
               {isForm && !isFormOpen ? openForm("Edit") : null}
               {isForm && !isFormOpen && merged === undefined && isWhole(version.value) ? (
@@ -177,15 +170,60 @@ function SiblingCard({
 /** Live versions are always concurrent: one that another's writer had seen would be gone. */
 function Relation({ versions }: { versions: readonly Version[] }) {
   const dots = versions.map(({ node, counter }) => `${serverOf(node)}:${counter}`);
-  const names = `${dots.slice(0, -1).join(", ")} and ${dots.at(-1) ?? ""}`;
   return (
     <p class="note warn">
       <strong>
-        {names} are concurrent ({dots.join(" ∥ ")}).
+        {list(dots)} are concurrent ({dots.join(" ∥ ")}).
       </strong>{" "}
       {dots.length === 2 ? "Neither" : "No"} writer had seen the{" "}
       {dots.length === 2 ? "other's" : "others'"} update, so neither came first, and every value is
       kept. The value that you keep or merge replaces exactly the values shown here.
     </p>
+  );
+}
+
+/** Adds to a whole number. Clicks during a request are summed up and sent after it, so that none is lost. */
+function CounterButtons({ edited: { task, add } }: { edited: EditedKey }) {
+  const [due, setDue] = useState(0);
+  useEffect(() => {
+    if (task.isBusy || due === 0) return;
+    setDue(0);
+    add(due);
+  }, [task.isBusy, due]);
+  const plus = (amount: number) => () => setDue((due) => due + amount);
+  return (
+    <>
+      <Button onClick={plus(1)}>Add 1</Button>
+      <Button onClick={plus(-1)}>Subtract 1</Button>
+    </>
+  );
+}
+
+/** What came of the user's last change to a key, and ways to bring back what was replaced. */
+function OutcomeNote({ edited: { task, outcome } }: { edited: EditedKey }) {
+  const names = quoteApart(outcome?.lost.map(({ value }) => value) ?? []);
+  return (
+    <div role="status">
+      {outcome === undefined ? null : (
+        <div class={`note ${outcome.isOvertaken ? "warn" : "good"} row`}>
+          <span class="grow">{outcome.text}</span>
+          {outcome.undo === undefined ? null : (
+            <Button disabled={task.isBusy} onClick={outcome.undo.run}>
+              {outcome.undo.name}
+            </Button>
+          )}
+          {outcome.lost.map(({ value, restore }, i) => (
+            <Button key={bytesOf(value)} disabled={task.isBusy} onClick={restore}>
+              Bring back {names[i]}
+            </Button>
+          ))}
+          {outcome.isOvertaken ? (
+            <Button look="low" onClick={outcome.dismiss}>
+              Dismiss
+            </Button>
+          ) : null}
+        </div>
+      )}
+    </div>
   );
 }

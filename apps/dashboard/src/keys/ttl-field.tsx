@@ -1,3 +1,4 @@
+import { Check } from "../ui/controls.js";
 import { untilText } from "../ui/time.js";
 import { type TtlChoice, UNIT_MS } from "./ttl.js";
 
@@ -14,14 +15,9 @@ export function TtlField({ choice, expiresAtMs, change }: Props) {
   return (
     <>
       {expiresAtMs === undefined ? null : (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={isKept}
-            onChange={(event) => change({ ...choice, isKept: event.currentTarget.checked })}
-          />
+        <Check checked={isKept} change={(isKept) => change({ ...choice, isKept })}>
           Keep the TTL: expires {untilText(expiresAtMs)}
-        </label>
+        </Check>
       )}
       {expiresAtMs !== undefined && isKept ? null : (
         <div class="row type">

@@ -3,7 +3,7 @@
  * user signs in, or the page is closed.
  */
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
-import { currentSession, onSession } from "../api/session.js";
+import { onOtherUser } from "../api/session.js";
 import type { Draft } from "../values/draft.js";
 
 interface Typed {
@@ -23,11 +23,7 @@ const TYPED_MAX = 200;
 const typed = new Map<string, Typed>();
 const listeners = new Set<() => void>();
 
-let typist = currentSession().users;
-onSession(({ users }) => {
-  if (users !== typist) typed.clear();
-  typist = users;
-});
+onOtherUser(() => typed.clear());
 
 /** Lets the browser ask before it closes or reloads the page. */
 function ask(event: BeforeUnloadEvent): void {
@@ -48,7 +44,7 @@ function set(place: string, value: Typed | undefined): void {
 
 /** The places with a text that is not written, for as long as the component is there. */
 export function useTypedPlaces(): ReadonlySet<string> {
-  const read = () => [...typed].filter(([, value]) => textOf(value) !== undefined).map(first);
+  const read = () => [...typed].flatMap(([place, value]) => (textOf(value) ? [place] : []));
   const [places, setPlaces] = useState(read);
   useEffect(() => {
     const listener = () =>
@@ -61,10 +57,6 @@ export function useTypedPlaces(): ReadonlySet<string> {
     return () => listeners.delete(listener);
   }, []);
   return useMemo(() => new Set(places), [places]);
-}
-
-function first([place]: readonly [string, Typed]): string {
-  return place;
 }
 
 /** @returns what was typed at a place, and a way to change it */

@@ -12,7 +12,7 @@ import { hasExpired, ttlLeft } from "./ttl.js";
 import { useReading } from "./use-reading.js";
 
 /** What came of the last change. */
-export interface Told {
+export interface Outcome {
   readonly text: string;
   /** Whether the key has changed since. */
   readonly isOvertaken: boolean;
@@ -27,7 +27,7 @@ export interface EditedKey {
   readonly cluster: Cluster;
   readonly editing: Editing;
   readonly task: Task;
-  readonly told: Told | undefined;
+  readonly outcome: Outcome | undefined;
   /** Why the key was read from one server alone. */
   readonly weakened: string | undefined;
   readonly error: string | undefined;
@@ -50,6 +50,8 @@ export interface EditedKey {
       readonly isLatest?: boolean;
     },
   ) => void;
+  /** Takes what the reader typed, and drops the last error. */
+  readonly edit: Editing["hold"];
   /** Adds to a counter. To undo that, subtract: writing the former number would drop what others added. */
   readonly add: (amount: number) => void;
 }
@@ -93,7 +95,7 @@ export function useKey(
       await update({ key, value, context: NOTHING_SEEN, ttl: ttlLeft(value) });
       await settle();
     });
-  const tell = (last: LastChange, reading: Reading): Told | undefined => {
+  const describe = (last: LastChange, reading: Reading): Outcome | undefined => {
     const { text, replaced, written, isUndo } = last;
     const isOvertaken = last.dots !== dotsOf(reading);
     const isUndoable = !isOvertaken && last.isUndoable && !replaced.some(hasExpired);
@@ -128,10 +130,14 @@ export function useKey(
     cluster,
     editing,
     task,
-    told: last && reading && tell(last, reading),
+    outcome: last && reading && describe(last, reading),
     weakened,
     error,
     whyNot: whyNotWrite(me, key),
+    edit(change) {
+      task.clear();
+      editing.hold(change);
+    },
     act(write, text, { draft, valuesLeft = 1, isLatest = false } = {}) {
       const shown = editing.reading;
       if (shown === undefined) return;

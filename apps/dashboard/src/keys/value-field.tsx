@@ -1,3 +1,4 @@
+import { Button } from "../ui/controls.js";
 import { type Draft, type DraftType, isNumberAsText, retype } from "../values/draft.js";
 
 const ROWS_MAX = 20;
@@ -54,9 +55,9 @@ export function ValueField({
       {isNumberAsText(draft) ? (
         <p class="row small">
           This will be a text, not a number.
-          <button type="button" class="button low" onClick={() => change(retype(draft, "json"))}>
+          <Button look="low" onClick={() => change(retype(draft, "json"))}>
             Make it a number
-          </button>
+          </Button>
         </p>
       ) : null}
       {type === "json" && MIXED.test(text) ? (

@@ -1,9 +1,12 @@
-/** Takes a key or a value out of the page, exactly as `vc read` does. */
-import { useEffect, useState } from "preact/hooks";
+/** Shows a value, and takes it out of the page exactly as `vc read` does. */
 import type { RawValue } from "../api/types.js";
+import { Button } from "../ui/controls.js";
+import { CopyButton } from "../ui/copy-button.js";
 import { download } from "../ui/download.js";
+import { useScrollable } from "../ui/scroll.js";
 import { toHex, toPlainText } from "../values/bytes.js";
 import { contentOf, fileNameOf } from "../values/file.js";
+import { KINDS, show } from "../values/show.js";
 
 export function ValueTools({
   name,
@@ -20,9 +23,9 @@ export function ValueTools({
   return (
     <>
       <CopyButton of={of} text={() => textOf(value)} />
-      <button type="button" class="button low" onClick={save}>
+      <Button look="low" onClick={save}>
         Save as file<span class="hidden"> {of}</span>
-      </button>
+      </Button>
     </>
   );
 }
@@ -33,50 +36,24 @@ function textOf(value: RawValue): string {
   return typeof content === "string" ? content : (toPlainText(content) ?? toHex(content));
 }
 
-const SAID_MS = 2_000;
+/** A browser needs seconds to lay out a megabyte. */
+const SHOWN_MAX = 20_000;
 
-export function CopyButton({ text, of }: { text: () => string; of: string }) {
-  const [said, setSaid] = useState("");
-  useEffect(() => {
-    if (said === "") return undefined;
-    const timer = setTimeout(() => setSaid(""), SAID_MS);
-    return () => clearTimeout(timer);
-  }, [said]);
-  const click = () =>
-    void copy(text()).then((isCopied) => setSaid(isCopied ? "Copied" : "Not copied"));
+export function ValueText({ value }: { value: RawValue }) {
+  const { text, kind } = show(value);
+  const scrollable = useScrollable<HTMLPreElement>();
   return (
     <>
-      <button type="button" class="button low" onClick={click}>
-        {said === "" ? "Copy" : said}
-        <span class="hidden"> {of}</span>
-      </button>
-      <span class="hidden" role="status">
-        {said}
-      </span>
+      <pre class={text.length > 80 ? "value long" : "value"} {...scrollable}>
+        {text === "" ? "(empty text)" : text.slice(0, SHOWN_MAX)}
+      </pre>
+      {text.length > SHOWN_MAX ? (
+        <p class="small">
+          These are the first {SHOWN_MAX.toLocaleString("en")} of {text.length.toLocaleString("en")}{" "}
+          characters.
+        </p>
+      ) : null}
+      {KINDS[kind] === undefined ? null : <span class="small faint">{KINDS[kind]}</span>}
     </>
   );
-}
-
-async function copy(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return copySelected(text);
-  }
-}
-
-/** Browsers have no `navigator.clipboard` on pages that come over plain HTTP from another machine. */
-function copySelected(text: string): boolean {
-  const field = document.createElement("textarea");
-  const before = document.activeElement;
-  field.value = text;
-  field.className = "hidden";
-  // Where an open dialog makes the rest of the page inert, only its content can be selected.
-  (before?.closest("dialog") ?? document.body).append(field);
-  field.select();
-  const isCopied = document.execCommand("copy");
-  field.remove();
-  if (before instanceof HTMLElement) before.focus();
-  return isCopied;
 }

@@ -1,5 +1,6 @@
 /** How a write is made, beyond its value. */
 import type { Cluster, Consistency } from "../api/types.js";
+import { Check } from "../ui/controls.js";
 
 export interface Options {
   readonly server: string;
@@ -31,14 +32,9 @@ export function WriteOptions({ cluster, options, change }: Props) {
             its servers. So there is no server and no level to choose.
           </p>
         )}
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={options.isBlind}
-            onChange={(event) => change({ ...options, isBlind: event.currentTarget.checked })}
-          />
+        <Check checked={options.isBlind} change={(isBlind) => change({ ...options, isBlind })}>
           Write as if you had not seen the current value: both are kept, as a conflict
-        </label>
+        </Check>
       </div>
     </details>
   );

@@ -1,12 +1,13 @@
 /** A cluster to play with: cut connections, pause servers, write on both sides of a partition. */
-import { healWire } from "../api/client.js";
-import type { Cluster, Member, PlaygroundState, Reading } from "../api/types.js";
-import { clockTable } from "../cluster/model.js";
+import { switchWire } from "../api/client.js";
+import type { Cluster, PlaygroundState } from "../api/types.js";
+import { clockTable, newestOf, wiresOf } from "../cluster/model.js";
+import { ServerMap } from "../cluster/server-map.js";
 import type { Held } from "../keys/model.js";
 import { useHeld } from "../keys/use-reading.js";
+import { Button } from "../ui/controls.js";
 import { ErrorNote } from "../ui/error-note.js";
-import { useTask } from "../ui/task.js";
-import { PlaygroundMap } from "./map.js";
+import { type Task, useTask } from "../ui/task.js";
 import { Side } from "./side.js";
 import { Tour } from "./tour-card.js";
 import { rolesOf, TOUR_KEY } from "./tour.js";
@@ -27,7 +28,7 @@ export function PlaygroundView({ cluster, playground }: Props) {
   const { nodes, newest } = clockTable(fresh);
   const heal = () =>
     task.run(async () => {
-      for (const [a, b] of playground.cuts) await healWire(a, b);
+      for (const [a, b] of playground.cuts) await switchWire("heal", a, b);
     });
   return (
     <>
@@ -63,12 +64,43 @@ function withReadings(cluster: Cluster, held: readonly Held[]): Cluster {
     const { status } = member;
     const reading = held.find(({ server }) => server === member.name)?.reading;
     if (status === undefined || reading === undefined) return member;
-    const { newest } = clockTable({ ...cluster, members: [member, asMember(member, reading)] });
-    return { ...member, status: { ...status, clock: newest } };
+    return { ...member, status: { ...status, clock: newestOf([status.clock, reading.clock]) } };
   });
   return { ...cluster, members };
 }
 
-function asMember(member: Member, { clock }: Reading): Member {
-  return member.status === undefined ? member : { ...member, status: { ...member.status, clock } };
+interface MapProps extends Props {
+  readonly task: Task;
+  /** Restores all connections. */
+  readonly heal: () => void;
+}
+
+/** The servers and their connections, each with a button that cuts or restores it. */
+function PlaygroundMap({ cluster, playground: { cuts }, task, heal }: MapProps) {
+  const wires = wiresOf(cluster).map(({ a, b, isUp }) => {
+    const isCut = cuts.some((ends) => ends.includes(a) && ends.includes(b));
+    return { a, b, isCut, isUp: isUp && !isCut };
+  });
+  return (
+    <div class="stack">
+      <ServerMap
+        cluster={cluster}
+        wires={wires}
+        middle={({ a, b, isCut }) => (
+          <Button
+            look={isCut ? "main small" : "small"}
+            aria-label={`${isCut ? "Restore" : "Cut"} the connection between ${a} and ${b}`}
+            onClick={() => task.run(() => switchWire(isCut ? "heal" : "cut", a, b))}
+          >
+            {isCut ? "Restore" : "Cut"}
+          </Button>
+        )}
+      />
+      <div class="row center">
+        <Button disabled={cuts.length === 0} onClick={heal}>
+          Restore all connections
+        </Button>
+      </div>
+    </div>
+  );
 }

@@ -4,9 +4,9 @@ import type { Clock, Cluster, Member, Reading, ServerState } from "../api/types.
 import { knownOf, stateOf } from "../cluster/model.js";
 import { useEditing } from "../keys/editing.js";
 import { outlookText } from "../keys/outlook.js";
-import { hostClass, nodeNames, ServerName, serverNames, ShortName } from "../ui/hosts.js";
+import { Button, submitting } from "../ui/controls.js";
+import { hostClass, nodeNames, PageLink, ServerName, serverNames, ShortName } from "../ui/hosts.js";
 import type { Task } from "../ui/task.js";
-import { PageLink } from "../ui/page-link.js";
 import { useMe, whyNotWrite } from "../user/me.js";
 import { parseDraft } from "../values/draft.js";
 import { showShort } from "../values/show.js";
@@ -90,8 +90,7 @@ function Write({ cluster, member: { name }, task, latest, suggestion, refreshHel
   const text = draft?.text ?? (isFirst ? "blue" : suggestion);
   const whyNot = whyNotWrite(useMe(), TOUR_KEY);
   const isOff = reading === undefined || whyNot !== undefined;
-  const submit = (event: Event) => {
-    event.preventDefault();
+  const submit = () => {
     if (reading === undefined) return;
     task.run(async () => {
       await update({
@@ -107,7 +106,7 @@ function Write({ cluster, member: { name }, task, latest, suggestion, refreshHel
     });
   };
   return (
-    <form class="stack" onSubmit={submit}>
+    <form class="stack" onSubmit={submitting(submit)}>
       <div class="row write">
         <input
           class="input"
@@ -116,9 +115,9 @@ function Write({ cluster, member: { name }, task, latest, suggestion, refreshHel
           value={text}
           onInput={(event) => hold({ draft: { text: event.currentTarget.value, type: "text" } })}
         />
-        <button type="submit" class="button main" disabled={isOff || task.isBusy}>
+        <Button type="submit" look="main" disabled={isOff || task.isBusy}>
           Write at <ShortName name={name} short={serverNames(cluster).get(name)} />
-        </button>
+        </Button>
       </div>
       {whyNot === undefined ? null : <p class="small faint">{whyNot}</p>}
       {news === undefined ? null : (
@@ -126,9 +125,9 @@ function Write({ cluster, member: { name }, task, latest, suggestion, refreshHel
           <span class="grow">
             {TOUR_KEY} has changed since you began. {outlookText(reading, news)}
           </span>
-          <button type="button" class="button" onClick={release}>
+          <Button onClick={release}>
             Cancel<span class="hidden"> writing at {name}</span>
-          </button>
+          </Button>
         </div>
       )}
     </form>
@@ -136,22 +135,19 @@ function Write({ cluster, member: { name }, task, latest, suggestion, refreshHel
 }
 
 function Switches({ member: { name, isSelf, page, isConnected }, task, state }: Props) {
-  const act = (action: "pause" | "resume" | "restart") => () =>
-    task.run(async () => {
-      await steer(action, name);
-    });
+  const act = (action: "pause" | "resume" | "restart") => () => task.run(() => steer(action, name));
   const isPaused = state === "paused";
   return (
     <div class="row">
       {isSelf ? null : (
-        <button type="button" class="button" onClick={act(isPaused ? "resume" : "pause")}>
+        <Button onClick={act(isPaused ? "resume" : "pause")}>
           {isPaused ? "Resume" : "Pause"}
           <span class="hidden"> {name}</span>
-        </button>
+        </Button>
       )}
-      <button type="button" class="button" disabled={isPaused} onClick={act("restart")}>
+      <Button disabled={isPaused} onClick={act("restart")}>
         Restart<span class="hidden"> {name}</span>
-      </button>
+      </Button>
       {isSelf || page === undefined ? (
         <span class="small faint">
           {name} serves this page. Pause it from another server's page.

@@ -1,10 +1,11 @@
 /** The guided tour, beside the cluster that it plays in. */
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
+import { store, storedJson } from "../api/storage.js";
 import type { Cluster, PlaygroundState } from "../api/types.js";
 import type { Held } from "../keys/model.js";
 import { Siblings } from "../keys/siblings.js";
 import { useKey } from "../keys/use-key.js";
-import { useProgress } from "./progress.js";
+import { Button } from "../ui/controls.js";
 import { isInConflict, nextStep, type Roles, signatureOf, STEPS, TOUR_KEY } from "./tour.js";
 
 interface Props {
@@ -43,9 +44,9 @@ export function Tour({ cluster, playground, held, roles, refreshHeld, heal }: Pr
       <header>
         <h2>A tour in five steps</h2>
         {at === 0 ? null : (
-          <button type="button" class="button low" onClick={restart}>
+          <Button look="low" onClick={restart}>
             Restart the tour
-          </button>
+          </Button>
         )}
       </header>
       {at === 0 ? (
@@ -97,4 +98,28 @@ export function Tour({ cluster, playground, held, roles, refreshHeld, heal }: Pr
 
 function Resolve({ cluster, refreshHeld }: Pick<Props, "cluster" | "refreshHeld">) {
   return <Siblings edited={useKey(TOUR_KEY, cluster, refreshHeld)} />;
+}
+
+interface Progress {
+  /** The current step, from 0. */
+  readonly at: number;
+  /** The live versions of all servers as the step began; `undefined` until the servers have answered. */
+  readonly before: string | undefined;
+}
+
+const STORED = "vclock-tour";
+const START: Progress = { at: 0, before: undefined };
+
+let left: Progress | undefined;
+
+/** Where the tour stands. It is kept while the reader looks at another view, and when the page is loaded again. */
+function useProgress(): [Progress, (progress: Progress) => void] {
+  const [progress, setProgress] = useState(
+    () => left ?? (storedJson(STORED) as Progress | null) ?? START,
+  );
+  useEffect(() => {
+    left = progress;
+    store(STORED, JSON.stringify(progress));
+  }, [progress]);
+  return [progress, setProgress];
 }

@@ -36,7 +36,7 @@ interface Sight {
 const STEPS = new Set(["ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End"]);
 
 export function Diagram(props: DiagramProps) {
-  const { picture, row, colourOf, chosen, path, cursor, isLive, isFollowing, setFollowing } = props;
+  const { picture, row, colourOf, chosen, path, cursor, setFollowing } = props;
   const { layout } = picture;
   const box = useRef<HTMLDivElement>(null);
   const [sight, setSight] = useState<Sight>({ top: 0, height: 600, width: 900 });
@@ -46,7 +46,7 @@ export function Diagram(props: DiagramProps) {
   );
   const height = Math.max(geometry.height(layout), sight.height - 4);
   useSight(box, setSight, setFollowing);
-  useAnchor(box, { isLive, isFollowing, height, row });
+  useAnchor(box, props, height);
   const [from, to] = geometry.rows(sight.top, sight.top + sight.height);
   const items = itemsIn(layout.items, from, to);
   const onPath = new Set(path);
@@ -171,17 +171,8 @@ function reveal(box: HTMLDivElement | null, geometry: Geometry, { row }: LayoutI
 /** Stays with the newest events, or with what the reader looks at when more is drawn above it or the zoom changes. */
 function useAnchor(
   box: { readonly current: HTMLDivElement | null },
-  {
-    isLive,
-    isFollowing,
-    height,
-    row,
-  }: {
-    readonly isLive: boolean;
-    readonly isFollowing: boolean;
-    readonly height: number;
-    readonly row: number;
-  },
+  { isLive, isFollowing, row }: DiagramProps,
+  height: number,
 ): void {
   const before = useRef({ height, row });
   useLayoutEffect(() => {

@@ -1,5 +1,5 @@
 /** Shown instead of a diagram, or above it, when events are missing. */
-import { Fragment } from "preact";
+import { type ComponentChildren, Fragment } from "preact";
 import type { Cluster } from "../api/types.js";
 import { useMe } from "../user/me.js";
 
@@ -22,7 +22,7 @@ export function Untraced({ cluster }: { cluster: Cluster }) {
       </p>
     );
   }
-  const names = untraced(members);
+  const names = members.filter(({ isTracing }) => isTracing === false).map(({ name }) => name);
   if (names.length === 0 || isNobodyTracing(cluster)) return null;
   return (
     <p class="note warn">
@@ -37,38 +37,34 @@ export function Empty({ cluster, isFiltered }: { cluster: Cluster; isFiltered: b
   if (isFiltered) return <p class="faint empty">No events match. Try removing a filter.</p>;
   if (!may.administer) {
     return (
-      <div class="empty stack">
-        <p>
-          <strong>You have no permission to see the events of the servers.</strong>
-        </p>
-        <p class="faint">
-          An administrator can give you the permission <code>administer</code>. You can still open
-          log files here.
-        </p>
-      </div>
+      <Why title="You have no permission to see the events of the servers.">
+        An administrator can give you the permission <code>administer</code>. You can still open log
+        files here.
+      </Why>
     );
   }
   if (isNobodyTracing(cluster)) {
     return (
-      <div class="empty stack">
-        <p>
-          <strong>Tracing is off.</strong>
-        </p>
-        <p class="faint">
-          The servers keep no events, so there is nothing to draw. <HowToTrace /> You can still open
-          log files here.
-        </p>
-      </div>
+      <Why title="Tracing is off.">
+        The servers keep no events, so there is nothing to draw. <HowToTrace /> You can still open
+        log files here.
+      </Why>
     );
   }
   return (
+    <Why title="There are no events yet.">
+      <a href="#/keys">Write a key</a> to see how its update reaches the servers.
+    </Why>
+  );
+}
+
+function Why({ title, children }: { title: string; children: ComponentChildren }) {
+  return (
     <div class="empty stack">
       <p>
-        <strong>There are no events yet.</strong>
+        <strong>{title}</strong>
       </p>
-      <p class="faint">
-        <a href="#/keys">Write a key</a> to see how its update reaches the servers.
-      </p>
+      <p class="faint">{children}</p>
     </div>
   );
 }
@@ -79,10 +75,6 @@ function HowToTrace() {
       To turn tracing on, restart the servers without <code>--trace-events 0</code>.
     </>
   );
-}
-
-function untraced(members: Cluster["members"]): string[] {
-  return members.filter(({ isTracing }) => isTracing === false).map(({ name }) => name);
 }
 
 /** Of the servers whose events are drawn. */

@@ -1,6 +1,4 @@
-/**
- * The latest events of all servers, up to a limit.
- */
+/** The latest events of all servers, up to a limit. */
 import type { TraceNews, TracedEvent } from "../api/types.js";
 
 export interface FeedEvent extends TracedEvent {
@@ -41,12 +39,6 @@ export class LiveFeed {
   #events: readonly FeedEvent[] = [];
   readonly #newest = new Map<string, number>();
   readonly #listeners = new Set<() => void>();
-  #version = 0;
-
-  /** Grows with each change. */
-  get version(): number {
-    return this.#version;
-  }
 
   get size(): number {
     return this.#events.length;
@@ -66,7 +58,6 @@ export class LiveFeed {
     if (fresh.length === 0) return fresh;
     this.#events = [...this.#events, ...fresh];
     if (this.size > FEED_EVENTS_MAX * 1.1) this.#events = latestOf(this.#events, FEED_EVENTS_MAX);
-    this.#version += 1;
     for (const listener of this.#listeners) listener();
     return fresh;
   }

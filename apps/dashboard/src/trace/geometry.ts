@@ -58,13 +58,7 @@ export class Geometry {
 
 /** Items of these rows. `items` are in the order of their rows. */
 export function itemsIn(items: readonly LayoutItem[], from: number, to: number): LayoutItem[] {
-  const shown: LayoutItem[] = [];
-  for (let i = firstFrom(items, from); i < items.length; i++) {
-    const item = items[i];
-    if (item === undefined || item.row > to) break;
-    shown.push(item);
-  }
-  return shown;
+  return items.slice(firstFrom(items, from), firstFrom(items, to + 1));
 }
 
 /** Edges that these rows show some of. */

@@ -1,6 +1,7 @@
 /** Above the diagram of a log: its progress, why it could not be read, and what was found in it. */
 import { showControls } from "@vclock/trace";
 import { useState } from "preact/hooks";
+import { Button, submitting } from "../ui/controls.js";
 import { WINDOW_EVENTS } from "./log-messages.js";
 import type { LogState, OpenLog, Reading } from "./use-log.js";
 
@@ -18,9 +19,7 @@ export function LogReading({ reading, close }: { reading: Reading; close: () => 
         <span class="grow">
           {isRead ? "checking its clocks…" : `reading, ${Math.floor(share * 100)} %`}
         </span>
-        <button type="button" class="button" onClick={close}>
-          Stop
-        </button>
+        <Button onClick={close}>Stop</Button>
       </div>
       <progress aria-label={`Reading ${name}`} max={1} value={isRead ? undefined : share} />
     </div>
@@ -37,12 +36,8 @@ export function LogFailure({
   close: () => void;
 }) {
   const [pattern, setPattern] = useState(PATTERN);
-  const submit = (event: Event) => {
-    event.preventDefault();
-    open(file, pattern);
-  };
   return (
-    <form class="note bad stack" onSubmit={submit}>
+    <form class="note bad stack" onSubmit={submitting(() => open(file, pattern))}>
       <p role="alert">{message}</p>
       <label class="field">
         <span class="label">
@@ -56,12 +51,10 @@ export function LogFailure({
         />
       </label>
       <div class="row">
-        <button type="submit" class="button main">
+        <Button type="submit" look="main">
           Read the log
-        </button>
-        <button type="button" class="button" onClick={close}>
-          Cancel
-        </button>
+        </Button>
+        <Button onClick={close}>Cancel</Button>
       </div>
     </form>
   );
@@ -95,9 +88,7 @@ export function LogNote({
           </select>
         )}
         <span class="grow" />
-        <button type="button" class="button" onClick={close}>
-          Back to the live diagram
-        </button>
+        <Button onClick={close}>Back to the live diagram</Button>
       </div>
       <ul class="remarks small">
         {remarks.map((remark) => (
@@ -122,22 +113,12 @@ function Windows({ log: { summary, window }, move }: { log: OpenLog; move: LogSt
   };
   return (
     <div class="row windows">
-      <button
-        type="button"
-        class="button"
-        disabled={first === 0}
-        onClick={() => move(Math.max(0, first - WINDOW_EVENTS))}
-      >
+      <Button disabled={first === 0} onClick={() => move(Math.max(0, first - WINDOW_EVENTS))}>
         ↑ Earlier
-      </button>
-      <button
-        type="button"
-        class="button"
-        disabled={end >= fitting}
-        onClick={() => move(first + WINDOW_EVENTS)}
-      >
+      </Button>
+      <Button disabled={end >= fitting} onClick={() => move(first + WINDOW_EVENTS)}>
         ↓ Later
-      </button>
+      </Button>
       <span data-drawn role="status">
         {events.length === 0
           ? `None of ${number(size)} events match.`

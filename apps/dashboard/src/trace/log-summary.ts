@@ -1,4 +1,5 @@
 /** Sums up a log: its format, what was skipped, and where its clocks contradict each other. */
+import { count } from "@vclock/toolkit/text";
 import type { ReadResult } from "@vclock/trace";
 import type { LogSummary } from "./log-messages.js";
 
@@ -42,7 +43,7 @@ export function summaryOf(name: string, result: ReadResult): LogSummary {
     name,
     executions: executions.map(({ label, size }) => ({ label, size })),
     remarks: [
-      `Read as ${FORMATS[format.name]}: ${number(totals.events)} ${totals.events === 1 ? "event" : "events"} in ${number(totals.lines)} lines.`,
+      `Read as ${FORMATS[format.name]}: ${count(totals.events, "event")} in ${number(totals.lines)} lines.`,
       ...(format.encoding === "windows-1252" ? ["Not UTF-8: read as Latin-1."] : []),
       ...(all === 0 ? ["No clock contradicts another."] : []),
       ...(leftOut === 1 ? ["1 event is not drawn: its clock contradicts the others."] : []),
@@ -57,6 +58,6 @@ export function summaryOf(name: string, result: ReadResult): LogSummary {
   };
 }
 
-function number(count: number): string {
-  return count.toLocaleString("en");
+function number(n: number): string {
+  return n.toLocaleString("en");
 }

@@ -8,7 +8,7 @@ import {
   type WindowQuestion,
 } from "./log-messages.js";
 import { summaryOf } from "./log-summary.js";
-import { fits, showsAll, sourceEvents } from "./model.js";
+import { fits, SHOW_ALL, showsAll, sourceEvents } from "./model.js";
 
 const PROGRESS_EVERY_MS = 100;
 
@@ -16,15 +16,15 @@ let executions: readonly Execution[] = [];
 
 addEventListener("message", ({ data }: MessageEvent<LogQuestion>) => {
   if (data.type === "window") {
-    tell({ type: "window", id: data.id, window: windowOf(data) });
+    send({ type: "window", id: data.id, window: windowOf(data) });
     return;
   }
   open(data.file, data.pattern).catch((error: unknown) => {
-    tell({ type: "failed", message: error instanceof Error ? error.message : String(error) });
+    send({ type: "failed", message: error instanceof Error ? error.message : String(error) });
   });
 });
 
-function tell(answer: LogAnswer): void {
+function send(answer: LogAnswer): void {
   postMessage(answer);
 }
 
@@ -33,23 +33,22 @@ async function open(file: File, pattern: string | undefined): Promise<void> {
   const reader = new LogReader(pattern === undefined ? {} : { format: { pattern } });
   const pieces = file.stream().getReader();
   let readBytes = 0;
-  let toldAt = performance.now();
-  tell({ type: "progress", readBytes, totalBytes: file.size });
+  let sentAt = performance.now();
+  send({ type: "progress", readBytes, totalBytes: file.size });
   for (;;) {
     const { value, done } = await pieces.read();
     if (done) break;
     reader.push(value);
     readBytes += value.length;
-    if (performance.now() - toldAt < PROGRESS_EVERY_MS) continue;
-    toldAt = performance.now();
-    tell({ type: "progress", readBytes, totalBytes: file.size });
+    if (performance.now() - sentAt < PROGRESS_EVERY_MS) continue;
+    sentAt = performance.now();
+    send({ type: "progress", readBytes, totalBytes: file.size });
   }
-  tell({ type: "progress", readBytes: file.size, totalBytes: file.size });
+  send({ type: "progress", readBytes: file.size, totalBytes: file.size });
   const result = reader.end();
   executions = result.executions;
   const summary = summaryOf(file.name, result);
-  const filter = { search: "", isBrief: false };
-  tell({ type: "opened", summary, window: windowOf({ execution: 0, first: 0, filter }) });
+  send({ type: "opened", summary, window: windowOf({ execution: 0, first: 0, filter: SHOW_ALL }) });
 }
 
 function windowOf({ execution: number, first, filter }: WindowQuestion): LogWindow {

@@ -1,8 +1,8 @@
 /** What is drawn in the diagram. */
 import type { LayoutEdge, LayoutItem, TraceEvent } from "@vclock/trace";
+import { Component, type ComponentChild, type FunctionComponent } from "preact";
 import type { Geometry } from "./geometry.js";
 import { labelOf } from "./label.js";
-import { memo } from "./memo.js";
 
 export function Lane({ x, top, bottom }: { x: number; top: number; bottom: number }) {
   return <line class="lane" x1={x} x2={x} y1={Math.max(0, top)} y2={bottom} />;
@@ -133,4 +133,20 @@ function Shape({ kind, x, y, r }: { kind: string; x: number; y: number; r: numbe
     return <path class="dot" d={d} />;
   }
   return <circle class="dot" cx={x} cy={y} r={r} />;
+}
+
+/** A component that is drawn anew only when one of its properties has changed. */
+function memo<P extends object>(draw: (props: P) => ComponentChild): FunctionComponent<P> {
+  class Memo extends Component<P> {
+    override shouldComponentUpdate(next: P): boolean {
+      const [now, then] = [this.props as Record<string, unknown>, next as Record<string, unknown>];
+      const names = new Set([...Object.keys(now), ...Object.keys(then)]);
+      return [...names].some((name) => name !== "children" && now[name] !== then[name]);
+    }
+
+    override render(): ComponentChild {
+      return draw(this.props);
+    }
+  }
+  return Memo as unknown as FunctionComponent<P>;
 }

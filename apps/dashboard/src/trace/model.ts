@@ -34,6 +34,8 @@ export interface Filter {
   readonly isBrief: boolean;
 }
 
+export const SHOW_ALL: Filter = { search: "", isBrief: false };
+
 export interface Picture {
   readonly execution: Execution;
   readonly layout: Layout;

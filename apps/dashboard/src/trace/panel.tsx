@@ -4,24 +4,20 @@ import { shortDot } from "../ui/hosts.js";
 import { timeText } from "../ui/time.js";
 import { type Picture, relationOf } from "./model.js";
 
-export interface Chosen {
-  readonly a: TraceEvent | undefined;
-  readonly b: TraceEvent | undefined;
+interface Drawing {
+  readonly picture: Picture;
+  readonly colourOf: (host: string) => string;
 }
 
-export function Panel({
-  picture,
-  cursor,
-  chosen: { a, b },
-  colourOf,
-  forget,
-}: {
-  picture: Picture;
-  cursor: TraceEvent | undefined;
-  chosen: Chosen;
-  colourOf: (host: string) => string;
-  forget: () => void;
-}) {
+interface Props extends Drawing {
+  readonly cursor: TraceEvent | undefined;
+  /** The chosen events. */
+  readonly a: TraceEvent | undefined;
+  readonly b: TraceEvent | undefined;
+  readonly forget: () => void;
+}
+
+export function Panel({ picture, colourOf, cursor, a, b, forget }: Props) {
   return (
     <aside class="stack" aria-label="Events">
       <section class="card">
@@ -61,28 +57,32 @@ export function Panel({
   );
 }
 
-interface EventProps {
-  readonly picture: Picture;
+interface EventProps extends Drawing {
   readonly event: TraceEvent;
-  readonly colourOf: (host: string) => string;
 }
 
-function Named({
-  letter,
-  picture,
-  event,
-  other,
-  colourOf,
-}: EventProps & { letter: string; other: TraceEvent | undefined }) {
-  const dot = updateDot(event);
-  const otherDot = other && updateDot(other);
+/** Its host and number, and what happened. */
+function EventText({ picture, event, colourOf }: EventProps) {
   return (
-    <p>
-      <strong>{letter}</strong>{" "}
+    <>
       <span class={`server ${colourOf(event.host)}`}>
         {showControls(event.host)}:{picture.sourceOf(event).n}
       </span>{" "}
       {showControls(event.text)}
+    </>
+  );
+}
+
+function Named({
+  letter,
+  other,
+  ...props
+}: EventProps & { letter: string; other: TraceEvent | undefined }) {
+  const dot = updateDot(props.event);
+  const otherDot = other && updateDot(other);
+  return (
+    <p>
+      <strong>{letter}</strong> <EventText {...props} />
       {dot === undefined ? null : (
         <span
           class="faint"
@@ -96,17 +96,7 @@ function Named({
   );
 }
 
-function Verdict({
-  a,
-  b,
-  picture,
-  colourOf,
-}: {
-  a: TraceEvent;
-  b: TraceEvent;
-  picture: Picture;
-  colourOf: (host: string) => string;
-}) {
+function Verdict({ a, b, picture, colourOf }: Drawing & { a: TraceEvent; b: TraceEvent }) {
   const { order, path } = relationOf(picture.execution, a, b);
   if (order === "equal") return <p>A and B are the same event.</p>;
   if (order === "concurrent") {
@@ -139,10 +129,7 @@ function Verdict({
       <ol class="way-list">
         {path.map((event) => (
           <li key={`${event.host} ${event.index}`}>
-            <span class={`server ${colourOf(event.host)}`}>
-              {showControls(event.host)}:{picture.sourceOf(event).n}
-            </span>{" "}
-            {showControls(event.text)}
+            <EventText {...{ picture, event, colourOf }} />
           </li>
         ))}
       </ol>
@@ -156,10 +143,7 @@ function Details({ picture, event, colourOf }: EventProps) {
   return (
     <div class="stack" data-details={`${event.host}:${n}`}>
       <p>
-        <span class={`server ${colourOf(event.host)}`}>
-          {showControls(event.host)}:{n}
-        </span>{" "}
-        {showControls(event.text)}
+        <EventText {...{ picture, event, colourOf }} />
       </p>
       <table class="small">
         <caption class="hidden">Its clock</caption>

@@ -1,21 +1,21 @@
 import { toShiViz, toSvg, type TraceEvent } from "@vclock/trace";
 import { useRef } from "preact/hooks";
+import { Button, Check } from "../ui/controls.js";
 import { download } from "../ui/download.js";
 import { ZOOMS } from "./geometry.js";
 import type { Filter, Picture } from "./model.js";
 
-export interface ToolbarProps {
+interface ToolbarProps {
   readonly picture: Picture;
   readonly path: readonly TraceEvent[];
   readonly filter: Filter;
   readonly setFilter: (filter: Filter) => void;
   readonly zoom: number;
   readonly setZoom: (zoom: number) => void;
-  /** `undefined` for a log, which stands still. */
-  readonly isPaused: boolean | undefined;
+  readonly isPaused: boolean;
   readonly setPaused: (isPaused: boolean) => void;
   readonly open: (file: File) => void;
-  /** Whether these are our servers' events; those of a log have no kinds, and may have no keys. */
+  /** Whether these are our servers' events; those of a log stand still, have no kinds, and may have no keys. */
   readonly isLive: boolean;
 }
 
@@ -23,33 +23,18 @@ export function Toolbar(props: ToolbarProps) {
   const { filter, setFilter, zoom, setZoom, isPaused, setPaused, isLive } = props;
   return (
     <div class="row toolbar">
-      {isPaused === undefined ? null : (
-        <button
-          type="button"
-          class="button"
-          aria-pressed={isPaused}
-          onClick={() => setPaused(!isPaused)}
-        >
+      {!isLive ? null : (
+        <Button aria-pressed={isPaused} onClick={() => setPaused(!isPaused)}>
           {isPaused ? "▶ Resume" : "❚❚ Pause"}
-        </button>
+        </Button>
       )}
       <div class="row" role="group" aria-label="Zoom">
-        <button
-          type="button"
-          class="button"
-          disabled={zoom === 0}
-          onClick={() => setZoom(zoom - 1)}
-        >
+        <Button disabled={zoom === 0} onClick={() => setZoom(zoom - 1)}>
           −<span class="hidden">Zoom out</span>
-        </button>
-        <button
-          type="button"
-          class="button"
-          disabled={zoom === ZOOMS.length - 1}
-          onClick={() => setZoom(zoom + 1)}
-        >
+        </Button>
+        <Button disabled={zoom === ZOOMS.length - 1} onClick={() => setZoom(zoom + 1)}>
           +<span class="hidden">Zoom in</span>
-        </button>
+        </Button>
       </div>
       <input
         class="input search"
@@ -60,14 +45,9 @@ export function Toolbar(props: ToolbarProps) {
         onInput={(event) => setFilter({ ...filter, search: event.currentTarget.value })}
       />
       {isLive ? (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={filter.isBrief}
-            onChange={(event) => setFilter({ ...filter, isBrief: event.currentTarget.checked })}
-          />
+        <Check checked={filter.isBrief} change={(isBrief) => setFilter({ ...filter, isBrief })}>
           updates only
-        </label>
+        </Check>
       ) : null}
       <span class="grow" />
       <Exports {...props} />
@@ -79,9 +59,7 @@ function Exports({ picture: { execution }, path, open }: ToolbarProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button
-        type="button"
-        class="button"
+      <Button
         disabled={execution.size === 0}
         onClick={() => {
           const theme = document.documentElement.dataset["theme"] === "dark" ? "dark" : "light";
@@ -89,18 +67,14 @@ function Exports({ picture: { execution }, path, open }: ToolbarProps) {
         }}
       >
         SVG
-      </button>
-      <button
-        type="button"
-        class="button"
+      </Button>
+      <Button
         disabled={execution.size === 0}
         onClick={() => download("trace.shiviz.log", "text/plain", toShiViz(execution))}
       >
         ShiViz log
-      </button>
-      <button type="button" class="button" onClick={() => input.current?.click()}>
-        Open a log…
-      </button>
+      </Button>
+      <Button onClick={() => input.current?.click()}>Open a log…</Button>
       <input
         ref={input}
         class="hidden"

@@ -1,4 +1,5 @@
 /** The live space–time diagram, or that of a log. */
+import { count } from "@vclock/toolkit/text";
 import type { TraceEvent } from "@vclock/trace";
 import { useEffect, useState } from "preact/hooks";
 import type { Cluster } from "../api/types.js";
@@ -9,13 +10,11 @@ import { Empty, Untraced } from "./empty.js";
 import { FEED_DRAWN_MAX, FEED_EVENTS_MAX, type LiveFeed } from "./feed.js";
 import { ZOOM_DEFAULT, ZOOMS } from "./geometry.js";
 import { LogFailure, LogNote, LogReading } from "./log-note.js";
-import { type Filter, idOf, type Picture, relationOf } from "./model.js";
+import { type Filter, idOf, type Picture, relationOf, SHOW_ALL } from "./model.js";
 import { Panel } from "./panel.js";
 import { Toolbar } from "./toolbar.js";
 import { type OpenLog, useLog } from "./use-log.js";
 import { usePicture } from "./use-picture.js";
-
-const SHOW_ALL: Filter = { search: "", isBrief: false };
 
 interface Props {
   readonly cluster: Cluster;
@@ -84,7 +83,7 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
         <h2 class="hidden">Space–time diagram</h2>
         <Toolbar
           {...{ picture, path, filter, setFilter, zoom, setZoom, open, isLive }}
-          isPaused={isLive ? !isFollowing : undefined}
+          isPaused={!isFollowing}
           setPaused={(isPaused) => setFollowing(!isPaused)}
         />
         {failure === undefined ? null : <LogFailure {...{ failure, open }} close={state.close} />}
@@ -115,7 +114,7 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
           <GuideLink section="trace">How to read this diagram</GuideLink>
         </p>
       </section>
-      <Panel {...{ picture, cursor, colourOf }} chosen={{ a, b }} forget={() => setIds([])} />
+      <Panel {...{ picture, cursor, colourOf, a, b }} forget={() => setIds([])} />
     </div>
   );
 }
@@ -132,7 +131,7 @@ function Count({
   const isCut = log === undefined && isFollowing && execution.size >= FEED_DRAWN_MAX;
   return (
     <>
-      {execution.size.toLocaleString("en")} {execution.size === 1 ? "event" : "events"} drawn
+      {count(execution.size, "event")} drawn
       {hidden > 0 ? `, ${hidden.toLocaleString("en")} hidden by the filter` : ""}
       {isCut ? `; pause to look through the latest ${FEED_EVENTS_MAX.toLocaleString("en")}` : ""}.
     </>

@@ -7,7 +7,7 @@ import {
   type LogWindow,
   WINDOW_EVENTS,
 } from "./log-messages.js";
-import type { Filter } from "./model.js";
+import { type Filter, SHOW_ALL } from "./model.js";
 
 /** Between two letters of a search; the log is looked through after the last. */
 const TYPING_MS = 250;
@@ -40,8 +40,6 @@ export interface LogState {
   /** Back to the live diagram; also while a log is read. */
   readonly close: () => void;
 }
-
-const ALL: Filter = { search: "", isBrief: false };
 
 /** @param opened called when there is something else to see, from its beginning and without a filter */
 export function useLog(filter: Filter, opened: () => void): LogState {
@@ -99,13 +97,9 @@ export function useLog(filter: Filter, opened: () => void): LogState {
     ask({ type: "open", file, pattern });
   };
   // A large log is searched where it is; a small one is all in the window.
-  const wanted = log?.isLarge === true ? filter : ALL;
-  const isFirst = useRef(true);
+  const wanted = log?.isLarge === true ? filter : SHOW_ALL;
   useEffect(() => {
-    if (isFirst.current || log === undefined) {
-      isFirst.current = false;
-      return undefined;
-    }
+    if (log === undefined) return undefined;
     const timer = setTimeout(() => show(execution.current, 0, wanted), TYPING_MS);
     return () => clearTimeout(timer);
   }, [wanted.search, wanted.isBrief]);
@@ -116,7 +110,7 @@ export function useLog(filter: Filter, opened: () => void): LogState {
     failure,
     open,
     choose: (execution) => {
-      show(execution, 0, ALL);
+      show(execution, 0, SHOW_ALL);
       opened();
     },
     move: (first) => {

@@ -18,26 +18,26 @@ export function useAnswer<T>({
   ask,
   isWhole,
 }: Question<T>): readonly [T | undefined, () => Promise<T>] {
-  const [answer, setAnswer] = useState<{ readonly told: T }>();
+  const [answer, setAnswer] = useState<{ readonly value: T }>();
   /** The number of the last question, and that of the answer that is shown: one that was overtaken is dropped. */
   const asked = useRef(0);
   const shown = useRef(0);
   const refresh = async () => {
     asked.current += 1;
     const mine = asked.current;
-    const told = await ask();
+    const value = await ask();
     if (mine > shown.current) {
       shown.current = mine;
-      setAnswer({ told });
+      setAnswer({ value });
     }
-    return told;
+    return value;
   };
   const permissions = JSON.stringify(useMe().may);
   useEffect(() => void refresh(), [pulse, permissions]);
   useEffect(() => {
-    if (answer === undefined || isWhole(answer.told)) return undefined;
+    if (answer === undefined || isWhole(answer.value)) return undefined;
     const timer = setTimeout(() => void refresh(), AGAIN_MS);
     return () => clearTimeout(timer);
   }, [answer]);
-  return [answer?.told, refresh];
+  return [answer?.value, refresh];
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
+import { Button } from "./controls.js";
 import type { Task } from "./task.js";
 
 /** Says why the last thing that the reader started failed, and comes into view if it is not. */
@@ -9,9 +10,9 @@ export function ErrorNote({ task: { error, clear } }: { task: Task }) {
   return (
     <div class="note bad row" role="alert" ref={note}>
       <span class="grow">{error}</span>
-      <button type="button" class="button low" onClick={clear}>
+      <Button look="low" onClick={clear}>
         Dismiss
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** Servers by colour and name. A server has the same colour in every view. */
 import { Fragment } from "preact";
 import type { Cluster } from "../api/types.js";
+import { useSession } from "../user/me.js";
 import { shortNames } from "./short-names.js";
 
 const COLOURS = 10;
@@ -78,6 +79,17 @@ export function ShortName({ name, short = name }: { name: string; short: string 
     <span title={name}>
       <span aria-hidden="true">{short}</span>
       <span class="hidden">{name}</span>
+    </span>
+  );
+}
+
+/** A link to the page of another server. The browser keeps a token for one server's page only, so the other one asks again. */
+export function PageLink({ page, text }: { page: string; text: string }) {
+  const { token } = useSession();
+  return (
+    <span class="small">
+      <a href={page}>{text}</a>
+      {token === undefined ? null : " (asks for your token again)"}
     </span>
   );
 }

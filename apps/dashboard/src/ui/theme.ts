@@ -1,22 +1,14 @@
 /** Light or dark: as the system has it, or as the reader chose. */
 import { useEffect, useState } from "preact/hooks";
+import { store, stored } from "../api/storage.js";
 
 export type ThemeName = "light" | "dark";
 
 const STORED = "vclock-theme";
 
-/** Nothing where the browser blocks site data: then even looking for it throws. */
-function storage(): Storage | undefined {
-  try {
-    return globalThis.localStorage;
-  } catch {
-    return undefined;
-  }
-}
-
 function preferred(): ThemeName {
-  const stored = storage()?.getItem(STORED);
-  if (stored === "light" || stored === "dark") return stored;
+  const chosen = stored(STORED, "localStorage");
+  if (chosen === "light" || chosen === "dark") return chosen;
   return globalThis.matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
 }
 
@@ -32,7 +24,7 @@ export function useTheme(): [ThemeName, (theme: ThemeName) => void] {
     return () => media.removeEventListener("change", changed);
   }, []);
   const choose = (theme: ThemeName) => {
-    storage()?.setItem(STORED, theme);
+    store(STORED, theme, "localStorage");
     setTheme(theme);
   };
   return [theme, choose];

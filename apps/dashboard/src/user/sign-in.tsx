@@ -1,6 +1,7 @@
 /** Asks for a token: in place of the views, or above them, so that nothing that was typed there is lost. */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Asking, signIn, signOut, wantSignIn } from "../api/session.js";
+import { Button, submitting } from "../ui/controls.js";
 import { useMe } from "./me.js";
 
 const TEXTS: Readonly<Record<Asking, readonly [title: string, text: string]>> = {
@@ -53,14 +54,7 @@ function SignInForm({ asks }: { asks: Asking }) {
     if (wrong !== undefined) field.current?.select();
   };
   return (
-    <form
-      class="stack"
-      noValidate
-      onSubmit={(event) => {
-        event.preventDefault();
-        void submit();
-      }}
-    >
+    <form class="stack" noValidate onSubmit={submitting(() => void submit())}>
       <h2 id="sign-in">{title}</h2>
       <p class="faint">{text}</p>
       <input ref={name} name="username" autocomplete="username" defaultValue={user} hidden />
@@ -81,19 +75,11 @@ function SignInForm({ asks }: { asks: Asking }) {
         {error}
       </p>
       <div class="row">
-        <button type="submit" class="button main" disabled={isBusy}>
+        <Button type="submit" look="main" disabled={isBusy}>
           {isBusy ? "Signing in…" : "Sign in"}
-        </button>
-        {asks === "wanted" ? (
-          <button type="button" class="button" onClick={() => wantSignIn(false)}>
-            Cancel
-          </button>
-        ) : null}
-        {asks === "rejected" ? (
-          <button type="button" class="button" onClick={signOut}>
-            Sign out
-          </button>
-        ) : null}
+        </Button>
+        {asks === "wanted" ? <Button onClick={() => wantSignIn(false)}>Cancel</Button> : null}
+        {asks === "rejected" ? <Button onClick={signOut}>Sign out</Button> : null}
       </div>
     </form>
   );

@@ -1,6 +1,7 @@
 /** Who is signed in, and the way in or out. Nothing where the servers know no users. */
 import { signOut, wantSignIn } from "../api/session.js";
 import type { Me } from "../api/types.js";
+import { Button } from "../ui/controls.js";
 
 /** Asks before texts are lost that are not written, as the browser does before it closes the page. */
 function leave(): void {
@@ -17,13 +18,13 @@ export function UserMenu({ me, token }: { me: Me | undefined; token: string | un
         {token === undefined && me.user === "anonymous" ? "not signed in" : me.user}
       </span>
       {token === undefined ? (
-        <button type="button" class="button low small" onClick={() => wantSignIn(true)}>
+        <Button look="low small" onClick={() => wantSignIn(true)}>
           Sign in
-        </button>
+        </Button>
       ) : (
-        <button type="button" class="button low small" onClick={leave}>
+        <Button look="low small" onClick={leave}>
           Sign out
-        </button>
+        </Button>
       )}
     </span>
   );

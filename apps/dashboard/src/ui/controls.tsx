@@ -1,0 +1,43 @@
+/** The buttons and fields of all views. */
+import type { ComponentChildren } from "preact";
+
+interface ButtonProps {
+  /** Classes besides `button`: `main`, `low`, `danger`, `small`. */
+  readonly look?: string;
+  readonly type?: "submit";
+  readonly disabled?: boolean;
+  readonly onClick?: () => void;
+  readonly children: ComponentChildren;
+}
+
+export function Button({ look, ...others }: ButtonProps) {
+  return <button type="button" class={look ? `button ${look}` : "button"} {...others} />;
+}
+
+interface CheckProps {
+  readonly class?: string;
+  readonly checked: boolean;
+  readonly change: (checked: boolean) => void;
+  readonly children: ComponentChildren;
+}
+
+export function Check({ class: look = "check", checked, change, children }: CheckProps) {
+  return (
+    <label class={look}>
+      <input
+        type="checkbox"
+        checked={checked}
+        onChange={(event) => change(event.currentTarget.checked)}
+      />
+      {children}
+    </label>
+  );
+}
+
+/** Handles a form in the page, instead of sending it. */
+export function submitting(submit: () => void): (event: Event) => void {
+  return (event) => {
+    event.preventDefault();
+    submit();
+  };
+}
