@@ -4,7 +4,7 @@ import type { Asking, Session } from "./api/session.js";
 import type { Cluster } from "./api/types.js";
 import { type Live, useLive } from "./api/live.js";
 import { ClusterView } from "./cluster/cluster-view.js";
-import { ConflictCount } from "./keys/conflict-count.js";
+import { ConflictCount } from "./keys/list/conflict-count.js";
 import { KeysView } from "./keys/keys-view.js";
 import { TraceView } from "./trace/trace-view.js";
 import { PlaygroundView } from "./playground/playground-view.js";

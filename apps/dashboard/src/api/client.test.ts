@@ -1,6 +1,6 @@
 /** What the dashboard makes of the responses of a proxy, which are not the server's documents. */
 import { afterEach, expect, it, vi } from "vitest";
-import { exportKeys } from "../keys/export.js";
+import { exportKeys } from "../keys/list/export.js";
 import { add, remove } from "./client.js";
 
 afterEach(() => void vi.unstubAllGlobals());

@@ -8,10 +8,10 @@ import { CopyButton } from "../ui/copy-button.js";
 import { PageLink, ServerName } from "../ui/hosts.js";
 import { traceLink } from "../ui/route.js";
 import { useMe } from "../user/me.js";
-import { ChangeForm } from "./change-form.js";
+import { ChangeForm } from "./edit/change-form.js";
 import { HeldTable } from "./held-table.js";
 import { Siblings } from "./siblings.js";
-import { type EditedKey, useKey } from "./use-key.js";
+import { type EditedKey, useKey } from "./edit/use-key.js";
 import { useHeld } from "./use-reading.js";
 
 export function KeyDetail({ cluster, name }: { cluster: Cluster; name: string }) {

@@ -3,10 +3,10 @@ import type { Cluster } from "../api/types.js";
 import { Button, submitting } from "../ui/controls.js";
 import { keyLink, useRoute } from "../ui/route.js";
 import { mayKey, useMe, whyNotWrite } from "../user/me.js";
-import { ExportKeys } from "./export-keys.js";
+import { ExportKeys } from "./list/export-keys.js";
 import { KeyDetail } from "./key-detail.js";
-import { KeyList } from "./key-list.js";
-import { NewKey } from "./new-key.js";
+import { KeyList } from "./list/key-list.js";
+import { NewKey } from "./edit/new-key.js";
 
 export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string | undefined }) {
   const me = useMe();

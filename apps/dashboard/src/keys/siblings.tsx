@@ -10,15 +10,15 @@ import { hostClass, ServerName, ServerNames, serverOf } from "../ui/hosts.js";
 import { untilText } from "../ui/time.js";
 import { documentsOf } from "../values/documents.js";
 import { isWhole, quote, quoteApart, show } from "../values/show.js";
-import { ChangedNote } from "./changed-note.js";
-import { Comparison } from "./comparison.js";
-import { useFocusAfter } from "./focus.js";
+import { ChangedNote } from "./edit/changed-note.js";
+import { Comparison } from "./merge/comparison.js";
+import { useFocusAfter } from "./edit/focus.js";
 import { Letter, letterOf } from "./letter.js";
-import { MergeForm } from "./merge-form.js";
+import { MergeForm } from "./merge/merge-form.js";
 import { bytesOf, dotsOf } from "./model.js";
-import { ttlLeft } from "./ttl.js";
-import type { EditedKey } from "./use-key.js";
-import { ValueText, ValueTools } from "./value-tools.js";
+import { ttlLeft } from "./edit/ttl.js";
+import type { EditedKey } from "./edit/use-key.js";
+import { ValueText, ValueTools } from "./value.js";
 
 export function Siblings({
   edited,

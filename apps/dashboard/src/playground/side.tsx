@@ -2,8 +2,8 @@
 import { steer, update } from "../api/client.js";
 import type { Clock, Cluster, Member, Reading, ServerState } from "../api/types.js";
 import { knownOf, stateOf } from "../cluster/model.js";
-import { useEditing } from "../keys/editing.js";
-import { outlookText } from "../keys/outlook.js";
+import { useEditing } from "../keys/edit/editing.js";
+import { outlookText } from "../keys/edit/outlook.js";
 import { Button, submitting } from "../ui/controls.js";
 import { hostClass, nodeNames, PageLink, ServerName, serverNames, ShortName } from "../ui/hosts.js";
 import type { Task } from "../ui/task.js";

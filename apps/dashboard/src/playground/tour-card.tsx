@@ -4,7 +4,7 @@ import { store, storedJson } from "../api/storage.js";
 import type { Cluster, PlaygroundState } from "../api/types.js";
 import type { Held } from "../keys/model.js";
 import { Siblings } from "../keys/siblings.js";
-import { useKey } from "../keys/use-key.js";
+import { useKey } from "../keys/edit/use-key.js";
 import { Button } from "../ui/controls.js";
 import { isInConflict, nextStep, type Roles, signatureOf, STEPS, TOUR_KEY } from "./tour.js";
 

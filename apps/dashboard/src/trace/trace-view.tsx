@@ -9,11 +9,11 @@ import { Diagram } from "./diagram.js";
 import { Empty, Untraced } from "./empty.js";
 import { FEED_DRAWN_MAX, FEED_EVENTS_MAX, type LiveFeed } from "./feed.js";
 import { ZOOM_DEFAULT, ZOOMS } from "./geometry.js";
-import { LogFailure, LogNote, LogReading } from "./log-note.js";
+import { LogFailure, LogNote, LogReading } from "./log/log-note.js";
 import { type Filter, idOf, type Picture, relationOf, SHOW_ALL } from "./model.js";
 import { Panel } from "./panel.js";
 import { Toolbar } from "./toolbar.js";
-import { type OpenLog, useLog } from "./use-log.js";
+import { type OpenLog, useLog } from "./log/use-log.js";
 import { usePicture } from "./use-picture.js";
 
 interface Props {

@@ -1,0 +1,81 @@
+/**
+ * What the user has typed and not written, by where they typed it. It outlives the form, and lasts until it is written or discarded, another
+ * user signs in, or the page is closed.
+ */
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { onOtherUser } from "../../api/session.js";
+import type { Draft } from "../../values/draft.js";
+
+interface Typed {
+  /** `undefined`: nothing yet. Then it is forgotten with the form. */
+  readonly draft: Draft | undefined;
+  /** Has the text while the reader merges it with others, and has not chosen yet. */
+  readonly merging?: { readonly own: { readonly draft: Draft } | undefined } | undefined;
+}
+
+function textOf({ draft, merging }: Typed): Draft | undefined {
+  return draft ?? merging?.own?.draft;
+}
+
+/** Beyond this, the oldest is forgotten. */
+const TYPED_MAX = 200;
+
+const typed = new Map<string, Typed>();
+const listeners = new Set<() => void>();
+
+onOtherUser(() => typed.clear());
+
+/** Lets the browser ask before it closes or reloads the page. */
+function ask(event: BeforeUnloadEvent): void {
+  event.preventDefault();
+}
+
+function set(place: string, value: Typed | undefined): void {
+  typed.delete(place);
+  if (value !== undefined) typed.set(place, value);
+  const [oldest] = typed.keys();
+  if (typed.size > TYPED_MAX && oldest !== undefined) typed.delete(oldest);
+  const isAny = [...typed.values()].some((typed) => (textOf(typed)?.text ?? "") !== "");
+  // Only while there is something to lose: some browsers keep no page with this listener for the back button.
+  if (isAny) globalThis.addEventListener("beforeunload", ask);
+  else globalThis.removeEventListener("beforeunload", ask);
+  for (const listener of listeners) listener();
+}
+
+/** The places with a text that is not written, for as long as the component is there. */
+export function useTypedPlaces(): ReadonlySet<string> {
+  const read = () => [...typed].flatMap(([place, value]) => (textOf(value) ? [place] : []));
+  const [places, setPlaces] = useState(read);
+  useEffect(() => {
+    const listener = () =>
+      setPlaces((before) => {
+        const now = read();
+        return now.join("\n") === before.join("\n") ? before : now;
+      });
+    listener();
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  }, []);
+  return useMemo(() => new Set(places), [places]);
+}
+
+/** @returns what was typed at a place, and a way to change it */
+export function useTyped<T extends Typed>(
+  place: string,
+): readonly [T | undefined, (change: (now: T | undefined) => T | undefined) => void] {
+  const [, redraw] = useState({});
+  const now = () => typed.get(place) as T | undefined;
+  useLayoutEffect(() => {
+    const listener = () => redraw({});
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  }, []);
+  useEffect(
+    () => () => {
+      const left = now();
+      if (left !== undefined && textOf(left) === undefined) set(place, undefined);
+    },
+    [place],
+  );
+  return [now(), (change) => set(place, change(now()))];
+}

@@ -1,0 +1,77 @@
+import { Button } from "../../ui/controls.js";
+import { type Draft, type DraftType, isNumberAsText, retype } from "../../values/draft.js";
+
+const ROWS_MAX = 20;
+
+const TYPES: Readonly<Record<DraftType, string>> = {
+  text: "Text",
+  json: "JSON",
+  plain: "Bytes: text in UTF-8",
+  hex: "Bytes: hexadecimal digits",
+};
+
+/** Only data that JSON lacks needs an explanation. */
+const NOTATION = /"\$(?:bigint|number|date|binary|object)"/;
+
+/** A text with several kinds of line breaks. */
+const MIXED = /^(?=.*\\r)".*"$/;
+
+/** A value to edit, and its type. */
+export function ValueField({
+  label,
+  draft,
+  change,
+}: {
+  label: string;
+  draft: Draft;
+  change: (draft: Draft) => void;
+}) {
+  const { text, type } = draft;
+  return (
+    <>
+      <label class="field">
+        <span>{label}</span>
+        <textarea
+          class="input"
+          rows={Math.min(ROWS_MAX, text.split("\n", ROWS_MAX).length + 1)}
+          value={text}
+          onInput={(event) => change({ ...draft, text: event.currentTarget.value })}
+        />
+      </label>
+      <label class="row type">
+        <span>Type</span>
+        <select
+          class="input"
+          value={type}
+          onChange={(event) => change(retype(draft, event.currentTarget.value as DraftType))}
+        >
+          {Object.entries(TYPES).map(([type, name]) => (
+            <option key={type} value={type}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      {isNumberAsText(draft) ? (
+        <p class="row small">
+          This will be a text, not a number.
+          <Button look="low" onClick={() => change(retype(draft, "json"))}>
+            Make it a number
+          </Button>
+        </p>
+      ) : null}
+      {type === "json" && MIXED.test(text) ? (
+        <p class="small faint">
+          This text has several kinds of line breaks, so it is shown as JSON. If you choose the type
+          Text, it gets one kind.
+        </p>
+      ) : null}
+      {type === "json" && NOTATION.test(text) ? (
+        <p class="small faint">
+          Dates, bytes and large integers have their own notation, such as{" "}
+          <code>{'{ "$date": "2026-01-31T12:00:00.000Z" }'}</code>.
+        </p>
+      ) : null}
+    </>
+  );
+}

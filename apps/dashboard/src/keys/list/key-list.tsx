@@ -1,0 +1,88 @@
+/** All keys as a tree, and ways to find some. */
+import { count } from "@vclock/toolkit/text";
+import { useEffect, useState } from "preact/hooks";
+import type { Cluster } from "../../api/types.js";
+import { Check } from "../../ui/controls.js";
+import { branchLink, keyLink } from "../../ui/route.js";
+import { KeySearch } from "./key-search.js";
+import { KeyTree } from "./key-tree.js";
+import { close, isOpen, open, type Opened } from "./tree.js";
+import { useTypedPlaces } from "../edit/typed.js";
+import { useLevel } from "./use-level.js";
+
+/** So many keys are shown at once, in open branches. */
+const SMALL = 20;
+
+export interface KeyListProps {
+  readonly cluster: Cluster;
+  /** The key that the page shows. */
+  readonly chosen: string | undefined;
+  /** Otherwise, the branch; empty for none. */
+  readonly prefix: string;
+}
+
+export function KeyList({ cluster, chosen, prefix }: KeyListProps) {
+  const [start, setStart] = useState("");
+  const [conflicts, setConflicts] = useState(false);
+  const [opened, setOpened] = useState<Opened>([]);
+  const level = useLevel(cluster, start, conflicts);
+  const name = chosen ?? prefix;
+  useEffect(() => {
+    if (name !== "") setOpened((opened) => open(opened, name));
+  }, [name]);
+  const toggle = (branch: string) =>
+    setOpened((opened) => (isOpen(opened, branch) ? close(opened, branch) : open(opened, branch)));
+  const link = chosen === undefined ? branchLink(prefix) : keyLink(chosen);
+  const { found } = level;
+  const typed = useTypedPlaces();
+  const total = found?.total ?? 0;
+  const isSmall = total <= SMALL;
+  const parts = { cluster, conflicts, chosen: link, opened, toggle, typed, isSmall };
+  return (
+    <section class="card stack" aria-label="All keys">
+      <label class="field">
+        <span>Find keys</span>
+        <input
+          class="input"
+          type="search"
+          value={start}
+          placeholder="beginning of a key"
+          onInput={(event) => setStart(event.currentTarget.value)}
+          onKeyDown={enterResults}
+        />
+      </label>
+      <Check class="check small" checked={conflicts} change={setConflicts}>
+        Only conflicts
+      </Check>
+      {found === undefined ? (
+        <p class="faint">Loading…</p>
+      ) : found.rows.length > 0 ? (
+        <KeyTree level={level} parts={parts} />
+      ) : found.error !== undefined ? (
+        <p class="note bad">{found.error}</p>
+      ) : start === "" ? (
+        <p class="faint">
+          {conflicts ? "No key is in conflict." : "There are no keys yet. Write the first one."}
+        </p>
+      ) : (
+        <KeySearch text={start} conflicts={conflicts} />
+      )}
+      <div class="row">
+        <a class="button" href="#/keys">
+          New key
+        </a>
+        {total === 0 ? null : <span class="small faint">{count(total, "key")}</span>}
+      </div>
+    </section>
+  );
+}
+
+/** The arrow keys lead from the search field to the first key, and on from there. */
+function enterResults(event: KeyboardEvent): void {
+  if (event.key !== "ArrowDown") return;
+  const list = (event.currentTarget as Element).closest("section")?.querySelector(".key-list");
+  const first = list?.querySelector<HTMLElement>("a");
+  if (!first) return;
+  event.preventDefault();
+  first.focus();
+}

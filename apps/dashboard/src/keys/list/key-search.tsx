@@ -1,0 +1,77 @@
+/** Keys that contain a text anywhere, for a text with which no key begins. */
+import { useEffect, useState } from "preact/hooks";
+import { readKeys } from "../../api/client.js";
+import type { KeyPage } from "../../api/types.js";
+import { keyLink } from "../../ui/route.js";
+import { messageOf } from "../../ui/task.js";
+
+const KEYS_MAX = 200;
+
+interface Found extends KeyPage {
+  readonly error?: string;
+}
+
+export function KeySearch({ text, conflicts }: { text: string; conflicts: boolean }) {
+  const [found, setFound] = useState<Found>();
+  useEffect(() => {
+    const gone = new AbortController();
+    void search({ search: text, conflicts }, gone.signal, setFound);
+    return () => gone.abort();
+  }, [text, conflicts]);
+  const keys = found?.keys ?? [];
+  return (
+    <div class="stack">
+      <p class="small faint" role="status">
+        No key begins with this text. {describe(found)}
+      </p>
+      {keys.length === 0 ? null : (
+        <ul class="key-list" aria-label="Keys that contain the text" onKeyDown={move}>
+          {keys.map(({ key, siblings }) => (
+            <li key={key}>
+              <a href={keyLink(key)}>
+                <span class="name">{key}</span>
+                {siblings > 1 ? <span class="count">conflict</span> : null}
+              </a>
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+function move(event: KeyboardEvent): void {
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step === undefined) return;
+  const links = [...(event.currentTarget as Element).querySelectorAll("a")];
+  event.preventDefault();
+  links[links.indexOf(document.activeElement as HTMLAnchorElement) + step]?.focus();
+}
+
+/** The server looks through a part of the keys at a time. */
+async function search(
+  query: { readonly search: string; readonly conflicts: boolean },
+  gone: AbortSignal,
+  report: (found: Found) => void,
+): Promise<void> {
+  let found: Found = { keys: [], after: null };
+  do {
+    try {
+      const limit = KEYS_MAX - found.keys.length;
+      const page = await readKeys({ ...query, after: found.after ?? undefined, limit });
+      found = { keys: [...found.keys, ...page.keys], after: page.after };
+    } catch (error) {
+      found = { ...found, error: messageOf(error) };
+    }
+    if (gone.aborted) return;
+    report(found);
+  } while (found.after !== null && found.error === undefined && found.keys.length < KEYS_MAX);
+}
+
+function describe(found: Found | undefined): string {
+  const { keys = [], after = "", error } = found ?? {};
+  if (error !== undefined) return error;
+  if (keys.length >= KEYS_MAX) return `Here are the first ${KEYS_MAX} keys that contain it:`;
+  if (after !== null) return "Searching for keys that contain it…";
+  return keys.length === 0 ? "None contains it." : "These contain it:";
+}

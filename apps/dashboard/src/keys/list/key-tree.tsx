@@ -1,0 +1,205 @@
+/** Keys as a tree. One stop for the Tab key; the arrow keys move within, and open and close branches. */
+import { useEffect, useRef } from "preact/hooks";
+import type { Cluster } from "../../api/types.js";
+import { branchLink, keyLink } from "../../ui/route.js";
+import { isOpen, type Opened, type Row } from "./tree.js";
+import { type Level, useLevel } from "./use-level.js";
+
+export interface TreeParts {
+  readonly cluster: Cluster;
+  readonly conflicts: boolean;
+  /** The link to the key or the branch that the page shows. */
+  readonly chosen: string;
+  readonly opened: Opened;
+  readonly toggle: (branch: string) => void;
+  /** Where the reader has typed a text that is not written. */
+  readonly typed: ReadonlySet<string>;
+  /** Whether there are so few keys that new branches begin open. */
+  readonly isSmall: boolean;
+}
+
+const STEPS: Readonly<Record<string, (at: number, last: number) => number>> = {
+  ArrowUp: (at) => Math.max(0, at - 1),
+  ArrowDown: (at) => at + 1,
+  Home: () => 0,
+  End: (_, last) => last,
+};
+
+export function KeyTree({ level, parts }: { level: Level; parts: TreeParts }) {
+  const tree = useRef<HTMLUListElement>(null);
+  const items = () => [...(tree.current?.querySelectorAll<HTMLElement>("[role=treeitem]") ?? [])];
+  /** The item that the Tab key reaches: the last one that had the focus, the chosen one, or the first. */
+  const stop = useRef<Element>(undefined);
+  const mark = () => {
+    const all = items();
+    const isStop = (item: Element) => item === stop.current;
+    const isChosen = (item: Element) => item.hasAttribute("aria-current");
+    const reached = all.find(isStop) ?? all.find(isChosen) ?? all[0];
+    for (const item of all) item.tabIndex = item === reached ? 0 : -1;
+  };
+  useEffect(() => {
+    const observer = new MutationObserver(mark);
+    if (tree.current !== null) observer.observe(tree.current, { childList: true, subtree: true });
+    mark();
+    return () => observer.disconnect();
+  }, []);
+  const press = (event: KeyboardEvent) => {
+    const all = items();
+    const at = all.indexOf(document.activeElement as HTMLElement);
+    const next = nextOf(all, at, event.key, parts.toggle);
+    if (next === undefined) return;
+    event.preventDefault();
+    all[next]?.focus();
+  };
+  return (
+    <ul
+      ref={tree}
+      class="key-list"
+      role="tree"
+      aria-label="Keys"
+      onFocusIn={({ target }) => {
+        stop.current = target as Element;
+        mark();
+      }}
+      onKeyDown={press}
+    >
+      <Rows level={level} parts={parts} around="" depth={1} />
+    </ul>
+  );
+}
+
+/** The item to which a key leads; `undefined` for a key that the tree does not know. */
+function nextOf(
+  items: readonly HTMLElement[],
+  at: number,
+  key: string,
+  toggle: (branch: string) => void,
+): number | undefined {
+  const step = STEPS[key];
+  if (step !== undefined) return step(at, items.length - 1);
+  const item = items[at];
+  if (item === undefined || (key !== "ArrowRight" && key !== "ArrowLeft")) return undefined;
+  const expanded = item.getAttribute("aria-expanded");
+  if (expanded === String(key === "ArrowLeft")) {
+    toggle(item.title);
+    return at;
+  }
+  if (key === "ArrowRight") return expanded === null ? at : at + 1;
+  const depth = Number(item.ariaLevel);
+  return Math.max(
+    0,
+    items.findLastIndex((other, index) => index < at && Number(other.ariaLevel) < depth),
+  );
+}
+
+interface RowsProps {
+  readonly level: Level;
+  readonly parts: TreeParts;
+  /** The branch around the rows: its name is not repeated. */
+  readonly around: string;
+  readonly depth: number;
+}
+
+function Rows({ level, parts, around, depth }: RowsProps) {
+  const { found, isSettled, showMore } = level;
+  if (found === undefined) {
+    return (
+      <li role="none" class="faint small">
+        Loading…
+      </li>
+    );
+  }
+  return (
+    <>
+      {found.rows.map((row) => (
+        <Entry key={`${row.type} ${row.name}`} {...{ row, parts, around, depth }} />
+      ))}
+      {found.isWhole ? null : (
+        <li role="none" key="more">
+          <button
+            type="button"
+            role="treeitem"
+            aria-level={depth}
+            tabIndex={-1}
+            aria-disabled={!isSettled}
+            onClick={() => (isSettled ? showMore() : undefined)}
+          >
+            {isSettled ? "Show more" : "Loading…"}
+          </button>
+        </li>
+      )}
+      {found.error === undefined ? null : (
+        <li role="none" class="note bad" key="error">
+          {found.error}
+        </li>
+      )}
+    </>
+  );
+}
+
+interface EntryProps extends Omit<RowsProps, "level"> {
+  readonly row: Row;
+}
+
+function Entry({ row, parts, around, depth }: EntryProps) {
+  const { name } = row;
+  const href = row.type === "key" ? keyLink(name) : branchLink(name);
+  const isChosen = href === parts.chosen;
+  const link = useRef<HTMLAnchorElement>(null);
+  useEffect(() => {
+    if (isChosen) link.current?.scrollIntoView({ block: "nearest" });
+  }, [isChosen]);
+  useEffect(() => {
+    if (row.type === "branch" && parts.isSmall && !isOpen(parts.opened, name)) parts.toggle(name);
+  }, []);
+  const shared = {
+    ref: link,
+    role: "treeitem",
+    href,
+    title: name,
+    tabIndex: -1,
+    "aria-level": depth,
+    "aria-current": isChosen ? "true" : undefined,
+  } as const;
+  const text = <span class="name">{name.slice(around.length) || name}</span>;
+  if (row.type === "key") {
+    return (
+      <li role="none">
+        <a {...shared}>
+          {text}
+          {parts.typed.has(`keys/${name}`) ? <span class="small faint">not written</span> : null}
+          {row.isConflict ? <span class="count">conflict</span> : null}
+        </a>
+      </li>
+    );
+  }
+  const isExpanded = isOpen(parts.opened, name);
+  return (
+    <li role="none">
+      <a
+        {...shared}
+        aria-expanded={isExpanded}
+        onClick={() => (isChosen ? parts.toggle(name) : undefined)}
+      >
+        {text}
+        {row.conflicts === 0 ? null : (
+          <span class="count">{row.conflicts.toLocaleString("en")} in conflict</span>
+        )}
+        <span class="faint small">
+          {row.keys.toLocaleString("en")}
+          <span class="hidden"> keys</span>
+        </span>
+      </a>
+      {isExpanded ? (
+        <ul role="group">
+          <Inner parts={parts} around={name} depth={depth + 1} />
+        </ul>
+      ) : null}
+    </li>
+  );
+}
+
+function Inner(props: Omit<RowsProps, "level">) {
+  const { cluster, conflicts } = props.parts;
+  return <Rows {...props} level={useLevel(cluster, props.around, conflicts)} />;
+}
