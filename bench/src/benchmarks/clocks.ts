@@ -41,14 +41,11 @@ export const clockTypes: Benchmark = {
   method: `Nanoseconds for one operation of each type in \`@vclock/clock\`. An event is a tick, an update, or a message sent and received.`,
   run: async (run) => {
     const types = [
-      ...Object.entries(SCALAR_TYPES).map((type) => ({ type, sizes: [1] })),
-      ...Object.entries(VECTOR_TYPES).map((type) => ({ type, sizes: [3, 128] })),
+      ...Object.entries(SCALAR_TYPES).map(([name, make]) => ({ name, make, sizes: [1] })),
+      ...Object.entries(VECTOR_TYPES).map(([name, make]) => ({ name, make, sizes: [3, 128] })),
     ];
     const rows = [];
-    for (const {
-      type: [name, make],
-      sizes,
-    } of types) {
+    for (const { name, make, sizes } of types) {
       for (const entries of sizes) {
         run.progress(`${name}, ${entries} entries`);
         const measured = await measure(run, typeSubjects(make, Math.max(3, entries)));

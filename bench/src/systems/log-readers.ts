@@ -5,14 +5,12 @@ import { VersionVector } from "@vclock/clock";
 import { connectSite, type Site, type SiteLog } from "@vclock/nats";
 import { partOf, type LogInput } from "@vclock/replica/site";
 import type { Connect } from "../load/client.js";
+import { TIMEOUT_MS } from "./system.js";
 
 interface Reader {
   readonly site: Site;
   readonly log: SiteLog;
 }
-
-/** Longer than a stall that is worth measuring. */
-const TIMEOUT_MS = 30_000;
 
 export class LogReaders {
   readonly #readers: Reader[] = [];

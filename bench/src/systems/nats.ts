@@ -11,7 +11,7 @@ import { programVersion } from "@vclock/toolkit/programs";
 import type { ServerProcess } from "@vclock/toolkit/server-process";
 import type { StoreClient } from "../load/client.js";
 import type { Workspace } from "../workspace.js";
-import { packageVersion, SERVERS, type System } from "./system.js";
+import { packageVersion, SERVERS, type System, TIMEOUT_MS } from "./system.js";
 
 const BUCKET = "bench";
 
@@ -92,8 +92,6 @@ async function createBucket(servers: readonly string[]): Promise<boolean> {
   }
 }
 
-/** Longer than a stall that is worth measuring. */
-const TIMEOUT_MS = 30_000;
 /** JetStream's error for an update of a revision that is not the last. */
 const WRONG_REVISION = 10_071;
 

@@ -7,7 +7,7 @@ import { Redis } from "ioredis";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { programVersion } from "@vclock/toolkit/programs";
 import type { StoreClient } from "../load/client.js";
-import { packageVersion, SERVERS, type System } from "./system.js";
+import { packageVersion, SERVERS, type System, TIMEOUT_MS } from "./system.js";
 
 export const redis: System = {
   name: "redis",
@@ -64,8 +64,6 @@ end
 return 0`;
 
 const REPLICAS_THAT_HAVE_IT = 1;
-/** Longer than a stall that is worth measuring. */
-const WAIT_MS = 30_000;
 
 interface WithReplace extends Redis {
   replace(key: string, seen: Buffer, value: Buffer): Promise<number>;
@@ -134,7 +132,7 @@ class RedisClient implements StoreClient<Buffer> {
   }
 
   async #wait(): Promise<void> {
-    const replicas = await this.#redis.wait(REPLICAS_THAT_HAVE_IT, WAIT_MS);
+    const replicas = await this.#redis.wait(REPLICAS_THAT_HAVE_IT, TIMEOUT_MS);
     if (replicas < REPLICAS_THAT_HAVE_IT) throw new Error("Redis did not replicate in time");
   }
 

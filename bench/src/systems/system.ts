@@ -40,6 +40,9 @@ export interface Way {
 /** Servers of a cluster, in systems that are one. */
 export const SERVERS = 3;
 
+/** Of requests: longer than a stall that is worth measuring. */
+export const TIMEOUT_MS = 30_000;
+
 const CONNECTIONS = 8;
 const RECORDS_AT_ONCE = 100;
 

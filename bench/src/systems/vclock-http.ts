@@ -4,7 +4,7 @@
 import { Client } from "undici";
 import type { Consistency } from "@vclock/sdk";
 import type { StoreClient } from "../load/client.js";
-import type { Way } from "./system.js";
+import { TIMEOUT_MS, type Way } from "./system.js";
 
 export function httpWays(addresses: readonly string[]): readonly Way[] {
   const way = (kind: "read" | "update", level: Consistency): Way => ({
@@ -27,7 +27,7 @@ class HttpClient implements StoreClient<Found> {
 
   constructor(address: string, level: Consistency) {
     this.#client = new Client(`http://${address}`);
-    this.#query = `?consistency=${level}&timeoutMs=30000`;
+    this.#query = `?consistency=${level}&timeoutMs=${TIMEOUT_MS}`;
   }
 
   async read(key: string): Promise<Found | undefined> {

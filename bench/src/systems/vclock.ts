@@ -16,7 +16,7 @@ import { serverCommand, type Listening, type ServerProcess } from "@vclock/toolk
 import type { Connect, StoreClient, StoreRecord } from "../load/client.js";
 import type { Workspace } from "../workspace.js";
 import { httpWays } from "./vclock-http.js";
-import { packageVersion, preload, SERVERS, type System, type Way } from "./system.js";
+import { packageVersion, preload, SERVERS, type System, TIMEOUT_MS, type Way } from "./system.js";
 
 export const vclock: System = {
   name: "vclock",
@@ -48,9 +48,6 @@ const SERVER_MAIN = join(
   dirname(createRequire(import.meta.url).resolve("@vclock/server/package.json")),
   "dist/main.js",
 );
-
-/** Longer than a stall that is worth measuring. */
-const TIMEOUT_MS = 30_000;
 
 /** What clients need at a protected cluster. */
 export type Credentials = Pick<ConnectOptions, "tls" | "token">;

@@ -19,17 +19,13 @@ export function encodeFrame(message: EchoMessage): Uint8Array {
   return frame;
 }
 
-export function send(socket: Socket, message: EchoMessage): void {
-  sendFrame(socket, encodeFrame(message));
-}
-
 /** All that one turn of the event loop sends leaves in one write. */
-export function sendFrame(socket: Socket, frame: Uint8Array): void {
+export function send(socket: Socket, message: EchoMessage): void {
   if (socket.writableCorked === 0) {
     socket.cork();
     process.nextTick(() => socket.uncork());
   }
-  socket.write(frame);
+  socket.write(encodeFrame(message));
 }
 
 /** Cuts a byte stream into frames and decodes them. */

@@ -28,8 +28,7 @@ export const echo: System = {
   },
 };
 
-/** A client for all servers that answer with the id of the request. */
-export async function connectEcho(port: number): Promise<StoreClient> {
+async function connectEcho(port: number): Promise<StoreClient> {
   const socket = connect({ host: LOOPBACK, port, noDelay: true });
   await once(socket, "connect");
   return new EchoClient(socket);

@@ -2,8 +2,7 @@
 import { join } from "node:path";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { programVersion } from "@vclock/toolkit/programs";
-import type { Connect } from "../../load/client.js";
-import { packageVersion, SERVERS, type System } from "../system.js";
+import { packageVersion, SERVERS, type System, type Way } from "../system.js";
 import { GatewayClient } from "./gateway-client.js";
 import { GrpcClient } from "./grpc-client.js";
 
@@ -40,7 +39,9 @@ export const etcd: System = {
       return health.every((each) => (each as { readonly health: string }).health === "true");
     });
     const address = (index: number): string => members[index % SERVERS]?.client as string;
-    const connects = (serializable: boolean): { connect: Connect; connectDeep: Connect } => ({
+    const way = (title: string, kind: Way["kind"], serializable = false): Way => ({
+      title,
+      kind,
       connect: async (index) => new GatewayClient(address(index), serializable),
       connectDeep: (index) => GrpcClient.connect(address(index), serializable),
     });
@@ -48,25 +49,10 @@ export const etcd: System = {
       versions: `etcd ${programVersion("etcd")} with undici ${packageVersion("undici")}`,
       processes,
       ways: [
-        {
-          title: "etcd put",
-          kind: "update",
-          ...connects(false),
-          counterpart: "vclock update, quorum",
-        },
-        {
-          title: "etcd get, linearizable",
-          kind: "read",
-          ...connects(false),
-          counterpart: "vclock read, quorum",
-        },
-        {
-          title: "etcd get, serializable",
-          kind: "read",
-          ...connects(true),
-          counterpart: "vclock read, one",
-        },
-        { title: "etcd", kind: "mix", ...connects(false) },
+        { ...way("etcd put", "update"), counterpart: "vclock update, quorum" },
+        { ...way("etcd get, linearizable", "read"), counterpart: "vclock read, quorum" },
+        { ...way("etcd get, serializable", "read", true), counterpart: "vclock read, one" },
+        way("etcd", "mix"),
       ],
     };
   },
