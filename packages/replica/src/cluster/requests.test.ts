@@ -55,6 +55,47 @@ describe("a client that is gone", () => {
   });
 });
 
+describe("a request that is cancelled", () => {
+  it("fails if it has had no effect, and is answered as usual if it has", () => {
+    const cluster = new Cluster(1);
+    const { world } = cluster;
+    const { node, clock } = cluster.status("s1");
+    const update = (key: string, context: CausalContext | undefined) =>
+      world.request("s1", {
+        type: "update",
+        id: 1,
+        key,
+        value: { tag: 0, bytes: new Uint8Array(1) },
+        context,
+        consistency: "one",
+        session: undefined,
+        timeoutMs: 1_000,
+        returnVersions: false,
+      });
+    const made = update("made", undefined);
+    const waiting = update("waiting", CausalContext.of(clock.with(node, 5)));
+    for (const client of [made, waiting]) world.step("s1", [{ type: "cancel", client, ids: [1] }]);
+    world.settle();
+    expect(cluster.answered(made, "writeReply").siblings).toBe(1);
+    expect(cluster.answered(waiting, "errorReply")).toMatchObject({
+      code: "stopped",
+      applied: "no",
+    });
+  });
+});
+
+it("a read of several keys is refused if their values exceed the limit", () => {
+  const cluster = new Cluster(1, { replyBytesMax: 250 });
+  const { world } = cluster;
+  cluster.askUpdate("s1", "k", "x".repeat(100));
+  world.settle();
+  const terms = { id: 1, consistency: "one", session: undefined, timeoutMs: 1_000 } as const;
+  const read = (...others: string[]) =>
+    world.request("s1", { type: "read", key: "k", others, ...terms });
+  expect(cluster.answered(read("k"), "readReply").others).toHaveLength(1);
+  expect(cluster.answered(read("k", "k"), "errorReply").code).toBe("too-large");
+});
+
 describe("a request that names what is not here yet", () => {
   it("has all the others asked, once", () => {
     const cluster = new Cluster(3);
