@@ -27,9 +27,11 @@ afterAll(() => {
   [process.stdout.isTTY, process.stderr.isTTY] = before;
 });
 
-function run(args: readonly string[], isTerminal: boolean) {
+async function run(args: readonly string[], isTerminal: boolean) {
   [process.stdout.isTTY, process.stderr.isTTY] = [isTerminal, true];
-  return runCommand([...args, "--ports", ...cluster.ports], ENV);
+  const result = await runCommand([...args, "--ports", ...cluster.ports], ENV);
+  // On a slow machine, a progress line appears, and clears itself.
+  return { ...result, stderr: result.stderr.replaceAll("\r\u001b[2K", "") };
 }
 
 it.each([
