@@ -67,8 +67,8 @@ await stage(
   () => check("changesets", node, "scripts/check-changes.mjs"),
 );
 if (isLong) {
-  await stage("Packages as users install them", () =>
-    turbo("packaging", "check:package", "//#clean-room"),
+  await stage("The site, and packages as users install them", () =>
+    turbo("site or packaging", "site", "check:package", "//#clean-room"),
   );
 }
 const telling = setInterval(tellResults, 500);

@@ -1,6 +1,6 @@
 /**
  * The terminal sessions in "Getting started" show what `vc` prints. After a change of its texts:
- * `npx vitest run test/transcripts.test.ts --update`.
+ * `LONG=1 npx vitest run test/transcripts.long.test.ts --update`.
  */
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
