@@ -1,5 +1,5 @@
 /**
- * `vc doctor` without servers. `failures.test.ts` has it with servers.
+ * `vc doctor` without servers. `failures.long.test.ts` has it with servers.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

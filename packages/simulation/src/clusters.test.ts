@@ -1,5 +1,5 @@
 /**
- * Simulated clusters: 150 in an everyday run, 1,000 with `LONG=1`. `SEED=n SEEDS=m` runs others, and `vc-driver simulate --replay SEED`
+ * Simulated clusters: 30 in an everyday run, 1,000 with `LONG=1`. `SEED=n SEEDS=m` runs others, and `vc-driver simulate --replay SEED`
  * shows one.
  */
 import { describe, expect, it } from "vitest";
@@ -8,7 +8,7 @@ import { simulate } from "./run.js";
 
 const IS_LONG = process.env["LONG"] !== undefined;
 const FIRST = Number(process.env["SEED"] ?? 1);
-const SEEDS = Number(process.env["SEEDS"] ?? (IS_LONG ? 1_000 : 150));
+const SEEDS = Number(process.env["SEEDS"] ?? (IS_LONG ? 1_000 : 30));
 const SEEDS_A_TEST = 50;
 
 /** Without one of these, the test covers less than it claims. */
