@@ -48,7 +48,7 @@ function section(bin: string, { id, args, flags, examples = [], ...command }: Co
     .filter(({ hidden }) => hidden !== true)
     .map(
       (flag) =>
-        `| \`--${flag.name}${valueOf(flag)}\` | ${cell(flag.description ?? flag.summary)} |`,
+        `| \`--${flag.name}${describeValue(flag)}\` | ${cell(flag.description ?? flag.summary)} |`,
     );
   const lines = examples.map((each) =>
     typeof each === "string" ? each : `# ${each.description}\n${each.command}`,
@@ -70,7 +70,7 @@ function section(bin: string, { id, args, flags, examples = [], ...command }: Co
 const code = (text: string): string => `\`\`\`sh\n${text}\n\`\`\``;
 const cell = (text = ""): string => text.replaceAll("|", "\\|").replaceAll("\n", " ");
 
-function valueOf({ type, helpValue, options, name }: Flag): string {
+function describeValue({ type, helpValue, options, name }: Flag): string {
   if (type === "boolean") return "";
   return ` ${cell(String(helpValue ?? options?.join("|") ?? name.toUpperCase()))}`;
 }

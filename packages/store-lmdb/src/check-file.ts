@@ -8,7 +8,7 @@
 import { closeSync, fstatSync, openSync } from "node:fs";
 
 import {
-  PageError,
+  HttpError,
   PageFlag,
   branchesOf,
   check,
@@ -226,7 +226,7 @@ function withFile(
     entries = metas[0].main.entries;
     return { problem: undefined, entries, firstValue: look(file, metas[0]) };
   } catch (error) {
-    if (!(error instanceof PageError)) throw error;
+    if (!(error instanceof HttpError)) throw error;
     return { problem: error.message, entries, firstValue: undefined };
   } finally {
     closeSync(file);

@@ -62,14 +62,14 @@ export interface Leaf {
 }
 
 /** The file was not written by LMDB, or is damaged. The message completes "the data file is damaged: …". */
-export class PageError extends Error {}
+export class HttpError extends Error {}
 
 /**
  * The two commits that a data file has headers of, the newer one first.
  *
  * @param file a file descriptor
  * @param fileBytes the file's size
- * @throws PageError when either of the two headers is not one, or they do not belong together
+ * @throws HttpError when either of the two headers is not one, or they do not belong together
  */
 export function readMetas(file: number, fileBytes: number): readonly [Meta, Meta] {
   const first = parseMeta(readAt(file, 0, META_BYTES), 0);
@@ -226,7 +226,7 @@ export function readBig(
 }
 
 export function check(condition: boolean, problem: string): asserts condition {
-  if (!condition) throw new PageError(problem);
+  if (!condition) throw new HttpError(problem);
 }
 
 /** Above what a number holds exactly it is garbage anyhow, and found out by what it is compared with. */

@@ -2,7 +2,7 @@
  * Fuzzes a parser in a test: it may throw only its own errors, and its cost per byte may not grow with the input.
  *
  * @example
- * await fuzz(parseJson, { samples: ['{"a":"b\\"c"}'], fragments: ['"f{n}":1,'], errors: [PageError] });
+ * await fuzz(parseJson, { samples: ['{"a":"b\\"c"}'], fragments: ['"f{n}":1,'], errors: [HttpError] });
  */
 import { createHash } from "node:crypto";
 

@@ -80,7 +80,7 @@ Exit codes: 0 no violation, 1 a violation, 2 wrong usage or a file that cannot b
     const options: CheckFileOptions = {
       format: flags.format === "auto" ? undefined : flags.format,
       levels: levels.flatMap((level) => (level === ALL ? isolationLevels : [level])),
-      initial: flags.initial === undefined ? undefined : valueOf(flags.initial),
+      initial: flags.initial === undefined ? undefined : parseValue(flags.initial),
       servers: flags.servers,
       lostDisks: flags["lost-disks"] || undefined,
       restoredDisks: flags["restored-disks"] || undefined,
@@ -125,7 +125,7 @@ function checkNames(files: readonly string[]): void {
   if (twice !== undefined) throw new UsageError(`${twice} is named twice.`);
 }
 
-function valueOf(text: string): HistoryValue {
+function parseValue(text: string): HistoryValue {
   try {
     return JSON.parse(text) as HistoryValue;
   } catch {

@@ -6,7 +6,7 @@ import { WatchedFiles } from "../trust/watched-files.js";
 import { AccessList, parseAccess } from "./access-list.js";
 import { Guesses } from "./guesses.js";
 import { Recent } from "./recent.js";
-import { isAdministrative } from "./rules.js";
+import type { Guarded } from "./rules.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import { UserLimits } from "./user-limits.js";
 
@@ -121,15 +121,11 @@ export class Access {
     return named === undefined ? list.anonymous : list.effective(named);
   }
 
-  /**
-   * Logs and counts a denied operation, and logs an administrative one.
-   *
-   * @param operation a request or a route, as the table of rules names it
-   */
-  note({ user, caller }: Asker, operation: string, isAllowed: boolean): void {
+  /** Logs and counts a denied operation, and logs one that only operators need. */
+  note({ user, caller }: Asker, { name, need }: Guarded, isAllowed: boolean): void {
     if (user === UNRESTRICTED) return;
-    if (!isAllowed) this.#parts.complaints.denied(operation, caller.address, user.name);
-    else if (isAdministrative(operation)) this.#administer(user, caller, operation);
+    if (!isAllowed) this.#parts.complaints.denied(name, caller.address, user.name);
+    else if (need === "monitor" || need === "administer") this.#administer(user, caller, name);
   }
 
   #administer({ name: user }: User, { address: remote }: Caller, operation: string): void {

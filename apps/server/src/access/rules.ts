@@ -1,9 +1,16 @@
-/** What each request and each route needs. SECURITY.md shows it. */
+/** The permissions that requests and routes need. SECURITY.md lists them. */
 import type { ClientRequest } from "@vclock/protocol";
 import { type KeyPermission, may, type User, visibleParts } from "./user.js";
 
 /** `nothing`: all who reach the port. `user`: all users of the access file. */
 export type Need = "nothing" | "user" | KeyPermission | "monitor" | "administer";
+
+/** A type of request or a route, with the permission that it needs. */
+export interface Guarded {
+  /** Its label in logs and metrics, so never a path that a client has sent. */
+  readonly name: string;
+  readonly need: Need;
+}
 
 /** Whether a user has a permission. @param key without one: whether they have it for any key at all */
 export function isAllowed(user: User, need: Need, key?: string): boolean {
@@ -23,17 +30,3 @@ export const REQUEST_NEEDS: Readonly<Record<ClientRequest["type"], Need>> = {
   status: "monitor",
   trace: "administer",
 };
-
-const routeNeeds: Record<string, Need> = {};
-/** Routes on the HTTP port, by name. Their declarations fill this table. */
-export const ROUTE_NEEDS: Readonly<Record<string, Need>> = routeNeeds;
-
-export function declareNeed(route: string, need: Need): void {
-  routeNeeds[route] = need;
-}
-
-/** Whether only operators need this. @param operation the type of a request, or the name of a route */
-export function isAdministrative(operation: string): boolean {
-  const need = REQUEST_NEEDS[operation as ClientRequest["type"]] ?? ROUTE_NEEDS[operation];
-  return need === "monitor" || need === "administer";
-}

@@ -4,6 +4,7 @@ import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
 import { failure } from "../clients/failure.js";
 import type { Access, Asker, Caller } from "./access.js";
+import { REQUEST_NEEDS } from "./rules.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import { narrow, visible, whyDenied } from "./visible.js";
 
@@ -78,7 +79,8 @@ export class Session {
     const denial = this.denial(request);
     // Clients ask for the status to see whether a silent server still answers; a denial is answer enough.
     const isPing = request.type === "status" && denial !== undefined;
-    if (!isPing) access.note({ user, caller }, request.type, denial === undefined);
+    const guarded = { name: request.type, need: REQUEST_NEEDS[request.type] };
+    if (!isPing) access.note({ user, caller }, guarded, denial === undefined);
     return denial ?? waitMs;
   }
 

@@ -8,7 +8,7 @@ import { pipeline } from "node:stream/promises";
 import type { OpenedStore } from "../incarnation/data-dir.js";
 import { messageOf } from "../errors.js";
 import type { Log } from "../telemetry/log.js";
-import { PageError } from "../http/http-error.js";
+import { HttpError } from "../http/http-error.js";
 import type { WorkerStatus } from "../site/status.js";
 
 export interface BackupParts {
@@ -31,23 +31,23 @@ export class Backup {
     this.#parts = parts;
   }
 
-  /** @throws PageError if there is nothing to copy, or another copy is being made */
+  /** @throws HttpError if there is nothing to copy, or another copy is being made */
   async answer({ method }: IncomingMessage, response: ServerResponse): Promise<void> {
     const { name, store, isProtected, status, log } = this.#parts;
     const { site } = status();
     if (site !== undefined) {
       const message = `${name} is a worker of site ${site.name}, whose data is also in its other workers and its log`;
-      throw new PageError(409, "worker", message);
+      throw new HttpError(409, "worker", message);
     }
     const opened = store();
     if (opened?.copy === undefined) {
-      throw new PageError(409, "in-memory", `${name} keeps its data in memory only`);
+      throw new HttpError(409, "in-memory", `${name} keeps its data in memory only`);
     }
     if (!this.#isServing()) {
       const message = `${name} does not have all data yet. Back up another server, or wait`;
-      throw new PageError(503, "catching-up", message);
+      throw new HttpError(503, "catching-up", message);
     }
-    if (this.#isBusy) throw new PageError(503, "busy", `${name} is being backed up already`);
+    if (this.#isBusy) throw new HttpError(503, "busy", `${name} is being backed up already`);
     response.writeHead(200, {
       "content-type": "application/octet-stream",
       "vclock-server": name,

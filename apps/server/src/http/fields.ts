@@ -4,7 +4,7 @@ import { CausalContext } from "@vclock/clock";
 import { checkKey, type Consistency, TTL_MS_MAX } from "@vclock/protocol";
 import { messageOf } from "../errors.js";
 import type { HttpClient } from "./http-client.js";
-import { PageError } from "./http-error.js";
+import { HttpError } from "./http-error.js";
 
 /** A JSON schema. */
 export type Schema = Readonly<Record<string, unknown>>;
@@ -12,7 +12,7 @@ export type Schema = Readonly<Record<string, unknown>>;
 /** A query parameter, a header or a member of a body: how to parse it, and how OpenAPI describes it. */
 export interface Field<T> {
   readonly schema: Schema;
-  /** @param given `undefined` if the field is missing @throws PageError */
+  /** @param given `undefined` if the field is missing @throws HttpError */
   readonly parse: (given: unknown, name: string) => T;
   /** The name of the header, if it is one. */
   readonly header?: string;
@@ -24,7 +24,7 @@ export type Given = Readonly<Record<string, unknown>>;
 /** The same afterwards. */
 export type Input<F extends Fields> = { readonly [Name in keyof F]: ReturnType<F[Name]["parse"]> };
 
-/** @throws PageError for the first field that is wrong */
+/** @throws HttpError for the first field that is wrong */
 export function parseFields<F extends Fields>(
   fields: F,
   given: Given,
@@ -46,7 +46,7 @@ export const OPTIONAL_STRING: Field<string | undefined> = {
   parse(given, name) {
     if (given === undefined || given === null) return undefined;
     if (typeof given === "string") return given;
-    throw PageError.badRequest(`${name} is not a text`);
+    throw HttpError.badRequest(`${name} is not a text`);
   },
 };
 
@@ -71,7 +71,7 @@ export const CONSISTENCY: Field<Consistency> = {
     const level = OPTIONAL_STRING.parse(given, name) ?? "quorum";
     if (level === "one" || level === "quorum" || level === "all") return level;
     const message = `Unknown consistency ${JSON.stringify(level)}. Use one, quorum or all`;
-    throw PageError.badRequest(message);
+    throw HttpError.badRequest(message);
   },
 };
 
@@ -92,7 +92,7 @@ export const TTL: Field<number | undefined> = {
     if (given === undefined) return undefined;
     const ms = typeof given === "string" && /^\d{1,15}$/.test(given) ? Number(given) : given;
     if (typeof ms === "number" && Number.isInteger(ms) && ms >= 1 && ms <= TTL_MS_MAX) return ms;
-    throw PageError.badRequest(`${name} is not a whole number from 1 to ${TTL_MS_MAX}`);
+    throw HttpError.badRequest(`${name} is not a whole number from 1 to ${TTL_MS_MAX}`);
   },
 };
 
@@ -101,16 +101,16 @@ export function orBadRequest<T>(prefix: string, parse: () => T): T {
   try {
     return parse();
   } catch (error) {
-    throw PageError.badRequest(`${prefix}${messageOf(error)}`);
+    throw HttpError.badRequest(`${prefix}${messageOf(error)}`);
   }
 }
 
-/** @throws PageError for text that is not percent-encoded UTF-8 */
+/** @throws HttpError for text that is not percent-encoded UTF-8 */
 export function decode(text: string, what: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw PageError.badRequest(`${what} is not percent-encoded UTF-8`);
+    throw HttpError.badRequest(`${what} is not percent-encoded UTF-8`);
   }
 }
 
@@ -128,7 +128,7 @@ function bodyBytesMaxOf(valueBytesMax: number): number {
   return Math.ceil((valueBytesMax * 4) / 3) + BODY_SLACK_BYTES;
 }
 
-/** Waits for memory, which the body keeps until the response is closed. @throws PageError when it is too long for such a value */
+/** Waits for memory, which the body keeps until the response is closed. @throws HttpError when it is too long for such a value */
 export async function readBytes(
   { request, client }: Sender,
   valueBytesMax: number,
@@ -144,12 +144,12 @@ export async function readBytes(
   }
   if (bytes > bytesMax) {
     const megabytes = Number((valueBytesMax / MEGABYTE).toFixed(2));
-    throw new PageError(413, "too-large", `Value too large: at most ${megabytes} MB`);
+    throw new HttpError(413, "too-large", `Value too large: at most ${megabytes} MB`);
   }
   return Buffer.concat(chunks);
 }
 
-/** @throws PageError when the body is too long for such a value, or no JSON object */
+/** @throws HttpError when the body is too long for such a value, or no JSON object */
 export async function readBody(sender: Sender, valueBytesMax: number): Promise<Given> {
   const bytes = await readBytes(sender, valueBytesMax);
   try {
@@ -158,5 +158,5 @@ export async function readBody(sender: Sender, valueBytesMax: number): Promise<G
   } catch {
     // Rejected below.
   }
-  throw PageError.badRequest("the body is not a JSON object");
+  throw HttpError.badRequest("the body is not a JSON object");
 }

@@ -10,7 +10,7 @@ import { isIP } from "node:net";
 import { isHostName } from "../config/checks.js";
 import type { Settings } from "../config/options.js";
 import type { Certificates } from "../trust/tls.js";
-import { PageError } from "./http-error.js";
+import { HttpError } from "./http-error.js";
 
 /** What the page, and other servers, send along with every request that changes something. */
 export const PAGE_HEADER = "x-vclock-page";
@@ -36,7 +36,7 @@ export class Guard {
   /**
    * For the public API. Browsers name the origin of each request that changes something.
    *
-   * @throws PageError for requests from the pages of origins that are not allowed
+   * @throws HttpError for requests from the pages of origins that are not allowed
    */
   checkProgram(headers: IncomingHttpHeaders): void {
     const { origin } = headers;
@@ -44,12 +44,12 @@ export class Guard {
     else this.checkRead(headers);
   }
 
-  /** For the page itself, to which a link may lead. @throws PageError unless it was called by a name of this server's */
+  /** For the page itself, to which a link may lead. @throws HttpError unless it was called by a name of this server's */
   checkVisit({ host = "" }: IncomingHttpHeaders): void {
     this.#checkHost(host);
   }
 
-  /** @throws PageError unless the request may read */
+  /** @throws HttpError unless the request may read */
   checkRead(headers: IncomingHttpHeaders): void {
     this.checkVisit(headers);
     const site = headers["sec-fetch-site"];
@@ -69,13 +69,13 @@ export class Guard {
     this.#checkHost(host);
   }
 
-  /** @throws PageError unless the request may change something */
+  /** @throws HttpError unless the request may change something */
   checkWrite(headers: IncomingHttpHeaders): void {
     this.checkRead(headers);
     if (headers[PAGE_HEADER] === undefined) throw forbidden(`the header ${PAGE_HEADER} is missing`);
     const [type = ""] = (headers["content-type"] ?? "").split(";");
     if (type.trim().toLowerCase() !== "application/json") {
-      throw new PageError(415, "bad-request", "Send JSON");
+      throw new HttpError(415, "bad-request", "Send JSON");
     }
   }
 
@@ -91,8 +91,8 @@ export class Guard {
   }
 }
 
-function forbidden(message: string): PageError {
-  return new PageError(403, "forbidden", message);
+function forbidden(message: string): HttpError {
+  return new HttpError(403, "forbidden", message);
 }
 
 /** Without port and brackets. */

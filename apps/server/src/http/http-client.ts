@@ -6,7 +6,7 @@ import type { Admission } from "../clients/admission.js";
 import { LocalClient } from "../clients/local-client.js";
 import { type Holder, PATIENCE_MS, SMALL_BYTES } from "../clients/memory-budget.js";
 import { type Ask, Operations, type ReplyOf, type Unnumbered } from "../clients/operations.js";
-import { PageError } from "./http-error.js";
+import { HttpError } from "./http-error.js";
 
 export class HttpClient extends LocalClient implements Holder {
   readonly keys: Operations = new Operations((request) => this.ask(request));
@@ -32,15 +32,15 @@ export class HttpClient extends LocalClient implements Holder {
     return this.session.account;
   }
 
-  /** @throws PageError with what the error reply says, or if the HTTP client has left */
+  /** @throws HttpError with what the error reply says, or if the HTTP client has left */
   async ask<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
     const reply = await this.send({ ...request, id: ++this.#lastId });
     if (reply === undefined) throw cancelled();
     if (reply.type !== "errorReply") return reply as ReplyOf<R["type"]>;
     if (reply.reason === "not-allowed")
-      throw PageError.notAllowed(this.session.user, reply.message);
-    if (this.session.isGone && reply.applied === "no") throw PageError.unauthorized(TOKEN_UNKNOWN);
-    throw PageError.ofReply(reply);
+      throw HttpError.notAllowed(this.session.user, reply.message);
+    if (this.session.isGone && reply.applied === "no") throw HttpError.unauthorized(TOKEN_UNKNOWN);
+    throw HttpError.ofReply(reply);
   }
 
   /** Asks beyond the user's permissions, which the caller then applies. Fails if they have changed since the request began. */
@@ -53,7 +53,7 @@ export class HttpClient extends LocalClient implements Holder {
     return this.#unfiltered.ask(request);
   }
 
-  /** Waits until there is memory for something that has not arrived yet. @throws PageError if the client leaves meanwhile */
+  /** Waits until there is memory for something that has not arrived yet. @throws HttpError if the client leaves meanwhile */
   async reserve(bytes: number): Promise<void> {
     const { memory } = this.#admission;
     const patientUntilMs = performance.now() + PATIENCE_MS;
@@ -66,10 +66,10 @@ export class HttpClient extends LocalClient implements Holder {
     this.hold(bytes);
   }
 
-  /** Counts a response that another member has made. @throws PageError if there is no memory for it */
+  /** Counts a response that another member has made. @throws HttpError if there is no memory for it */
   holdForwarded(bytes: number): void {
     if (bytes > SMALL_BYTES && !this.#admission.memory.hasRoomFor(this.user)) {
-      throw new PageError(503, "overloaded", "this server has no memory for the reply");
+      throw new HttpError(503, "overloaded", "this server has no memory for the reply");
     }
     this.hold(bytes);
   }
@@ -104,6 +104,6 @@ export function askAsServer(admission: Admission): Ask {
   };
 }
 
-function cancelled(): PageError {
-  return new PageError(503, "stopped", "the request was cancelled");
+function cancelled(): HttpError {
+  return new HttpError(503, "stopped", "the request was cancelled");
 }

@@ -3,8 +3,8 @@ import { ANONYMOUS } from "../access/access-list.js";
 import type { User } from "../access/user.js";
 import { ServerError } from "../errors.js";
 
-/** Why a request of the page is refused or fails, as its answer says it. */
-export class PageError extends ServerError {
+/** Why an HTTP request is rejected or fails, as its response says it. */
+export class HttpError extends ServerError {
   readonly code = "VC_PAGE";
 
   constructor(
@@ -12,7 +12,7 @@ export class PageError extends ServerError {
     /** For programs: `bad-request`, `forbidden`, `unauthorized`, `not-allowed`, or the code of an error reply. */
     readonly reason: string,
     message: string,
-    /** What else the answer tells. */
+    /** Further fields of the response. */
     readonly details: Readonly<Record<string, unknown>> = {},
   ) {
     super(message);
@@ -28,28 +28,28 @@ export class PageError extends ServerError {
     return { error: { ...this.details, reason: this.reason, message: this.message } };
   }
 
-  static badRequest(message: string): PageError {
-    return new PageError(400, "bad-request", message);
+  static badRequest(message: string): HttpError {
+    return new HttpError(400, "bad-request", message);
   }
 
-  static unauthorized(message: string): PageError {
-    return new PageError(401, "unauthorized", message);
+  static unauthorized(message: string): HttpError {
+    return new HttpError(401, "unauthorized", message);
   }
 
   /** The user has no permission. A token may help a user without one. */
-  static notAllowed({ name }: User, message: string): PageError {
-    return new PageError(name === ANONYMOUS ? 401 : 403, "not-allowed", message);
+  static notAllowed({ name }: User, message: string): HttpError {
+    return new HttpError(name === ANONYMOUS ? 401 : 403, "not-allowed", message);
   }
 
   /** The user has reached their limit of requests per second. */
-  static tooMany({ name, requestsPerSecond }: User, waitMs: number): PageError {
+  static tooMany({ name, requestsPerSecond }: User, waitMs: number): HttpError {
     const message = `${name} may make ${requestsPerSecond} requests per second`;
-    return new PageError(429, "busy", message, { retryAfterS: Math.ceil(waitMs / 1_000) });
+    return new HttpError(429, "busy", message, { retryAfterS: Math.ceil(waitMs / 1_000) });
   }
 
-  static ofReply(reply: ErrorReply): PageError {
+  static ofReply(reply: ErrorReply): HttpError {
     const { code, message, applied, server, answered, unreachable } = reply;
     const status = code === "bad-request" || code === "too-large" ? 400 : 503;
-    return new PageError(status, code, message, { applied, server, answered, unreachable });
+    return new HttpError(status, code, message, { applied, server, answered, unreachable });
   }
 }

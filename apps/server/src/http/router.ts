@@ -7,11 +7,11 @@
 import { once } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
-import { declareNeed, type Need } from "../access/rules.js";
+import type { Guarded } from "../access/rules.js";
 import { messageOf } from "../errors.js";
 import { decode } from "./fields.js";
 import { HttpClient } from "./http-client.js";
-import { PageError } from "./http-error.js";
+import { HttpError } from "./http-error.js";
 import type { Services } from "./services.js";
 
 export type Headers = Readonly<Record<string, string>>;
@@ -46,15 +46,13 @@ export interface Call extends Exchange {
 /** A placeholder at the end, such as `{key}`, matches the rest of the path, whether its slashes are encoded or not. */
 export type RouteName = `${"GET" | "PUT" | "DELETE" | "POST"} /${string}`;
 
-export interface Route {
-  /** Also its label in logs and metrics, which must never contain a path that a client has sent. */
+export interface Route extends Guarded {
   readonly name: RouteName;
   readonly path: string;
   /** With `GET` comes `HEAD`. */
   readonly methods: readonly string[];
   /** The path before the placeholder, if there is one. */
   readonly folder: string | undefined;
-  readonly need: Need;
   readonly run: (call: Call) => Outcome;
 }
 
@@ -63,18 +61,17 @@ export interface Family {
   readonly routes: readonly Route[];
   /** Of every response. */
   readonly headers: Headers;
-  /** Runs before the route is looked up. @throws PageError */
+  /** Runs before the route is looked up. @throws HttpError */
   readonly guard: (exchange: Exchange) => void;
   /** Answers a request without a route. @param methods of the path; empty if it is unknown */
   readonly noRoute: (exchange: Exchange, methods: readonly string[]) => Outcome;
-  readonly formatError: (error: PageError, method: string) => Reply;
+  readonly formatError: (error: HttpError, method: string) => Reply;
 }
 
 export function route(name: RouteName, { need, run }: Pick<Route, "need" | "run">): Route {
   const [method = "", path = ""] = name.split(" ");
   const methods = method === "GET" ? ["HEAD", method] : [method];
   const folder = path.endsWith("}") ? path.slice(0, path.indexOf("{")) : undefined;
-  declareNeed(name, need);
   return { name, path, methods, folder, need, run };
 }
 
@@ -97,7 +94,7 @@ export async function respond(family: Family, exchange: Exchange): Promise<void>
   } catch (error) {
     // The client has left in the middle of its request.
     if (!request.complete && request.socket.destroyed) return;
-    const isExpected = error instanceof PageError;
+    const isExpected = error instanceof HttpError;
     if (!isExpected) {
       services.log.warn({ event: "admin-failed", err: error }, `admin page: ${messageOf(error)}`);
     }
@@ -112,13 +109,13 @@ function dispatch(family: Family, exchange: Exchange): Outcome {
   const { services, request, response, method, path } = exchange;
   const { found, key, methods } = findRoute(family.routes, method, path);
   if (found === undefined) return family.noRoute(exchange, methods);
-  const asker = found.need === "nothing" ? NOBODY : services.gate.enter(request, found.name);
-  if (key !== "") services.gate.checkKey(asker, found.name, key);
+  const asker = found.need === "nothing" ? NOBODY : services.gate.enter(request, found);
+  if (key !== "") services.gate.checkKey(asker, found, key);
   const client = new HttpClient(services.admission, asker, response);
   return found.run({ ...exchange, asker, client, key });
 }
 
-/** @throws PageError for a key that is not percent-encoded UTF-8 */
+/** @throws HttpError for a key that is not percent-encoded UTF-8 */
 export function findRoute(
   routes: readonly Route[],
   method: string,
@@ -152,6 +149,6 @@ export function json(status: number, document: unknown, headers: Headers = {}): 
 }
 
 /** The error format outside `/v1`. */
-export function jsonError({ status, document, headers }: PageError): Reply {
+export function jsonError({ status, document, headers }: HttpError): Reply {
   return json(status, document, headers);
 }

@@ -3,7 +3,7 @@ import type { ServerResponse } from "node:http";
 import { isDeepStrictEqual } from "node:util";
 import type { Access, Asker } from "../access/access.js";
 import { Pool } from "../clients/pool.js";
-import { PageError } from "./http-error.js";
+import { HttpError } from "./http-error.js";
 
 /** Asks proxies to pass on each line at once: nginx would buffer the response, and others would compress it. */
 export const UNBUFFERED = {
@@ -88,11 +88,11 @@ export class Streams {
     });
   }
 
-  /** Keeps a stream until it is over. @throws PageError if its user may not open another */
+  /** Keeps a stream until it is over. @throws HttpError if its user may not open another */
   add<S extends Stream>(stream: S): S {
     const { name } = stream.asker.user;
     if (!this.#pool.hasRoomFor(name)) {
-      throw new PageError(503, "overloaded", `${this.#pool.max} ${this.#whenFull}`);
+      throw new HttpError(503, "overloaded", `${this.#pool.max} ${this.#whenFull}`);
     }
     this.#pool.take(name, 1);
     this.open.add(stream);

@@ -19,17 +19,17 @@ export const detail: Kind<DetailCode> = name as unknown as Kind<DetailCode>;
 export const phase: Kind<Phase> = oneOf(PHASES);
 
 /** A value that a server receives. Small ones share buffers. */
-export const value: Kind<Value> = valueOf(sharedBinary);
+export const value: Kind<Value> = valueKind(sharedBinary);
 
 /** A value that a client receives. Its bytes may have a buffer of their own, which programs may give away. */
-export const receivedValue: Kind<Value> = valueOf(binary);
+export const receivedValue: Kind<Value> = valueKind(binary);
 
 export const version: Kind<Version> = record<Omit<Version, "ttlMs">>("version", {
   dot,
   value: receivedValue,
 });
 
-function valueOf(bytes: Kind<Uint8Array>): Kind<Value> {
+function valueKind(bytes: Kind<Uint8Array>): Kind<Value> {
   const tag = integer(0, 255);
   return record<Value>(
     "value",

@@ -7,7 +7,7 @@ import type { Need } from "../../access/rules.js";
 import { may, type User } from "../../access/user.js";
 import { AFTER, CONSISTENCY, type Field, type Given, KEY, OPTIONAL_STRING } from "../fields.js";
 import { parseFields, readBody, TOKEN, TTL } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import {
   type Call,
   type Family,
@@ -40,7 +40,7 @@ const STRING: Field<string> = {
   ...OPTIONAL_STRING,
   parse(given, name) {
     const text = OPTIONAL_STRING.parse(given, name);
-    if (text === undefined) throw PageError.badRequest(`${name} is missing`);
+    if (text === undefined) throw HttpError.badRequest(`${name} is missing`);
     return text;
   },
 };
@@ -76,11 +76,11 @@ export const PAGE_API: Family = {
   guard({ services: { guard }, request, method }) {
     if (method === "GET") guard.checkRead(request.headers);
     else if (method === "POST") guard.checkWrite(request.headers);
-    else throw new PageError(405, "bad-request", "Use GET or POST");
+    else throw new HttpError(405, "bad-request", "Use GET or POST");
   },
   noRoute({ services, request, method, path }) {
     // Only administrators learn which paths exist. All others have one name in logs and metrics.
-    services.gate.enter(request, `${method} /api/{unknown}`);
+    services.gate.enter(request, { name: `${method} /api/{unknown}`, need: "administer" });
     throw unknownPath(path);
   },
   formatError: jsonError,
@@ -93,7 +93,7 @@ function pageRoute(name: RouteName, need: Need, handle: Handler): Route {
       method === "POST"
         ? await readBody(call, services.settings.tuning.valueBytesMax)
         : Object.fromEntries(new URL(request.url ?? "/", "http://page").searchParams);
-    services.gate.checkKey(asker, name, given["key"]);
+    services.gate.checkKey(asker, { name, need }, given["key"]);
     return json(200, await handle(call, given));
   };
   return route(name, { need, run });
@@ -107,8 +107,8 @@ function playgroundRoute(action: PlaygroundAction, ...fields: readonly string[])
   });
 }
 
-function unknownPath(path: string): PageError {
-  return new PageError(404, "bad-request", `Unknown path: ${path}`);
+function unknownPath(path: string): HttpError {
+  return new HttpError(404, "bad-request", `Unknown path: ${path}`);
 }
 
 /** Handles a request here, or forwards it to the member that the field `server` names. */
@@ -141,7 +141,7 @@ function capped(fallback: number, max: number): Field<number> {
     parse(given = fallback, name) {
       const number = given === "" ? Number.NaN : Number(given);
       if (Number.isSafeInteger(number) && number >= 0) return Math.min(number, max);
-      throw PageError.badRequest(`${name} is not a whole number`);
+      throw HttpError.badRequest(`${name} is not a whole number`);
     },
   };
 }
@@ -241,9 +241,9 @@ function parseWrite(body: Given) {
 function parseValue(given: unknown): Value {
   const { tag, base64 } = (given ?? {}) as Given;
   const isTag = typeof tag === "number" && Number.isInteger(tag) && tag >= 0 && tag <= 255;
-  if (!isTag || typeof base64 !== "string") throw PageError.badRequest("value is missing");
+  if (!isTag || typeof base64 !== "string") throw HttpError.badRequest("value is missing");
   const bytes = Buffer.from(base64, "base64");
-  if (bytes.toString("base64") !== base64) throw PageError.badRequest("value is not base64");
+  if (bytes.toString("base64") !== base64) throw HttpError.badRequest("value is not base64");
   return { tag, bytes: new Uint8Array(bytes) };
 }
 

@@ -26,7 +26,7 @@ const AGAIN_MS = 1_000;
 /**
  * Goes on until the reader leaves, their permissions change, or the server stops.
  *
- * @throws PageError when there are too many readers
+ * @throws HttpError when there are too many readers
  */
 export function openEvents({ services, asker, client, response }: Call): void {
   const stream = services.events.add(new NewsStream(asker, response));

@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join } from "node:path";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import { type Family, type Headers, jsonError, type Reply, route } from "../router.js";
 
 /** The page comes from here and asks here; nothing else is loaded, and no other page shows it in a frame. */
@@ -50,7 +50,7 @@ export const FILES: Family = {
   headers: PAGE_HEADERS,
   guard: ({ services, request }) => services.guard.checkVisit(request.headers),
   noRoute() {
-    throw new PageError(405, "bad-request", "Use GET or HEAD");
+    throw new HttpError(405, "bad-request", "Use GET or HEAD");
   },
   formatError: jsonError,
 };

@@ -2,7 +2,7 @@
 import type { Asker } from "../../access/access.js";
 import { isAllowed } from "../../access/rules.js";
 import { UNRESTRICTED, type User } from "../../access/user.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { OtherWorker } from "../../site/roll-call.js";
 import type { WorkerStatus } from "../../site/status.js";
 import type { Services } from "../services.js";
@@ -76,7 +76,7 @@ async function askMember(
     const { status, isTracing = true } = self as { status: WorkerStatus; isTracing?: boolean };
     return { ...location, status, isTracing };
   } catch (error) {
-    if (!(error instanceof PageError)) throw error;
+    if (!(error instanceof HttpError)) throw error;
     const isConnected =
       error.details["isRefused"] === true &&
       services.status().peers.some((peer) => peer.name === name && peer.up);

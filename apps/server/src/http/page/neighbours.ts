@@ -8,7 +8,7 @@ import { text as readText } from "node:stream/consumers";
 import { type Member, pageAddress } from "../../config/options.js";
 import { messageOf } from "../../errors.js";
 import { PAGE_HEADER } from "../guard.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Trust } from "../../trust/trust.js";
 
 export interface Neighbour {
@@ -44,17 +44,17 @@ export class Neighbours {
 
   of(name: string): Neighbour {
     const found = this.all.find((neighbour) => neighbour.name === name);
-    if (found === undefined) throw PageError.badRequest(`Unknown server: ${name}`);
+    if (found === undefined) throw HttpError.badRequest(`Unknown server: ${name}`);
     return found;
   }
 
-  /** @throws PageError with what the other says is wrong, or why it cannot be asked */
+  /** @throws HttpError with what the other says is wrong, or why it cannot be asked */
   async ask(neighbour: Neighbour, path: string, options: AskOptions): Promise<unknown> {
     const { name } = neighbour;
     const { status, document } = await this.#request(neighbour, path, options).catch(
       (error: unknown) => {
         const isRefused = codeOf(error) === "ECONNREFUSED";
-        throw new PageError(504, "unreachable", `${name} ${whyNot(error, neighbour.address)}`, {
+        throw new HttpError(504, "unreachable", `${name} ${whyNot(error, neighbour.address)}`, {
           isRefused,
         });
       },
@@ -63,9 +63,9 @@ export class Neighbours {
     const { error } = document as { error?: { reason?: string; message?: string } };
     if (error?.reason === "unauthorized") {
       // This server knows the user, so the page must not ask for another token.
-      throw new PageError(403, "not-allowed", `${name} rejected the user: ${error.message}`);
+      throw new HttpError(403, "not-allowed", `${name} rejected the user: ${error.message}`);
     }
-    throw new PageError(
+    throw new HttpError(
       status,
       error?.reason ?? "failed",
       error?.message ?? `${name} answers ${status}`,

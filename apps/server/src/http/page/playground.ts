@@ -2,7 +2,7 @@
  * The playground: what `vc serve --playground` lets the page do to the servers that it has started. A server cannot do it
  * itself; it asks its parent over the channel between them.
  */
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 
 export type PlaygroundAction = "cut" | "heal" | "pause" | "resume" | "restart";
 
@@ -18,7 +18,7 @@ export interface PlaygroundState {
 export interface Playground {
   /** `undefined` without an answer. */
   state(): Promise<PlaygroundState | undefined>;
-  /** @throws PageError when it cannot be done */
+  /** @throws HttpError when it cannot be done */
   do(action: PlaygroundAction, ...servers: readonly string[]): Promise<PlaygroundState>;
 }
 
@@ -65,7 +65,7 @@ export function parentPlayground(): Playground | undefined {
       else silent();
     });
     waiting.delete(id);
-    if ("error" in reply) throw new PageError(409, "playground", reply.error);
+    if ("error" in reply) throw new HttpError(409, "playground", reply.error);
     return reply.state;
   };
   return {

@@ -1,5 +1,5 @@
 /** The public API under `/v1/`, for programs in any language. `docs/guides/http.md` describes it. */
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Exchange, Family } from "../router.js";
 import { batch } from "./batch.js";
 import { followChanges } from "./changes.js";
@@ -83,12 +83,12 @@ export const PUBLIC_API: Family = {
   },
   noRoute({ response, method, path }, methods) {
     if (methods.length === 0) {
-      throw new PageError(404, "unknown-path", `Unknown path: ${path}. /v1/openapi.json lists all`);
+      throw new HttpError(404, "unknown-path", `Unknown path: ${path}. /v1/openapi.json lists all`);
     }
     const allow = [...methods, "OPTIONS"].join(", ");
     response.setHeader("allow", allow);
     if (method !== "OPTIONS") {
-      throw new PageError(405, "method-not-allowed", `Use ${allow}`, { allow });
+      throw new HttpError(405, "method-not-allowed", `Use ${allow}`, { allow });
     }
     response.writeHead(204).end();
   },

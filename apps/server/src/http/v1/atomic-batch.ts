@@ -2,7 +2,7 @@
 import type { CausalContext, VersionVector } from "@vclock/clock";
 import type { KeyChange, KeyOutcome, ReadReply, Value, WriteReply } from "@vclock/protocol";
 import type { Operations, Terms } from "../../clients/operations.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import { readDocument, readProblem, writeDocument } from "./documents.js";
 
 /** One operation of a batch. */
@@ -22,16 +22,16 @@ export interface Results {
   readonly clock: VersionVector;
 }
 
-/** @throws PageError if one of them fails: then nothing was changed, or the error says that it is unknown */
+/** @throws HttpError if one of them fails: then nothing was changed, or the error says that it is unknown */
 export async function runGroup(
   operations: Operations,
   [first, ...others]: readonly Operation[],
   terms: Terms,
 ): Promise<Results> {
-  if (first === undefined) throw PageError.badRequest("There are no operations");
+  if (first === undefined) throw HttpError.badRequest("There are no operations");
   const isRead = first.method === "GET";
   if (others.some(({ method }) => (method === "GET") !== isRead)) {
-    throw PageError.badRequest(
+    throw HttpError.badRequest(
       "An atomic batch has either only reads, or only updates and deletes",
     );
   }

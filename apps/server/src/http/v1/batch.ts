@@ -5,17 +5,21 @@ import { keepingTtl } from "@vclock/protocol/internal";
 import type { Operations, Terms } from "../../clients/operations.js";
 import { described, type Field, type Given, KEY, orBadRequest } from "../fields.js";
 import { parseFields, readBytes, type Schema, TOKEN, TTL } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
 import { Stream } from "../stream.js";
 import { type Operation, readResult, runGroup } from "./atomic-batch.js";
 import { extract, JSON_TYPE } from "./content.js";
 import { sessionToken, writeDocument } from "./documents.js";
 import { parseJson, writeJson } from "./json.js";
+import { deleteKey, readKey, updateKey } from "./keys.js";
 import { flag, TERMS } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, problemOf } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
+
+/** An operation needs the permission of its own route. */
+const ROUTES = { GET: readKey, PUT: updateKey, DELETE: deleteKey };
 
 const OPERATIONS_MAX = 1_000;
 /** How many are in flight at once. */
@@ -86,7 +90,7 @@ async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
   const { access, gate } = services;
   const { valueBytesMax } = services.settings.tuning;
   if (request.headers["vclock-context"] !== undefined) {
-    throw PageError.badRequest(
+    throw HttpError.badRequest(
       "Vclock-Context is for one key. Give each operation its own context",
     );
   }
@@ -96,7 +100,7 @@ async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
   // The gate has counted the first.
   access.limits.requested(asker.user, operations.length - 1);
   if (atomic) {
-    for (const { method, key } of operations) gate.checkKey(asker, `${method} /v1/keys/{key}`, key);
+    for (const { method, key } of operations) gate.checkKey(asker, ROUTES[method], key);
     const { documents, clock } = await runGroup(client.keys, operations, terms);
     return jsonReply({ results: documents, session: sessionToken(clock) });
   }
@@ -106,7 +110,7 @@ async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
   const run = async (operation: Operation): Promise<Result> => {
     const { method, key } = operation;
     try {
-      gate.checkKey(asker, `${method} /v1/keys/{key}`, key);
+      gate.checkKey(asker, ROUTES[method], key);
       const reply = await carryOut(client.keys, operation, terms);
       seen = seen.merge(reply.clock);
       return { key, reply };
@@ -151,7 +155,7 @@ function carryOut(
 function resultDocument(result: Result): object {
   const { key } = result;
   if ("error" in result) {
-    if (!(result.error instanceof PageError)) throw result.error;
+    if (!(result.error instanceof HttpError)) throw result.error;
     return { key, ...problemOf(result.error, result.isWrite) };
   }
   const { reply } = result;
@@ -160,28 +164,28 @@ function resultDocument(result: Result): object {
     : { status: 200, ...writeDocument(key, reply) };
 }
 
-/** @throws PageError for a member that is not known */
+/** @throws HttpError for a member that is not known */
 function membersOf(value: unknown, known: object, complaint: string): Given {
   const given = (value ?? {}) as Given;
   const unknown = Object.keys(given).find((name) => !Object.hasOwn(known, name));
-  if (unknown !== undefined) throw PageError.badRequest(`${complaint} ${JSON.stringify(unknown)}`);
+  if (unknown !== undefined) throw HttpError.badRequest(`${complaint} ${JSON.stringify(unknown)}`);
   return given;
 }
 
-/** Checks all operations before the first is carried out. @throws PageError */
+/** Checks all operations before the first is carried out. @throws HttpError */
 function parseOperations(operations: unknown): readonly Operation[] {
   if (!Array.isArray(operations)) {
-    throw PageError.badRequest('Send {"operations": [{"method": "GET", "key": "…"}, …]}');
+    throw HttpError.badRequest('Send {"operations": [{"method": "GET", "key": "…"}, …]}');
   }
-  if (operations.length === 0) throw PageError.badRequest("operations is empty: send at least one");
+  if (operations.length === 0) throw HttpError.badRequest("operations is empty: send at least one");
   if (operations.length > OPERATIONS_MAX) {
-    throw PageError.badRequest(`Too many operations: at most ${OPERATIONS_MAX}`);
+    throw HttpError.badRequest(`Too many operations: at most ${OPERATIONS_MAX}`);
   }
   const keys = new Set<string>();
   return operations.map((given: unknown, index) =>
     orBadRequest(`operations[${index}]: `, () => {
       const operation = parseOperation(membersOf(given, OPERATION, "unknown member"));
-      if (keys.has(operation.key)) throw PageError.badRequest("the key is there twice");
+      if (keys.has(operation.key)) throw HttpError.badRequest("the key is there twice");
       keys.add(operation.key);
       return operation;
     }),
@@ -192,16 +196,16 @@ function parseOperation(given: Given): Operation {
   const { method, key, type, value, ttlMs, keepTtl } = parseFields(OPERATION, given);
   const ofPut = ["ttlMs", "keepTtl"].find((name) => given[name] !== undefined);
   if (method !== "PUT" && ofPut !== undefined)
-    throw PageError.badRequest(`only a PUT can have ${ofPut}`);
+    throw HttpError.badRequest(`only a PUT can have ${ofPut}`);
   if (method === "GET") return { method, key };
   const context = TOKEN.parse(given["context"], "context");
   if (method === "DELETE") return { method, key, context };
   if (method === "PUT") {
     const extracted = extract(type, value);
     const text = typeof value === "string" ? value : writeJson(value);
-    if (isProblem(Buffer.from(text))) throw PageError.badRequest(NOT_A_VALUE);
+    if (isProblem(Buffer.from(text))) throw HttpError.badRequest(NOT_A_VALUE);
     const sent = keepTtl ? keepingTtl(extracted) : extracted;
     return { method, key, context, value: sent, ttlMs };
   }
-  throw PageError.badRequest("method is not GET, PUT or DELETE");
+  throw HttpError.badRequest("method is not GET, PUT or DELETE");
 }

@@ -3,7 +3,7 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import { ChangeCursor, isComplete } from "@vclock/protocol/internal";
 import { described, type Input, OPTIONAL_STRING, TOKEN } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Call } from "../router.js";
 import { Stream, UNBUFFERED } from "../stream.js";
 import { accepts } from "./content.js";
@@ -101,13 +101,13 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
   }
 }
 
-/** @throws PageError if there are too many streams, or the user has too many connections */
+/** @throws HttpError if there are too many streams, or the user has too many connections */
 function openStream({ services, asker, response }: Call): Stream {
   const { limits } = services.access;
   const { user } = asker;
   if (limits.isFull(user)) {
     const message = `${user.name} has reached its limit of connections: ${user.connections}`;
-    throw new PageError(429, "busy", message, { retryAfterS: 1 });
+    throw new HttpError(429, "busy", message, { retryAfterS: 1 });
   }
   const stream = services.changes.add(new Stream(asker, response));
   limits.connected(user);
@@ -137,7 +137,7 @@ function* eventsOf(
 }
 
 function isPassing(error: unknown): boolean {
-  return error instanceof PageError && error.status === 503;
+  return error instanceof HttpError && error.status === 503;
 }
 
 /** `beginning`, a token, or `undefined` for changes from now on. */

@@ -1,6 +1,6 @@
 /** Values as the content of a request or response, with their type in `Content-Type`. */
 import { packValue, StructureError, unpackValue, type Value, ValueTag } from "@vclock/protocol";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import { parseJson, writeJson } from "./json.js";
 
 export const TEXT = "text/plain";
@@ -23,13 +23,13 @@ interface MediaType {
  * The value that a request sends.
  *
  * @param header `Content-Type`. Without one, the value is bytes
- * @throws PageError if the body is not of this type
+ * @throws HttpError if the body is not of this type
  */
-export function valueOf(header: string | undefined, body: Uint8Array): Value {
+export function parseValue(header: string | undefined, body: Uint8Array): Value {
   const { name, parameters } = mediaType(header ?? BYTES);
   if (name.startsWith("multipart/")) {
     const message = `${name} is not supported. Send the value alone, with curl --data-binary @FILE`;
-    throw new PageError(415, "unsupported-type", message);
+    throw new HttpError(415, "unsupported-type", message);
   }
   if (isText(name)) return msgpack(decodeText(body, parameters["charset"]));
   if (name === JSON_TYPE || name.endsWith("+json")) return msgpack(parseJson(decodeText(body)));
@@ -51,7 +51,7 @@ export function contentOf({ tag, bytes }: Value): Content {
  * A stored value in a type that the client accepts.
  *
  * @param accept the header. JSON can hold every value: bytes as base64, and dates as texts
- * @throws PageError if there is none
+ * @throws HttpError if there is none
  */
 export function acceptedContentOf(value: Value, accept: string | undefined): Content {
   const content = contentOf(value);
@@ -64,7 +64,7 @@ export function acceptedContentOf(value: Value, accept: string | undefined): Con
     return { type: MSGPACK, body: value.bytes };
   }
   const { name } = mediaType(content.type);
-  throw new PageError(406, "not-acceptable", `The value is ${name}. Send Accept: ${name}, or */*`);
+  throw new HttpError(406, "not-acceptable", `The value is ${name}. Send Accept: ${name}, or */*`);
 }
 
 /** A type and a value within JSON. */
@@ -81,18 +81,18 @@ export function embed(value: Value): Embedded {
   return { type: contentOf(value).type, value: base64(value.bytes) };
 }
 
-/** The reverse of {@link embed}. @throws PageError */
+/** The reverse of {@link embed}. @throws HttpError */
 export function extract(type: unknown, value: unknown): Value {
-  if (value === undefined) throw PageError.badRequest("value is missing");
+  if (value === undefined) throw HttpError.badRequest("value is missing");
   if (type === undefined) return msgpack(value);
-  if (typeof type !== "string") throw PageError.badRequest("type is not a text");
+  if (typeof type !== "string") throw HttpError.badRequest("type is not a text");
   const { name } = mediaType(type);
   if (name === JSON_TYPE) return msgpack(value);
-  if (typeof value !== "string") throw PageError.badRequest(`A value of ${name} must be a text`);
+  if (typeof value !== "string") throw HttpError.badRequest(`A value of ${name} must be a text`);
   if (isText(name)) return msgpack(value);
   const bytes = Buffer.from(value, "base64");
-  if (base64(bytes) !== value) throw PageError.badRequest("value is not base64");
-  return valueOf(type, bytes);
+  if (base64(bytes) !== value) throw HttpError.badRequest("value is not base64");
+  return parseValue(type, bytes);
 }
 
 function msgpack(value: unknown): Value {
@@ -106,18 +106,18 @@ function isText(name: string): boolean {
 
 function decodeText(body: Uint8Array, charset = "utf-8"): string {
   if (!/^"?(?:utf-?8|us-ascii)"?$/i.test(charset)) {
-    throw new PageError(415, "unsupported-type", `Send text in UTF-8, not in ${charset}`);
+    throw new HttpError(415, "unsupported-type", `Send text in UTF-8, not in ${charset}`);
   }
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(body);
   } catch {
     const message = `The body is not text in UTF-8. Send the header Content-Type: ${BYTES}`;
-    throw PageError.badRequest(message);
+    throw HttpError.badRequest(message);
   }
 }
 
 function checked(bytes: Uint8Array): Uint8Array {
-  if (dataOf(bytes) === undefined) throw PageError.badRequest("The body is not a msgpack value");
+  if (dataOf(bytes) === undefined) throw HttpError.badRequest("The body is not a msgpack value");
   return new Uint8Array(bytes);
 }
 
@@ -135,7 +135,7 @@ function tagOf(text: string | undefined): number {
   if (text === undefined) return ValueTag.bytes;
   const tag = Number(text);
   if (/^\d{1,3}$/.test(text) && tag !== ValueTag.msgpack && tag <= 255) return tag;
-  throw PageError.badRequest(`tag: ${text} is not 0 or a number from 2 to 255`);
+  throw HttpError.badRequest(`tag: ${text} is not 0 or a number from 2 to 255`);
 }
 
 /** Whether JSON can hold all of a value. */

@@ -1,6 +1,6 @@
 import { fuzz, isLinear } from "@vclock/toolkit/fuzz";
 import { describe, expect, it } from "vitest";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import { parseJson } from "./json.js";
 
 describe("a JSON body", () => {
@@ -23,7 +23,7 @@ describe("a JSON body", () => {
     await fuzz(parseJson, {
       samples: [String.raw`{"at":17672256000000001,"p":["a\"\\","\ud83d\ude00",-1.5e100]}`],
       fragments: ['"f{n}":1,', "17672256000000001,", '{"a":'],
-      errors: [PageError],
+      errors: [HttpError],
     });
   });
 });

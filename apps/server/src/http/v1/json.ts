@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { repeatedField, utf8Length } from "@vclock/protocol";
 import { fits64Bits, replaceNumbers, VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 
 /** What may be a number that `JSON.parse` rounds. */
 const SUSPICIOUS = /\d{16}|\d[eE]\+?\d{3}/;
@@ -13,19 +13,19 @@ const HALF_PAIR = /\\u[dD]/;
 /**
  * Parses JSON. Integers beyond 2^53 become bigints.
  *
- * @throws PageError for what is not JSON, for repeated fields, for numbers that would be rounded, and for values that clients could not decode
+ * @throws HttpError for what is not JSON, for repeated fields, for numbers that would be rounded, and for values that clients could not decode
  */
 export function parseJson(text: string): unknown {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    throw PageError.badRequest("The body is not valid JSON");
+    throw HttpError.badRequest("The body is not valid JSON");
   }
   const repeated = repeatedField(text);
   if (repeated !== undefined) {
     const name = JSON.stringify(repeated.slice(0, 40));
-    throw PageError.badRequest(`The JSON has the field ${name} twice in one object`);
+    throw HttpError.badRequest(`The JSON has the field ${name} twice in one object`);
   }
   check(value, 0, HALF_PAIR.test(text));
   if (!SUSPICIOUS.test(text)) return value;
@@ -68,16 +68,16 @@ function withBigints(value: unknown, mark: string): unknown {
 function integer(digits: string): bigint {
   const number = digits.length <= 20 && INTEGER.test(digits) ? BigInt(digits) : undefined;
   if (number !== undefined && fits64Bits(number)) return number;
-  throw PageError.badRequest(`The number ${digits.slice(0, 40)} is too large. Send it as text`);
+  throw HttpError.badRequest(`The number ${digits.slice(0, 40)} is too large. Send it as text`);
 }
 
 function check(value: unknown, depth: number, hasEscapes: boolean): void {
   if (hasEscapes && typeof value === "string" && utf8Length(value) < 0) {
-    throw PageError.badRequest("The JSON has a text with half a surrogate pair");
+    throw HttpError.badRequest("The JSON has a text with half a surrogate pair");
   }
   if (typeof value !== "object" || value === null) return;
   if (depth >= VALUE_DEPTH_MAX) {
-    throw PageError.badRequest(`The JSON is nested more than ${VALUE_DEPTH_MAX} deep`);
+    throw HttpError.badRequest(`The JSON is nested more than ${VALUE_DEPTH_MAX} deep`);
   }
   if (hasEscapes) for (const name of Object.keys(value)) check(name, depth, hasEscapes);
   for (const part of Object.values(value)) check(part, depth + 1, hasEscapes);

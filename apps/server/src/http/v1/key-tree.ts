@@ -1,6 +1,6 @@
 /** Keys as a tree: all that continue alike up to a delimiter form a branch. */
 import type { KeyEntry } from "@vclock/protocol";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 
 export interface SortedKeys {
   /** In the order of their texts. */
@@ -39,10 +39,10 @@ export interface LevelRequest {
   readonly conflictsOnly: boolean;
 }
 
-/** @throws PageError */
+/** @throws HttpError */
 export function checkDelimiters(delimiters: string): string {
   if (/^[\x20-\x7E]{1,16}$/.test(delimiters)) return delimiters;
-  throw PageError.badRequest("delimiters is not 1 to 16 ASCII characters");
+  throw HttpError.badRequest("delimiters is not 1 to 16 ASCII characters");
 }
 
 /** The keys that begin with one of some prefixes. @param prefixes none within another */

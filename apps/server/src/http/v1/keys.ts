@@ -3,9 +3,9 @@ import type { IncomingHttpHeaders } from "node:http";
 import type { ReadReply, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
 import { described, type Field, readBytes, TOKEN, TTL } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Call, Headers } from "../router.js";
-import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, valueOf } from "./content.js";
+import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, parseValue } from "./content.js";
 import { additionDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
 import { flag, TERMS, UNMERGED } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, PROBLEM_TYPE } from "./problem.js";
@@ -25,7 +25,7 @@ const AMOUNT: Field<number> = {
   parse(given = 1) {
     const amount = Number(given);
     if (/^[+-]?\d{1,16}$/.test(String(given)) && Number.isSafeInteger(amount)) return amount;
-    throw PageError.badRequest("amount is not a whole number, or too large");
+    throw HttpError.badRequest("amount is not a whole number, or too large");
   },
 };
 
@@ -37,7 +37,7 @@ const IDEMPOTENCY_KEY: Field<string | undefined> = {
   ),
   parse(id, name) {
     if (id === undefined || (typeof id === "string" && /^[ -~]{8,64}$/.test(id))) return id;
-    throw PageError.badRequest(`${name}: send 8 to 64 ASCII characters`);
+    throw HttpError.badRequest(`${name}: send 8 to 64 ASCII characters`);
   },
 };
 
@@ -101,7 +101,7 @@ export const updateKey: PublicRoute = publicRoute("PUT /v1/keys/{key}", {
   async run(call, { keepTtl, ...input }) {
     const { client, request, key } = call;
     checkUnconditional(request.headers);
-    const given = valueOf(request.headers["content-type"], await readValue(call));
+    const given = parseValue(request.headers["content-type"], await readValue(call));
     const reply = await client.keys.update(key, keepTtl ? keepingTtl(given) : given, input);
     return jsonReply(writeDocument(key, reply), tokens(reply));
   },
@@ -138,12 +138,12 @@ export const addToCounter: PublicRoute = publicRoute("POST /v1/counters/{key}", 
   async run({ client, request: { headers }, key }, { id, amount, retry, ...input }) {
     checkUnconditional(headers);
     if (headers["vclock-context"] !== undefined) {
-      throw PageError.badRequest("Vclock-Context does not concern counters. Leave it out");
+      throw HttpError.badRequest("Vclock-Context does not concern counters. Leave it out");
     }
     if (Number(headers["content-length"] ?? 0) > 0 || headers["transfer-encoding"])
-      throw PageError.badRequest("Send what to add in the path: ?amount=5");
+      throw HttpError.badRequest("Send what to add in the path: ?amount=5");
     if (retry && id === undefined)
-      throw PageError.badRequest("retry needs the Idempotency-Key of the first request");
+      throw HttpError.badRequest("retry needs the Idempotency-Key of the first request");
     const reply = await client.keys.add(key, { amount, id, settled: undefined }, retry, input);
     return jsonReply(additionDocument(key, reply), tokens(reply));
   },
@@ -153,28 +153,28 @@ function checkUnconditional(headers: IncomingHttpHeaders): void {
   const condition = CONDITIONS.find((name) => headers[name] !== undefined);
   if (condition === undefined) return;
   const message = `${condition} is not supported. Send Vclock-Context instead: the update then keeps values that you have not seen`;
-  throw PageError.badRequest(message);
+  throw HttpError.badRequest(message);
 }
 
 async function readValue(call: Call): Promise<Uint8Array> {
   checkWhole(call.request.headers);
   const body = await readBytes(call, call.services.settings.tuning.valueBytesMax);
-  if (isProblem(body)) throw PageError.badRequest(NOT_A_VALUE);
+  if (isProblem(body)) throw HttpError.badRequest(NOT_A_VALUE);
   return body;
 }
 
-/** Nothing, a part or a compressed form of a value must not be stored in its place. @throws PageError */
+/** Nothing, a part or a compressed form of a value must not be stored in its place. @throws HttpError */
 function checkWhole(headers: IncomingHttpHeaders): void {
   if (headers["content-length"] === undefined && headers["transfer-encoding"] === undefined) {
-    throw PageError.badRequest("The value is missing. Send it as the body, with curl -d VALUE");
+    throw HttpError.badRequest("The value is missing. Send it as the body, with curl -d VALUE");
   }
   if (headers["content-range"] !== undefined) {
-    throw PageError.badRequest("Content-Range is not supported. Send the whole value");
+    throw HttpError.badRequest("Content-Range is not supported. Send the whole value");
   }
   const encoding = headers["content-encoding"] ?? "identity";
   if (encoding.toLowerCase() !== "identity") {
     const message = `Content-Encoding ${encoding} is not supported. Send the value as it is`;
-    throw new PageError(415, "unsupported-type", message);
+    throw new HttpError(415, "unsupported-type", message);
   }
 }
 

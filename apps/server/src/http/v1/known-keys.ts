@@ -6,7 +6,7 @@
  */
 import type { VersionVector } from "@vclock/clock";
 import type { Ask } from "../../clients/operations.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import { firstAt, type SortedKeys } from "./key-tree.js";
 
 /** Most names take less than 100 bytes. */
@@ -46,7 +46,7 @@ export class KnownKeys {
    *
    * @param prefix of those that are needed
    * @param total how many keys the server has
-   * @throws PageError if there are too many
+   * @throws HttpError if there are too many
    */
   async read(prefix: string, total: number): Promise<SortedKeys> {
     clearTimeout(this.#timer);
@@ -142,7 +142,7 @@ function place(list: string[], key: string, isIn: boolean): void {
   else list.splice(at, 1);
 }
 
-function tooMany(): PageError {
+function tooMany(): HttpError {
   const message = `More than ${KEYS_MAX} keys begin with this prefix. Use a longer prefix, or list them without delimiters`;
-  return new PageError(400, "too-large", message);
+  return new HttpError(400, "too-large", message);
 }

@@ -3,7 +3,7 @@ import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
 import { keysOfAll } from "../../site/status.js";
 import { AFTER, described, type Input, OPTIONAL_STRING } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
 import type { Services } from "../services.js";
 import { versionDocument } from "./documents.js";
@@ -115,7 +115,7 @@ function entryDocument(user: User, { key, versions, context }: KeyValues): objec
   return { ...entry, versions: versions.map(versionDocument), context: context.toToken() };
 }
 
-/** @throws PageError */
+/** @throws HttpError */
 async function readLevel(
   { known, describe }: Services,
   user: User,
@@ -123,6 +123,6 @@ async function readLevel(
 ): Promise<Level> {
   const { prefix } = request;
   const parts = visibleParts(user, "list", prefix);
-  if (parts.length === 0) throw PageError.notAllowed(user, denial(user, "list", prefix));
+  if (parts.length === 0) throw HttpError.notAllowed(user, denial(user, "list", prefix));
   return levelOf(within(await known.read(prefix, keysOfAll(describe())), parts), request);
 }

@@ -3,7 +3,7 @@ import type { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
 import { may, type User } from "../../access/user.js";
 import { narrow, visible, whyDenied } from "../../access/visible.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { HttpClient } from "../http-client.js";
 import { contextFor } from "./documents.js";
 
@@ -34,12 +34,12 @@ const PAGE_BYTES = 4 << 20;
 /** How many replies with changes may correct a page. This also limits its memory. */
 const CORRECTIONS_MAX = 16;
 
-/** One request, which a server answers from one cut. @throws PageError */
+/** One request, which a server answers from one cut. @throws HttpError */
 export async function readAtOnce(request: PageRequest): Promise<Page<KeyValues>> {
   const { client, user, asked, session } = request;
   const listing = { ...asked, id: 0 };
   const why = whyDenied(user, listing);
-  if (why !== undefined) throw PageError.notAllowed(user, why);
+  if (why !== undefined) throw HttpError.notAllowed(user, why);
   const reply = await client.askUnfiltered({
     type: "read",
     key: (narrow(user, listing) as KeysRequest).prefix,
@@ -58,7 +58,7 @@ export async function readAtOnce(request: PageRequest): Promise<Page<KeyValues>>
  * serving store. Workers need not agree on a clock, because an atomic update is within one of them.
  *
  * @param listLevel lists the keys of a level of the tree, to which no others are added
- * @throws PageError
+ * @throws HttpError
  * @see SPEC.md R-10
  */
 export async function readAndCorrect(
@@ -89,7 +89,7 @@ export async function readAndCorrect(
     }
     [since, session] = [next, clock];
   }
-  throw new PageError(503, "unavailable", "The keys change too fast. Use a longer prefix");
+  throw new HttpError(503, "unavailable", "The keys change too fast. Use a longer prefix");
 }
 
 /** Returns when the server has what the session has seen. @param since `undefined` asks for no changes, only for the clock */

@@ -1,7 +1,7 @@
 /** The query parameters and headers of several routes of the public API. */
 import type { Terms } from "../../clients/operations.js";
 import { CONSISTENCY, type Field, TOKEN } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 
 /** How long a request may take, if it does not say. */
 export const TIMEOUT_MS = 5_000;
@@ -40,7 +40,7 @@ export function integer(
     parse(given = fallback, name) {
       const number = Number(given);
       if (/^\d{1,15}$/.test(String(given)) && number >= minimum && number <= maximum) return number;
-      throw PageError.badRequest(`${name} is not a whole number from ${minimum} to ${maximum}`);
+      throw HttpError.badRequest(`${name} is not a whole number from ${minimum} to ${maximum}`);
     },
   };
 }
@@ -54,7 +54,7 @@ export function flag(
     schema: { type: "boolean", default: false, description },
     parse(given = no, name) {
       if (given === yes || given === no) return given === yes;
-      throw PageError.badRequest(`${name} is neither true nor false`);
+      throw HttpError.badRequest(`${name} is neither true nor false`);
     },
   };
 }

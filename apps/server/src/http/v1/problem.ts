@@ -1,6 +1,6 @@
 /** Errors as problem documents. @see RFC 9457 */
 import { ERROR_CODES, type ErrorCode } from "@vclock/protocol";
-import type { PageError } from "../http-error.js";
+import type { HttpError } from "../http-error.js";
 
 export const PROBLEM_TYPE = "application/problem+json";
 
@@ -53,7 +53,7 @@ export function problem(status: number, code: string, detail: string, more: obje
 }
 
 /** @param isWrite whether the answer says if the update was applied */
-export function problemOf(error: PageError, isWrite: boolean): Problem {
+export function problemOf(error: HttpError, isWrite: boolean): Problem {
   const { status, reason, message, details } = error;
   // The page knows fewer statuses.
   const isOfReplica = (status === 400 || status === 503) && isErrorCode(reason);

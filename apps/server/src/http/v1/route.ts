@@ -1,7 +1,7 @@
 /** How a route of the public API is declared. */
 import type { Need } from "../../access/rules.js";
 import { decode, type Fields, type Input, KEY, parseFields, type Schema } from "../fields.js";
-import { PageError } from "../http-error.js";
+import { HttpError } from "../http-error.js";
 import type { Call, Headers, Outcome, Reply } from "../router.js";
 import { type Route, route, type RouteName } from "../router.js";
 import { JSON_TYPE } from "./content.js";
@@ -48,7 +48,7 @@ export function publicRoute<F extends Fields>(
   return { ...declaration, ...route(name, { need, run }) };
 }
 
-/** @throws PageError for a name that is unknown, or is there twice */
+/** @throws HttpError for a name that is unknown, or is there twice */
 export function parseQuery(url: string, known: readonly string[]): Record<string, string> {
   const at = url.indexOf("?");
   const query = at < 0 ? "" : url.slice(at + 1);
@@ -57,9 +57,9 @@ export function parseQuery(url: string, known: readonly string[]): Record<string
   for (const [name, value] of new URLSearchParams(query)) {
     if (!known.includes(name)) {
       const names = known.length === 0 ? "none" : known.join(", ");
-      throw PageError.badRequest(`Unknown parameter ${JSON.stringify(name)}. Known: ${names}`);
+      throw HttpError.badRequest(`Unknown parameter ${JSON.stringify(name)}. Known: ${names}`);
     }
-    if (Object.hasOwn(given, name)) throw PageError.badRequest(`${name} is there twice`);
+    if (Object.hasOwn(given, name)) throw HttpError.badRequest(`${name} is there twice`);
     given[name] = value;
   }
   return given;
