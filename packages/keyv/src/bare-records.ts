@@ -2,14 +2,15 @@
 import type { Client, Entry, Version } from "@vclock/sdk";
 import { hasCode } from "@vclock/sdk/internal";
 
-/** Reads a key. Returns `undefined` unless it holds only records of Keyv. */
+/** Reads a key. Returns `undefined` unless it holds only records of Keyv. @param isAny whether every value counts as one */
 export async function readBareRecord(
   client: Client,
   key: string,
+  isAny: boolean,
 ): Promise<Entry<unknown> | undefined> {
   try {
     const read = await client.read<unknown>(key);
-    return read.type !== "absent" && read.versions.every(isRecord) ? read : undefined;
+    return read.type !== "absent" && (isAny || read.versions.every(isRecord)) ? read : undefined;
   } catch (error) {
     // The user's permissions may end at the namespace.
     if (hasCode(error, "VC_NOT_ALLOWED")) return undefined;

@@ -23,8 +23,8 @@ export interface KeyvVclockOptions extends ClientOptions {
   /** Uses this client instead of connecting. `disconnect` does not close it. */
   readonly client?: Client | undefined;
   /**
-   * Also looks for values of the adapter's first release under bare keys that have a colon. Such a key may belong to another namespace,
-   * so use this only if no other Keyv uses the cluster.
+   * Takes every bare key for one that the adapter's first release stored, even if it has a colon or is not in Keyv's default format.
+   * Such a key may belong to another namespace or program, so use this only if nothing else uses the cluster.
    */
   readonly allBareKeys?: boolean | undefined;
 }
@@ -122,8 +122,9 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
   ): Promise<[Entry<unknown> | undefined, Result]> {
     const stored = this.#namespaces.storedKey(key);
     const client = await this.#cache.open();
-    const isOurs = this.opts.allBareKeys === true || !this.#namespaces.mayBeForeign(key);
-    const bare = stored !== key && isOurs ? readBareRecord(client, key) : undefined;
+    const { allBareKeys = false } = this.opts;
+    const isOurs = allBareKeys || !this.#namespaces.mayBeForeign(key);
+    const bare = stored !== key && isOurs ? readBareRecord(client, key, allBareKeys) : undefined;
     return Promise.all([bare, request(stored, client)]);
   }
 

@@ -123,6 +123,9 @@ it("leaves a bare key that may be another namespace's alone, unless it is told o
   await bare().delete("user:1");
   expect(await users.get("1")).toBe("Ada");
   expect(await bare({ allBareKeys: true }).get("user:1")).toBe("Ada");
+  await client.update("custom", "not JSON");
+  expect(await bare().has("custom")).toBe(false);
+  expect(await new KeyvVclock({ client, allBareKeys: true }).get("custom")).toBe("not JSON");
 });
 
 it("prefers the resolver of a client to the default", async () => {
