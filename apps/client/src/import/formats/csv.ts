@@ -3,9 +3,9 @@
  */
 import { UsageError } from "../../cli/errors.js";
 import { RowReader, type Row, type Separator } from "./csv-rows.js";
-import { parseExpires } from "./dates.js";
+import { parseDate, parseExpires } from "./dates.js";
 import type { Notes } from "./notes.js";
-import { atLine, invalidLine, type FileRecord } from "./record.js";
+import { invalidLine, type FileRecord } from "./record.js";
 
 const SEPARATORS: readonly Separator[] = [",", ";", "\t"];
 const TITLES_MAX = 10;
@@ -110,12 +110,11 @@ function recordOf(
   }
   const expires = fields[columns.expires]?.trim() ?? "";
   if (/^(?:null)?$/i.test(expires)) return { key, values: [value], line };
-  return {
-    key,
-    values: [value],
-    line,
-    expiresMs: [atLine(line, () => parseExpires(expires, notes))],
-  };
+  if (parseDate(expires) === undefined) {
+    notes.add('Rows whose "expires" is not a date like 2031-01-31T12:00:00Z got no TTL.');
+    return { key, values: [value], line };
+  }
+  return { key, values: [value], line, expiresMs: [parseExpires(expires, notes)] };
 }
 
 const isEmpty = ({ content }: Row): boolean => content.every((field) => field.trim() === "");

@@ -80,7 +80,6 @@ describe("CSV", () => {
     ["price;1,5\n", /^Each row could be split at "," or ";"\.$/],
     ["# Hosts\nexport hosts=a,b\n", /^This looks like a \.env file/],
     ['a\t"x" y\nb\t2\n', /^line 1: after the quotes of "x"/],
-    ["key,value,expires\na,1,01/02/2031\n", /^line 2: .* "01\/02\/2031" is not a valid date/],
     ["", /^The file is empty\.$/],
     [" \n", /^The file is empty\.$/],
   ])("%j is rejected", async (file, message) => {
@@ -288,6 +287,7 @@ describe("notes", () => {
     ['{"key":"a","value":1,"metadata":{},"\\u001b[2J":1}', [/: "metadata", "\\u001b\[2J"$/]],
     ['{"key":"a","value":1,"expiration":3600}', [/: "expiration"$/]],
     ['{"key":"a","value":1,"expires":"2031-01-31T12:00"}', [/local time/]],
+    ["key,value,expires\na,1,01/02/2031\nb,2,never\n", [/"expires" is not a date .* no TTL/]],
     ['{"key":"a","flags":0,"value":"MQ=="}', [/: "flags"$/]],
     ['[{"key":"a","flags":3304740253564472344,"value":""}]', [/Consul/, /: "flags"$/]],
     [page("a", 2) + page("b", 1), []],
