@@ -143,3 +143,16 @@ describe("requests that do not wait for answers", () => {
     expect(values).toEqual(requests.map((_, i) => i));
   });
 });
+
+it("carries out a batch whose client does not wait for the response", async () => {
+  const server = await alone();
+  const operations = Array.from({ length: 200 }, (_, i) => ({
+    method: "PUT",
+    key: `k${i}`,
+    value: i,
+  }));
+  const body = JSON.stringify({ operations });
+  const head = `POST /v1/batch HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: ${body.length}`;
+  raw(server, `${head}\r\n\r\n${body}`).socket.end();
+  await waitFor("all updates", () => server.status().keys === 200);
+});

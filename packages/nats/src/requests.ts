@@ -80,6 +80,8 @@ export class Requests {
         if (error === null) this.#answering.get(message.string())?.abort();
       },
     });
+    // No reply can leave any more.
+    void nats.connection.closed().then(() => this.#answering.forEach((each) => each.abort()));
   }
 
   /**

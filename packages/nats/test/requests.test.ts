@@ -40,6 +40,20 @@ describe.skipIf(natsVersion === undefined)(`requests between workers${skipped}`,
     expect(replies).toEqual(["a 0", "a 1", "a 2", "b 3", "b 4", "b 5", "b 6", "b 7"]);
   });
 
+  it("are cancelled at a worker whose connection closes", async () => {
+    const leaving = await connectSite({ servers: nats.addresses, site: "eu" });
+    let cancelled: AbortSignal | undefined;
+    leaving.requests.serve({ first: 0, last: 7 }, (_, signal) => {
+      cancelled = signal;
+      return new Promise(() => undefined);
+    });
+    await leaving.requests.flush();
+    void ask(0, "waits").catch(() => undefined);
+    await expect.poll(() => cancelled?.aborted).toBe(false);
+    await leaving.close();
+    await expect.poll(() => cancelled?.aborted).toBe(true);
+  });
+
   it("fail at once if no worker serves the part, and were then not made", async () => {
     const close = await serve(0, 0, "a");
     await expect(ask(1, "x")).rejects.toThrow(WorkerUnavailableError);

@@ -8,6 +8,9 @@ import { type Holder, PATIENCE_MS, SMALL_BYTES } from "../clients/memory-budget.
 import { type Ask, Operations, type ReplyOf, type Unnumbered } from "../clients/operations.js";
 import { HttpError } from "./http-error.js";
 
+/** How long the writes of a complete request go on without their client: some clients do not wait for the response. */
+const LINGER_MS = 2_000;
+
 export class HttpClient extends LocalClient implements Holder {
   readonly keys: Operations = new Operations((request) => this.ask(request));
   readonly #admission: Admission;
@@ -24,8 +27,8 @@ export class HttpClient extends LocalClient implements Holder {
     this.#admission = admission;
     this.#asker = asker;
     this.#response = response;
-    if (response?.closed === true) this.close();
-    else response?.once("close", () => this.close());
+    if (response?.closed === true) this.#closeAfter(response);
+    else response?.once("close", () => this.#closeAfter(response));
   }
 
   get user(): string {
@@ -93,6 +96,13 @@ export class HttpClient extends LocalClient implements Holder {
   override close(): void {
     super.close();
     this.#admission.memory.holders.delete(this);
+  }
+
+  #closeAfter({ req, writableEnded }: ServerResponse): void {
+    const mayWrite = req.method !== "GET" && req.method !== "HEAD";
+    if (mayWrite && req.complete && !writableEnded)
+      setTimeout(() => this.close(), LINGER_MS).unref();
+    else this.close();
   }
 }
 

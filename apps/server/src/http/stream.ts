@@ -20,7 +20,8 @@ export class Stream {
   ) {
     // Several loops may write here, and each waits by itself while the reader is slow.
     response.setMaxListeners(0);
-    response.on("close", () => this.end());
+    if (response.closed) this.#over.abort();
+    else response.on("close", () => this.end());
   }
 
   /** Aborted at the end. */

@@ -119,7 +119,7 @@ async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
     }
   };
   let text = '{"results":[';
-  for (let at = 0; at < operations.length && !stream.isOver; at += AT_ONCE) {
+  for (let at = 0; at < operations.length && !client.isClosed; at += AT_ONCE) {
     const running = operations.slice(at, at + AT_ONCE).map(run);
     // One after the other, so that each frees its memory for those that follow.
     for (const [i, pending] of running.entries()) {
