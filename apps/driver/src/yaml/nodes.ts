@@ -46,12 +46,20 @@ export class Misfit extends Error {
 
 export type Read<T> = (spot: Spot) => T;
 
+type Outcome<T> = { readonly value: T } | { readonly problems: readonly Problem[] };
+
 /** Reads a whole file. @returns the value, or all mistakes in the order of their lines */
-export function readYaml<T>(
-  yaml: string,
-  file: string,
-  read: Read<T>,
-): { readonly value: T } | { readonly problems: readonly Problem[] } {
+export function readYaml<T>(yaml: string, file: string, read: Read<T>): Outcome<T> {
+  try {
+    return readDocument(yaml, file, read);
+  } catch (error) {
+    // The library's parser is recursive, and has no limit of its own.
+    if (!(error instanceof RangeError)) throw error;
+    return { problems: [{ file, line: 1, column: 1, message: "the file is nested too deeply" }] };
+  }
+}
+
+function readDocument<T>(yaml: string, file: string, read: Read<T>): Outcome<T> {
   const lines = new LineCounter();
   // The library's own search for repeated keys takes quadratic time.
   const document = parseDocument(yaml, { lineCounter: lines, version: "1.2", uniqueKeys: false });
