@@ -5,14 +5,15 @@
 import type { Addition } from "../messages/client-messages.js";
 import { type Value, ValueTag } from "./value.js";
 
-const TAG = 255;
-const MARK = [0xac, 0x6e, 0x8a, 0xaa, 0x1f, 0x00, 0x23, 0x3f];
+/** Clients may use any tag. So the bytes of a reserved value begin with a mark that no value of theirs has by accident. */
+export const RESERVED_TAG = 255;
+export const RESERVED_MARK: readonly number[] = [0xac, 0x6e, 0x8a, 0xaa, 0x1f, 0x00, 0x23, 0x3f];
 /** In stored values, a msgpack array follows the mark. */
-const RETRY = [...MARK, 1];
-const KEEP_TTL = [...MARK, 2];
+const RETRY = [...RESERVED_MARK, 1];
+const KEEP_TTL = [...RESERVED_MARK, 2];
 
 /** The value of an increment that may have been applied before. It counts once, or the server rejects it. */
-export const RETRY_VALUE: Value = { tag: TAG, bytes: Uint8Array.from(RETRY) };
+export const RETRY_VALUE: Value = { tag: RESERVED_TAG, bytes: Uint8Array.from(RETRY) };
 
 const NO_VALUE: Value = { tag: ValueTag.bytes, bytes: new Uint8Array() };
 
@@ -31,7 +32,7 @@ export function keepingTtl({ tag, bytes }: Value): Value {
   const wrapped = new Uint8Array(KEEP_TTL.length + 1 + bytes.length);
   wrapped.set([...KEEP_TTL, tag]);
   wrapped.set(bytes, KEEP_TTL.length + 1);
-  return { tag: TAG, bytes: wrapped };
+  return { tag: RESERVED_TAG, bytes: wrapped };
 }
 
 /** The value that {@link keepingTtl} wrapped, without a copy; `undefined` for any other. */
@@ -42,5 +43,5 @@ export function valueKeepingTtl(value: Value): Value | undefined {
 
 /** The encoder asks before it has checked the request, so the value may be missing. */
 function startsWith(value: Value | undefined, start: readonly number[]): boolean {
-  return value?.tag === TAG && start.every((byte, at) => byte === value.bytes?.[at]);
+  return value?.tag === RESERVED_TAG && start.every((byte, at) => byte === value.bytes?.[at]);
 }

@@ -11,6 +11,7 @@ import {
   type Value,
   ValueTag,
 } from "@vclock/protocol";
+import { RESERVED_MARK as MARK, RESERVED_TAG as TAG } from "@vclock/protocol/internal";
 
 /** When a value expires, by the clock of the server that coordinated the update. */
 export interface Expiry {
@@ -28,10 +29,6 @@ export interface Part {
 export type Interpreted =
   | { readonly type: "value"; readonly expiry: Expiry; readonly value: Value }
   | { readonly type: "part"; readonly expiry: Expiry | undefined; readonly part: Part };
-
-/** Clients may use any tag. So the bytes begin with a mark that no value of theirs has by accident. */
-const TAG = 255;
-const MARK = Uint8Array.of(0xac, 0x6e, 0x8a, 0xaa, 0x1f, 0x00, 0x23, 0x3f);
 
 /** Whether servers interpret the value. */
 export function isSpecial({ tag, bytes }: Value): boolean {
