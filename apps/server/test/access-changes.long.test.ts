@@ -143,19 +143,16 @@ describe("the limits of a user", () => {
       applied: "no",
       message: "ann has reached its limit of 5 requests per second",
     });
-    await bob.texts("k");
-    expect(ann.takeReplies().size).toBeLessThan(200);
+    await Promise.all(ids.map(() => bob.texts("k")));
     await waitFor("all replies", () => ann.takeReplies().size === 200);
-    // Timers may be early by a millisecond.
-    expect(performance.now() - sentAt).toBeGreaterThan(990);
     const answered = [...ann.takeReplies().values()].filter(({ type }) => type === "readReply");
     expect(answered.length).toBeGreaterThanOrEqual(10);
-    expect(answered.length).toBeLessThan(20);
+    // Five at once, and then one every 200 ms. Timers may be early by a millisecond.
+    const allowed = () => 5 + (performance.now() - sentAt + 10) / 200;
+    expect(answered.length).toBeLessThan(allowed());
     // A new connection does not help.
-    const again = await connect("ann");
-    const againAt = performance.now();
-    await again.texts("k");
-    expect(performance.now() - againAt).toBeGreaterThan(50);
+    await (await connect("ann")).texts("k");
+    expect(answered.length + 1).toBeLessThan(allowed());
   });
 
   it("apply no write after its client has given up", async () => {

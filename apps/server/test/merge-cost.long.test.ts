@@ -1,7 +1,8 @@
 /** No request holds the event loop for long, even if a rule merges four siblings of a million items each. */
 import { CausalContext } from "@vclock/clock";
-import { packValue } from "@vclock/protocol";
-import { describe, expect, it } from "vitest";
+import * as protocol from "@vclock/protocol";
+import * as internal from "@vclock/protocol/internal";
+import { describe, expect, it, vi } from "vitest";
 import type { RunningServer } from "../src/start-server.js";
 import { defaults, TestClient } from "./support/client.js";
 import { startMember } from "./support/cluster.js";
@@ -19,23 +20,27 @@ async function worker(): Promise<RunningServer> {
   return server;
 }
 
-async function cpuMs(act: () => unknown): Promise<number> {
-  const start = process.cpuUsage();
-  await act();
-  const { user, system } = process.cpuUsage(start);
-  return (user + system) / 1_000;
-}
-
-/** What this machine takes to pack the items of all siblings one by one. A naive merge does that, and then sorts them. */
-async function naiveMs(): Promise<number> {
-  const share = 40;
-  const items = Array.from({ length: (4 * ITEMS) / share }, (_, i) => i % 100);
-  return share * (await cpuMs(() => items.map(packValue)));
+/** How many values `act` packs, and how many bytes it checks and decodes. A naive merge packs each item. */
+async function workOf(act: () => Promise<void>) {
+  const pack = vi.spyOn(protocol, "packValue");
+  const check = vi.spyOn(internal, "checkPacked");
+  const decode = vi.spyOn(protocol, "unpackValue");
+  const bytesOf = (calls: [Uint8Array][]) => calls.reduce((sum, [{ length }]) => sum + length, 0);
+  try {
+    await act();
+    return {
+      packs: pack.mock.calls.length,
+      siblingsChecked: Math.floor(bytesOf(check.mock.calls) / ITEMS),
+      siblingsDecoded: Math.floor(bytesOf(decode.mock.calls) / ITEMS),
+    };
+  } finally {
+    for (const spy of [pack, check, decode]) spy.mockRestore();
+  }
 }
 
 /** Writes a sibling, which has the numbers below 100. */
 function write(client: TestClient, name: string, items: number): Promise<unknown> {
-  const bytes = packValue(Array.from({ length: items }, (_, i) => (i * 37) % 100));
+  const bytes = protocol.packValue(Array.from({ length: items }, (_, i) => (i * 37) % 100));
   const terms = defaults({ context: CausalContext.empty, timeoutMs: 60_000 });
   const request = { key: name, value: { tag: 1, bytes }, returnVersions: false, ...terms };
   return client.reply(client.post({ type: "update", ...request }), 60_000);
@@ -47,7 +52,7 @@ async function checkRequests(server: RunningServer): Promise<void> {
   const merged = Array.from({ length: 100 }, (_, i) => i);
   const json = { "content-type": "application/json", "vclock-context": "none" };
   const others = Array.from({ length: 999 }, () => key);
-  const value = { tag: 1, base64: Buffer.from(packValue([1])).toString("base64") };
+  const value = { tag: 1, base64: Buffer.from(protocol.packValue([1])).toString("base64") };
   const context = CausalContext.empty.toToken();
   const requests: Record<string, readonly [() => Promise<unknown>, object]> = {
     "socket update": [() => write(client, key, 1), { siblings: 1 }],
@@ -64,14 +69,16 @@ async function checkRequests(server: RunningServer): Promise<void> {
     "/api read": [() => ask(server, `/api/key?key=${key}`), { body: { merged: { length: 7 } } }],
     "/api listing": [() => ask(server, "/api/keys"), { body: { keys: [{ key, siblings: 1 }] } }],
   };
-  const limitMs = await naiveMs();
   for (const [name, [request, expected]] of Object.entries(requests)) {
-    const usedMs = await cpuMs(async () => expect(await request(), name).toMatchObject(expected));
-    expect(usedMs, name).toBeLessThan(limitMs);
+    const work = await workOf(async () => expect(await request(), name).toMatchObject(expected));
+    // Each read follows an update.
+    expect(work.siblingsDecoded, name).toBe(name.includes("read") ? 4 : 0);
+    expect(work.siblingsChecked, name).toBeLessThanOrEqual(name.includes("listing") ? 4 : 0);
+    expect(work.packs, name).toBeLessThan(20);
   }
 }
 
-describe("requests for a key with long siblings take less CPU time than one naive merge", () => {
+describe("only the first read after a change merges long siblings, and it does so once", () => {
   it("on a server", async () => checkRequests(await alone({ mergeRules })), 120_000);
   it.skipIf(!hasNats)(`on a worker${skipped}`, async () => checkRequests(await worker()), 120_000);
 });

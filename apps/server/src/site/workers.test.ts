@@ -1,5 +1,5 @@
 import type { ClientRequest, ReadRequest, UpdateRequest } from "@vclock/protocol";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { FakeSite } from "../../test/support/fake-site.js";
 import { type Asked, FailedRequest, type Post } from "./workers.js";
 
@@ -54,6 +54,8 @@ it("repeats a read that a worker did not answer, but no update", async () => {
 it("gives up before its client does, which waits half a second longer than its time limit", async () => {
   const site = new FakeSite([0]);
   const ask = vi.spyOn<Post, "ask">(site, "ask");
+  const now = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
   await site.asker.ask(3, asking({ ...read, timeoutMs: 1_000 }, 1_000));
   const { timeoutMs = 0 } = ask.mock.lastCall?.[2] ?? {};
   expect(timeoutMs).toBeGreaterThan(1_000);

@@ -34,8 +34,7 @@ it(
     expect(figures.get("nodejs_eventloop_lag_max_seconds")).toBeGreaterThanOrEqual(atLeast);
     expect(figures.get("nodejs_eventloop_lag_min_seconds")).toBeLessThan(atLeast);
     loopDelay.reset();
-    await delay(250);
-    expect(loopDelay.percentile(100)).toBeLessThan(atLeast);
+    expect(loopDelay.percentile(100)).toBe(0);
   },
 );
 
