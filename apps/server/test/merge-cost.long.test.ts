@@ -1,4 +1,4 @@
-/** No request holds the event loop for long, even if a rule merges four siblings of a million items each. */
+/** No request holds the event loop for long, even if a rule merges long siblings. */
 import { CausalContext } from "@vclock/clock";
 import * as protocol from "@vclock/protocol";
 import * as internal from "@vclock/protocol/internal";
@@ -9,7 +9,8 @@ import { startMember } from "./support/cluster.js";
 import { alone, ask, post } from "./support/http.js";
 import { hasNats, skipped, TestSite } from "./support/site.js";
 
-const ITEMS = 1_000_000;
+/** Four such siblings are almost the most that stay without being folded. */
+const ITEMS = 60_000;
 const mergeRules = { "": "union" } as const;
 const key = "tags";
 
@@ -82,6 +83,32 @@ describe("only the first read after a change merges long siblings, and it does s
   it("on a server", async () => checkRequests(await alone({ mergeRules })), 120_000);
   it.skipIf(!hasNats)(`on a worker${skipped}`, async () => checkRequests(await worker()), 120_000);
 });
+
+it("no request merges more than two of the longest values", async () => {
+  const client = await TestClient.to((await alone({ mergeRules })).port);
+  const longest = 16 * ITEMS;
+  for (let i = 0; i < 5; i++) {
+    const work = await workOf(async () => {
+      expect(await write(client, key, longest)).toMatchObject({ siblings: 1 });
+      await client.reply(client.post({ type: "read", key, ...defaults({}) }), 60_000);
+    });
+    expect(work.siblingsDecoded).toBeLessThanOrEqual(2 * 16);
+  }
+}, 120_000);
+
+it("siblings of 15 MB are merged once for all reads", async () => {
+  const client = await TestClient.to((await alone({ mergeRules })).port);
+  const value = { tag: 1, bytes: protocol.packValue(["x".repeat(1_000_000)]) };
+  const terms = defaults({ context: CausalContext.empty, timeoutMs: 60_000 });
+  const update = { type: "update", key, value, returnVersions: false, ...terms } as const;
+  for (let i = 0; i < 15; i++) await client.reply(client.post(update), 60_000);
+  const read = async () => {
+    const reply = await client.reply(client.post({ type: "read", key, ...defaults({}) }), 60_000);
+    expect(reply).toMatchObject({ versions: { length: 1 } });
+  };
+  await read();
+  expect(await workOf(read)).toEqual({ packs: 0, siblingsChecked: 0, siblingsDecoded: 0 });
+}, 120_000);
 
 it("a page ends when its siblings are long, even if their merged values are short", async () => {
   const server = await alone({ mergeRules, tuning: { pullBytesMax: 10_000 } });

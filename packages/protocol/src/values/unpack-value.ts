@@ -46,9 +46,11 @@ export function unpackValue(bytes: Uint8Array): unknown {
   return new ValueReader(bytes, true).whole();
 }
 
-/** Throws what {@link unpackValue} would throw, but builds nothing. */
-export function checkPacked(bytes: Uint8Array): void {
-  new ValueReader(bytes, false).whole();
+/** Throws what {@link unpackValue} would throw, but builds nothing. @returns how many items, names and field values it has, at all depths */
+export function checkPacked(bytes: Uint8Array): number {
+  const reader = new ValueReader(bytes, false);
+  reader.whole();
+  return reader.parts;
 }
 
 /** Calls back with the start and the end of each item of a packed array. @throws {StructureError} */
@@ -64,6 +66,7 @@ export function forEachItem(array: Uint8Array, visit: (start: number, end: numbe
 
 class ValueReader {
   at = 0;
+  parts = 0;
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   /** If not, the reader only checks, and the values that it returns mean nothing. */
@@ -175,6 +178,7 @@ class ValueReader {
   #nest(parts: number, depth: number): void {
     if (depth >= VALUE_DEPTH_MAX) throw new TooDeepError(this.at, VALUE_DEPTH_MAX);
     if (parts > this.#bytes.length - this.at) throw new TruncatedError(this.at);
+    this.parts += parts;
   }
 
   #text(length: number): string {

@@ -38,6 +38,34 @@ function siblings(cluster: Cluster, server = "s1"): { value: unknown; ttlMs: unk
   return versions.map(({ value, ttlMs }) => ({ value: unpackValue(value.bytes), ttlMs }));
 }
 
+describe("siblings with more than 250,000 items, names and field values", () => {
+  const fields = (start: string, value: unknown) =>
+    Object.fromEntries(Array.from({ length: 130 }, (_, i) => [`${start}${i}`, value]));
+  const long = Array.from({ length: 1_000 }, (_, i) => i);
+
+  it("are folded by the next update", () => {
+    const cluster = clusterWith("fields", 1, {});
+    for (const value of [fields("a", long), { b: 1 }, fields("a", long)]) add(cluster, "s1", value);
+    expect(siblings(cluster)).toHaveLength(3);
+    add(cluster, "s1", { c: 1 });
+    expect(siblings(cluster)).toHaveLength(2);
+  });
+
+  it("take no further sibling if their merged value is too large", () => {
+    const cluster = clusterWith("fields", 1, { valueBytesMax: 400_000 });
+    for (const start of ["a", "b"]) add(cluster, "s1", fields(start, long));
+    const client = cluster.world.request("s1", updateOf("k", "", { value: packed({}), context }));
+    cluster.world.settle();
+    expect(cluster.answered(client, "errorReply")).toMatchObject({ code: "too-large" });
+  });
+
+  it("stay if the rule does not fit them", () => {
+    const cluster = clusterWith("union", 1, {});
+    for (const start of ["a", "b", "c"]) add(cluster, "s1", fields(start, long));
+    expect(siblings(cluster)).toHaveLength(3);
+  });
+});
+
 describe("one update too many", () => {
   it("puts the merged value in the place of the siblings, beside its own", () => {
     const cluster = clusterWith("largest", 2, { siblingsMax: 3 });

@@ -2,8 +2,10 @@
 import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { Tuning } from "../config.js";
-import { afterOperation, bytesOfValues, type Container } from "../state/container.js";
+import { afterOperation, bytesOfValues, type Container, hasValue } from "../state/container.js";
 import type { Core } from "../state/core.js";
+import { isCostly } from "../values/merge-rules.js";
+import { view } from "../values/view.js";
 import { type Fold, foldSiblings } from "./fold-siblings.js";
 import type { Excess } from "./outcome.js";
 import { unhidden } from "./replies/shown.js";
@@ -24,7 +26,9 @@ export function roomFor(
   if (before.length === supersedes.length) return excessOf(tuning, length, 0, 0);
   const others = unhidden(core, afterOperation(before, supersedes, undefined));
   const excess = excessOf(tuning, length, others.length, bytesOfValues(others));
-  const fold = excess && foldSiblings(core, key, others);
+  const { mergeRules } = core.config;
+  const isDue = mergeRules && isCostly(mergeRules, key, view(others.filter(hasValue), 0));
+  const fold = excess || isDue ? foldSiblings(core, key, others) : undefined;
   if (fold === undefined) return excess;
   const folded = fold.value.bytes.length;
   const tooLarge = excessOf(tuning, folded, 0, 0);

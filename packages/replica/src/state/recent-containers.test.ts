@@ -44,6 +44,16 @@ describe("RecentContainers", () => {
     expect(none.get("k")).toBeUndefined();
   });
 
+  it("keeps a container that is larger than a generation, until others take its place", () => {
+    const recent = new RecentContainers(10_000);
+    const large = of(1, 11_000);
+    recent.set("large", large);
+    recent.set("small", of(1));
+    expect(recent.get("large")).toBe(large);
+    for (let i = 0; i < 20; i++) recent.set(`other ${i}`, of(1));
+    expect(recent.get("large")).toBeUndefined();
+  });
+
   it("law: what it has is what was set last, and not too much of it", () => {
     const step = fc.record({
       key: fc.nat(9),

@@ -2,7 +2,8 @@
  * A cache of durable containers, decoded: those that were read, and those that were written and take long to decode.
  *
  * It has two generations, each of half the size. A container that is used goes into the young one. When that is full, it replaces the
- * old one. A hit takes one look-up, or two if it is in the old generation.
+ * old one. A hit takes one look-up, or two if it is in the old generation. A container of up to twice the cache's size gets a
+ * generation of its own, because a rule would otherwise merge its siblings again for each read.
  */
 import { bytesOfValues, type Container, isWhole } from "./container.js";
 import { isSpecial } from "../values/stored-value.js";
@@ -40,7 +41,7 @@ export class RecentContainers {
   /** The container is on disk. */
   set(key: string, container: Container): void {
     const bytes = weight(key, container);
-    if (bytes > this.#generationBytesMax) {
+    if (bytes > 4 * this.#generationBytesMax) {
       this.#forget(key);
       return;
     }

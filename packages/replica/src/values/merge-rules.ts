@@ -52,6 +52,15 @@ export function canMerge(rules: MergeRules, key: string, siblings: readonly Vers
   return rule !== undefined && fits(rule, siblings);
 }
 
+/** A merge takes up to a few microseconds for each item, name and field value, however short they are. */
+const PARTS_MAX = 250_000;
+
+/** Whether a rule would take so long for these siblings that they must be folded before another joins them. */
+export function isCostly(rules: MergeRules, key: string, siblings: readonly Version[]): boolean {
+  if (siblings.length < 2 || !canMerge(rules, key, siblings)) return false;
+  return siblings.reduce((sum, sibling) => sum + knownOf(sibling).parts, 0) > PARTS_MAX;
+}
+
 /** The siblings as one version, or as they are if they are not all of the kind that the rule merges. O(bytes). */
 export function merge(rule: MergeRule, siblings: readonly Version[]): readonly Version[] {
   if (!fits(rule, siblings)) return siblings;
@@ -65,6 +74,7 @@ export function merge(rule: MergeRule, siblings: readonly Version[]): readonly V
 interface Known {
   readonly id: number;
   readonly kind: "array" | "map" | "scalar" | "not-msgpack";
+  readonly parts: number;
   /** The last merge of its key. Only one of the siblings has it. */
   merged: { readonly of: string; readonly value: Value } | undefined;
 }
@@ -74,20 +84,21 @@ const known = new WeakMap<Value, Known>();
 let lastId = 0;
 
 function knownOf({ value }: Version): Known {
-  const found = known.get(value) ?? { id: ++lastId, kind: kindOf(value), merged: undefined };
+  const found = known.get(value) ?? { id: ++lastId, ...shapeOf(value), merged: undefined };
   known.set(value, found);
   return found;
 }
 
-function kindOf({ tag, bytes }: Value): Known["kind"] {
-  if (tag !== ValueTag.msgpack) return "not-msgpack";
+function shapeOf({ tag, bytes }: Value): Pick<Known, "kind" | "parts"> {
   try {
-    checkPacked(bytes);
+    if (tag === ValueTag.msgpack) return { parts: checkPacked(bytes), kind: kindOf(bytes[0] ?? 0) };
   } catch (error) {
-    if (error instanceof StructureError) return "not-msgpack";
-    throw error;
+    if (!(error instanceof StructureError)) throw error;
   }
-  const type = bytes[0] as number;
+  return { parts: 0, kind: "not-msgpack" };
+}
+
+function kindOf(type: number): Known["kind"] {
   if (type >> 4 === 0x9 || type === 0xdc || type === 0xdd) return "array";
   return type >> 4 === 0x8 || type === 0xde || type === 0xdf ? "map" : "scalar";
 }
