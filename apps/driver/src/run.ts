@@ -1,4 +1,5 @@
 import { rmSync } from "node:fs";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 import { shellWord } from "@vclock/toolkit/text";
 import { Cluster } from "./cluster/cluster.js";
 import { type Reaper, withReaper } from "./cluster/reaper.js";
@@ -48,26 +49,21 @@ export async function runScenarios(
   const startMs = performance.now();
   const { signal = new AbortController().signal, listener } = options;
   const hasFreePorts = options.fixedPorts !== true && options.ports === undefined;
+  const jobs = hasFreePorts ? (options.jobs ?? 1) : 1;
   const outcomes: ScenarioOutcome[] = [];
-  let next = 0;
   let hasFailed = false;
   return withReaper(signal, async (reaper) => {
-    const worker = async (): Promise<void> => {
-      for (let index = next++; index < scenarios.length; index = next++) {
-        const scenario = scenarios[index];
-        if (scenario === undefined || signal.aborted) return;
-        const outcome =
-          hasFailed && options.bail === true
-            ? skipped(scenario)
-            : await one(scenario, index, options, reaper, signal);
-        // Its failure would only be a consequence.
-        if (signal.aborted) return;
-        hasFailed ||= outcome.outcome === "failed";
-        outcomes[index] = outcome;
-        listener?.scenarioEnded?.(outcome, index);
-      }
-    };
-    await Promise.all(Array.from({ length: hasFreePorts ? (options.jobs ?? 1) : 1 }, worker));
+    await forEachParallel(scenarios.entries(), jobs, signal, async ([index, scenario]) => {
+      const outcome =
+        hasFailed && options.bail === true
+          ? skipped(scenario)
+          : await one(scenario, index, options, reaper, signal);
+      // Its failure would only be a consequence.
+      if (signal.aborted) return;
+      hasFailed ||= outcome.outcome === "failed";
+      outcomes[index] = outcome;
+      listener?.scenarioEnded?.(outcome, index);
+    });
     return { scenarios: outcomes, elapsedMs: since(startMs) };
   });
 }

@@ -1,6 +1,7 @@
 import { createReadStream, statSync } from "node:fs";
 
 import * as Flags from "@oclif/core/flags";
+import { untilStopped } from "@vclock/toolkit/parallel";
 import { count } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
@@ -12,7 +13,6 @@ import { linesOf } from "../cli/hint.js";
 import { standardInput } from "../keys/input.js";
 import { importReport } from "../import/report.js";
 import type { Existing, Importer } from "../import/importer.js";
-import { untilStopped } from "../import/parallel.js";
 
 const CHUNK_BYTES = 1 << 18;
 const AGAIN = "To continue, run the same command again: it writes only what is missing.";

@@ -6,9 +6,9 @@
  */
 import { CausalContext, compareDots, type Dot, VersionVector } from "@vclock/clock";
 import type { Client, Version, Written } from "@vclock/sdk";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 
 import { type FileVersion, isSameVersion, toFileVersion } from "../values/file-version.js";
-import { forEachParallel } from "./parallel.js";
 
 const AT_ONCE = 128;
 

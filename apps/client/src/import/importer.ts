@@ -5,6 +5,7 @@
 import type { CausalContext } from "@vclock/clock";
 import { checkKey } from "@vclock/protocol";
 import type { Access, Client, Storable } from "@vclock/sdk";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 
 import type { Applied } from "../cli/errors.js";
 import { Copies } from "./copies.js";
@@ -17,7 +18,6 @@ import {
 } from "../values/file-version.js";
 import { KeyQueue } from "./key-queue.js";
 import { Notes } from "./formats/notes.js";
-import { forEachParallel } from "./parallel.js";
 import type { FileRecord } from "./formats/record.js";
 import { rejectionOf, repeated } from "./repeated.js";
 import { Writes } from "./writes.js";

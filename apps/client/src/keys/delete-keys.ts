@@ -3,11 +3,11 @@
  */
 import type { CausalContext } from "@vclock/clock";
 import type { Client } from "@vclock/sdk";
+import { forEachParallel, untilStopped } from "@vclock/toolkit/parallel";
 
 import type { RequestScope } from "../cli/command.js";
 import { interrupted, RequestFailedError } from "../cli/errors.js";
 import { sentence, toCliError } from "../cli/failure.js";
-import { forEachParallel, untilStopped } from "../import/parallel.js";
 import { Writes } from "../import/writes.js";
 import { contextOfAll } from "./context-of-all.js";
 

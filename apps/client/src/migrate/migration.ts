@@ -4,6 +4,7 @@
  */
 import { CausalContext, type Dot, VersionVector } from "@vclock/clock";
 import { type Access, type Client, raw, type Session, type Version } from "@vclock/sdk";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 
 import { interrupted } from "../cli/errors.js";
 import { contextOfAll } from "../keys/context-of-all.js";
@@ -14,7 +15,6 @@ import { timeLeft, toFileVersion } from "../values/file-version.js";
 import { KeyQueue } from "../import/key-queue.js";
 import { keysOfBoth } from "./keys-of-both.js";
 import type { MigrationRecord } from "./migration-record.js";
-import { forEachParallel } from "../import/parallel.js";
 import { rejectionOf, repeated } from "../import/repeated.js";
 
 const AT_ONCE = 128;

@@ -3,8 +3,9 @@ import { createReadStream, existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { HistoryOperation } from "@vclock/checker";
 import { VclockError } from "@vclock/sdk";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 import { escapeInLine } from "@vclock/toolkit/text";
-import { type Position, serverName } from "../scenario/types.js";
+import { serverName } from "../scenario/types.js";
 import type { ChaosContext } from "./context.js";
 import { readOperation } from "./load.js";
 import type { Problem } from "./outcome.js";
@@ -58,28 +59,21 @@ export async function readAll(
 ): Promise<readonly Problem[]> {
   const problems: Problem[] = [];
   const reads = cluster.all.flatMap((position) => keys.map((key) => [position, key] as const));
-  const next = reads.values();
-  const read = async (position: Position, key: string): Promise<HistoryOperation> => {
+  await forEachParallel(reads, READS_IN_FLIGHT, signal, async ([position, key]) => {
     const session = `final ${serverName(position)}`;
     const start = performance.now();
-    const client = await cluster.client(position);
-    const answer = await client.at(0).read(key, { consistency: "one", timeoutMs: READ_MS });
     const request = { session, key, consistency: "one", after: undefined, start } as const;
-    return readOperation(request, answer, undefined, true);
-  };
-  const worker = async (): Promise<void> => {
-    for (const [position, key] of next) {
-      signal.throwIfAborted();
-      try {
-        record(await read(position, key));
-      } catch (error) {
-        if (!(error instanceof VclockError)) throw error;
-        const message = `cannot read ${key} at ${serverName(position)}: ${error.message}`;
-        problems.push({ code: "not-read", message });
-      }
+    try {
+      const client = await cluster.client(position);
+      const answer = await client.at(0).read(key, { consistency: "one", timeoutMs: READ_MS });
+      record(readOperation(request, answer, undefined, true));
+    } catch (error) {
+      if (!(error instanceof VclockError)) throw error;
+      const message = `cannot read ${key} at ${serverName(position)}: ${error.message}`;
+      problems.push({ code: "not-read", message });
     }
-  };
-  await Promise.all(Array.from({ length: READS_IN_FLIGHT }, worker));
+  });
+  signal.throwIfAborted();
   return problems;
 }
 

@@ -1,5 +1,6 @@
 /** Many updates at once, and what became of each. Scenarios use it to kill servers in the middle of writes. */
 import { VclockError } from "@vclock/sdk";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 import { count } from "@vclock/toolkit/text";
 import { DriverError, ExpectationError, StepError } from "../errors.js";
 import type { BurstStep, CheckBurstStep } from "../scenario/types.js";
@@ -17,13 +18,13 @@ export const burst: Handler<BurstStep> = async (step, state) => {
   const made: Burst = { fates: new Map(), acknowledged: 0 };
   state.bursts.set(step.burst, made);
   const servers = step.servers ?? state.cluster.running;
-  await inFlight(step.count, step.inFlight, async (number) => {
-    state.signal.throwIfAborted();
+  await forEachParallel(Array(step.count).keys(), step.inFlight, state.signal, async (number) => {
     const fate = await send(step, number, servers[number % servers.length] ?? 0, state);
     if (fate === undefined) return;
     made.fates.set(number, fate);
     if (fate === "acknowledged") made.acknowledged += 1;
   });
+  state.signal.throwIfAborted();
   const unknown = [...made.fates.values()].filter((fate) => fate === "unknown").length;
   const refused = made.fates.size - made.acknowledged - unknown;
   const unsent = step.count - made.fates.size;
@@ -59,8 +60,7 @@ export const checkBurst: Handler<CheckBurstStep> = async (step, state) => {
   const sent = [...made.fates];
   const client = await state.cluster.client(step.server);
   let survived = 0;
-  await inFlight(sent.length, CHECKS_IN_FLIGHT, async (index) => {
-    const [number, fate] = sent[index] as [number, Fate];
+  await forEachParallel(sent, CHECKS_IN_FLIGHT, state.signal, async ([number, fate]) => {
     const key = keyOf(step.burst, number);
     const { versions } = await client.at(0).read(key, {
       consistency: step.level ?? state.scenario.level,
@@ -79,26 +79,6 @@ export const checkBurst: Handler<CheckBurstStep> = async (step, state) => {
     if (!holds)
       throw new ExpectationError(`${key} (${fate}) to hold ${expected}`, showValues(values));
   });
+  state.signal.throwIfAborted();
   return `all ${made.acknowledged} acknowledged updates are there, and ${survived} of those with unknown outcome`;
 };
-
-/** Runs `each` for every number below `total`, at most `width` at a time. The first error ends it. */
-async function inFlight(
-  total: number,
-  width: number,
-  each: (number: number) => Promise<void>,
-): Promise<void> {
-  let next = 0;
-  const worker = async (): Promise<void> => {
-    while (next < total) {
-      next += 1;
-      try {
-        await each(next - 1);
-      } catch (error) {
-        next = total;
-        throw error;
-      }
-    }
-  };
-  await Promise.all(Array.from({ length: Math.min(width, total) }, worker));
-}

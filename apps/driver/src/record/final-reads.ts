@@ -2,6 +2,7 @@
 import type { VersionVector } from "@vclock/clock";
 import { formatAddress } from "@vclock/protocol/internal";
 import { type Client, connect } from "@vclock/sdk";
+import { forEachParallel } from "@vclock/toolkit/parallel";
 import { isWorker } from "@vclock/toolkit/workers";
 import { reason } from "../errors.js";
 import { agreement, type Waiting } from "./agreement.js";
@@ -20,25 +21,30 @@ export interface FinalReads extends Waiting {
 
 /** Reads every key at every server. @returns why reads are missing or not final; `undefined` when all are final */
 export async function finalReads(options: FinalReads): Promise<string | undefined> {
+  const { addresses, cluster, signal } = options;
   if (options.keys.size === 0) return "no key was used";
   let client: Client | undefined;
   try {
-    client = await clientOf(options.addresses, options.cluster, options.signal);
+    client = await clientOf(addresses, cluster, signal);
     const clock = await agreement(client, options);
     if (typeof clock === "string") return clock;
     options.agreed(clock);
     // A copy, because these reads add to the set.
     const keys = [...options.keys];
     let moved = 0;
-    for (const index of options.addresses.keys()) {
-      moved += await readAll(client, index, keys, clock, options.signal);
-      if (options.signal.aborted) return "interrupted";
+    for (const index of addresses.keys()) {
+      const server = client.at(index);
+      await forEachParallel(keys, IN_FLIGHT, signal, async (key) => {
+        const read = await server.read(key, { consistency: "one", timeoutMs: READ_MS, signal });
+        if (!read.clock.equals(clock)) moved += 1;
+      });
+      if (signal.aborted) return "interrupted";
     }
     return moved === 0
       ? undefined
       : `another client is still writing, which ${moved} of these reads show`;
   } catch (error) {
-    return options.signal.aborted ? "interrupted" : reason(error);
+    return signal.aborted ? "interrupted" : reason(error);
   } finally {
     await client?.close();
   }
@@ -92,26 +98,4 @@ function clientOf(
     token: process.env["VC_TOKEN"] || undefined,
     signal,
   });
-}
-
-/** @returns how many reads show another clock */
-async function readAll(
-  client: Client,
-  index: number,
-  keys: readonly string[],
-  agreed: VersionVector,
-  signal: AbortSignal,
-): Promise<number> {
-  const server = client.at(index);
-  const waiting = keys.values();
-  let moved = 0;
-  const worker = async (): Promise<void> => {
-    for (const key of waiting) {
-      if (signal.aborted) return;
-      const read = await server.read(key, { consistency: "one", timeoutMs: READ_MS, signal });
-      if (!read.clock.equals(agreed)) moved += 1;
-    }
-  };
-  await Promise.all(Array.from({ length: IN_FLIGHT }, worker));
-  return moved;
 }
