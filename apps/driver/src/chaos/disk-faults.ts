@@ -7,7 +7,7 @@ import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { nodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/sdk";
-import { type Look, until } from "../cluster/poll.js";
+import { until } from "../cluster/poll.js";
 import { DeadlineError } from "../errors.js";
 import { type Position, serverName } from "../scenario/types.js";
 import { alone, type ChaosContext, type FaultHandler } from "./context.js";
@@ -86,19 +86,19 @@ async function restore(
 }
 
 /** Waits until the server has noticed that its data is an old copy. */
-function untilNoticed(server: Position, node: string, context: ChaosContext): Promise<void> {
+function untilNoticed(server: Position, node: string, context: ChaosContext): Promise<string> {
   const { servers, ending, signal, note } = context;
   const name = serverName(server);
   const expected = `${name} to notice that its data is an old copy`;
-  return until(expected, NOTICE_MS, signal, async (): Promise<Look<void>> => {
+  return until(expected, NOTICE_MS, signal, async () => {
     const status = await servers.cluster.status(server);
     // When the run ends first, the servers' final state shows whether it noticed.
-    if (ending.aborted) return { holds: true, value: undefined };
-    if (typeof status === "string") return { holds: false, got: status };
-    if (status.node === node) return { holds: false, got: `its id is still ${node}` };
+    if (ending.aborted) return [true, "the run has ended"];
+    if (typeof status === "string") return [false, status];
+    if (status.node === node) return [false, `its id is still ${node}`];
     servers.unbar(server);
     note("old copy noticed", { server: name, node: status.node });
-    return { holds: true, value: undefined };
+    return [true, `its id is ${status.node}`];
   });
 }
 

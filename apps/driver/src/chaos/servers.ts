@@ -134,10 +134,10 @@ export class Servers {
     withinMs: number,
     signal: AbortSignal,
     wrongWith: (statuses: readonly ServerStatus[]) => string | undefined,
-  ): Promise<void> {
+  ): Promise<string> {
     return this.cluster.untilStatuses(this.cluster.all, expected, withinMs, signal, (statuses) => {
       const wrong = wrongWith(statuses);
-      return wrong === undefined ? { holds: true, value: undefined } : { holds: false, got: wrong };
+      return [wrong === undefined, wrong ?? ""];
     });
   }
 

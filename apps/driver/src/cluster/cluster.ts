@@ -254,20 +254,20 @@ export class Cluster {
    *
    * @throws DeadlineError with what was seen last
    */
-  untilStatuses<T>(
+  untilStatuses(
     positions: readonly Position[],
     expected: string,
     withinMs: number,
     signal: AbortSignal,
-    look: (statuses: readonly ServerStatus[]) => Look<T>,
-  ): Promise<T> {
+    look: (statuses: readonly ServerStatus[]) => Look,
+  ): Promise<string> {
     return until(expected, withinMs, signal, async () => {
       const answers = await Promise.all(positions.map((position) => this.status(position, signal)));
       const silent = answers.flatMap((answer, index) =>
         typeof answer === "string" ? `${serverName(positions[index] ?? 0)}: ${answer}` : [],
       );
       return silent.length > 0
-        ? { holds: false, got: silent.join("; ") }
+        ? [false, silent.join("; ")]
         : look(answers as readonly ServerStatus[]);
     });
   }

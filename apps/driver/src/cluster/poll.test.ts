@@ -8,9 +8,9 @@ test("looks until the condition holds, and returns what was seen", async () => {
   let looks = 0;
   const seen = await until("three looks", 5_000, never, () => {
     looks += 1;
-    return looks < 3 ? { holds: false, got: `${looks}` } : { holds: true, value: looks };
+    return [looks >= 3, `${looks}`];
   });
-  expect(seen).toBe(3);
+  expect(seen).toBe("3");
 });
 
 test("gives up at the deadline, and says what was seen last", async () => {
@@ -18,7 +18,7 @@ test("gives up at the deadline, and says what was seen last", async () => {
   const waiting = until("the impossible", 30, never, (remainingMs) => {
     looks += 1;
     expect(remainingMs).toBeGreaterThanOrEqual(1);
-    return { holds: false, got: `look ${looks}` };
+    return [false, `look ${looks}`];
   });
   const error = await waiting.catch((reason: unknown) => reason);
   expect(error).toBeInstanceOf(DeadlineError);
@@ -31,7 +31,7 @@ test("ends when it is told to, with the reason it is given", async () => {
   const reason = new Error("enough");
   const waiting = until("nothing", 60_000, controller.signal, () => {
     controller.abort(reason);
-    return { holds: false, got: "nothing" };
+    return [false, "nothing"];
   });
   await expect(waiting).rejects.toBe(reason);
 });

@@ -2,23 +2,21 @@ import { VersionVector } from "@vclock/clock";
 import { describe, expect, test } from "vitest";
 import { ExpectationError } from "../errors.js";
 import type { Expect } from "../scenario/types.js";
+import { countsOf } from "../show.js";
 import { type Answer, mismatch, sameSet } from "./answer.js";
 
 const read: Answer = {
   text: "what was answered",
-  servers: 3,
   values: ["red", "blue"],
   siblings: 2,
-  clock: VersionVector.of({ "s1~aaaaaaaaaaaaaaaa": 2, "s3~old": 1, "s3~new": 4 }),
+  clock: countsOf(VersionVector.of({ "s1~aaaaaaaaaaaaaaaa": 2, "s3~old": 1, "s3~new": 4 }), 3),
   answeredBy: "s2",
   unreachable: ["s3"],
   phase: "serving",
   id: "same",
   rememberedDeletes: 0,
-  keys: [
-    { key: "a", siblings: 1 },
-    { key: "b", siblings: 2 },
-  ],
+  keys: ["a", "b"],
+  conflicts: ["b"],
   count: 2,
 };
 
@@ -43,7 +41,7 @@ describe("what holds, and what does not", () => {
   });
 
   test("errors: by code, and by what became of the update", () => {
-    const failed: Answer = { text: "no", servers: 3, error: { code: "behind", applied: "no" } };
+    const failed: Answer = { text: "no", error: { code: "behind", applied: "no" } };
     expect(mismatch({ error: { code: "behind" } }, failed)).toBeUndefined();
     expect(mismatch({ error: { code: "behind", applied: "no" } }, failed)).toBeUndefined();
     expect(mismatch({ error: { code: "behind", applied: "unknown" } }, failed)).toBeDefined();
@@ -54,7 +52,7 @@ describe("what holds, and what does not", () => {
   });
 
   test("an answer that lacks what is expected does not fulfil it", () => {
-    const bare: Answer = { text: "", servers: 3 };
+    const bare: Answer = { text: "" };
     for (const expectation of [
       { values: [] },
       { conflict: false },

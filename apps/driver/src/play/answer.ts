@@ -1,23 +1,23 @@
 /** Answers of all requests in one form, and whether they are as expected. */
 import { isDeepStrictEqual } from "node:util";
-import type { VersionVector } from "@vclock/clock";
 import { count, list } from "@vclock/toolkit/text";
 import { ExpectationError } from "../errors.js";
-import type { Expect, Value } from "../scenario/types.js";
-import { serverName } from "../scenario/types.js";
-import { countsOf, names, showValues } from "../show.js";
+import { type Expect, serverName, type Value } from "../scenario/types.js";
+import { names, showValues } from "../show.js";
 
 export interface Answer {
   /** The answer in a sentence. */
   readonly text: string;
-  readonly servers: number;
   readonly values?: readonly Value[];
   readonly siblings?: number;
-  readonly clock?: VersionVector;
-  readonly answeredBy?: string;
+  /** By position. */
+  readonly clock?: readonly number[];
+  readonly answeredBy?: string | undefined;
   readonly unreachable?: readonly string[];
   readonly changed?: boolean;
-  readonly keys?: readonly { readonly key: string; readonly siblings: number }[];
+  readonly keys?: readonly string[];
+  /** The keys that are in conflict. */
+  readonly conflicts?: readonly string[];
   readonly count?: number;
   readonly phase?: string;
   readonly id?: "new" | "same";
@@ -53,9 +53,9 @@ const checks: Checks = {
     expected: count(given, "live version"),
     holds: siblings === given,
   }),
-  clock: (given, { clock, servers }) => ({
+  clock: (given, { clock }) => ({
     expected: `the clock ${given.join(",")}`,
-    holds: clock !== undefined && isDeepStrictEqual(countsOf(clock, servers), given),
+    holds: isDeepStrictEqual(clock, given),
   }),
   error: (given, { error }) => ({
     expected:
@@ -80,22 +80,12 @@ const checks: Checks = {
   }),
   keys: (given, { keys }) => ({
     expected: given.length === 0 ? "no keys" : `the keys ${list(given)}`,
-    holds:
-      keys !== undefined &&
-      isDeepStrictEqual(
-        keys.map(({ key }) => key),
-        given,
-      ),
+    holds: isDeepStrictEqual(keys, given),
   }),
   count: (given, answer) => ({ expected: count(given, "key"), holds: answer.count === given }),
-  conflicts: (given, { keys }) => ({
+  conflicts: (given, { conflicts }) => ({
     expected: given.length === 0 ? "no key in conflict" : `${list(given)} in conflict`,
-    holds:
-      keys !== undefined &&
-      sameSet(
-        given,
-        keys.filter(({ siblings }) => siblings > 1).map(({ key }) => key),
-      ),
+    holds: conflicts !== undefined && sameSet(given, conflicts),
   }),
   phase: (given, { phase }) => ({ expected: `the phase ${given}`, holds: phase === given }),
   id: (given, { id }) => ({
@@ -108,36 +98,29 @@ const checks: Checks = {
   }),
 };
 
-/** Compares an answer with what the step expects. Without expectations, every answer except an error is right. */
-export function check(expect: Expect | undefined, answer: Answer): void {
-  const failed = mismatch(expect, answer);
-  if (failed !== undefined) throw failed;
-}
-
-/** Like {@link check}, but returns the error. */
+/**
+ * Compares an answer with what the step expects. Without expectations, every answer except an error is right.
+ *
+ * @returns `undefined` if it is right
+ */
 export function mismatch(expect: Expect | undefined, answer: Answer): ExpectationError | undefined {
-  if (answer.error !== undefined && expect?.error === undefined) {
-    const wanted = expect === undefined ? "an answer" : describeExpect(expect);
-    return new ExpectationError(wanted, answer.text);
-  }
-  if (expect === undefined || all(expect, answer).every(({ holds }) => holds)) return undefined;
+  const isUnexpectedError = answer.error !== undefined && expect?.error === undefined;
+  if (!isUnexpectedError && all(expect ?? {}, answer).every(({ holds }) => holds)) return undefined;
   return new ExpectationError(describeExpect(expect), answer.text);
 }
 
 /** All expectations in words. */
-export function describeExpect(expect: Expect): string {
-  const nothing: Answer = { text: "", servers: 0 };
-  return list(all(expect, nothing).map(({ expected }) => expected));
+export function describeExpect(expect: Expect | undefined): string {
+  if (expect === undefined) return "an answer";
+  return list(all(expect, { text: "" }).map(({ expected }) => expected));
 }
 
 function all(expect: Expect, answer: Answer): readonly Check[] {
-  return (Object.keys(expect) as (keyof Expect)[]).map((name) => one(name, expect, answer));
-}
-
-function one(name: keyof Expect, expect: Expect, answer: Answer): Check {
-  // The table's type guarantees that each check takes the value of its name.
-  const verify = checks[name] as (given: unknown, answer: Answer) => Check;
-  return verify(expect[name], answer);
+  return Object.entries(expect).map(([name, given]) => {
+    // The table's type guarantees that each check takes the value of its name.
+    const verify = checks[name as keyof Expect] as (given: unknown, answer: Answer) => Check;
+    return verify(given, answer);
+  });
 }
 
 /** Whether two lists have the same members equally often, in any order. O(n²) */

@@ -14,7 +14,7 @@ const WAIT_MS = 60_000;
 type Observable = Exclude<Condition, { type: "acknowledged" }>;
 
 /** Whether one server fulfils a condition, and what it shows instead of that or for it. */
-type Judge = (status: ServerStatus, all: readonly ServerStatus[]) => readonly [boolean, string];
+type Judge = (status: ServerStatus, all: readonly ServerStatus[]) => Look;
 
 export const wait: Handler<WaitStep> = (step, state) => {
   const withinMs = step.timeoutMs ?? WAIT_MS;
@@ -34,12 +34,10 @@ export function waitFor(
 ): Promise<string> {
   const expected = `${names(servers)} ${describeCondition(condition)}`;
   const judge = judgeOf(condition, scenario.servers);
-  return cluster.untilStatuses(servers, expected, withinMs, signal, (statuses): Look<string> => {
+  return cluster.untilStatuses(servers, expected, withinMs, signal, (statuses) => {
     const seen = statuses.map((status) => judge(status, statuses));
     const text = seen.map(([, shown], index) => `${statuses[index]?.name} ${shown}`).join(", ");
-    return seen.every(([holds]) => holds)
-      ? { holds: true, value: text }
-      : { holds: false, got: text };
+    return [seen.every(([holds]) => holds), text];
   });
 }
 
@@ -92,7 +90,6 @@ function acknowledged(
 ): Promise<string> {
   return until(describeCondition(condition), withinMs, signal, () => {
     const sofar = bursts.get(condition.burst)?.acknowledged ?? 0;
-    const text = `${count(sofar, "update")} acknowledged`;
-    return sofar >= condition.count ? { holds: true, value: text } : { holds: false, got: text };
+    return [sofar >= condition.count, `${count(sofar, "update")} acknowledged`];
   });
 }

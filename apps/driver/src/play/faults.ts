@@ -1,6 +1,6 @@
 /** The steps that disturb servers and the network, and undo that. */
 import type { Cluster } from "../cluster/cluster.js";
-import type { FaultStep, HealStep, PartitionStep, Position, Step } from "../scenario/types.js";
+import type { FaultStep, HealStep, PartitionStep, Position } from "../scenario/types.js";
 import { names } from "../show.js";
 import type { Handler } from "./state.js";
 
@@ -19,35 +19,30 @@ const FAULTS: Readonly<
   "lose-disk": [(cluster, position) => cluster.loseDisk(position), "has no data"],
 };
 
-const fault: Handler<FaultStep> = async ({ type, servers }, { cluster }) => {
+export const fault: Handler<FaultStep> = async ({ type, servers }, { cluster }) => {
   const [act, did] = FAULTS[type];
-  const all = await Promise.allSettled(servers.map(async (position) => act(cluster, position)));
-  const failed = all.find((each) => each.status === "rejected");
-  if (failed !== undefined) throw failed.reason;
+  await actOnAll(servers, (position) => act(cluster, position));
   return `${names(servers)}${servers.length === 1 ? "" : ": each"} ${did}`;
 };
 
-const partition: Handler<PartitionStep> = async ({ cuts, how }, { cluster }) => {
+export const partition: Handler<PartitionStep> = async ({ cuts, how }, { cluster }) => {
   cluster.network.partition(cuts, how);
   return how === "reset"
     ? "connections are reset, and new ones are rejected"
     : "messages between them are lost";
 };
 
-const heal: Handler<HealStep> = async (_step, { cluster }) => {
+export const heal: Handler<HealStep> = async (_step, { cluster }) => {
   cluster.network.heal();
   return "all servers can reach each other";
 };
 
-export const faultHandlers: {
-  readonly [T in FaultStep["type"] | "partition" | "heal"]: Handler<Extract<Step, { type: T }>>;
-} = {
-  pause: fault,
-  resume: fault,
-  kill: fault,
-  stop: fault,
-  restart: fault,
-  "lose-disk": fault,
-  partition,
-  heal,
-};
+/** Acts on servers at the same time. Waits for all of them even if one fails, so that none starts while the cluster is closed. */
+export async function actOnAll(
+  servers: readonly Position[],
+  act: (position: Position) => unknown,
+): Promise<void> {
+  const all = await Promise.allSettled(servers.map(async (position) => act(position)));
+  const failed = all.find((each) => each.status === "rejected");
+  if (failed !== undefined) throw failed.reason;
+}

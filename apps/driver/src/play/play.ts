@@ -7,17 +7,29 @@ import { describeExpectation, describeStep } from "../scenario/story.js";
 import type { Scenario, Step } from "../scenario/types.js";
 import { burst, checkBurst } from "./burst.js";
 import { wait, waitFor } from "./conditions.js";
-import { faultHandlers } from "./faults.js";
+import { actOnAll, fault, heal, partition } from "./faults.js";
 import { parallel, repeat } from "./flow.js";
 import type { StepOutcome } from "./outcome.js";
-import { requestHandlers } from "./requests.js";
+import { keys, read, remove, resolve, status, update } from "./requests.js";
 import type { Handler, ScenarioState } from "./state.js";
 
 const READY_MS = 60_000;
 
 const handlers: { readonly [T in Step["type"]]: Handler<Extract<Step, { type: T }>> } = {
-  ...requestHandlers,
-  ...faultHandlers,
+  update,
+  delete: remove,
+  read,
+  resolve,
+  keys,
+  status,
+  pause: fault,
+  resume: fault,
+  kill: fault,
+  stop: fault,
+  restart: fault,
+  "lose-disk": fault,
+  partition,
+  heal,
   wait,
   parallel,
   repeat,
@@ -85,10 +97,7 @@ export async function play(
 async function startAll(state: ScenarioState): Promise<string> {
   const { cluster } = state;
   const servers = cluster.all;
-  // Waits for each of them even when one fails, so that none starts while the cluster is closed.
-  const started = await Promise.allSettled(servers.map((position) => cluster.start(position)));
-  const failed = started.find((each) => each.status === "rejected");
-  if (failed !== undefined) throw failed.reason;
+  await actOnAll(servers, (position) => cluster.start(position));
   await waitFor({ type: "serving" }, servers, READY_MS, state);
   await waitFor({ type: "connected" }, servers, READY_MS, state);
   return "all serve and are connected";
@@ -99,12 +108,13 @@ type About = Pick<StepOutcome, "line" | "depth" | "say" | "text" | "expected">;
 class Recorder {
   /** The first step that failed, within the steps that consist of others. */
   failed: { readonly step: Step; readonly turns: string } | undefined;
-  readonly #slots: { outcome: StepOutcome | undefined }[] = [];
+  /** In the order in which the steps began; `undefined` until a step has ended. */
+  readonly #outcomes: (StepOutcome | undefined)[] = [];
 
   constructor(readonly progress: Progress) {}
 
   get outcomes(): readonly StepOutcome[] {
-    return this.#slots.flatMap(({ outcome }) => outcome ?? []);
+    return this.#outcomes.filter((outcome) => outcome !== undefined);
   }
 
   async play(steps: readonly Step[], state: ScenarioState): Promise<void> {
@@ -118,11 +128,11 @@ class Recorder {
 
   async record(about: About, act: () => Promise<string>): Promise<void> {
     const startMs = performance.now();
-    const slot: { outcome: StepOutcome | undefined } = { outcome: undefined };
-    this.#slots.push(slot);
+    const index = this.#outcomes.push(undefined) - 1;
     const ended = (outcome: "passed" | "failed", did: string): void => {
-      slot.outcome = { ...about, outcome, did, elapsedMs: Math.round(performance.now() - startMs) };
-      this.progress.ended(slot.outcome);
+      const step = { ...about, outcome, did, elapsedMs: Math.round(performance.now() - startMs) };
+      this.#outcomes[index] = step;
+      this.progress.ended(step);
     };
     this.progress.begins(about.text);
     try {
@@ -136,7 +146,7 @@ class Recorder {
   async #report(step: Step, state: ScenarioState): Promise<void> {
     const { line, say } = step;
     const text = describeStep(step);
-    const expected = describeExpectation("expect" in step ? step.expect : undefined);
+    const expected = describeExpectation(step);
     const about = { line, depth: state.depth, say, text, expected };
     await this.record(about, () => this.#perform(step, state));
   }

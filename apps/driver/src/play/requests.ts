@@ -2,53 +2,30 @@
 import { CausalContext, type NodeId, VersionVector } from "@vclock/clock";
 import {
   type Access,
-  type Client,
+  type ContextOption,
   type DeleteResult,
-  type ReadResult,
-  type Session,
   type Storable,
   VclockError,
-  type WriteOptions,
   type Written,
 } from "@vclock/sdk";
 import { count } from "@vclock/toolkit/text";
 import { until } from "../cluster/poll.js";
 import { StepError } from "../errors.js";
-import type {
-  ContextSpec,
-  DeleteStep,
-  Expect,
-  KeysStep,
-  Level,
-  ReadStep,
-  ResolveStep,
-  StatusStep,
-  Step,
-  UpdateStep,
+import {
+  type DeleteStep,
+  type KeysStep,
+  type Level,
+  type ReadStep,
+  type ResolveStep,
+  serverName,
+  type StatusStep,
+  type UpdateStep,
 } from "../scenario/types.js";
-import { serverName } from "../scenario/types.js";
-import { type Answer, check, describeExpect, mismatch } from "./answer.js";
+import { type Answer, describeExpect, mismatch } from "./answer.js";
 import { countsOf, showDot, showValue, showValues, valuesOf } from "../show.js";
 import { filled, type Handler, savedContext, type ScenarioState } from "./state.js";
 
 type Asking = UpdateStep | DeleteStep | ReadStep | ResolveStep;
-
-/** Requests to the step's server, within the step's session if it names one. */
-async function access(step: Asking, state: ScenarioState): Promise<Access | Session> {
-  const client: Client = await state.cluster.client(step.server);
-  if (step.session === undefined) return client.at(0);
-  return client.session(state.sessions.get(step.session) ?? VersionVector.empty).at(0);
-}
-
-function keepSession(step: Asking, used: Access, state: ScenarioState): void {
-  if (step.session === undefined || !("clock" in used)) return;
-  const before = state.sessions.get(step.session) ?? VersionVector.empty;
-  state.sessions.set(step.session, before.merge((used as Session).clock));
-}
-
-function save(step: Asking, context: CausalContext, { contexts }: ScenarioState): void {
-  if (step.save !== undefined) contexts.set(step.save, context);
-}
 
 interface AskOptions {
   readonly consistency: Level;
@@ -56,22 +33,35 @@ interface AskOptions {
   readonly signal: AbortSignal;
 }
 
-function options(step: Asking, state: ScenarioState): AskOptions {
-  return {
-    consistency: step.level ?? state.scenario.level,
-    timeoutMs: step.timeoutMs ?? state.scenario.timeoutMs,
-    signal: state.signal,
-  };
+/** Runs `ask` at the step's server, within the step's session if it names one, and saves the context of the result. */
+async function request<T extends { readonly context: CausalContext }>(
+  step: Asking,
+  { cluster, scenario, signal, sessions, contexts }: ScenarioState,
+  ask: (access: Access, options: AskOptions) => Promise<T>,
+): Promise<T> {
+  const client = await cluster.client(step.server);
+  const clockOf = (name: string): VersionVector => sessions.get(name) ?? VersionVector.empty;
+  const name = step.session;
+  const session = name === undefined ? undefined : client.session(clockOf(name)).at(0);
+  const result = await ask(session ?? client.at(0), {
+    consistency: step.level ?? scenario.level,
+    timeoutMs: step.timeoutMs ?? scenario.timeoutMs,
+    signal,
+  });
+  if (name !== undefined && session !== undefined)
+    sessions.set(name, clockOf(name).merge(session.clock));
+  if (step.save !== undefined) contexts.set(step.save, result.context);
+  return result;
 }
 
-async function contextOption(
-  context: ContextSpec | undefined,
-  step: Asking,
+async function contextOf(
+  step: UpdateStep | DeleteStep,
   state: ScenarioState,
-): Promise<Pick<WriteOptions, "context">> {
-  if (context === undefined) return {};
-  if (context.type === "none") return { context: "none" };
-  if (context.type === "saved") return { context: savedContext(context.name, state) };
+): Promise<ContextOption | undefined> {
+  const { context } = step;
+  if (context === undefined) return undefined;
+  if (context.type === "none") return "none";
+  if (context.type === "saved") return savedContext(context.name, state);
   const client = await state.cluster.client(step.server);
   const { node, peers } = await client.at(0).status({ signal: state.signal });
   const ids = new Map<string, NodeId | undefined>([[serverName(step.server), node]]);
@@ -82,189 +72,121 @@ async function contextOption(
     if (id === undefined) throw new StepError(`the id of ${serverName(position)} is not known yet`);
     return [[id, count]];
   });
-  return { context: CausalContext.of(VersionVector.of(entries)) };
+  return CausalContext.of(VersionVector.of(entries));
 }
 
-/** Sends a request. An error of the cluster is an answer, too. */
-async function asking(state: ScenarioState, ask: () => Promise<Answer>): Promise<Answer> {
-  try {
-    return await ask();
-  } catch (error) {
-    state.signal.throwIfAborted();
-    if (!(error instanceof VclockError)) throw error;
-    const code = error.code.replace(/^VC_/, "").toLowerCase().replaceAll("_", "-");
-    const from = error.server === undefined ? "" : `${error.server}: `;
-    return {
-      text: `${from}error ${code}, applied: ${error.applied} (${error.message})`,
-      servers: state.scenario.servers,
-      unreachable: error.unreachable,
-      error: { code, applied: error.applied },
-      ...(error.server === undefined ? {} : { answeredBy: error.server }),
-    };
-  }
-}
-
-const update: Handler<UpdateStep> = async (step, state) => {
-  const answer = await asking(state, async () => {
-    const used = await access(step, state);
-    const context = await contextOption(step.context, step, state);
-    const all = { ...options(step, state), ...context, returnVersions: true };
-    const value = filled(step.value, state) as Storable;
-    const written = await used.update(filled(step.key, state), value, all);
-    keepSession(step, used, state);
-    save(step, written.context, state);
-    return writeAnswer(written, state);
-  });
-  check(filled(step.expect, state), answer);
-  return answer.text;
-};
-
-const remove: Handler<DeleteStep> = async (step, state) => {
-  const answer = await asking(state, async () => {
-    const used = await access(step, state);
-    const context = await contextOption(step.context, step, state);
-    const all = { ...options(step, state), ...context, returnVersions: true };
-    const deleted = await used.delete(filled(step.key, state), all);
-    keepSession(step, used, state);
-    save(step, deleted.context, state);
-    return { ...writeAnswer(deleted, state), changed: deleted.deleted };
-  });
-  check(filled(step.expect, state), answer);
-  return answer.text;
-};
-
-const resolve: Handler<ResolveStep> = async (step, state) => {
-  const answer = await asking(state, async () => {
-    const used = await access(step, state);
-    const key = filled(step.key, state);
-    const seen = await used.read(key, options(step, state));
-    const value = filled(step.value, state) as Storable;
-    const all = { ...options(step, state), context: seen.context, returnVersions: true };
-    const written = await used.update(key, value, all);
-    keepSession(step, used, state);
-    save(step, written.context, state);
-    const answered = writeAnswer(written, state);
-    return { ...answered, text: `saw ${showValues(valuesOf(seen.versions))}; ${answered.text}` };
-  });
-  check(filled(step.expect, state), answer);
-  return answer.text;
-};
-
-const read: Handler<ReadStep> = (step, state) =>
-  eventually(step.withinMs, step.expect, state, (remainingMs) =>
-    asking(state, async () => {
-      const used = await access(step, state);
-      const all = options(step, state);
-      const timeoutMs = Math.min(all.timeoutMs, remainingMs);
-      const result = await used.read(filled(step.key, state), { ...all, timeoutMs });
-      keepSession(step, used, state);
-      save(step, result.context, state);
-      return readAnswer(result, state);
-    }),
-  );
-
-const keys: Handler<KeysStep> = (step, state) =>
-  eventually(step.withinMs, step.expect, state, (remainingMs) =>
-    asking(state, async () => {
-      const client = await state.cluster.client(step.server);
-      const timeoutMs = Math.min(step.timeoutMs ?? state.scenario.timeoutMs, remainingMs);
-      const prefix = filled(step.prefix, state);
-      const found: { key: string; siblings: number }[] = [];
-      for await (const entry of client.at(0).keys(prefix, { timeoutMs, signal: state.signal })) {
-        found.push(entry);
-      }
-      const conflicts = found.filter(({ siblings }) => siblings > 1).length;
-      const some = found.slice(0, 10).map(({ key }) => key);
-      const more = found.length > some.length ? ", …" : "";
-      const list = found.length === 0 ? "" : `: ${some.join(", ")}${more}`;
-      return {
-        text: `${count(found.length, "key")}, ${conflicts} in conflict${list}`,
-        servers: state.scenario.servers,
-        keys: found,
-        count: found.length,
-      };
-    }),
-  );
-
-const status: Handler<StatusStep> = (step, state) =>
-  eventually(step.withinMs, step.expect, state, () =>
-    asking(state, async () => {
-      const client = await state.cluster.client(step.server);
-      const { timeoutMs, servers } = state.scenario;
-      const seen = await client.at(0).status({ timeoutMs, signal: state.signal });
-      const before = state.cluster.idBefore(step.server);
-      const id = before === undefined || before === seen.node ? "same" : "new";
-      const counts = countsOf(seen.clock, servers).join(",");
-      return {
-        text: `${seen.phase} with ${id === "new" ? "a new" : "the same"} id, clock ${counts}, ${count(seen.keys, "key")}, ${count(seen.rememberedDeletes, "remembered delete")}`,
-        servers,
-        phase: seen.phase,
-        id,
-        clock: seen.clock,
-        count: seen.keys,
-        rememberedDeletes: seen.rememberedDeletes,
-      };
-    }),
-  );
-
-/** Sends a request once, or repeats it until the expectation holds when the step has `withinMs`. */
-async function eventually(
-  withinMs: number | undefined,
-  expected: Expect | undefined,
-  state: ScenarioState,
-  ask: (remainingMs: number) => Promise<Answer>,
-): Promise<string> {
-  const expect = filled(expected, state);
-  if (withinMs === undefined) {
-    const answer = await ask(Number.POSITIVE_INFINITY);
-    check(expect, answer);
-    return answer.text;
-  }
-  const wanted = expect === undefined ? "an answer" : describeExpect(expect);
-  return until(wanted, withinMs, state.signal, async (remainingMs) => {
-    const answer = await ask(remainingMs);
-    const wrong = mismatch(expect, answer);
-    return wrong === undefined
-      ? { holds: true, value: answer.text }
-      : { holds: false, got: wrong.got };
-  });
-}
-
-function readAnswer(result: ReadResult, { scenario }: ScenarioState): Answer {
-  const values = valuesOf(result.versions);
-  const clock = countsOf(result.clock, scenario.servers).join(",");
-  return {
-    text: `${result.server} answers: ${shown(values)}; clock ${clock}`,
-    servers: scenario.servers,
-    values,
-    siblings: values.length,
-    clock: result.clock,
-    answeredBy: result.server,
-    unreachable: result.unreachable,
+/** Makes the handler of a request. It sends it once, or repeats it until the expectation holds if the step has `withinMs`. */
+function checked<S extends Asking | KeysStep | StatusStep>(
+  ask: (step: S, state: ScenarioState, remainingMs: number) => Promise<Answer>,
+): Handler<S> {
+  return async (step, state) => {
+    const expect = filled(step.expect, state);
+    const answer = (remainingMs: number): Promise<Answer> =>
+      ask(step, state, remainingMs).catch((error: unknown) => errorAnswer(error, state));
+    if ("withinMs" in step && step.withinMs !== undefined) {
+      return until(describeExpect(expect), step.withinMs, state.signal, async (remainingMs) => {
+        const answered = await answer(remainingMs);
+        return [mismatch(expect, answered) === undefined, answered.text];
+      });
+    }
+    const answered = await answer(Number.POSITIVE_INFINITY);
+    const wrong = mismatch(expect, answered);
+    if (wrong !== undefined) throw wrong;
+    return answered.text;
   };
 }
+
+export const update: Handler<UpdateStep> = checked(async (step, state) => {
+  const written = await request(step, state, async (access, options) => {
+    const all = { ...options, context: await contextOf(step, state), returnVersions: true };
+    return access.update(filled(step.key, state), filled(step.value, state) as Storable, all);
+  });
+  return writeAnswer(written, state);
+});
+
+export const remove: Handler<DeleteStep> = checked(async (step, state) => {
+  const deleted = await request(step, state, async (access, options) => {
+    const all = { ...options, context: await contextOf(step, state), returnVersions: true };
+    return access.delete(filled(step.key, state), all);
+  });
+  return { ...writeAnswer(deleted, state), changed: deleted.deleted };
+});
+
+export const resolve: Handler<ResolveStep> = checked(async (step, state) => {
+  const { seen, ...written } = await request(step, state, async (access, options) => {
+    const key = filled(step.key, state);
+    const { context, versions } = await access.read(key, options);
+    const value = filled(step.value, state) as Storable;
+    const all = { ...options, context, returnVersions: true };
+    return { ...(await access.update(key, value, all)), seen: valuesOf(versions) };
+  });
+  const answer = writeAnswer(written, state);
+  return { ...answer, text: `saw ${showValues(seen)}; ${answer.text}` };
+});
+
+export const read: Handler<ReadStep> = checked(async (step, state, remainingMs) => {
+  const result = await request(step, state, (access, options) => {
+    const timeoutMs = Math.min(options.timeoutMs, remainingMs);
+    return access.read(filled(step.key, state), { ...options, timeoutMs });
+  });
+  const { server, unreachable } = result;
+  const values = valuesOf(result.versions);
+  const clock = countsOf(result.clock, state.scenario.servers);
+  const text = `${server} answers: ${shown(values)}; clock ${clock.join(",")}`;
+  return { text, values, siblings: values.length, clock, answeredBy: server, unreachable };
+});
+
+export const keys: Handler<KeysStep> = checked(async (step, state, remainingMs) => {
+  const client = await state.cluster.client(step.server);
+  const timeoutMs = Math.min(step.timeoutMs ?? state.scenario.timeoutMs, remainingMs);
+  const entries = client
+    .at(0)
+    .keys(filled(step.prefix, state), { timeoutMs, signal: state.signal });
+  const found: string[] = [];
+  const conflicts: string[] = [];
+  for await (const { key, siblings } of entries) {
+    found.push(key);
+    if (siblings > 1) conflicts.push(key);
+  }
+  const some = found.slice(0, 10);
+  const more = found.length > some.length ? ", …" : "";
+  const list = found.length === 0 ? "" : `: ${some.join(", ")}${more}`;
+  const text = `${count(found.length, "key")}, ${conflicts.length} in conflict${list}`;
+  return { text, keys: found, conflicts, count: found.length };
+});
+
+export const status: Handler<StatusStep> = checked(async (step, { cluster, scenario, signal }) => {
+  const client = await cluster.client(step.server);
+  const seen = await client.at(0).status({ timeoutMs: scenario.timeoutMs, signal });
+  const { phase, rememberedDeletes } = seen;
+  const before = cluster.idBefore(step.server);
+  const id = before === undefined || before === seen.node ? "same" : "new";
+  const clock = countsOf(seen.clock, scenario.servers);
+  const text = `${phase} with ${id === "new" ? "a new" : "the same"} id, clock ${clock.join(",")}, ${count(seen.keys, "key")}, ${count(rememberedDeletes, "remembered delete")}`;
+  return { text, phase, id, clock, count: seen.keys, rememberedDeletes };
+});
 
 function writeAnswer(result: Written | DeleteResult, { scenario }: ScenarioState): Answer {
+  const { server, dot, siblings, unreachable } = result;
   const values = valuesOf(result.versions ?? []);
-  const did = result.dot === undefined ? "nothing to do" : `applied as ${showDot(result.dot)}`;
-  return {
-    text: `${result.server}: ${did}; now ${shown(values)}`,
-    servers: scenario.servers,
-    values,
-    siblings: result.siblings,
-    clock: result.clock,
-    answeredBy: result.server,
-    unreachable: result.unreachable,
-  };
+  const clock = countsOf(result.clock, scenario.servers);
+  const did = dot === undefined ? "nothing to do" : `applied as ${showDot(dot)}`;
+  const text = `${server}: ${did}; now ${shown(values)}`;
+  return { text, values, siblings, clock, answeredBy: server, unreachable };
+}
+
+/** An error of the cluster is an answer, too. Throws any other. */
+function errorAnswer(error: unknown, { signal }: ScenarioState): Answer {
+  signal.throwIfAborted();
+  if (!(error instanceof VclockError)) throw error;
+  const { server, applied, unreachable } = error;
+  const code = error.code.replace(/^VC_/, "").toLowerCase().replaceAll("_", "-");
+  const from = server === undefined ? "" : `${server}: `;
+  const text = `${from}error ${code}, applied: ${applied} (${error.message})`;
+  return { text, error: { code, applied }, answeredBy: server, unreachable };
 }
 
 function shown(values: readonly unknown[]): string {
   if (values.length === 0) return "absent";
   return values.length === 1 ? showValue(values[0]) : `in conflict: ${showValues(values)}`;
 }
-
-export const requestHandlers: {
-  readonly [T in "update" | "delete" | "read" | "resolve" | "keys" | "status"]: Handler<
-    Extract<Step, { type: T }>
-  >;
-} = { update, delete: remove, read, resolve, keys, status };

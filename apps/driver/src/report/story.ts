@@ -18,7 +18,7 @@ export function scenarioStory(scenario: Scenario, paint: Paint): string {
 
 function stepStory(step: Step, depth: number, paint: Paint): readonly string[] {
   const indent = "  ".repeat(depth);
-  const expected = describeExpectation("expect" in step ? step.expect : undefined);
+  const expected = describeExpectation(step);
   const inner = step.type === "parallel" ? step.branches.flat() : [];
   return [
     ...(step.say === undefined ? [] : [paint("bold", wrapped(step.say, "  "))]),

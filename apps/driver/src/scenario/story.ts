@@ -2,8 +2,14 @@
 import { count } from "@vclock/toolkit/text";
 import { describeExpect } from "../play/answer.js";
 import { names, showValue } from "../show.js";
-import type { Condition, ContextSpec, Expect, FaultStep, Level, Step } from "./types.js";
-import { serverName } from "./types.js";
+import {
+  type Condition,
+  type ContextSpec,
+  type FaultStep,
+  type Level,
+  serverName,
+  type Step,
+} from "./types.js";
 
 const FAULT_WORDS: Readonly<Record<FaultStep["type"], string>> = {
   pause: "is paused",
@@ -61,9 +67,8 @@ export function describeStep(step: Step): string {
 }
 
 /** What a step expects, or `undefined`. */
-export function describeExpectation(expect: Expect | undefined): string | undefined {
-  if (expect === undefined) return undefined;
-  return `expects ${describeExpect(expect)}`;
+export function describeExpectation(step: Step): string | undefined {
+  return "expect" in step && step.expect ? `expects ${describeExpect(step.expect)}` : undefined;
 }
 
 /** Completes "s1 and s2 …". */
