@@ -5,11 +5,11 @@ import { type RunningServer, startServer } from "@vclock/server";
 import type { HistoryOperation } from "@vclock/checker";
 import { Random } from "@vclock/simulation";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { connectClients, keyNames } from "../src/chaos/clients.js";
 import { checkMultiValue } from "../src/check/multi-value.js";
 import { Source } from "../src/check/source.js";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { HistoryFile } from "../src/record/history-file.js";
-import { Clients, keyNames } from "../src/chaos/clients.js";
 import { eventually } from "./support/eventually.js";
 
 let server: RunningServer;
@@ -43,7 +43,7 @@ const LOAD = { clients: 6, keys: 3, rate: 2_000 };
 
 async function work(record?: (operation: HistoryOperation) => void) {
   const operations: HistoryOperation[] = [];
-  const clients = await Clients.connect({
+  const clients = await connectClients({
     load: LOAD,
     proxies: [proxy],
     random: new Random(1n),

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { sayHello } from "../src/chaos/intruder.js";
-import { Cluster } from "../src/cluster/cluster.js";
+import { Cluster, CLUSTER_NAME } from "../src/cluster/cluster.js";
 import { Reaper } from "../src/cluster/reaper.js";
 
 const dir = mkdtempSync(join(tmpdir(), "vc-driver-intruder-"));
@@ -26,7 +26,7 @@ test.each([
   await cluster.start(1);
   const intrusion = {
     port: cluster.port(1) ?? 0,
-    cluster: cluster.name,
+    cluster: CLUSTER_NAME,
     as: "s1",
     dialled: "s2",
   };

@@ -3,6 +3,7 @@ import { type Client, connect } from "@vclock/sdk";
 import type { HistoryOperation } from "@vclock/checker";
 import type { Random } from "@vclock/simulation";
 import type { TcpLink } from "@vclock/toolkit/tcp-link";
+import { CLUSTER_NAME } from "../cluster/cluster.js";
 import { serverName } from "../scenario/types.js";
 import { LoadClient, type Route } from "./load.js";
 import type { LoadPlan } from "./schedule.js";
@@ -32,51 +33,40 @@ export interface ClientsSetup {
   readonly record: (operation: HistoryOperation) => void;
 }
 
-export class Clients {
-  readonly #connections: readonly Client[];
-  readonly #clients: readonly LoadClient[];
-
-  private constructor(connections: readonly Client[], clients: readonly LoadClient[]) {
-    this.#connections = connections;
-    this.#clients = clients;
-  }
-
-  /** Connects all clients. The servers must be running. */
-  static async connect({ load, ttlMs, proxies, random, record }: ClientsSetup): Promise<Clients> {
-    const connections: Client[] = [];
-    const clients: LoadClient[] = [];
-    for (let index = 0; index < load.clients; index += 1) {
-      const home = index % proxies.length;
-      const [route, hasSession] = HABITS[index % HABITS.length] ?? ["own", false];
-      const client = await connectTo(proxies, route === "failover" ? home : 0);
-      connections.push(client);
-      clients.push(
-        new LoadClient({
-          name: `c${index + 1}`,
-          client,
-          route,
-          hasSession,
-          home,
-          servers: proxies.length,
-          keys: keyNames(load),
-          everyMs: (1_000 * load.clients) / load.rate,
-          ttlMs,
-          random: random.fork(),
-          record,
-        }),
-      );
-    }
-    return new Clients(connections, clients);
-  }
-
+export interface Clients {
   /** Sends requests until the signal fires, and waits for the last answers. */
-  async work(stop: AbortSignal, sleep: (ms: number) => Promise<void>): Promise<void> {
-    await Promise.all(this.#clients.map((client) => client.run(stop, sleep)));
-  }
+  work(stop: AbortSignal, sleep: (ms: number) => Promise<void>): Promise<void>;
+  close(): Promise<void>;
+}
 
-  async close(): Promise<void> {
-    await Promise.all(this.#connections.map((client) => client.close()));
+/** Connects all clients. The servers must be running. */
+export async function connectClients({
+  load,
+  ttlMs,
+  proxies,
+  random,
+  record,
+}: ClientsSetup): Promise<Clients> {
+  const everyMs = (1_000 * load.clients) / load.rate;
+  const shared = { servers: proxies.length, keys: keyNames(load), everyMs, ttlMs, record };
+  const connections: Client[] = [];
+  const clients: LoadClient[] = [];
+  for (let index = 0; index < load.clients; index += 1) {
+    const home = index % proxies.length;
+    const [route, hasSession] = HABITS[index % HABITS.length] ?? ["own", false];
+    const client = await connectTo(proxies, route === "failover" ? home : 0);
+    connections.push(client);
+    const own = { name: `c${index + 1}`, client, route, hasSession, home, random: random.fork() };
+    clients.push(new LoadClient({ ...shared, ...own }));
   }
+  return {
+    async work(stop, sleep) {
+      await Promise.all(clients.map((client) => client.run(stop, sleep)));
+    },
+    async close() {
+      await Promise.all(connections.map((client) => client.close()));
+    },
+  };
 }
 
 /** @param first the server to try first, so that clients with failover do not all use the same one */
@@ -85,7 +75,7 @@ function connectTo(proxies: readonly TcpLink[], first: number): Promise<Client> 
   return connect({
     servers: order.map((index) => proxies[index]?.address ?? ""),
     serverNames: order.map(serverName),
-    cluster: "vc-driver",
+    cluster: CLUSTER_NAME,
     timeoutMs: CONNECT_MS,
     agent: "vc-driver chaos",
   });

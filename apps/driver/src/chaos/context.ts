@@ -2,7 +2,7 @@
 import type { Network } from "../cluster/network.js";
 import type { Position } from "../scenario/types.js";
 import type { SmallDisks, WallClocks } from "./machine.js";
-import type { Fault } from "./schedule.js";
+import type { Fault, FaultKind } from "./schedule.js";
 import type { ScheduleClock } from "./schedule-clock.js";
 import type { Servers } from "./servers.js";
 
@@ -31,12 +31,10 @@ export interface ChaosContext {
 }
 
 /** Injects a fault and undoes it. @returns why it was skipped, or `undefined` */
-export type FaultHandler<F extends Fault = Fault> = (
-  fault: F,
+export type FaultHandler<Kind extends FaultKind> = (
+  fault: Fault<Kind>,
   context: ChaosContext,
 ) => Promise<string | undefined>;
-
-export const BUSY = "another fault had the server";
 
 /** Runs `act` while no other fault can touch these servers. @returns why it did not run, or `undefined` */
 export async function alone(
@@ -46,5 +44,5 @@ export async function alone(
 ): Promise<string | undefined> {
   let skipped: string | undefined | void;
   const isDone = await servers.hold(positions, ending, async () => (skipped = await act()));
-  return isDone ? (skipped ?? undefined) : BUSY;
+  return isDone ? (skipped ?? undefined) : "another fault had the server";
 }

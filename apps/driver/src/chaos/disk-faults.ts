@@ -12,7 +12,6 @@ import { DeadlineError } from "../errors.js";
 import { type Position, serverName } from "../scenario/types.js";
 import { alone, type ChaosContext, type FaultHandler } from "./context.js";
 import { recovered } from "./recovery.js";
-import type { LoseDiskFault, RestoreDiskFault } from "./schedule.js";
 
 /** How long to wait until all servers have recovered. Other faults continue meanwhile. */
 const RECOVERY_MS = 10_000;
@@ -22,30 +21,30 @@ const RECHECK_MS = 1_000;
 const NOTICE_MS = 60_000;
 
 /** `lose-disk` kills the server before its disk is emptied, `join` stops it. */
-export const emptyDisk: FaultHandler<LoseDiskFault> = (fault, context) => {
+export const emptyDisk: FaultHandler<"lose-disk" | "join"> = (fault, context) => {
   const { kind, server, downMs, againMs } = fault;
   const { servers } = context;
   return whenRecovered(server, context, async () => {
-    await (kind === "lose-disk" ? servers.kill(server) : servers.stop(server));
+    await servers.end(server, kind === "lose-disk" ? "kill" : "stop");
     context.diskLost();
     servers.cluster.loseDisk(server);
     await context.sleep(downMs);
     await servers.start(server);
     if (againMs === undefined) return;
     await context.sleep(againMs);
-    await servers.kill(server);
+    await servers.end(server, "kill");
     await servers.start(server);
   });
 };
 
-export const restoreDisk: FaultHandler<RestoreDiskFault> = async (fault, context) => {
+export const restoreDisk: FaultHandler<"restore-disk"> = async (fault, context) => {
   const { atMs, server, copyAfter, ageMs } = fault;
   const { servers } = context;
   const { cluster } = servers;
   const copy = join(context.copiesDir, serverName(server));
   let copied: ServerStatus | string = "";
   const skipped = await alone([server], context, async () => {
-    await (copyAfter === "kill" ? servers.kill(server) : servers.stop(server));
+    await servers.end(server, copyAfter);
     rmSync(copy, { recursive: true, force: true });
     cpSync(cluster.dataDir(server), copy, { recursive: true });
     // Until clients connect, the server's status is that of the copy.
@@ -71,7 +70,7 @@ async function restore(
   const skipped = await whenRecovered(server, context, async () => {
     const why = await whyUnnoticeable(server, copied, context);
     if (why !== undefined) return why;
-    await servers.kill(server);
+    await servers.end(server, "kill");
     context.diskLost();
     const dataDir = servers.cluster.dataDir(server);
     rmSync(dataDir, { recursive: true, force: true });

@@ -8,9 +8,14 @@
 import { Random } from "@vclock/simulation";
 import { type FrameFaults, NO_FRAME_FAULTS } from "../cluster/frames.js";
 import type { CutStyle } from "../cluster/network.js";
-import type { Position } from "../scenario/types.js";
-import type { FaultKind } from "./kinds.js";
-import { type ChaosSchedule, type Fault, killsOf, type LoadPlan } from "./schedule.js";
+import { everyServer, type Position } from "../scenario/types.js";
+import {
+  type ChaosSchedule,
+  type Fault,
+  type FaultKind,
+  killsOf,
+  type LoadPlan,
+} from "./schedule.js";
 
 export interface DrawOptions {
   readonly seed: bigint;
@@ -58,15 +63,8 @@ export function drawSchedule(options: DrawOptions): ChaosSchedule {
   const random = new Random(seed);
   const tuning = drawTuning(random.fork());
   const durationMs = options.durationMs ?? durationFor(options);
-  return {
-    seed,
-    servers,
-    durationMs,
-    load,
-    tuning,
-    killsMax,
-    faults: drawFaults(options, durationMs),
-  };
+  const faults = drawFaults(options, durationMs);
+  return { seed, servers, durationMs, load, tuning, killsMax, faults };
 }
 
 /** Long enough for some more kills than wanted, because some are skipped. */
@@ -125,7 +123,7 @@ function drawTrack(
   gapMs: number,
 ): readonly Fault[] {
   if (kinds.length === 0) return [];
-  const deck = new Deck(random, kinds);
+  const deck = deckOf(random, kinds);
   const faults: Fault[] = [];
   for (let atMs = FIRST_MS + random.below(gapMs); ;) {
     const quietMs = track.quiet.find((each) => each + QUIET_AFTER_MS > atMs);
@@ -136,9 +134,8 @@ function drawTrack(
     const lengthMs = 500 + random.below(1_200);
     if (endMs - atMs >= 400) {
       const forMs = Math.min(lengthMs, endMs - atMs);
-      faults.push(
-        drawFault(random, deck.next(), Math.round(atMs), Math.round(forMs), track.servers),
-      );
+      const kind = deck.next().value;
+      faults.push(drawFault(random, kind, Math.round(atMs), Math.round(forMs), track.servers));
       atMs += forMs + gapMs + random.below(3 * gapMs);
     } else if (quietMs === undefined || quietMs >= track.durationMs) {
       return faults;
@@ -150,14 +147,14 @@ function drawTrack(
 
 function drawDisks(random: Random, kinds: readonly FaultKind[], track: Track): readonly Fault[] {
   if (kinds.length === 0) return [];
-  const deck = new Deck(random, kinds);
+  const deck = deckOf(random, kinds);
   const faults: Fault[] = [];
   for (let next = 0; next < track.quiet.length; next += 1) {
     const atMs = track.quiet[next] ?? 0;
-    let kind = deck.next();
+    let kind = deck.next().value;
     // A copy gets old until the next quiet moment. Without one, another kind is drawn.
     const ageMs = (track.quiet[next + 1] ?? 0) - atMs;
-    if (kind === "restore-disk" && ageMs < 0) kind = deck.next();
+    if (kind === "restore-disk" && ageMs < 0) kind = deck.next().value;
     if (kind === "restore-disk" && ageMs < 0) continue;
     if (kind === "restore-disk") next += 1;
     faults.push(drawFault(random, kind, atMs, Math.max(0, ageMs), track.servers));
@@ -173,7 +170,7 @@ function drawFault(
   forMs: number,
   servers: number,
 ): Fault {
-  const all = Array.from({ length: servers }, (_, position) => position);
+  const all = everyServer(servers);
   const server = random.below(servers);
   switch (kind) {
     case "kill":
@@ -193,30 +190,16 @@ function drawFault(
     case "partial-partition":
       return { kind, atMs, forMs, between: drawPair(random, all), how: drawStyle(random) };
     case "one-way": {
-      const others = shuffled(
-        random,
-        all.filter((each) => each !== server),
-      );
-      const to = others.slice(0, 1 + random.below(others.length)).sort(byNumber);
-      return {
-        kind,
-        atMs,
-        forMs,
-        from: server,
-        to,
-        how: random.chance(0.5) ? "silent" : "swallow",
-      };
+      const others = all.filter((each) => each !== server);
+      const order = shuffled(random, others);
+      const to = order.slice(0, 1 + random.below(others.length)).sort(byNumber);
+      const how = random.chance(0.5) ? "silent" : "swallow";
+      return { kind, atMs, forMs, from: server, to, how };
     }
     case "flap": {
       const everyMs = 30 + random.below(Math.max(1, Math.min(300, Math.floor(forMs / 4))));
-      return {
-        kind,
-        atMs,
-        forMs,
-        between: drawPair(random, all),
-        how: drawStyle(random),
-        everyMs,
-      };
+      const between = drawPair(random, all);
+      return { kind, atMs, forMs, between, how: drawStyle(random), everyMs };
     }
     case "delay":
     case "reorder":
@@ -308,18 +291,6 @@ function shuffled<T>(random: Random, items: readonly T[]): T[] {
 }
 
 /** Draws every item before any is repeated. */
-class Deck<T> {
-  readonly #random: Random;
-  readonly #items: readonly T[];
-  #left: T[] = [];
-
-  constructor(random: Random, items: readonly T[]) {
-    this.#random = random;
-    this.#items = items;
-  }
-
-  next(): T {
-    if (this.#left.length === 0) this.#left = shuffled(this.#random, this.#items);
-    return this.#left.pop() as T;
-  }
+function* deckOf<T>(random: Random, items: readonly T[]): Generator<T, never> {
+  for (;;) yield* shuffled(random, items).reverse();
 }

@@ -1,38 +1,27 @@
 /** Injects the faults of a schedule. */
+import { cutsBetween } from "../cluster/network.js";
 import { type Position, serverName } from "../scenario/types.js";
 import { alone, type ChaosContext, type FaultHandler } from "./context.js";
 import { emptyDisk, restoreDisk } from "./disk-faults.js";
 import { intrude } from "./intruder.js";
-import type {
-  Fault,
-  FillDiskFault,
-  FlapFault,
-  FrameFault,
-  JumpClockFault,
-  KillAllFault,
-  KillFault,
-  OneWayFault,
-  PartialPartitionFault,
-  PartitionFault,
-  PauseFault,
-} from "./schedule.js";
+import type { Fault, FaultKind } from "./schedule.js";
 
 /** Servers measure each other's clocks every second. */
 const IN_STEP_MS = 2_000;
 const LOOK_MS = 100;
 
-const kill: FaultHandler<KillFault> = ({ kind, server, downMs }, context) =>
+const kill: FaultHandler<"kill" | "stop"> = ({ kind, server, downMs }, context) =>
   alone([server], context, async () => {
-    await (kind === "kill" ? context.servers.kill(server) : context.servers.stop(server));
+    await context.servers.end(server, kind);
     await context.sleep(downMs);
     await context.servers.start(server);
   });
 
-const killAll: FaultHandler<KillAllFault> = ({ downMs }, context) => {
+const killAll: FaultHandler<"kill-all"> = ({ downMs }, context) => {
   const { servers } = context;
   const { all } = servers.cluster;
   return alone(all, context, async () => {
-    await Promise.all(all.map((server) => servers.kill(server)));
+    await Promise.all(all.map((server) => servers.end(server, "kill")));
     await Promise.all(
       all.map(async (server) => {
         await context.sleep(downMs[server] ?? 0);
@@ -42,7 +31,7 @@ const killAll: FaultHandler<KillAllFault> = ({ downMs }, context) => {
   });
 };
 
-const pause: FaultHandler<PauseFault> = ({ server, forMs }, context) =>
+const pause: FaultHandler<"pause"> = ({ server, forMs }, context) =>
   alone([server], context, async () => {
     const { cluster } = context.servers;
     await cluster.pause(server, "pass");
@@ -50,20 +39,16 @@ const pause: FaultHandler<PauseFault> = ({ server, forMs }, context) =>
     cluster.resume(server);
   });
 
-const partition: FaultHandler<PartitionFault> = ({ groups, how, forMs }, context) => {
-  const cuts = groups.flatMap((from) =>
-    groups.filter((other) => other !== from).map((to) => ({ from, to })),
-  );
-  return undoAfter(forMs, context, context.network.cut(cuts, how));
-};
+const partition: FaultHandler<"partition"> = ({ groups, how, forMs }, context) =>
+  undoAfter(forMs, context, context.network.cut(cutsBetween(groups), how));
 
-const partialPartition: FaultHandler<PartialPartitionFault> = (fault, context) =>
+const partialPartition: FaultHandler<"partial-partition"> = (fault, context) =>
   undoAfter(fault.forMs, context, context.network.cut(bothWays(fault.between), fault.how));
 
-const oneWay: FaultHandler<OneWayFault> = ({ from, to, how, forMs }, context) =>
+const oneWay: FaultHandler<"one-way"> = ({ from, to, how, forMs }, context) =>
   undoAfter(forMs, context, context.network.cut([{ from: [from], to }], how));
 
-const flap: FaultHandler<FlapFault> = async ({ between, how, forMs, everyMs }, context) => {
+const flap: FaultHandler<"flap"> = async ({ between, how, forMs, everyMs }, context) => {
   const untilMs = performance.now() + forMs;
   while (performance.now() < untilMs && !context.ending.aborted) {
     await undoAfter(everyMs, context, context.network.cut(bothWays(between), how));
@@ -72,10 +57,12 @@ const flap: FaultHandler<FlapFault> = async ({ between, how, forMs, everyMs }, c
   return undefined;
 };
 
-const frames: FaultHandler<FrameFault> = ({ from, to, faults, forMs }, context) =>
-  undoAfter(forMs, context, context.network.disturb({ from, to }, faults));
+const frames: FaultHandler<"delay" | "reorder" | "drop" | "double"> = (
+  { from, to, faults, forMs },
+  context,
+) => undoAfter(forMs, context, context.network.disturb({ from, to }, faults));
 
-const fillDisk: FaultHandler<FillDiskFault> = async ({ server, forMs }, context) => {
+const fillDisk: FaultHandler<"fill-disk"> = async ({ server, forMs }, context) => {
   const { disks, servers } = context;
   if (disks === undefined) return "there are no small disks";
   // Not while the server starts or is about to get a new id: without room it could do neither.
@@ -92,7 +79,7 @@ const fillDisk: FaultHandler<FillDiskFault> = async ({ server, forMs }, context)
   });
 };
 
-const jumpClock: FaultHandler<JumpClockFault> = async ({ server, seconds, forMs }, context) => {
+const jumpClock: FaultHandler<"jump-clock"> = async ({ server, seconds, forMs }, context) => {
   const { clocks } = context;
   if (clocks === undefined) return "there are no clocks to set";
   // A server that starts meanwhile might reach only the wrong clock.
@@ -107,7 +94,7 @@ const jumpClock: FaultHandler<JumpClockFault> = async ({ server, seconds, forMs 
   });
 };
 
-const HANDLERS: { readonly [K in Fault["kind"]]: FaultHandler<Extract<Fault, { kind: K }>> } = {
+const HANDLERS: { readonly [K in FaultKind]: FaultHandler<K> } = {
   kill,
   stop: kill,
   "kill-all": killAll,
@@ -131,7 +118,7 @@ const HANDLERS: { readonly [K in Fault["kind"]]: FaultHandler<Extract<Fault, { k
 /** Injects a fault and undoes it. @returns why it was skipped, or `undefined` */
 export function inject(fault: Fault, context: ChaosContext): Promise<string | undefined> {
   // The table has the right handler for each kind, which the compiler cannot see here.
-  return (HANDLERS[fault.kind] as FaultHandler)(fault, context);
+  return (HANDLERS[fault.kind] as FaultHandler<FaultKind>)(fault, context);
 }
 
 async function undoAfter(forMs: number, { sleep }: ChaosContext, undo: () => void) {
@@ -141,8 +128,5 @@ async function undoAfter(forMs: number, { sleep }: ChaosContext, undo: () => voi
 }
 
 function bothWays([a, b]: readonly [Position, Position]) {
-  return [
-    { from: [a], to: [b] },
-    { from: [b], to: [a] },
-  ];
+  return cutsBetween([[a], [b]]);
 }

@@ -12,10 +12,10 @@ import {
   PROTOCOL_VERSION,
 } from "@vclock/protocol";
 import { LOOPBACK } from "@vclock/toolkit/ports";
+import { CLUSTER_NAME } from "../cluster/cluster.js";
 import { ExpectationError } from "../errors.js";
 import { serverName } from "../scenario/types.js";
 import type { FaultHandler } from "./context.js";
-import type { IntruderFault } from "./schedule.js";
 
 interface Intrusion {
   readonly port: number;
@@ -32,7 +32,7 @@ const PAUSE_MS = 40;
 /** A paused server does not answer. */
 const ANSWER_MS = 500;
 
-export const intrude: FaultHandler<IntruderFault> = async ({ server, as, forMs }, context) => {
+export const intrude: FaultHandler<"intruder"> = async ({ server, as, forMs }, context) => {
   const { cluster } = context.servers;
   const untilMs = performance.now() + forMs;
   let refused = 0;
@@ -43,7 +43,7 @@ export const intrude: FaultHandler<IntruderFault> = async ({ server, as, forMs }
     const answer =
       port === undefined
         ? undefined
-        : await sayHello({ port, cluster: cluster.name, ...names, hasProofs });
+        : await sayHello({ port, cluster: CLUSTER_NAME, ...names, hasProofs });
     if (answer === "hello") {
       throw new ExpectationError(
         `${names.dialled} to refuse another process in the name of ${names.as}`,
@@ -88,20 +88,15 @@ export function sayHello(intrusion: Intrusion): Promise<"hello" | "refusal" | un
     socket.on("data", (chunk: Uint8Array) => {
       decoder.push(chunk);
       for (let body = decoder.next(); body !== undefined; body = decoder.next()) {
-        if (isChallenged) {
-          resolve(decodeHelloReply(body).type);
+        const reply = isChallenged ? decodeHelloReply(body) : decodeProof(body);
+        if (reply.type === "hello" || reply.type === "refusal") {
+          resolve(reply.type);
           socket.destroy();
           return;
         }
         isChallenged = true;
-        const challenge = decodeProof(body);
-        if (challenge.type === "refusal") {
-          resolve("refusal");
-          socket.destroy();
-          return;
-        }
         // The server's own proofs are the best guess.
-        const proofs = [...challenge.proofs, randomBytes(32)];
+        const proofs = [...reply.proofs, randomBytes(32)];
         socket.write(encodeCredentials({ type: "proof", proofs }));
         socket.write(hello);
       }

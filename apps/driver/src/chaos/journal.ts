@@ -1,18 +1,11 @@
 import { closeSync, openSync, writeSync } from "node:fs";
-import type { FaultKind } from "./kinds.js";
-import type { Fault } from "./schedule.js";
+import type { Fault, FaultKind } from "./schedule.js";
 
 /** What happened to the faults of one kind. */
 export interface KindTally {
-  readonly planned: number;
-  readonly happened: number;
-  /** How many were skipped, by the reason. */
-  readonly skipped: Readonly<Record<string, number>>;
-}
-
-interface MutableTally {
   planned: number;
   happened: number;
+  /** How many were skipped, by the reason. */
   readonly skipped: Record<string, number>;
 }
 
@@ -21,7 +14,7 @@ export class Journal {
   /** The number of faults that happened so far. */
   happened = 0;
   readonly #file: number;
-  readonly #tallies: Partial<Record<FaultKind, MutableTally>> = {};
+  readonly tallies: Partial<Record<FaultKind, KindTally>> = {};
   #startMs = performance.now();
   #isOpen = true;
 
@@ -58,16 +51,12 @@ export class Journal {
     writeSync(this.#file, `${JSON.stringify({ atMs, time, event, ...fields })}\n`);
   }
 
-  get tallies(): Readonly<Partial<Record<FaultKind, KindTally>>> {
-    return this.#tallies;
-  }
-
   close(): void {
     if (this.#isOpen) closeSync(this.#file);
     this.#isOpen = false;
   }
 
-  #tally(kind: FaultKind): MutableTally {
-    return (this.#tallies[kind] ??= { planned: 0, happened: 0, skipped: {} });
+  #tally(kind: FaultKind): KindTally {
+    return (this.tallies[kind] ??= { planned: 0, happened: 0, skipped: {} });
   }
 }

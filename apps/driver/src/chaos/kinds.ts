@@ -1,3 +1,5 @@
+import type { FaultKind } from "./schedule.js";
+
 /** What a machine may lack. */
 export type Need = "tmpfs" | "libfaketime";
 
@@ -9,27 +11,7 @@ interface KindDescription {
   readonly serversMin?: number;
 }
 
-export type FaultKind =
-  | "kill"
-  | "kill-all"
-  | "stop"
-  | "pause"
-  | "partition"
-  | "partial-partition"
-  | "one-way"
-  | "flap"
-  | "delay"
-  | "reorder"
-  | "drop"
-  | "double"
-  | "lose-disk"
-  | "restore-disk"
-  | "join"
-  | "fill-disk"
-  | "jump-clock"
-  | "intruder";
-
-const FAULT_KINDS: Readonly<Record<FaultKind, KindDescription>> = {
+export const FAULT_KINDS: Readonly<Record<FaultKind, KindDescription>> = {
   kill: { does: "SIGKILL to one server, which then restarts" },
   "kill-all": { does: "SIGKILL to all servers at once" },
   stop: { does: "SIGTERM to one server, which then restarts" },
@@ -66,8 +48,4 @@ export const KIND_NAMES: readonly FaultKind[] = Object.keys(FAULT_KINDS) as Faul
 
 export function isFaultKind(text: string): text is FaultKind {
   return Object.hasOwn(FAULT_KINDS, text);
-}
-
-export function describeKind(kind: FaultKind): KindDescription {
-  return FAULT_KINDS[kind];
 }

@@ -1,10 +1,9 @@
 /** What a client of a chaos run does: it uses a few keys at all levels with new and old contexts, so that there are conflicts and errors. */
-import type { HistoryOperation, HistoryValue } from "@vclock/checker";
+import type { HistoryOperation, HistoryValue, ReadOperation } from "@vclock/checker";
 import { CausalContext, type VersionVector } from "@vclock/clock";
 import {
   type Access,
   type Client,
-  type ContextOption,
   type DeleteResult,
   LostError,
   type ReadResult,
@@ -13,6 +12,7 @@ import {
   type Written,
 } from "@vclock/sdk";
 import type { Random } from "@vclock/simulation";
+import type { Level } from "../scenario/types.js";
 
 /** Short, so that a dead server does not keep a client from the others. */
 const TIMEOUT_MS = 1_500;
@@ -37,7 +37,7 @@ export interface LoadSetup {
   readonly record: (operation: HistoryOperation) => void;
 }
 
-type Level = "one" | "quorum" | "all";
+const LEVELS: readonly Level[] = ["one", "one", "one", "one", "quorum", "quorum", "quorum", "all"];
 
 /** The contexts that a client remembers for a key. */
 interface Memory {
@@ -53,6 +53,16 @@ interface Request {
   readonly after: VersionVector | undefined;
   readonly start: number;
 }
+
+/** The context of a write; `undefined` replaces all values. */
+type Context = CausalContext | "none" | undefined;
+
+/** Describes a request, and its reply or error, for the history. */
+type ToOperation<T> = (
+  request: Request,
+  answer: T | undefined,
+  error: VclockError | undefined,
+) => HistoryOperation;
 
 export class LoadClient {
   readonly #setup: LoadSetup;
@@ -82,16 +92,7 @@ export class LoadClient {
     const { random, keys } = this.#setup;
     const key = random.pick(keys);
     const dice = random.fraction();
-    const level = random.pick<Level>([
-      "one",
-      "one",
-      "one",
-      "one",
-      "quorum",
-      "quorum",
-      "quorum",
-      "all",
-    ]);
+    const level = random.pick(LEVELS);
     const memory = this.#memory.get(key);
     if (dice < 0.35) await this.#read(key, level);
     else if (dice < 0.55) await this.#resolve(key, level);
@@ -110,58 +111,46 @@ export class LoadClient {
     if (read !== undefined) await this.#update(key, level, read.context);
   }
 
-  async #read(key: string, consistency: Level): Promise<ReadResult | undefined> {
-    const request = this.#request(key, consistency);
-    const read = await this.#ask(
-      (access) => access.read(key, { consistency, timeoutMs: TIMEOUT_MS }),
-      (answer, error) => this.#record(readOperation(request, answer, error)),
-    );
-    if (read !== undefined) this.#saw(key, read.context);
-    return read;
+  #read(key: string, consistency: Level): Promise<ReadResult | undefined> {
+    const options = { consistency, timeoutMs: TIMEOUT_MS };
+    return this.#ask(key, consistency, (access) => access.read(key, options), readOperation);
   }
 
-  async #update(
-    key: string,
-    consistency: Level,
-    context: ContextOption | undefined,
-  ): Promise<void> {
-    const request = this.#request(key, consistency);
-    const { ttlMs } = this.#setup;
+  #update(key: string, consistency: Level, context: Context): Promise<Written | undefined> {
+    const options = { consistency, context, timeoutMs: TIMEOUT_MS, ttlMs: this.#setup.ttlMs };
     this.#values += 1;
     const value = `${this.#setup.name}-${this.#values}`;
-    const written = await this.#ask(
-      (access) => access.update(key, value, { consistency, context, timeoutMs: TIMEOUT_MS, ttlMs }),
-      (answer, error) => this.#record(writeOperation(request, value, context, answer, error)),
-    );
-    if (written !== undefined) this.#saw(key, written.context);
+    const update = (access: Access): Promise<Written> => access.update(key, value, options);
+    return this.#ask(key, consistency, update, writeOperation(value, context));
   }
 
-  async #delete(
+  #delete(key: string, consistency: Level, context: Context): Promise<DeleteResult | undefined> {
+    const options = { consistency, context, timeoutMs: TIMEOUT_MS };
+    const remove = (access: Access): Promise<DeleteResult> => access.delete(key, options);
+    return this.#ask(key, consistency, remove, writeOperation(undefined, context));
+  }
+
+  /** Sends a request, records it, and remembers the context of the reply. @returns `undefined` after an error */
+  async #ask<T extends { readonly context: CausalContext }>(
     key: string,
     consistency: Level,
-    context: ContextOption | undefined,
-  ): Promise<void> {
-    const request = this.#request(key, consistency);
-    const deleted = await this.#ask(
-      (access) => access.delete(key, { consistency, context, timeoutMs: TIMEOUT_MS }),
-      (answer, error) => this.#record(writeOperation(request, undefined, context, answer, error)),
-    );
-    if (deleted !== undefined) this.#saw(key, deleted.context);
-  }
-
-  async #ask<T>(
     ask: (access: Access) => Promise<T>,
-    record: (answer: T | undefined, error: VclockError | undefined) => void,
+    toOperation: ToOperation<NoInfer<T>>,
   ): Promise<T | undefined> {
+    const { name, record } = this.#setup;
+    const session = `${name}.${this.#sessions}`;
+    const after = this.#session?.clock;
+    const request = { session, key, consistency, after, start: performance.now() };
     try {
       const answer = await ask(this.#access());
-      record(answer, undefined);
+      record(toOperation(request, answer, undefined));
+      this.#memory.set(key, { last: answer.context, older: this.#memory.get(key)?.last });
       return answer;
     } catch (error) {
       if (!(error instanceof VclockError)) throw error;
-      record(undefined, error);
+      record(toOperation(request, undefined, error));
       // What it has seen is lost with a disk, so it starts a new session, as a user would.
-      if (error instanceof LostError) this.#forget();
+      if (error instanceof LostError) this.#beginSession();
       return undefined;
     }
   }
@@ -173,27 +162,10 @@ export class LoadClient {
     return access.at(route === "own" ? home : random.below(servers));
   }
 
-  #request(key: string, consistency: Level): Request {
-    const session = `${this.#setup.name}.${this.#sessions}`;
-    return { session, key, consistency, after: this.#session?.clock, start: performance.now() };
-  }
-
-  #saw(key: string, context: CausalContext): void {
-    this.#memory.set(key, { last: context, older: this.#memory.get(key)?.last });
-  }
-
-  #forget(): void {
-    this.#memory.clear();
-    this.#beginSession();
-  }
-
   #beginSession(): void {
+    this.#memory.clear();
     this.#sessions += 1;
     if (this.#setup.hasSession) this.#session = this.#setup.client.session();
-  }
-
-  #record(operation: HistoryOperation): void {
-    this.#setup.record(operation);
   }
 }
 
@@ -214,31 +186,26 @@ export function readOperation(
   };
 }
 
+/** @param value `undefined` for a delete */
 function writeOperation(
-  request: Request,
   value: string | undefined,
-  context: ContextOption | undefined,
-  answer: Written | DeleteResult | undefined,
-  error: VclockError | undefined,
-): HistoryOperation {
-  return {
+  context: Context,
+): ToOperation<Written | DeleteResult> {
+  return (request, answer, error) => ({
     ...ended(request, answer, error),
     operation: value === undefined ? "delete" : "update",
     value,
     dot: answer === undefined ? error?.dot : answer.dot,
-    context: contextOf(context),
+    context: context === "none" ? CausalContext.empty : context,
     seen: answer?.context,
-  };
+  });
 }
 
 function ended(
   request: Request,
   answer: { readonly server: string; readonly clock: VersionVector } | undefined,
   error: VclockError | undefined,
-): Omit<
-  Extract<HistoryOperation, { operation: "read" }>,
-  "operation" | "values" | "dots" | "final"
-> {
+): Omit<ReadOperation, "operation" | "values" | "dots" | "final"> {
   const outcome = error === undefined ? "ok" : error.applied === "no" ? "failed" : "unknown";
   return {
     ...request,
@@ -248,9 +215,4 @@ function ended(
     clock: answer?.clock,
     line: 0,
   };
-}
-
-function contextOf(option: ContextOption | undefined): CausalContext | undefined {
-  if (option === undefined || option instanceof CausalContext) return option;
-  return option === "none" ? CausalContext.empty : CausalContext.fromToken(option);
 }

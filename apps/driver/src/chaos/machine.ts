@@ -14,9 +14,10 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Reaper } from "../cluster/reaper.js";
-import { serverName } from "../scenario/types.js";
+import { everyServer, serverName } from "../scenario/types.js";
 import { reason } from "../errors.js";
-import { describeKind, type FaultKind, type Need } from "./kinds.js";
+import { FAULT_KINDS, type Need } from "./kinds.js";
+import type { FaultKind } from "./schedule.js";
 
 /** Enough for a few keys and the data that servers set aside, and quickly filled. */
 const DISK_BYTES = 64 << 20;
@@ -27,15 +28,19 @@ const LIBRARY = "libfaketimeMT.so.1";
 const LIBRARY_VARIABLE = "VC_LIBFAKETIME";
 
 /** Why this machine cannot have something; `undefined` when it can. */
-export type Missing = Readonly<Record<Need, string | undefined>>;
+export type Missing = Readonly<Partial<Record<Need, string | undefined>>>;
 
 export function missingHere(): Missing {
   return { tmpfs: whyNoTmpfs(), libfaketime: whyNoLibfaketime() };
 }
 
 /** Why a kind of fault is impossible with this number of servers; `undefined` when it is possible. */
-export function whyNot(kind: FaultKind, servers: number, missing: Missing): string | undefined {
-  const { needs, serversMin = 1 } = describeKind(kind);
+export function whyNot(
+  kind: FaultKind,
+  servers: number,
+  missing: Missing = {},
+): string | undefined {
+  const { needs, serversMin = 1 } = FAULT_KINDS[kind];
   if (servers < serversMin) return `needs ${serversMin} servers`;
   return needs && missing[needs];
 }
@@ -89,7 +94,7 @@ export class SmallDisks {
   /** @throws Error when mounting fails. Nothing stays mounted then. */
   constructor(dir: string, servers: number, reaper: Reaper) {
     this.#dir = join(dir, "disks");
-    this.#names = Array.from({ length: servers }, (_, position) => serverName(position));
+    this.#names = everyServer(servers).map(serverName);
     try {
       for (const name of this.#names) {
         const place = this.#place(name);
@@ -108,16 +113,12 @@ export class SmallDisks {
   }
 
   fill(name: string): void {
-    const ballast = Buffer.alloc(1 << 20);
     const place = this.#place(name);
     // In smaller and smaller files, so that no page is free.
     for (const [index, bytes] of [1 << 20, 64 << 10, 4_096].entries()) {
-      for (
-        let count = 0;
-        fits(join(place, `ballast-${index}-${count}`), ballast.subarray(0, bytes));
-      ) {
-        count += 1;
-      }
+      const ballast = Buffer.alloc(bytes);
+      let count = 0;
+      while (fits(join(place, `ballast-${index}-${count}`), ballast)) count += 1;
     }
   }
 
@@ -164,8 +165,7 @@ export function pruneSetAside(dataDir: string): void {
   if (!existsSync(folder)) return;
   const prefix = `${basename(dataDir)}.set-aside-`;
   const found = readdirSync(folder).filter((name) => name.startsWith(prefix));
-  found.sort((a, b) => (a < b ? -1 : 1));
-  for (const name of found.slice(0, -SET_ASIDE_MAX)) {
+  for (const name of found.sort().slice(0, -SET_ASIDE_MAX)) {
     rmSync(join(folder, name), { recursive: true, force: true });
   }
 }

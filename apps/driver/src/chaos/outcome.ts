@@ -2,7 +2,7 @@
 import type { Verdict } from "@vclock/checker";
 import type { FrameTally } from "../cluster/frames.js";
 import type { KindTally } from "./journal.js";
-import type { FaultKind } from "./kinds.js";
+import type { FaultKind } from "./schedule.js";
 
 /** The files in a run's folder. */
 export const FILES = {

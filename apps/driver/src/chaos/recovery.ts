@@ -39,10 +39,10 @@ function stillShown(goal: VersionVector, statuses: readonly ServerStatus[]): Ver
 export function notQuiet(statuses: readonly ServerStatus[]): string | undefined {
   const wrong = notConnected(statuses);
   if (wrong !== undefined) return wrong;
-  const [first] = statuses;
   for (const status of statuses) {
     const { name } = status;
-    if (first !== undefined && !status.clock.equals(first.clock)) {
+    const [first = status] = statuses;
+    if (!status.clock.equals(first.clock)) {
       return `${name} and ${first.name} have different clocks`;
     }
     if (status.rememberedDeletes > 0)
@@ -54,10 +54,10 @@ export function notQuiet(statuses: readonly ServerStatus[]): string | undefined 
     if (status.transfer !== undefined) return `${name} is transferring data`;
     const odd = status.peers.find(({ lag, lead }) => lag > 0 || lead > 0);
     if (odd !== undefined) return `${name} sees ${odd.name} behind or ahead`;
-    if (first !== undefined && status.keys !== first.keys) {
+    if (status.keys !== first.keys) {
       return `${name} has ${count(status.keys, "key")}, ${first.name} ${first.keys}`;
     }
-    if (first !== undefined && status.conflicts !== first.conflicts) {
+    if (status.conflicts !== first.conflicts) {
       return `${name} has ${count(status.conflicts, "conflict")}, ${first.name} ${first.conflicts}`;
     }
   }

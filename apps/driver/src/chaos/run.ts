@@ -15,14 +15,14 @@ import { frameTally } from "../cluster/frames.js";
 import { type Reaper, withReaper } from "../cluster/reaper.js";
 import { DeadlineError, ExpectationError, reason, ServerProcessError } from "../errors.js";
 import { HistoryFile } from "../record/history-file.js";
-import { Clients, keyNames } from "./clients.js";
+import { connectClients, keyNames } from "./clients.js";
 import type { ChaosContext } from "./context.js";
 import { alarms, healAll, readAll, untilQuiet } from "./healing.js";
 import { Journal } from "./journal.js";
-import { type FaultKind, KIND_NAMES } from "./kinds.js";
+import { KIND_NAMES } from "./kinds.js";
 import { missingHere, SmallDisks, WallClocks, whyNot } from "./machine.js";
 import { type ChaosOutcome, FILES, type OperationCounts, type Problem } from "./outcome.js";
-import type { ChaosSchedule } from "./schedule.js";
+import type { ChaosSchedule, FaultKind } from "./schedule.js";
 import { ScheduleClock } from "./schedule-clock.js";
 import { formatChaosSchedule } from "./schedule-text.js";
 import { Servers } from "./servers.js";
@@ -205,17 +205,15 @@ class ChaosRun {
 
   /** Starts servers and clients, and injects all faults. */
   async #inject(context: ChaosContext): Promise<void> {
-    const { servers } = context;
+    const { servers, clocks } = context;
+    const schedule = this.#schedule;
     await Promise.all(servers.cluster.all.map((position) => servers.start(position)));
-    const clients = await Clients.connect({
-      load: this.#schedule.load,
+    const clients = await connectClients({
+      load: schedule.load,
       // Fewer than three servers cannot tell whose clock is wrong.
-      ttlMs:
-        context.clocks && this.#schedule.servers >= 3
-          ? this.#schedule.durationMs + TTL_SPARE_MS
-          : undefined,
+      ttlMs: clocks && schedule.servers >= 3 ? schedule.durationMs + TTL_SPARE_MS : undefined,
       proxies: this.#proxies,
-      random: new Random(this.#schedule.seed ^ LOAD_SALT),
+      random: new Random(schedule.seed ^ LOAD_SALT),
       record: (operation) => {
         this.#counts[operation.outcome] += 1;
         this.#history.append(operation);
@@ -228,7 +226,7 @@ class ChaosRun {
       const failed = (error: unknown): void => this.#failed(error);
       const working = clients.work(context.ending, context.sleep).catch(failed);
       await follow({
-        schedule: this.#schedule,
+        schedule,
         context,
         journal: this.#journal,
         unavailable: this.#unavailable,

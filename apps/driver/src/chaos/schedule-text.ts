@@ -1,5 +1,5 @@
 /** Schedules as files: JSON with one fault per line, so that people can compare and edit them. */
-import { UsageError } from "../errors.js";
+import { ScenarioSyntaxError, UsageError } from "../errors.js";
 import { tuning } from "../scenario/parse.js";
 import { key, server, someServers } from "../scenario/fields.js";
 import {
@@ -13,8 +13,8 @@ import {
   type Read,
   readYaml,
 } from "../yaml/nodes.js";
-import { type FaultKind, KIND_NAMES } from "./kinds.js";
-import type { ChaosSchedule, Fault, LoadPlan } from "./schedule.js";
+import { KIND_NAMES } from "./kinds.js";
+import type { ChaosSchedule, Fault, FaultKind, LoadPlan } from "./schedule.js";
 
 const FORMAT = 1;
 const SERVERS_MAX = 16;
@@ -42,8 +42,7 @@ export function formatChaosSchedule(schedule: ChaosSchedule): string {
 export function parseChaosSchedule(json: string, file: string): ChaosSchedule {
   const read = readYaml(json, file, schedule);
   if ("value" in read) return read.value;
-  const lines = read.problems.map((each) => `${file}:${each.line}:${each.column}: ${each.message}`);
-  throw new UsageError(lines.join("\n"));
+  throw new UsageError(new ScenarioSyntaxError(read.problems).message);
 }
 
 /** @throws UsageError unless the text is a whole number from 0 to 2^64 - 1 */

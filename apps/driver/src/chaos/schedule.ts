@@ -1,119 +1,44 @@
 /** The faults of a chaos run and their times, in milliseconds since the beginning of the load. Servers are positions from 0. */
 import type { FrameFaults } from "../cluster/frames.js";
-import type { CutStyle } from "../cluster/network.js";
+import type { Cut, CutStyle } from "../cluster/network.js";
 import type { Position } from "../scenario/types.js";
 
-interface Base {
-  readonly atMs: number;
+/** What each kind of fault has. `forMs` is the time until it is undone. */
+interface FaultFields {
+  kill: { server: Position; downMs: number };
+  stop: FaultFields["kill"];
+  /** `downMs` is by position. */
+  "kill-all": { downMs: readonly number[] };
+  pause: { forMs: number; server: Position };
+  partition: { forMs: number; groups: readonly (readonly Position[])[]; how: CutStyle };
+  "partial-partition": { forMs: number; between: readonly [Position, Position]; how: CutStyle };
+  "one-way": { forMs: number; from: Position; to: readonly Position[]; how: CutStyle };
+  /** The connection is cut for `everyMs`, and then healed for as long, again and again. */
+  flap: { forMs: number; between: readonly [Position, Position]; how: CutStyle; everyMs: number };
+  delay: FrameFields;
+  reorder: FrameFields;
+  drop: FrameFields;
+  double: FrameFields;
+  /** The server is killed again `againMs` after it has started without data. */
+  "lose-disk": { server: Position; downMs: number; againMs: number | undefined };
+  join: FaultFields["lose-disk"];
+  /** The server ends by `copyAfter`, and its data is copied. `ageMs` later, the copy replaces the data. */
+  "restore-disk": { server: Position; copyAfter: "kill" | "stop"; ageMs: number };
+  "fill-disk": { forMs: number; server: Position };
+  /** The clock is `seconds` ahead, or behind if that is negative. */
+  "jump-clock": { forMs: number; server: Position; seconds: number };
+  /** It dials `server`, and uses the name of `as`. */
+  intruder: { forMs: number; server: Position; as: Position };
 }
 
-interface Lasting extends Base {
-  readonly forMs: number;
-}
+type FrameFields = Cut & { forMs: number; faults: FrameFaults };
 
-export interface KillFault extends Base {
-  readonly kind: "kill" | "stop";
-  readonly server: Position;
-  readonly downMs: number;
-}
+export type FaultKind = keyof FaultFields;
 
-export interface KillAllFault extends Base {
-  readonly kind: "kill-all";
-  /** How long each server is down, by position. */
-  readonly downMs: readonly number[];
-}
-
-export interface PauseFault extends Lasting {
-  readonly kind: "pause";
-  readonly server: Position;
-}
-
-export interface PartitionFault extends Lasting {
-  readonly kind: "partition";
-  readonly groups: readonly (readonly Position[])[];
-  readonly how: CutStyle;
-}
-
-export interface PartialPartitionFault extends Lasting {
-  readonly kind: "partial-partition";
-  readonly between: readonly [Position, Position];
-  readonly how: CutStyle;
-}
-
-export interface OneWayFault extends Lasting {
-  readonly kind: "one-way";
-  readonly from: Position;
-  readonly to: readonly Position[];
-  readonly how: CutStyle;
-}
-
-export interface FlapFault extends Lasting {
-  readonly kind: "flap";
-  readonly between: readonly [Position, Position];
-  readonly how: CutStyle;
-  /** How long the connection is cut, and then healed, each time. */
-  readonly everyMs: number;
-}
-
-export interface FrameFault extends Lasting {
-  readonly kind: "delay" | "reorder" | "drop" | "double";
-  /** The senders of the affected frames. */
-  readonly from: readonly Position[];
-  readonly to: readonly Position[];
-  readonly faults: FrameFaults;
-}
-
-export interface LoseDiskFault extends Base {
-  readonly kind: "lose-disk" | "join";
-  readonly server: Position;
-  readonly downMs: number;
-  /** Kill the server again, this long after it has started without data. */
-  readonly againMs: number | undefined;
-}
-
-export interface RestoreDiskFault extends Base {
-  readonly kind: "restore-disk";
-  readonly server: Position;
-  /** How the server ends before its data is copied. */
-  readonly copyAfter: "kill" | "stop";
-  /** The age of the copy when it replaces the data. */
-  readonly ageMs: number;
-}
-
-export interface FillDiskFault extends Lasting {
-  readonly kind: "fill-disk";
-  readonly server: Position;
-}
-
-export interface JumpClockFault extends Lasting {
-  readonly kind: "jump-clock";
-  readonly server: Position;
-  /** How far the clock is ahead; negative when it is behind. */
-  readonly seconds: number;
-}
-
-export interface IntruderFault extends Lasting {
-  readonly kind: "intruder";
-  /** The server that it dials. */
-  readonly server: Position;
-  /** The server whose name it uses. */
-  readonly as: Position;
-}
-
-export type Fault =
-  | KillFault
-  | KillAllFault
-  | PauseFault
-  | PartitionFault
-  | PartialPartitionFault
-  | OneWayFault
-  | FlapFault
-  | FrameFault
-  | LoseDiskFault
-  | RestoreDiskFault
-  | FillDiskFault
-  | JumpClockFault
-  | IntruderFault;
+/** A fault of one of these kinds. */
+export type Fault<Kind extends FaultKind = FaultKind> = {
+  [K in Kind]: Readonly<{ kind: K; atMs: number } & FaultFields[K]>;
+}[Kind];
 
 export interface LoadPlan {
   readonly clients: number;

@@ -1,4 +1,5 @@
 /** The servers of a chaos run: which fault may touch which one, and whether clients can reach it. */
+import { setTimeout as delay } from "node:timers/promises";
 import type { ServerStatus } from "@vclock/sdk";
 import type { TcpLink } from "@vclock/toolkit/tcp-link";
 import { LOOPBACK } from "@vclock/toolkit/ports";
@@ -58,7 +59,8 @@ export class Servers {
       if (taken === undefined) break;
       const leftMs = deadline - performance.now();
       if (leftMs <= 0 || ending.aborted) return false;
-      await Promise.race([this.#held.get(taken), delayed(Math.min(leftMs, LOOK_MS))]);
+      const pause = delay(Math.min(leftMs, LOOK_MS), undefined, { ref: false });
+      await Promise.race([this.#held.get(taken), pause]);
     }
     const { promise, resolve } = deferred();
     for (const position of positions) this.#held.set(position, promise);
@@ -76,19 +78,21 @@ export class Servers {
     await this.#full.get(position)?.promise;
     pruneSetAside(this.cluster.dataDir(position));
     const starting = this.cluster.start(position);
-    const isUp = await Promise.race([starting.then(() => true), delayed(START_MS)]);
-    if (isUp !== true) await this.#clock.during(() => starting);
+    const isUp = await Promise.race([
+      starting.then(() => true),
+      delay(START_MS, false, { ref: false }),
+    ]);
+    if (!isUp) await this.#clock.during(() => starting);
     this.open(position);
   }
 
-  async kill(position: Position): Promise<void> {
-    this.kills += 1;
-    await this.#end(position, "kill");
-    this.#onKill();
-  }
-
-  async stop(position: Position): Promise<void> {
-    await this.#end(position, "stop");
+  /** Ends a server with SIGKILL (`kill`) or SIGTERM (`stop`). */
+  async end(position: Position, how: "kill" | "stop"): Promise<void> {
+    if (how === "kill") this.kills += 1;
+    this.#proxies[position]?.aim(undefined);
+    await this.cluster.end(position, how);
+    this.#proxies[position]?.disconnect();
+    if (how === "kill") this.#onKill();
   }
 
   /** Disconnects all clients, and rejects new connections. */
@@ -140,12 +144,6 @@ export class Servers {
       return [wrong === undefined, wrong ?? ""];
     });
   }
-
-  async #end(position: Position, how: "kill" | "stop"): Promise<void> {
-    this.#proxies[position]?.aim(undefined);
-    await this.cluster.end(position, how);
-    this.#proxies[position]?.disconnect();
-  }
 }
 
 interface Deferred {
@@ -158,10 +156,4 @@ function deferred(): Deferred {
   let resolve = (): void => {};
   const promise = new Promise<void>((done) => (resolve = done));
   return { promise, resolve };
-}
-
-function delayed(ms: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, ms).unref();
-  });
 }

@@ -5,9 +5,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { drawSchedule } from "./draw.js";
 import type { ChaosContext } from "./context.js";
 import { Journal } from "./journal.js";
-import type { FaultKind } from "./kinds.js";
 import { ScheduleClock } from "./schedule-clock.js";
-import type { ChaosSchedule } from "./schedule.js";
+import type { ChaosSchedule, FaultKind } from "./schedule.js";
 import { formatChaosSchedule, parseChaosSchedule } from "./schedule-text.js";
 import { follow } from "./timeline.js";
 

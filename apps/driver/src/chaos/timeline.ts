@@ -2,8 +2,7 @@ import { reason } from "../errors.js";
 import type { ChaosContext } from "./context.js";
 import { inject } from "./faults.js";
 import type { Journal } from "./journal.js";
-import type { FaultKind } from "./kinds.js";
-import type { ChaosSchedule, Fault } from "./schedule.js";
+import type { ChaosSchedule, Fault, FaultKind } from "./schedule.js";
 
 export interface TimelineSetup {
   readonly schedule: ChaosSchedule;

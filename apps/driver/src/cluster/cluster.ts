@@ -8,7 +8,7 @@ import type { ServerOptions } from "@vclock/server";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { describeExit, serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { reason, ServerProcessError, StepError } from "../errors.js";
-import { type Position, serverName } from "../scenario/types.js";
+import { everyServer, type Position, serverName } from "../scenario/types.js";
 import type { FrameSetup } from "./frames.js";
 import { lastLines } from "./logs.js";
 import { Network } from "./network.js";
@@ -41,15 +41,16 @@ interface Member {
   readonly name: string;
   readonly dataDir: string;
   readonly logFile: string;
-  process: ServerProcess | undefined;
-  client: Promise<Client> | undefined;
+  process?: ServerProcess | undefined;
+  client?: Promise<Client> | undefined;
   /** The id it had before it last went down. */
-  idBefore: string | undefined;
+  idBefore?: string | undefined;
 }
 
 export type MemberState = "running" | "paused" | "down";
 
-const NAME = "vc-driver";
+/** The name that all servers have for their cluster. */
+export const CLUSTER_NAME = "vc-driver";
 const CONNECT_MS = 5_000;
 /** Short, because a status is asked for again and again. */
 const STATUS_MS = 3_000;
@@ -63,6 +64,8 @@ export class Cluster {
   /** The folder with data and logs. */
   readonly dir: string;
   readonly network: Network;
+  /** The positions of all servers. */
+  readonly all: readonly Position[];
   readonly #members: readonly Member[];
   readonly #setup: ClusterSetup;
   readonly #reaper: Reaper;
@@ -72,18 +75,16 @@ export class Cluster {
     this.#setup = setup;
     this.#reaper = reaper;
     this.network = network;
+    this.all = everyServer(setup.servers);
     this.dir = setup.dir ?? mkdtempSync(join(tmpdir(), "vc-driver-"));
     mkdirSync(join(this.dir, "data"), { recursive: true });
-    this.#members = Array.from({ length: setup.servers }, (_, position) => {
+    this.#members = this.all.map((position) => {
       const name = serverName(position);
       return {
         position,
         name,
         dataDir: setup.dataDir?.(name) ?? join(this.dir, "data", name),
         logFile: join(this.dir, `${name}.log`),
-        process: undefined,
-        client: undefined,
-        idBefore: undefined,
       };
     });
   }
@@ -93,19 +94,9 @@ export class Cluster {
     return new Cluster(setup, await Network.open(setup.servers, setup.frames), reaper);
   }
 
-  /** The name that all servers have for their cluster. */
-  get name(): string {
-    return NAME;
-  }
-
   /** Fires when a server ends unexpectedly. The reason is a {@link ServerProcessError}. */
   get failed(): AbortSignal {
     return this.#failure.signal;
-  }
-
-  /** The positions of all servers. */
-  get all(): readonly Position[] {
-    return this.#members.map(({ position }) => position);
   }
 
   /** The servers that run and are not paused. */
@@ -227,9 +218,9 @@ export class Cluster {
     member.client ??= connect({
       servers: [`${LOOPBACK}:${this.port(position)}`],
       serverNames: [member.name],
-      cluster: NAME,
+      cluster: CLUSTER_NAME,
       connectTimeoutMs: CONNECT_MS,
-      agent: NAME,
+      agent: CLUSTER_NAME,
     });
     try {
       return await member.client;
@@ -295,7 +286,7 @@ export class Cluster {
   #optionsOf({ name, position, dataDir }: Member): ServerOptions {
     const { ports, adminPorts, tuning, limits = {}, clusterSecretFile } = this.#setup;
     return {
-      cluster: NAME,
+      cluster: CLUSTER_NAME,
       name,
       members: this.#members.map((peer) => ({
         name: peer.name,

@@ -1,13 +1,18 @@
 /** The network between the servers of one cluster, and what is wrong with it at the moment. */
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { type Delivery, TcpLink } from "@vclock/toolkit/tcp-link";
-import type { Position } from "../scenario/types.js";
+import { everyServer, type Position } from "../scenario/types.js";
 import { type FrameFaults, FrameFilter, type FrameSetup, NO_FRAME_FAULTS } from "./frames.js";
 
 /** Everything that the servers `from` send to the servers `to`. */
 export interface Cut {
   readonly from: readonly Position[];
   readonly to: readonly Position[];
+}
+
+/** The cuts that keep each group from reaching the others. */
+export function cutsBetween(groups: readonly (readonly Position[])[]): Cut[] {
+  return groups.flatMap((from) => groups.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
 /** What a cut does: bytes vanish, connections are reset, or whole frames vanish while connections survive. */
@@ -38,23 +43,17 @@ export class Network {
   /** @param frames needed to disturb single frames */
   static async open(servers: number, frames?: FrameSetup): Promise<Network> {
     const network = new Network();
-    const positions = Array.from({ length: servers }, (_, position) => position);
-    const pairs = positions.flatMap((from) =>
-      positions.filter((to) => to !== from).map((to) => ({ from, to })),
-    );
-    const open = ({ from, to }: { from: Position; to: Position }): Promise<TcpLink> =>
-      TcpLink.open(undefined, (emit) => {
-        if (frames === undefined) return { toServer: undefined, toClient: undefined };
-        return {
-          toServer: new FrameFilter(emit.toServer, frames, () => network.faults(from, to)),
-          toClient: new FrameFilter(emit.toClient, frames, () => network.faults(to, from)),
-        };
-      });
-    await Promise.all(
-      pairs.map(async ({ from, to }) => {
-        network.#links.push({ from, to, link: await open({ from, to }) });
-      }),
-    );
+    for (const from of everyServer(servers)) {
+      for (const to of everyServer(servers).filter((each) => each !== from)) {
+        const link = await TcpLink.open(undefined, (emit) => ({
+          toServer:
+            frames && new FrameFilter(emit.toServer, frames, () => network.faults(from, to)),
+          toClient:
+            frames && new FrameFilter(emit.toClient, frames, () => network.faults(to, from)),
+        }));
+        network.#links.push({ from, to, link });
+      }
+    }
     return network;
   }
 

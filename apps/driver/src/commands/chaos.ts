@@ -14,12 +14,12 @@ import { type Command, Flags } from "@oclif/core";
 import { columns, shellWord } from "@vclock/toolkit/text";
 import { decodeFile } from "@vclock/trace";
 import { drawSchedule } from "../chaos/draw.js";
-import { describeKind, type FaultKind, isFaultKind, KIND_NAMES } from "../chaos/kinds.js";
+import { FAULT_KINDS, isFaultKind, KIND_NAMES } from "../chaos/kinds.js";
 import { missingHere, whyNot } from "../chaos/machine.js";
 import { type ChaosOutcome, FILES } from "../chaos/outcome.js";
 import { chaosJunit, chaosReport, ChaosStatus } from "../chaos/report.js";
 import { runChaos } from "../chaos/run.js";
-import type { ChaosSchedule } from "../chaos/schedule.js";
+import type { ChaosSchedule, FaultKind } from "../chaos/schedule.js";
 import { parseChaosSchedule, seedOf } from "../chaos/schedule-text.js";
 import { InterruptedError, reason, UsageError } from "../errors.js";
 import { driver } from "../report/call.js";
@@ -154,7 +154,7 @@ Ctrl-C ends all servers without a check. Exit codes: 0 passed, 1 failed, 2 wrong
     const missing = missingHere();
     const kinds = KIND_NAMES.map((kind) => ({
       kind,
-      does: describeKind(kind).does,
+      does: FAULT_KINDS[kind].does,
       unavailable: whyNot(kind, SERVERS_MAX, missing),
     }));
     if (this.wantsJson) {
@@ -232,9 +232,8 @@ function durationOf({ duration, minutes }: DrawFlags): number | undefined {
 }
 
 function kindsOf(text: string | undefined, servers: number): readonly FaultKind[] {
-  const missing = { tmpfs: undefined, libfaketime: undefined };
   if (text === undefined) {
-    return KIND_NAMES.filter((kind) => whyNot(kind, servers, missing) === undefined);
+    return KIND_NAMES.filter((kind) => whyNot(kind, servers) === undefined);
   }
   if (text === "none") return [];
   return text.split(",").map((word) => {
@@ -242,7 +241,7 @@ function kindsOf(text: string | undefined, servers: number): readonly FaultKind[
     if (!isFaultKind(kind)) {
       throw new UsageError(`--faults: unknown fault ${kind}. Use ${KIND_NAMES.join(", ")}.`);
     }
-    const why = whyNot(kind, servers, missing);
+    const why = whyNot(kind, servers);
     if (why !== undefined) throw new UsageError(`--faults: ${kind} ${why}.`);
     return kind;
   });

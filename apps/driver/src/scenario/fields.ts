@@ -14,8 +14,14 @@ import {
   text,
   yesNo,
 } from "../yaml/nodes.js";
-import type { ContextSpec, Expect, Level, Position } from "./types.js";
-import { serverName } from "./types.js";
+import {
+  type ContextSpec,
+  everyServer,
+  type Expect,
+  type Level,
+  type Position,
+  serverName,
+} from "./types.js";
 
 export const SERVERS_MAX = 64;
 export const TIMEOUT_MS_MAX = 600_000;
@@ -70,10 +76,6 @@ export function someServers(servers: number): Read<readonly Position[]> {
     if (isScalar(spot.node) && spot.node.value === "all") return everyServer(servers);
     return [one(spot)];
   };
-}
-
-export function everyServer(servers: number): readonly Position[] {
-  return Array.from({ length: servers }, (_, position) => position);
 }
 
 /** Counts by position: a list, or text such as `1,0,1,0,0`. */

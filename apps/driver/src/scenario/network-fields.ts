@@ -1,6 +1,7 @@
 /** Readers for partitions and for the conditions that a step can wait for. */
 import { isMap, isSeq } from "yaml";
-import { counts, everyServer, label, server, someServers } from "./fields.js";
+import { cutsBetween } from "../cluster/network.js";
+import { counts, label, server, someServers } from "./fields.js";
 import {
   Fields,
   integer,
@@ -11,7 +12,13 @@ import {
   type Read,
   type Spot,
 } from "../yaml/nodes.js";
-import { CONDITIONS, type Condition, type PartitionStep, serverName } from "./types.js";
+import {
+  type Condition,
+  CONDITIONS,
+  everyServer,
+  type PartitionStep,
+  serverName,
+} from "./types.js";
 
 type Links = Pick<PartitionStep, "cuts" | "groups">;
 
@@ -30,10 +37,7 @@ function apart(spot: Spot, servers: number): Links {
       throw new Misfit(spot, `expected every server in one group; ${name} is in ${homes}`);
     }
   }
-  const cuts = groups.flatMap((from) =>
-    groups.filter((to) => to !== from).map((to) => ({ from, to })),
-  );
-  return { cuts, groups };
+  return { cuts: cutsBetween(groups), groups };
 }
 
 function oneWay(spot: Spot, servers: number): Links {

@@ -211,3 +211,8 @@ export interface Scenario {
 export function serverName(position: Position): string {
   return `s${position + 1}`;
 }
+
+/** The positions of so many servers. */
+export function everyServer(servers: number): readonly Position[] {
+  return Array.from({ length: servers }, (_, position) => position);
+}

@@ -11,7 +11,7 @@ import { NatsCluster } from "@vclock/toolkit/nats";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { type Address, TcpLink } from "@vclock/toolkit/tcp-link";
-import { Clients, keyNames } from "../../src/chaos/clients.js";
+import { type Clients, connectClients, keyNames } from "../../src/chaos/clients.js";
 import { readOperation } from "../../src/chaos/load.js";
 import { HistoryFile } from "../../src/record/history-file.js";
 import { eventually } from "./eventually.js";
@@ -191,7 +191,7 @@ export class SitesUnderLoad {
   }
 
   async #load(seed: bigint): Promise<void> {
-    this.#clients = await Clients.connect({
+    this.#clients = await connectClients({
       load: LOAD,
       proxies: this.workers.map(({ proxy }) => proxy),
       random: new Random(seed),
