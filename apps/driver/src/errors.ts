@@ -104,3 +104,12 @@ export class InterruptedError extends DriverError {
 export function reason(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
+
+/** Runs `act` on something that the user has named, such as a file. @throws UsageError `what: reason` if it fails */
+export function orUsageError<T>(what: string, act: () => T): T {
+  try {
+    return act();
+  } catch (error) {
+    throw new UsageError(`${what}: ${reason(error)}`, { cause: error });
+  }
+}

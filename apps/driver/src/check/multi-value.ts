@@ -1,5 +1,4 @@
 import { checkHistory, type CheckOptions, HistoryParser, type Verdict } from "@vclock/checker";
-import { InputSyntaxError } from "../errors.js";
 import type { Source } from "./source.js";
 
 export interface MultiValueOptions extends CheckOptions {
@@ -18,15 +17,11 @@ export async function checkMultiValue(
     parser.push(line);
     lines += 1;
   }
-  if (lines === 0) throw problem(source, "is empty");
+  if (lines === 0) throw source.problem("is empty");
   const parsed = parser.end();
   if (parsed.model !== "multi-value") {
-    throw problem(source, "is a history of transactions. Use --format json-lines.");
+    throw source.problem("is a history of transactions. Use --format json-lines.");
   }
   const { history } = parsed;
   return checkHistory({ ...history, servers: options.servers ?? history.servers }, options);
-}
-
-function problem({ name }: Source, message: string): InputSyntaxError {
-  return new InputSyntaxError([{ file: name, line: 0, message }]);
 }

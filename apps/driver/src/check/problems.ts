@@ -1,10 +1,4 @@
-import {
-  AmbiguousHistoryError,
-  HistorySyntaxError,
-  SimulationError,
-  TransactionSyntaxError,
-  UnsupportedHistoryError,
-} from "@vclock/simulation";
+import { AmbiguousHistoryError, HistorySyntaxError, SimulationError } from "@vclock/simulation";
 import { type InputProblem, InputSyntaxError } from "../errors.js";
 
 /** Adds the file's name to an error about its content. Returns other errors as they are. */
@@ -25,8 +19,6 @@ function problemsOf(file: string, error: SimulationError): readonly InputProblem
 }
 
 function lineOf(error: SimulationError): number {
-  if (error instanceof TransactionSyntaxError || error instanceof UnsupportedHistoryError) {
-    return error.line;
-  }
-  return error instanceof AmbiguousHistoryError ? error.lines[0] : 0;
+  if (error instanceof AmbiguousHistoryError) return error.lines[0];
+  return "line" in error && typeof error.line === "number" ? error.line : 0;
 }

@@ -62,7 +62,7 @@ export class Source {
     let length = 0;
     for await (const chunk of this.chunks()) {
       length += chunk.length;
-      if (length > constants.MAX_STRING_LENGTH) throw this.#problem("too large for this format");
+      if (length > constants.MAX_STRING_LENGTH) throw this.problem("too large for this format");
       chunks.push(chunk);
     }
     return chunks.join("");
@@ -76,15 +76,16 @@ export class Source {
       this.#isEnded = done === true;
       text = done === true ? this.#decoder.end() : this.#decoder.decode(value);
     } catch (error) {
-      throw this.#problem(`cannot be read: ${reason(error)}`, error);
+      throw this.problem(`cannot be read: ${reason(error)}`, error);
     }
     // Replacement characters could make two different keys or values equal.
     const { notUtf8 } = this.#decoder;
-    if (notUtf8 !== undefined) throw this.#problem(notUtf8.message, notUtf8, notUtf8.line);
+    if (notUtf8 !== undefined) throw this.problem(notUtf8.message, notUtf8, notUtf8.line);
     return text;
   }
 
-  #problem(message: string, cause?: unknown, line = 0): InputSyntaxError {
+  /** An error about this file. */
+  problem(message: string, cause?: unknown, line = 0): InputSyntaxError {
     return new InputSyntaxError([{ file: this.name, line, message }], { cause });
   }
 }

@@ -1,10 +1,10 @@
 import { Errors, Flags } from "@oclif/core";
 import { CheckedCommand, usageProblem } from "@vclock/toolkit/command-line";
 import { UsageError } from "../errors.js";
+import { writeReport } from "../files.js";
 import { driver } from "../report/call.js";
 import { StatusLine } from "../report/status-line.js";
 import { type Paint, painter } from "../report/words.js";
-import { writeReport } from "../report/write.js";
 import { ExitCode, reportError } from "./report-error.js";
 
 /** What the flags below ask for. */

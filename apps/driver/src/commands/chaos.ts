@@ -1,18 +1,9 @@
 import { randomBytes } from "node:crypto";
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { type Command, Flags } from "@oclif/core";
 import { columns, shellWord } from "@vclock/toolkit/text";
-import { decodeFile } from "@vclock/trace";
 import { drawSchedule } from "../chaos/draw.js";
 import { FAULT_KINDS, isFaultKind, KIND_NAMES } from "../chaos/kinds.js";
 import { missingHere, whyNot } from "../chaos/machine.js";
@@ -21,7 +12,8 @@ import { chaosJunit, chaosReport, ChaosStatus } from "../chaos/report.js";
 import { runChaos } from "../chaos/run.js";
 import type { ChaosSchedule, FaultKind } from "../chaos/schedule.js";
 import { parseChaosSchedule, seedOf } from "../chaos/schedule-text.js";
-import { InterruptedError, reason, UsageError } from "../errors.js";
+import { InterruptedError, orUsageError, UsageError } from "../errors.js";
+import { readText } from "../files.js";
 import { driver } from "../report/call.js";
 import { DriverCommand, reportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
@@ -209,13 +201,7 @@ function readSchedule(given: string): ChaosSchedule {
   const file = statSync(given, { throwIfNoEntry: false })?.isDirectory()
     ? join(given, FILES.schedule)
     : given;
-  let text: string;
-  try {
-    text = decodeFile(readFileSync(file));
-  } catch (error) {
-    throw new UsageError(`--replay: cannot read ${given}: ${reason(error)}`, { cause: error });
-  }
-  return parseChaosSchedule(text, file);
+  return parseChaosSchedule(readText(file, `--replay: cannot read ${given}`), file);
 }
 
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
@@ -250,13 +236,10 @@ function kindsOf(text: string | undefined, servers: number): readonly FaultKind[
 function folderOf(out: string | undefined): string {
   if (out === undefined) return mkdtempSync(join(tmpdir(), "vc-driver-chaos-"));
   const dir = resolve(out);
-  let files: readonly string[];
-  try {
+  const files = orUsageError(`--out: cannot use ${out}`, () => {
     mkdirSync(dir, { recursive: true });
-    files = readdirSync(dir);
-  } catch (error) {
-    throw new UsageError(`--out: cannot use ${out}: ${reason(error)}`, { cause: error });
-  }
+    return readdirSync(dir);
+  });
   if (files.length > 0) throw new UsageError(`--out: ${out} is not empty.`);
   return dir;
 }

@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { type Command, Flags } from "@oclif/core";
+import { writeReport } from "../files.js";
 import { firstSeed, milliseconds, replayFlags, replaySource } from "../simulate/flags.js";
 import { SeedProgress } from "../simulate/progress.js";
 import {
@@ -17,7 +18,6 @@ import {
 } from "../simulate/report.js";
 import { runSeeds } from "../simulate/seeds.js";
 import { simulationOptions, systemUrl } from "../simulate/system.js";
-import { writeReport } from "../report/write.js";
 import { DriverCommand, reportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
 import { ExitCode } from "./report-error.js";

@@ -5,7 +5,7 @@ import {
   type History,
   type HistoryOperation,
 } from "@vclock/checker";
-import { reason, UsageError } from "../errors.js";
+import { orUsageError } from "../errors.js";
 
 const BUFFER_CHARACTERS_MAX = 65_536;
 
@@ -19,11 +19,7 @@ export class HistoryFile {
   /** @throws UsageError when the file cannot be written */
   constructor(path: string, header: Omit<History, "operations">) {
     this.path = path;
-    try {
-      this.#file = openSync(path, "w");
-    } catch (error) {
-      throw new UsageError(`--out: cannot write ${path}: ${reason(error)}`, { cause: error });
-    }
+    this.#file = orUsageError(`--out: cannot write ${path}`, () => openSync(path, "w"));
     this.#buffer = `${formatHeader(header)}\n`;
   }
 

@@ -1,9 +1,9 @@
 /** Finds and reads scenario files. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { decodeFile } from "@vclock/trace";
-import { type Problem, reason, ScenarioSyntaxError, UsageError } from "../errors.js";
+import { type Problem, ScenarioSyntaxError, UsageError } from "../errors.js";
+import { readText } from "../files.js";
 import { parseScenario } from "./parse.js";
 import type { Scenario } from "./types.js";
 
@@ -26,7 +26,7 @@ export function loadScenarios(files: readonly string[] = []): readonly Scenario[
   const problems: Problem[] = [];
   const scenarios = all.flatMap((file) => {
     try {
-      return [parseScenario(contents(file), shortest(file))];
+      return [parseScenario(readText(file, `cannot read ${file}`), shortest(file))];
     } catch (error) {
       if (!(error instanceof ScenarioSyntaxError)) throw error;
       problems.push(...error.problems);
@@ -56,14 +56,6 @@ function expanded(path: string): readonly string[] {
   const files = yamlFiles(path);
   if (files.length === 0) throw new UsageError(`${path}: this folder has no .yaml file`);
   return files;
-}
-
-function contents(file: string): string {
-  try {
-    return decodeFile(readFileSync(file));
-  } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${reason(error)}`, { cause: error });
-  }
 }
 
 /** The path from the current folder, when that is shorter. */

@@ -1,16 +1,10 @@
 /** Reads the flags of `simulate`. */
 import { randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
-import {
-  InvalidSeedError,
-  parseSchedule,
-  parseSeed,
-  type Schedule,
-  ScheduleSyntaxError,
-} from "@vclock/simulation";
-import { decodeFile } from "@vclock/trace";
+import { parseSchedule, parseSeed, type Schedule } from "@vclock/simulation";
 import { shellWord } from "@vclock/toolkit/text";
-import { InputSyntaxError, reason, UsageError } from "../errors.js";
+import { inputError } from "../check/problems.js";
+import { orUsageError, UsageError } from "../errors.js";
+import { readText } from "../files.js";
 import type { ThreadSettings } from "./messages.js";
 
 const MINUTES_MAX = 7 * 24 * 60;
@@ -23,23 +17,11 @@ export function firstSeed(text: string): bigint {
 /** `--replay`: a seed, or the schedule in the file of that name. @throws UsageError, InputSyntaxError */
 export function replaySource(what: string): bigint | Schedule {
   if (/^(?:0x[0-9a-f]+|\d+)$/i.test(what)) return seedOf("replay", what);
-  let text: string;
-  try {
-    text = decodeFile(readFileSync(what));
-  } catch (error) {
-    throw new UsageError(
-      `--replay ${what} is neither a seed nor a readable file: ${reason(error)}`,
-      {
-        cause: error,
-      },
-    );
-  }
+  const text = readText(what, `--replay ${what} is neither a seed nor a readable file`);
   try {
     return parseSchedule(text);
   } catch (error) {
-    if (!(error instanceof ScheduleSyntaxError)) throw error;
-    const message = error.message.replace(/^line \d+: /, "");
-    throw new InputSyntaxError([{ file: what, line: error.line, message }], { cause: error });
+    throw inputError(what, error);
   }
 }
 
@@ -63,10 +45,5 @@ export function replayFlags({ actions, system, sites }: ThreadSettings): readonl
 }
 
 function seedOf(flag: string, text: string): bigint {
-  try {
-    return parseSeed(text);
-  } catch (error) {
-    if (!(error instanceof InvalidSeedError)) throw error;
-    throw new UsageError(`--${flag}: ${error.message}`, { cause: error });
-  }
+  return orUsageError(`--${flag}`, () => parseSeed(text));
 }

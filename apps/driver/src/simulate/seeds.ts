@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shellWord } from "@vclock/toolkit/text";
-import { reason, UsageError } from "../errors.js";
+import { orUsageError } from "../errors.js";
 import { driver } from "../report/call.js";
 import type { Job, Report, ThreadSettings } from "./messages.js";
 import type { Evidence, FailedSeed, Failure, SimulationOutcome } from "./outcome.js";
@@ -133,12 +133,10 @@ class Run {
 
   #keep(seed: bigint, { files }: Evidence): string {
     const folder = join(this.#options.folder, `vc-simulation-${seed}`);
-    try {
+    orUsageError(`cannot write ${folder}`, () => {
       mkdirSync(folder, { recursive: true });
       for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-    } catch (error) {
-      throw new UsageError(`cannot write ${folder}: ${reason(error)}`, { cause: error });
-    }
+    });
     return folder;
   }
 }
