@@ -1,4 +1,4 @@
-import { Errors, Flags } from "@oclif/core";
+import { type Command, Errors, Flags } from "@oclif/core";
 import { CheckedCommand, usageProblem } from "@vclock/toolkit/command-line";
 import { UsageError } from "../errors.js";
 import { writeReport } from "../files.js";
@@ -20,9 +20,19 @@ export const reportFlags = {
   quiet: Flags.boolean({ char: "q", summary: "Print no progress, and report only failures." }),
 };
 
+/** Examples in oclif's form, from pairs of a purpose and the words after `vc-driver`. */
+export function examples(pairs: Readonly<Record<string, string>>): Command.Example[] {
+  return Object.entries(pairs).map(([description, words]) => ({
+    description,
+    command: `<%= config.bin %> ${words}`,
+  }));
+}
+
 /** One result in all forms. Only those that the flags ask for are made. */
 export interface Report {
   readonly hasFailed: boolean;
+  /** Whether `--quiet` prints the text even if nothing has failed. */
+  readonly isAlwaysShown?: boolean;
   readonly json: () => string;
   readonly junit?: () => string;
   /** `undefined` when everything is printed already. */
@@ -34,9 +44,9 @@ export abstract class DriverCommand extends CheckedCommand {
     process.stdout.isTTY && (process.env["NO_COLOR"] ?? "") === "",
   );
 
-  /** The progress on standard error; `undefined` with `--quiet`. */
-  protected status({ quiet }: Pick<ReportFlags, "quiet">): StatusLine | undefined {
-    return quiet ? undefined : new StatusLine();
+  /** The progress on standard error. It shows nothing with `--quiet`. */
+  protected status({ quiet }: Pick<ReportFlags, "quiet">): StatusLine {
+    return new StatusLine(quiet ? { terminal: false, columns: 0, write: () => {} } : undefined);
   }
 
   /** Prints and writes a report as the flags ask for, and sets the exit code. */
@@ -44,11 +54,8 @@ export abstract class DriverCommand extends CheckedCommand {
     if (junit !== undefined && report.junit !== undefined) {
       writeReport("junit", junit, report.junit());
     }
-    const text = json
-      ? report.json()
-      : quiet && !report.hasFailed
-        ? undefined
-        : report.text(this.paint);
+    const isShown = !quiet || report.hasFailed || report.isAlwaysShown === true;
+    const text = json ? report.json() : isShown ? report.text(this.paint) : undefined;
     if (text !== undefined) this.log(text);
     process.exitCode = report.hasFailed ? ExitCode.failed : ExitCode.passed;
   }

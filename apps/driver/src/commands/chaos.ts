@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { type Command, Flags } from "@oclif/core";
+import { Flags, type Interfaces } from "@oclif/core";
 import { columns, shellWord } from "@vclock/toolkit/text";
 import { drawSchedule } from "../chaos/draw.js";
 import { FAULT_KINDS, isFaultKind, KIND_NAMES } from "../chaos/kinds.js";
@@ -15,7 +15,7 @@ import { parseChaosSchedule, seedOf } from "../chaos/schedule-text.js";
 import { InterruptedError, orUsageError, UsageError } from "../errors.js";
 import { readText } from "../files.js";
 import { driver } from "../report/call.js";
-import { DriverCommand, reportFlags } from "./base.js";
+import { DriverCommand, examples, reportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
 
 const SERVERS_MAX = 16;
@@ -37,20 +37,13 @@ libfaketime (installed as a package, or named by VC_LIBFAKETIME).
 
 Ctrl-C ends all servers without a check. Exit codes: 0 passed, 1 failed, 2 wrong usage, 130 interrupted.`;
   static override usage = "chaos [FLAGS]";
-  static override examples: Command.Example[] = [
-    {
-      description: "Inject all kinds of faults for half a minute",
-      command: "<%= config.bin %> chaos",
-    },
-    {
-      description: "Kill servers two hundred times under load",
-      command: "<%= config.bin %> chaos --kills 200 --faults kill,kill-all,lose-disk",
-    },
-    {
-      description: "Repeat the faults of an earlier run, at the same times",
-      command: "<%= config.bin %> chaos --replay /tmp/vc-driver-chaos-aB3dE9",
-    },
-  ];
+  static override examples = examples({
+    "Inject all kinds of faults for half a minute": "chaos",
+    "Kill servers two hundred times under load":
+      "chaos --kills 200 --faults kill,kill-all,lose-disk",
+    "Repeat the faults of an earlier run, at the same times":
+      "chaos --replay /tmp/vc-driver-chaos-aB3dE9",
+  });
   static override flags = {
     servers: Flags.integer({
       summary: "Number of servers. [default: 3]",
@@ -120,26 +113,25 @@ Ctrl-C ends all servers without a check. Exit codes: 0 passed, 1 failed, 2 wrong
     const dir = folderOf(flags.out);
     const isKept = flags.keep || flags.out !== undefined;
     const status = this.status(flags);
-    const progress = status && new ChaosStatus(status, schedule.servers);
+    const progress = new ChaosStatus(status, schedule.servers);
     const run = (signal: AbortSignal): Promise<ChaosOutcome> => {
-      status?.line(`seed ${schedule.seed}; all files are in ${dir}`);
-      return runChaos(schedule, { dir, signal, progress: (seen) => progress?.show(seen) });
+      status.line(`seed ${schedule.seed}; all files are in ${dir}`);
+      return runChaos(schedule, { dir, signal, progress: (seen) => progress.show(seen) });
     };
-    try {
-      const outcome = finished(await interruptible(run), dir, isKept);
-      status?.clear();
-      this.report(flags, {
-        hasFailed: outcome.outcome === "failed",
-        json: () => JSON.stringify(outcome, undefined, 2),
-        junit: () => chaosJunit(outcome),
-        text: (paint) => chaosReport(outcome, paint),
-      });
-    } catch (error) {
-      status?.clear();
-      if (!isKept && error instanceof InterruptedError)
-        rmSync(dir, { recursive: true, force: true });
-      throw error;
-    }
+    const ended = await interruptible(run)
+      .catch((error: unknown) => {
+        if (!isKept && error instanceof InterruptedError)
+          rmSync(dir, { recursive: true, force: true });
+        throw error;
+      })
+      .finally(() => status.clear());
+    const outcome = finished(ended, dir, isKept);
+    this.report(flags, {
+      hasFailed: outcome.outcome === "failed",
+      json: () => JSON.stringify(outcome, undefined, 2),
+      junit: () => chaosJunit(outcome),
+      text: (paint) => chaosReport(outcome, paint),
+    });
   }
 
   #list(): void {
@@ -149,15 +141,11 @@ Ctrl-C ends all servers without a check. Exit codes: 0 passed, 1 failed, 2 wrong
       does: FAULT_KINDS[kind].does,
       unavailable: whyNot(kind, SERVERS_MAX, missing),
     }));
-    if (this.wantsJson) {
-      this.log(JSON.stringify({ faults: kinds }, undefined, 2));
-      return;
-    }
     const rows = kinds.map(({ kind, does, unavailable }) => [
       { text: kind },
       { text: unavailable === undefined ? does : `${does} (not on this machine: ${unavailable})` },
     ]);
-    this.log(columns(rows));
+    this.log(this.wantsJson ? JSON.stringify({ faults: kinds }, undefined, 2) : columns(rows));
   }
 }
 
@@ -173,19 +161,9 @@ function finished(outcome: ChaosOutcome, dir: string, isKept: boolean): ChaosOut
   return kept;
 }
 
-interface DrawFlags {
-  readonly servers?: number | undefined;
-  readonly clients?: number | undefined;
-  readonly keys?: number | undefined;
-  readonly rate?: number | undefined;
-  readonly duration?: string | undefined;
-  readonly minutes?: number | undefined;
-  readonly seed?: string | undefined;
-  readonly faults?: string | undefined;
-  readonly kills?: number | undefined;
-}
+type ChaosFlags = Interfaces.InferredFlags<typeof Chaos.flags>;
 
-function drawn(flags: DrawFlags): ChaosSchedule {
+function drawn(flags: ChaosFlags): ChaosSchedule {
   const { servers = 3, clients = 6, keys = 6, rate = 100, kills, seed } = flags;
   return drawSchedule({
     seed: seed === undefined ? randomBytes(8).readBigUInt64BE() : seedOf(seed, "--seed"),
@@ -207,7 +185,7 @@ function readSchedule(given: string): ChaosSchedule {
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 const DURATION_MS_MAX = 24 * 3_600_000;
 
-function durationOf({ duration, minutes }: DrawFlags): number | undefined {
+function durationOf({ duration, minutes }: ChaosFlags): number | undefined {
   if (minutes !== undefined) return minutes * 60_000;
   if (duration === undefined) return undefined;
   const [, digits = "", unit = "s"] = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(duration) ?? [];

@@ -1,4 +1,4 @@
-import { type Command, Flags } from "@oclif/core";
+import { Flags } from "@oclif/core";
 import { type HistoryValue, isolationLevels, transactionFormats } from "@vclock/checker";
 import { checkFile, type CheckFileOptions } from "../check/check.js";
 import type { CheckedFile } from "../check/outcome.js";
@@ -6,7 +6,7 @@ import { checkedFileReport, checkJson, checkJunit, checkSummary } from "../check
 import { type InputProblem, InputSyntaxError, UsageError } from "../errors.js";
 import { driver } from "../report/call.js";
 import { isViolated } from "../report/verdict.js";
-import { DriverCommand, reportFlags } from "./base.js";
+import { DriverCommand, examples, reportFlags } from "./base.js";
 import { ExitCode } from "./report-error.js";
 
 const ALL = "all";
@@ -25,17 +25,13 @@ Each FILE is checked separately; - reads standard input.
 Exit codes: 0 no violation, 1 a violation, 2 wrong usage or a file that cannot be read.`;
   static override usage = "check FILE... [FLAGS]";
   static override strict = false;
-  static override examples: Command.Example[] = [
-    { description: "Check what was recorded", command: "<%= config.bin %> check vc-history.jsonl" },
-    {
-      description: "Check a history of another database, whose keys start with the value 0",
-      command: "<%= config.bin %> check history.edn --level causal --initial 0",
-    },
-    {
-      description: "Check what the clients of a simulated cluster saw",
-      command: "<%= config.bin %> check vc-simulation-42/history.jsonl --junit results.xml",
-    },
-  ];
+  static override examples = examples({
+    "Check what was recorded": "check vc-history.jsonl",
+    "Check a history of another database, whose keys start with the value 0":
+      "check history.edn --level causal --initial 0",
+    "Check what the clients of a simulated cluster saw":
+      "check vc-simulation-42/history.jsonl --junit results.xml",
+  });
   static override flags = {
     format: Flags.option({
       summary: "The format of the files, if it is not recognised.",
@@ -90,29 +86,27 @@ Exit codes: 0 no violation, 1 a violation, 2 wrong usage or a file that cannot b
     const checked: CheckedFile[] = [];
     const problems: InputProblem[] = [];
     for (const file of files) {
-      status?.current(`checking ${file}`);
+      status.current(`checking ${file}`);
       try {
         const one = await checkFile(file, options);
         checked.push(one);
-        status?.clear();
+        status.clear();
         const isShown = !flags.quiet || isViolated(one.verdict);
         if (isShown && !flags.json) this.log(checkedFileReport(one, this.paint, flags.quiet));
       } catch (error) {
         if (!(error instanceof InputSyntaxError)) throw error;
         problems.push(...error.problems);
-        status?.clear();
+        status.clear();
       }
     }
     const elapsedMs = Math.round(performance.now() - startMs);
-    this.report(
-      { ...flags, quiet: false },
-      {
-        hasFailed: checked.some(({ verdict }) => isViolated(verdict)),
-        json: () => checkJson(checked, problems, elapsedMs),
-        junit: () => checkJunit(checked, problems, elapsedMs),
-        text: (paint) => (checked.length > 0 ? checkSummary(checked, elapsedMs, paint) : undefined),
-      },
-    );
+    this.report(flags, {
+      hasFailed: checked.some(({ verdict }) => isViolated(verdict)),
+      isAlwaysShown: true,
+      json: () => checkJson(checked, problems, elapsedMs),
+      junit: () => checkJunit(checked, problems, elapsedMs),
+      text: (paint) => (checked.length > 0 ? checkSummary(checked, elapsedMs, paint) : undefined),
+    });
     if (problems.length === 0) return;
     if (!flags.json) this.logToStderr(new InputSyntaxError(problems).message);
     process.exitCode = ExitCode.usage;

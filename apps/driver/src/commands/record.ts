@@ -1,4 +1,4 @@
-import { type Command, Flags } from "@oclif/core";
+import { Flags } from "@oclif/core";
 import { checkFile } from "../check/check.js";
 import { checkedFileReport } from "../check/report.js";
 import { ServersUnreachedError, UsageError } from "../errors.js";
@@ -7,7 +7,7 @@ import { record, type Recorded } from "../record/record.js";
 import { recordJson, recordReport } from "../record/report.js";
 import { driver } from "../report/call.js";
 import { isViolated } from "../report/verdict.js";
-import { DriverCommand, reportFlags } from "./base.js";
+import { DriverCommand, examples, reportFlags, type ReportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
 import { reportError } from "./report-error.js";
 
@@ -25,17 +25,11 @@ All clients that write the same keys must go through the proxies. Otherwise thei
 Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violation, 2 wrong usage or no server answered, 130 interrupted before COMMAND started.`;
   static override usage = "record [FLAGS] -- COMMAND...";
   static override strict = false;
-  static override examples: Command.Example[] = [
-    {
-      description: "Record your own tests on the servers of VC_SERVERS, or of this machine",
-      command: "<%= config.bin %> record -- npm test",
-    },
-    {
-      description: "Record a session at the terminal",
-      command:
-        "<%= config.bin %> record --servers localhost:9990 --servers localhost:9980 -- vc shell",
-    },
-  ];
+  static override examples = examples({
+    "Record your own tests on the servers of VC_SERVERS, or of this machine": "record -- npm test",
+    "Record a session at the terminal":
+      "record --servers localhost:9990 --servers localhost:9980 -- vc shell",
+  });
   static override flags = {
     servers: Flags.string({
       summary: "host:port or name=host:port of each server. [default: VC_SERVERS, or localhost]",
@@ -77,7 +71,7 @@ Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violat
 
   async run(): Promise<void> {
     const { flags, argv } = await this.parse(Record);
-    const { cluster, final, json, quiet } = flags;
+    const { cluster, final, json } = flags;
     const command = commandOf(this.argv);
     if (argv.length > command.length) {
       throw new UsageError(`Unexpected argument: ${String(argv[0])}\nPut the command after --.`);
@@ -94,10 +88,10 @@ Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violat
         agreeMs: flags.agree * 1_000,
         usesStderr: json,
         signal,
-        log: (text) => status?.line(text),
+        log: (text) => status.line(text),
       }),
     );
-    if (recorded.unreached === undefined) await this.#report(recorded, flags.check, json, quiet);
+    if (recorded.unreached === undefined) await this.#report(recorded, flags);
     else {
       const why = recorded.unreached.replace(/\.$/, "");
       const hint = "To say where the servers are, use --servers or VC_SERVERS.";
@@ -108,28 +102,21 @@ Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violat
 
   async #report(
     recorded: Recorded,
-    isChecked: boolean,
-    json: boolean,
-    quiet: boolean,
+    flags: ReportFlags & { readonly check: boolean },
   ): Promise<void> {
     const { file, counts, incomplete } = recorded;
-    const checked = isChecked ? await checkFile(file, {}) : undefined;
-    const hasFailed = checked !== undefined && isViolated(checked.verdict);
+    const checked = flags.check ? await checkFile(file, {}) : undefined;
     const isEmpty = counts.operations === 0;
-    const isNews = isEmpty || incomplete !== undefined;
-    this.report(
-      { json, quiet: quiet && !isNews },
-      {
-        hasFailed,
-        json: () => recordJson(recorded, checked),
-        text: (paint) => {
-          const text = recordReport(recorded, paint);
-          return isEmpty || checked === undefined
-            ? text
-            : `${checkedFileReport(checked, paint, quiet)}\n${text}`;
-        },
+    this.report(flags, {
+      hasFailed: checked !== undefined && isViolated(checked.verdict),
+      isAlwaysShown: isEmpty || incomplete !== undefined,
+      json: () => recordJson(recorded, checked),
+      text: (paint) => {
+        const text = recordReport(recorded, paint);
+        if (isEmpty || checked === undefined) return text;
+        return `${checkedFileReport(checked, paint, flags.quiet)}\n${text}`;
       },
-    );
+    });
   }
 }
 

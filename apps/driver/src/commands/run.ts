@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { type Command, Flags } from "@oclif/core";
+import { Flags } from "@oclif/core";
 import { reason, UsageError } from "../errors.js";
 import { count, type ScenarioOutcome } from "../play/outcome.js";
 import { driver } from "../report/call.js";
@@ -8,7 +8,7 @@ import { jsonReport, junitReport, scenarioReport, summary } from "../report/scen
 import { runScenarios } from "../run.js";
 import { loadScenarios } from "../scenario/files.js";
 import type { Scenario } from "../scenario/types.js";
-import { DriverCommand, reportFlags } from "./base.js";
+import { DriverCommand, examples, reportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
 
 const JOBS_MAX = 16;
@@ -22,22 +22,13 @@ Without FILES, plays all built-in scenarios.
 Exit codes: 0 all passed, 1 a scenario failed, 2 wrong usage or a mistake in a scenario file, 130 interrupted.`;
   static override usage = "run [FILES...] [FLAGS]";
   static override strict = false;
-  static override examples: Command.Example[] = [
-    { description: "Play all built-in scenarios", command: "<%= config.bin %> run" },
-    { description: "List them", command: "<%= config.bin %> run --list" },
-    {
-      description: "Play two of them on the ports in their files",
-      command: "<%= config.bin %> run --filter seed --fixed-ports",
-    },
-    {
-      description: "Play your own scenarios on a build server",
-      command: "<%= config.bin %> run scenarios/ --junit results.xml --jobs 2",
-    },
-    {
-      description: "Keep data and logs if a scenario fails",
-      command: "<%= config.bin %> run my.yaml --keep",
-    },
-  ];
+  static override examples = examples({
+    "Play all built-in scenarios": "run",
+    "List them": "run --list",
+    "Play two of them on the ports in their files": "run --filter seed --fixed-ports",
+    "Play your own scenarios on a build server": "run scenarios/ --junit results.xml --jobs 2",
+    "Keep data and logs if a scenario fails": "run my.yaml --keep",
+  });
   static override flags = {
     filter: Flags.string({
       summary: "Play only scenarios whose name contains this text, or matches /this pattern/.",
@@ -75,10 +66,10 @@ Exit codes: 0 all passed, 1 a scenario failed, 2 wrong usage or a mistake in a s
     if (flags.list) return this.#list(scenarios);
 
     const status = this.status(flags);
-    const progress = status && new ScenarioProgress(status, scenarios.length);
+    const progress = new ScenarioProgress(status, scenarios.length);
     const print = inOrder((outcome) => {
       if (flags.json || (flags.quiet && outcome.outcome !== "failed")) return;
-      status?.clear();
+      status.clear();
       this.log(scenarioReport(outcome, this.paint));
     });
     const outcome = await interruptible((signal) =>
@@ -90,25 +81,23 @@ Exit codes: 0 all passed, 1 a scenario failed, 2 wrong usage or a mistake in a s
         ...(ports && { ports }),
         signal,
         listener: {
-          scenarioBegins: (scenario) => progress?.scenarioBegins(scenario),
-          stepBegins: (scenario, text) => progress?.stepBegins(scenario, text),
-          stepEnded: (scenario, step) => progress?.stepEnded(scenario, step),
+          scenarioBegins: (scenario) => progress.scenarioBegins(scenario),
+          stepBegins: (scenario, text) => progress.stepBegins(scenario, text),
+          stepEnded: (scenario, step) => progress.stepEnded(scenario, step),
           scenarioEnded: (ended, index) => {
-            progress?.scenarioEnded(ended);
+            progress.scenarioEnded(ended);
             print(ended, index);
           },
         },
       }),
-    ).finally(() => status?.clear());
-    this.report(
-      { ...flags, quiet: false },
-      {
-        hasFailed: count(outcome, "failed") > 0,
-        json: () => jsonReport(outcome),
-        junit: () => junitReport(outcome),
-        text: (paint) => summary(outcome, paint),
-      },
-    );
+    ).finally(() => status.clear());
+    this.report(flags, {
+      hasFailed: count(outcome, "failed") > 0,
+      isAlwaysShown: true,
+      json: () => jsonReport(outcome),
+      junit: () => junitReport(outcome),
+      text: (paint) => summary(outcome, paint),
+    });
   }
 
   #list(scenarios: readonly Scenario[]): void {

@@ -1,7 +1,6 @@
-import type { Command } from "@oclif/core";
 import { loadScenarios } from "../scenario/files.js";
 import { scenarioStory } from "../report/story.js";
-import { DriverCommand } from "./base.js";
+import { DriverCommand, examples } from "./base.js";
 
 export class Show extends DriverCommand {
   static override summary = "Print scenarios in words, without playing them.";
@@ -9,10 +8,10 @@ export class Show extends DriverCommand {
 Without FILES, prints all built-in scenarios.`;
   static override usage = "show [FILES...]";
   static override strict = false;
-  static override examples: Command.Example[] = [
-    { description: "Print all built-in scenarios", command: "<%= config.bin %> show" },
-    { description: "Check a file before playing it", command: "<%= config.bin %> show my.yaml" },
-  ];
+  static override examples = examples({
+    "Print all built-in scenarios": "show",
+    "Check a file before playing it": "show my.yaml",
+  });
 
   async run(): Promise<void> {
     const { argv } = await this.parse(Show);

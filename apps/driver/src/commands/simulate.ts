@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { type Command, Flags } from "@oclif/core";
+import { Flags } from "@oclif/core";
 import { writeReport } from "../files.js";
 import { firstSeed, milliseconds, replayFlags, replaySource } from "../simulate/flags.js";
 import { SeedProgress } from "../simulate/progress.js";
@@ -18,7 +18,7 @@ import {
 } from "../simulate/report.js";
 import { runSeeds } from "../simulate/seeds.js";
 import { simulationOptions, systemUrl } from "../simulate/system.js";
-import { DriverCommand, reportFlags } from "./base.js";
+import { DriverCommand, examples, reportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
 import { ExitCode } from "./report-error.js";
 
@@ -39,18 +39,13 @@ the reduced run, and the command that repeats it.
 
 Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
   static override usage = "simulate [FLAGS]";
-  static override examples: Command.Example[] = [
-    { description: `Run ${SEEDS} clusters`, command: "<%= config.bin %> simulate" },
-    {
-      description: "Run clusters with new seeds for ten minutes",
-      command: "<%= config.bin %> simulate --from random --minutes 10",
-    },
-    { description: "Show what a seed does", command: "<%= config.bin %> simulate --replay 42" },
-    {
-      description: "Run the reduced schedule of a failing seed",
-      command: "<%= config.bin %> simulate --replay vc-simulation-42/shrunk.schedule",
-    },
-  ];
+  static override examples = examples({
+    [`Run ${SEEDS} clusters`]: "simulate",
+    "Run clusters with new seeds for ten minutes": "simulate --from random --minutes 10",
+    "Show what a seed does": "simulate --replay 42",
+    "Run the reduced schedule of a failing seed":
+      "simulate --replay vc-simulation-42/shrunk.schedule",
+  });
   static override flags = {
     seeds: Flags.integer({
       summary: `How many seeds to run. [default: ${SEEDS}]`,
@@ -141,10 +136,10 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
     const forMs = milliseconds(minutes);
     const status = this.status(flags);
     const goal = { seeds: forMs === undefined ? seeds : Number.MAX_SAFE_INTEGER, forMs };
-    const progress = status && new SeedProgress(status, goal);
+    const progress = new SeedProgress(status, goal);
     const again = replayFlags({ ...settings, system: flags.system });
     const outcome = await interruptible((signal) => {
-      status?.line(`From seed ${first}.`);
+      status.line(`From seed ${first}.`);
       return runSeeds({
         ...settings,
         from: first,
@@ -156,26 +151,24 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
         signal,
         flags: again,
         listener: {
-          ran: (tally, failures) => progress?.ran(tally, failures),
-          failed: (seed, failure) => progress?.failed(seed, failure),
-          shrinking: (seed, attempts, left) => progress?.shrinking(seed, attempts, left),
+          ran: (tally, failures) => progress.ran(tally, failures),
+          failed: (seed, failure) => progress.failed(seed, failure),
+          shrinking: (seed, attempts, left) => progress.shrinking(seed, attempts, left),
           told: (failed) => {
-            status?.clear();
+            status.clear();
             if (!json) this.log(failedSeedReport(failed, again, this.paint));
           },
         },
       });
-    }).finally(() => status?.clear());
+    }).finally(() => status.clear());
     const hasFailed = outcome.failures.length > 0;
-    this.report(
-      { ...flags, quiet: false },
-      {
-        hasFailed,
-        json: () => simulationJson(outcome),
-        junit: () => simulationJunit(outcome, again),
-        text: (paint) => simulationSummary(outcome, paint),
-      },
-    );
+    this.report(flags, {
+      hasFailed,
+      isAlwaysShown: true,
+      json: () => simulationJson(outcome),
+      junit: () => simulationJunit(outcome, again),
+      text: (paint) => simulationSummary(outcome, paint),
+    });
     if (outcome.endedBy === "interrupt" && !hasFailed) process.exitCode = ExitCode.interrupted;
   }
 }
