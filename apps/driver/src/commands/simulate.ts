@@ -1,15 +1,11 @@
 import { availableParallelism } from "node:os";
 import { Flags } from "@oclif/core";
 import { writeReport } from "../files.js";
+import { historyText, traceText } from "../simulate/evidence.js";
+import { examine } from "../simulate/examine.js";
 import { firstSeed, milliseconds, replayFlags, replaySource } from "../simulate/flags.js";
 import { SeedProgress } from "../simulate/progress.js";
-import {
-  replayHistory,
-  replayJson,
-  replayOne,
-  replayReport,
-  replayTrace,
-} from "../simulate/replay.js";
+import { replayJson, replayReport } from "../simulate/replay.js";
 import {
   failedSeedReport,
   simulationJson,
@@ -122,9 +118,11 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
     if (replay !== undefined) {
       const source = replaySource(replay);
       const name = typeof source === "bigint" ? `seed ${source}` : replay;
-      const replayed = replayOne(source, name, options);
-      if (trace !== undefined) writeReport("trace", trace, replayTrace(replayed));
-      if (history !== undefined) writeReport("history", history, replayHistory(replayed));
+      const replayed = { name, ...examine(source, { ...options, trace: true }) };
+      const result = replayed.run?.result;
+      const recorded = result?.history ?? { servers: undefined, operations: [] };
+      if (trace !== undefined) writeReport("trace", trace, traceText(result?.trace ?? []));
+      if (history !== undefined) writeReport("history", history, historyText(recorded));
       this.report(flags, {
         hasFailed: replayed.failure !== undefined,
         json: () => replayJson(replayed),
@@ -141,7 +139,7 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
     const outcome = await interruptible((signal) => {
       status.line(`From seed ${first}.`);
       return runSeeds({
-        ...settings,
+        settings,
         from: first,
         seeds: goal.seeds,
         untilMs: forMs === undefined ? undefined : performance.now() + forMs,
@@ -150,14 +148,10 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
         folder: flags.folder,
         signal,
         flags: again,
-        listener: {
-          ran: (tally, failures) => progress.ran(tally, failures),
-          failed: (seed, failure) => progress.failed(seed, failure),
-          shrinking: (seed, attempts, left) => progress.shrinking(seed, attempts, left),
-          told: (failed) => {
-            status.clear();
-            if (!json) this.log(failedSeedReport(failed, again, this.paint));
-          },
+        progress,
+        onFailed: (failed) => {
+          status.clear();
+          if (!json) this.log(failedSeedReport(failed, again, this.paint));
         },
       });
     }).finally(() => status.clear());

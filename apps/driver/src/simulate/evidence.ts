@@ -8,12 +8,12 @@ import {
   shrink,
   type ShrinkProgress,
   type SimulationOptions,
+  type TraceEntry,
 } from "@vclock/simulation";
 import { verdictReport } from "../report/verdict.js";
 import { painter } from "../report/words.js";
-import { examine, type Examined } from "./examine.js";
+import { examine } from "./examine.js";
 import type { Evidence, Failure } from "./outcome.js";
-import { traceText } from "./trace-text.js";
 
 /** More than the diagram of almost any schedule has. */
 const DIAGRAM_LINES_MAX = 100_000;
@@ -26,50 +26,35 @@ export function gatherEvidence(
   seed: bigint,
   failure: Failure,
   options: SimulationOptions,
-  onProgress?: (progress: ShrinkProgress) => void,
+  onProgress: (progress: ShrinkProgress) => void,
 ): Evidence | undefined {
   const first = examine(seed, options);
-  if (!("result" in first)) return undefined;
   const same = (found: Failure | undefined): boolean =>
     found?.by === failure.by && found.rule === failure.rule;
-  if (!same(first.failure)) return undefined;
-  const original = first.result.schedule;
+  if (first.run === undefined || !same(first.failure)) return undefined;
+  const original = first.run.result.schedule;
   const isFailing = (schedule: Schedule): boolean => same(examine(schedule, options).failure);
-  const { schedule, attempts } = shrink(
-    original,
-    isFailing,
-    onProgress === undefined ? {} : { onProgress },
-  );
+  const { schedule, attempts } = shrink(original, isFailing, { onProgress });
   const small = examine(schedule, { ...options, trace: true });
-  if (!("result" in small) || small.failure === undefined) return undefined;
+  if (small.run === undefined || small.failure === undefined) return undefined;
+  const { result } = small.run;
+  const verdict = judgeClients({ ...result, history: asInFile(result.history) });
+  const comments = [`Seed ${seed}, reduced.`, small.failure.message];
   return {
     actionsBefore: original.actions.length,
     actionsAfter: schedule.actions.length,
     attempts,
     failure: small.failure,
-    diagram: diagram(small.result.trace),
-    files: filesOf(seed, original, small, failure),
-  };
-}
-
-function filesOf(
-  seed: bigint,
-  original: Schedule,
-  { result, failure: found }: Examined,
-  failure: Failure,
-): Evidence["files"] {
-  const verdict = judgeClients({ ...result, history: asInFile(result.history) });
-  return {
-    "seed.txt": `${seed}\n`,
-    "original.schedule": formatSchedule(original, [failure.message]),
-    "shrunk.schedule": formatSchedule(result.schedule, [
-      `Seed ${seed}, reduced.`,
-      found?.message ?? failure.message,
-    ]),
-    "diagram.txt": diagram(result.trace, { linesMax: DIAGRAM_LINES_MAX }),
-    "trace.txt": traceText(result.trace),
-    "history.jsonl": historyText(result.history),
-    "verdict.txt": `${verdictReport(verdict, "history.jsonl", painter(false))}\n`,
+    diagram: diagram(result.trace),
+    files: {
+      "seed.txt": `${seed}\n`,
+      "original.schedule": formatSchedule(original, [failure.message]),
+      "shrunk.schedule": formatSchedule(result.schedule, comments),
+      "diagram.txt": diagram(result.trace, { linesMax: DIAGRAM_LINES_MAX }),
+      "trace.txt": traceText(result.trace),
+      "history.jsonl": historyText(result.history),
+      "verdict.txt": `${verdictReport(verdict, "history.jsonl", painter(false))}\n`,
+    },
   };
 }
 
@@ -81,4 +66,16 @@ function asInFile({ servers, operations }: History): History {
 /** A history as the text of a file. */
 export function historyText(history: History): string {
   return [formatHeader(history), ...history.operations.map(formatOperation), ""].join("\n");
+}
+
+/** A trace in full, a line an entry: step, simulated time, server, kind, message, and what happened. */
+export function traceText(trace: readonly TraceEntry[]): string {
+  return trace.map((entry) => `${traceLine(entry)}\n`).join("");
+}
+
+function traceLine({ step, atMs, server, kind, text, message, peer }: TraceEntry): string {
+  const words = [String(step), `${atMs} ms`, server ?? "-", kind];
+  if (message !== undefined) words.push(`#${message}`);
+  if (peer !== undefined) words.push(kind === "deliver" ? `from ${peer}` : `to ${peer}`);
+  return `${words.join(" ")}: ${text.replaceAll("\n", String.raw`\n`)}`;
 }

@@ -8,25 +8,32 @@ import {
   type SimulationOptions,
   type SimulationResult,
 } from "@vclock/simulation";
+import { reason } from "../errors.js";
 import type { Failure } from "./outcome.js";
 
-export interface Examined {
+export interface Run {
   readonly result: SimulationResult;
   readonly verdict: Verdict;
+}
+
+export interface Examined {
+  /** `undefined` after a crash. */
+  readonly run: Run | undefined;
   readonly failure: Failure | undefined;
 }
 
 /** Runs a seed or a schedule. An error that the code throws is a failure of the seed, too. */
-export function examine(
-  what: bigint | Schedule,
-  options: SimulationOptions,
-): Examined | { readonly failure: Failure } {
+export function examine(what: bigint | Schedule, options: SimulationOptions): Examined {
   try {
     const result = typeof what === "bigint" ? simulate(what, options) : replay(what, options);
     const verdict = judgeClients(result);
-    return { result, verdict, failure: failureOf(result, verdict) };
+    return { run: { result, verdict }, failure: failureOf(result, verdict) };
   } catch (error) {
-    return { failure: crash(error) };
+    const rule = error instanceof Error ? error.name : "crash";
+    return {
+      run: undefined,
+      failure: { by: "crash", rule, message: reason(error), at: undefined },
+    };
   }
 }
 
@@ -47,10 +54,4 @@ function failureOf(
     message: finding?.message ?? rule?.demands ?? "the history is not clean",
     at: undefined,
   };
-}
-
-function crash(error: unknown): Failure {
-  const known = error instanceof Error;
-  const rule = known ? error.name : "crash";
-  return { by: "crash", rule, message: known ? error.message : String(error), at: undefined };
 }

@@ -1,5 +1,6 @@
 /** The messages between the driver and the threads that run clusters. */
-import type { Evidence, Failure, SeedOutcome } from "./outcome.js";
+import type { Statistics } from "@vclock/simulation";
+import type { Evidence, Failure } from "./outcome.js";
 
 /** What a thread gets when it starts. */
 export interface ThreadSettings {
@@ -17,7 +18,13 @@ export type Job =
 export type Report =
   /** The thread is ready for its first job. */
   | { readonly type: "ready" }
-  | { readonly type: "ran"; readonly outcome: SeedOutcome }
+  | {
+      readonly type: "ran";
+      readonly seed: bigint;
+      /** `undefined` after a crash. */
+      readonly statistics: Statistics | undefined;
+      readonly failure: Failure | undefined;
+    }
   | {
       readonly type: "shrinking";
       readonly seed: bigint;

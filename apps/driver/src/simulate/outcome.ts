@@ -12,13 +12,6 @@ export interface Failure {
   readonly at: number | undefined;
 }
 
-export interface SeedOutcome {
-  readonly seed: bigint;
-  /** `undefined` after a crash. */
-  readonly statistics: Statistics | undefined;
-  readonly failure: Failure | undefined;
-}
-
 /** The reduced schedule of a failing seed, and everything that explains it. */
 export interface Evidence {
   readonly actionsBefore: number;
@@ -55,6 +48,8 @@ export interface SimulationOutcome {
   readonly elapsedMs: number;
 }
 
+export type Counts = Readonly<Record<string, number>>;
+
 /** Sums over all clusters. */
 export interface Totals {
   readonly clusters: number;
@@ -64,6 +59,42 @@ export interface Totals {
   readonly batches: number;
   /** The most rounds that a cluster needed until all servers agreed. */
   readonly healingRoundsMax: number;
-  readonly faults: Readonly<Record<string, number>>;
-  readonly events: Readonly<Record<string, number>>;
+  readonly faults: Counts;
+  readonly events: Counts;
+}
+
+export const NO_TOTALS: Totals = {
+  clusters: 0,
+  actions: 0,
+  operations: 0,
+  messages: 0,
+  batches: 0,
+  healingRoundsMax: 0,
+  faults: {},
+  events: {},
+};
+
+/** The totals with one more cluster. @param statistics `undefined` if it crashed */
+export function withCluster(totals: Totals, statistics: Statistics | undefined): Totals {
+  const clusters = totals.clusters + 1;
+  if (statistics === undefined) return { ...totals, clusters };
+  return {
+    clusters,
+    actions: totals.actions + statistics.actions,
+    operations: totals.operations + statistics.operations,
+    messages: totals.messages + statistics.messages,
+    batches: totals.batches + statistics.batches,
+    healingRoundsMax: Math.max(totals.healingRoundsMax, statistics.healingRounds ?? 0),
+    faults: sums(totals.faults, statistics.faults),
+    events: sums(totals.events, statistics.events),
+  };
+}
+
+/** Adds up counts by name. They are sorted by name, so that the same seeds give the same text. */
+export function sums(...all: readonly Counts[]): Counts {
+  const found = new Map<string, number>();
+  for (const [name, count] of all.flatMap((counts) => Object.entries(counts))) {
+    found.set(name, (found.get(name) ?? 0) + count);
+  }
+  return Object.fromEntries([...found].toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

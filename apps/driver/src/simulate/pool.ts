@@ -2,7 +2,8 @@ import { Worker } from "node:worker_threads";
 import { SimulationThreadError, UsageError } from "../errors.js";
 import type { Job, Report, ThreadSettings } from "./messages.js";
 
-export interface PoolOptions extends ThreadSettings {
+export interface PoolOptions {
+  readonly settings: ThreadSettings;
   readonly threads: number;
   /** The next job; `undefined` when there is none. */
   readonly next: () => Job | undefined;
@@ -17,15 +18,14 @@ export interface PoolOptions extends ThreadSettings {
  * @throws UsageError when the threads cannot load the system; SimulationThreadError when one ends for another reason
  */
 export async function runPool(options: PoolOptions): Promise<void> {
-  const { threads, signal, actions, system, sites } = options;
+  const { threads, signal } = options;
   const workers: Worker[] = [];
   const stop = (): void => {
     for (const worker of workers) void worker.terminate();
   };
   signal.addEventListener("abort", stop, { once: true });
   try {
-    const settings: ThreadSettings = { actions, system, sites };
-    await Promise.all(Array.from({ length: threads }, () => oneThread(settings, workers, options)));
+    await Promise.all(Array.from({ length: threads }, () => oneThread(workers, options)));
   } finally {
     signal.removeEventListener("abort", stop);
     await Promise.all(workers.map((worker) => worker.terminate()));
@@ -33,9 +33,8 @@ export async function runPool(options: PoolOptions): Promise<void> {
 }
 
 function oneThread(
-  settings: ThreadSettings,
   workers: Worker[],
-  { next, heard, signal }: PoolOptions,
+  { settings, next, heard, signal }: PoolOptions,
 ): Promise<void> {
   if (signal.aborted) return Promise.resolve();
   const worker = new Worker(new URL("./worker.js", import.meta.url), { workerData: settings });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { StatusLine } from "../report/status-line.js";
+import { NO_TOTALS, withCluster } from "./outcome.js";
 import { SeedProgress } from "./progress.js";
-import { Tally } from "./tally.js";
 
 const STATISTICS = {
   actions: 900,
@@ -20,11 +20,11 @@ function told(terminal: boolean, forMs?: number): string {
   const output = { terminal, columns: 120, write: (text: string) => (out += text) };
   const status = new StatusLine(output, () => nowMs);
   const progress = new SeedProgress(status, { seeds: 40, forMs }, () => nowMs);
-  const tally = new Tally();
+  let totals = NO_TOTALS;
   for (let turn = 1; turn <= 10; turn += 1) {
-    tally.add(STATISTICS);
+    totals = withCluster(totals, STATISTICS);
     nowMs = turn * 1_000;
-    progress.ran(tally, turn > 5 ? 1 : 0);
+    progress.ran(totals, turn > 5 ? 1 : 0);
   }
   return out;
 }
@@ -45,11 +45,10 @@ test("on a terminal the current line", () => {
 });
 
 test("totals are sorted by name", () => {
-  const tally = new Tally();
-  tally.add({ ...STATISTICS, faults: { lose: 1, block: 2 }, healingRounds: 9 });
-  tally.add({ ...STATISTICS, healingRounds: undefined });
-  tally.add(undefined);
-  const totals = tally.totals();
+  let totals = NO_TOTALS;
+  totals = withCluster(totals, { ...STATISTICS, faults: { lose: 1, block: 2 }, healingRounds: 9 });
+  totals = withCluster(totals, { ...STATISTICS, healingRounds: undefined });
+  totals = withCluster(totals, undefined);
   expect(totals).toMatchObject({ clusters: 3, operations: 400, healingRoundsMax: 9 });
   expect(Object.entries(totals.faults)).toEqual([
     ["block", 2],

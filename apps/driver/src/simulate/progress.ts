@@ -1,8 +1,6 @@
 import { count, duration } from "@vclock/toolkit/text";
 import type { StatusLine } from "../report/status-line.js";
-import type { Failure } from "./outcome.js";
-import type { SeedListener } from "./seeds.js";
-import type { Tally } from "./tally.js";
+import type { Failure, Totals } from "./outcome.js";
 
 export interface Goal {
   readonly seeds: number;
@@ -11,7 +9,7 @@ export interface Goal {
 }
 
 /** Shows how many seeds have run, and how long the others will take. */
-export class SeedProgress implements SeedListener {
+export class SeedProgress {
   readonly #status: StatusLine;
   readonly #goal: Goal;
   readonly #now: () => number;
@@ -24,7 +22,7 @@ export class SeedProgress implements SeedListener {
     this.#startMs = now();
   }
 
-  ran({ clusters, operations, faults }: Tally, failures: number): void {
+  ran({ clusters, operations, faults }: Totals, failures: number): void {
     const elapsedMs = Math.max(1, this.#now() - this.#startMs);
     const { seeds, forMs } = this.#goal;
     const goal = forMs === undefined ? ` of ${seeds.toLocaleString("en-US")}` : "";
@@ -32,9 +30,10 @@ export class SeedProgress implements SeedListener {
       forMs === undefined ? (elapsedMs / clusters) * (seeds - clusters) : forMs - elapsedMs;
     const failed = failures === 0 ? "" : `, ${failures} FAILED`;
     const rate = Math.round((clusters * 1_000) / elapsedMs);
+    const injected = Object.values(faults).reduce((sum, times) => sum + times, 0);
     this.#status.update(
       `${clusters.toLocaleString("en-US")}${goal} clusters${failed}, ${rate} per second, ` +
-        `${count(operations, "operation")}, ${count(faults, "fault")}; ${duration(Math.max(0, leftMs))} left`,
+        `${count(operations, "operation")}, ${count(injected, "fault")}; ${duration(Math.max(0, leftMs))} left`,
     );
   }
 

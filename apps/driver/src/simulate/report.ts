@@ -4,7 +4,13 @@ import type { Statistics } from "@vclock/simulation";
 import { columns, count, duration, escapeInLine, indent } from "@vclock/toolkit/text";
 import { type JUnitCase, junitDocument } from "../report/junit.js";
 import { type Paint, painter, wrapped } from "../report/words.js";
-import type { FailedSeed, Failure, SimulationOutcome } from "./outcome.js";
+import {
+  type Counts,
+  type FailedSeed,
+  type Failure,
+  type SimulationOutcome,
+  sums,
+} from "./outcome.js";
 import { replayCommand } from "./seeds.js";
 
 const FOUND_BY = {
@@ -86,22 +92,18 @@ export function statisticsLines(statistics: Statistics): readonly string[] {
   ];
   return [
     `${did.join(", ")}; ${healed}`,
-    ...section("faults", sorted(faults)),
-    ...section("events", sorted(events)),
+    ...section("faults", sums(faults)),
+    ...section("events", sums(events)),
   ];
 }
 
-function section(title: string, counts: Readonly<Record<string, number>>): readonly string[] {
+function section(title: string, counts: Counts): readonly string[] {
   const rows = Object.entries(counts).map(([name, times]) => [
     { text: times.toLocaleString("en-US"), right: true },
     { text: name },
   ]);
   if (rows.length === 0) return [];
   return ["", ...(title === "" ? [] : [title]), indent(columns(rows), "  ")];
-}
-
-function sorted(counts: Readonly<Record<string, number>>): Readonly<Record<string, number>> {
-  return Object.fromEntries(Object.entries(counts).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** One JSON document. Seeds are texts, because JSON's numbers are too small for them. */
@@ -124,35 +126,26 @@ function failedSeedJson({ seed, failure, evidence, folder, again }: FailedSeed):
     ...failure,
     folder,
     again,
-    shrunk:
-      evidence === undefined
-        ? undefined
-        : {
-            actionsBefore: evidence.actionsBefore,
-            actionsAfter: evidence.actionsAfter,
-            attempts: evidence.attempts,
-            message: evidence.failure.message,
-            schedule: evidence.files["shrunk.schedule"],
-          },
+    shrunk: evidence && {
+      actionsBefore: evidence.actionsBefore,
+      actionsAfter: evidence.actionsAfter,
+      attempts: evidence.attempts,
+      message: evidence.failure.message,
+      schedule: evidence.files["shrunk.schedule"],
+    },
   };
 }
 
 /** A JUnit document with a test case for all seeds together, and one for each that failed. */
 export function simulationJunit(outcome: SimulationOutcome, flags: readonly string[]): string {
   const { from, totals, failures, elapsedMs } = outcome;
-  const all: JUnitCase = {
-    name: `${totals.clusters} clusters from seed ${from}`,
-    elapsedMs,
-    outcome: failures.length === 0 ? "passed" : "failed",
-    ...(failures.length === 0
-      ? {}
-      : {
-          failure: {
-            message: `${count(failures.length, "seed")} failed`,
-            type: "VC_DRIVER_SIMULATION",
-            text: simulationSummary(outcome, painter(false)),
-          },
-        }),
+  const name = `${totals.clusters} clusters from seed ${from}`;
+  const all: JUnitCase = { name, elapsedMs, outcome: "passed" };
+  if (failures.length === 0) return junitDocument([all], elapsedMs);
+  const summary = {
+    message: `${count(failures.length, "seed")} failed`,
+    type: "VC_DRIVER_SIMULATION",
+    text: simulationSummary(outcome, painter(false)),
   };
   const cases = failures.map((failed): JUnitCase => {
     const { seed, failure } = failed;
@@ -160,5 +153,5 @@ export function simulationJunit(outcome: SimulationOutcome, flags: readonly stri
     const told = { message: failure.message, type: failure.rule, text };
     return { name: `seed ${seed}`, elapsedMs: 0, outcome: "failed", failure: told };
   });
-  return junitDocument([all, ...cases], elapsedMs);
+  return junitDocument([{ ...all, outcome: "failed", failure: summary }, ...cases], elapsedMs);
 }

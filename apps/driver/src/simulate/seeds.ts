@@ -5,23 +5,22 @@ import { shellWord } from "@vclock/toolkit/text";
 import { orUsageError } from "../errors.js";
 import { driver } from "../report/call.js";
 import type { Job, Report, ThreadSettings } from "./messages.js";
-import type { Evidence, FailedSeed, Failure, SimulationOutcome } from "./outcome.js";
+import {
+  type Evidence,
+  type FailedSeed,
+  type Failure,
+  NO_TOTALS,
+  type SimulationOutcome,
+  withCluster,
+} from "./outcome.js";
 import { runPool } from "./pool.js";
-import { Tally } from "./tally.js";
+import type { SeedProgress } from "./progress.js";
 
 /** Only so many failing seeds are reduced. */
 const SHRUNK_MAX = 10;
 
-/** Called while seeds run. */
-export interface SeedListener {
-  ran?(tally: Tally, failures: number): void;
-  failed?(seed: bigint, failure: Failure): void;
-  shrinking?(seed: bigint, attempts: number, actions: number): void;
-  /** A failing seed is reduced, and its report is complete. */
-  told?(failed: FailedSeed): void;
-}
-
-export interface SeedOptions extends ThreadSettings {
+export interface SeedOptions {
+  readonly settings: ThreadSettings;
   readonly from: bigint;
   /** How many to run, at most. */
   readonly seeds: number;
@@ -36,19 +35,19 @@ export interface SeedOptions extends ThreadSettings {
   readonly signal: AbortSignal;
   /** The flags that are needed to run a seed again. */
   readonly flags: readonly string[];
-  readonly listener: SeedListener;
+  readonly progress: SeedProgress;
+  /** Gets each failing seed when it is reduced, and its report is complete. */
+  readonly onFailed: (failed: FailedSeed) => void;
 }
 
 /** @throws UsageError when evidence cannot be written, or the system cannot be loaded */
 export async function runSeeds(options: SeedOptions): Promise<SimulationOutcome> {
   const startMs = performance.now();
   const run = new Run(options);
-  const { jobs, seeds, signal, actions, system, sites } = options;
+  const { jobs, seeds, signal, settings } = options;
   await runPool({
     threads: Math.min(jobs, seeds),
-    actions,
-    system,
-    sites,
+    settings,
     signal,
     next: () => run.next(),
     heard: (report) => run.hear(report),
@@ -58,11 +57,10 @@ export async function runSeeds(options: SeedOptions): Promise<SimulationOutcome>
 
 class Run {
   readonly #options: SeedOptions;
-  readonly #tally = new Tally();
+  #totals = NO_TOTALS;
   readonly #failures = new Map<bigint, FailedSeed>();
   readonly #toShrink: Job[] = [];
   #begun = 0;
-  #shrunk = 0;
 
   constructor(options: SeedOptions) {
     this.#options = options;
@@ -80,14 +78,14 @@ class Run {
   }
 
   hear(report: Report): void {
-    const { listener } = this.#options;
+    const { progress } = this.#options;
     if (report.type === "ran") {
-      const { seed, statistics, failure } = report.outcome;
-      this.#tally.add(statistics);
+      const { seed, statistics, failure } = report;
+      this.#totals = withCluster(this.#totals, statistics);
       if (failure !== undefined) this.#fails(seed, failure);
-      listener.ran?.(this.#tally, this.#failures.size);
+      progress.ran(this.#totals, this.#failures.size);
     } else if (report.type === "shrinking") {
-      listener.shrinking?.(report.seed, report.attempts, report.actions);
+      progress.shrinking(report.seed, report.attempts, report.actions);
     } else if (report.type === "shrunk") {
       this.#hasEvidence(report.seed, report.evidence);
     }
@@ -98,7 +96,7 @@ class Run {
     const failures = [...this.#failures.values()];
     return {
       from,
-      totals: this.#tally.totals(),
+      totals: this.#totals,
       failures: failures.toSorted((a, b) => (a.seed < b.seed ? -1 : 1)),
       endedBy: signal.aborted
         ? "interrupt"
@@ -110,16 +108,12 @@ class Run {
   }
 
   #fails(seed: bigint, failure: Failure): void {
-    const again = [`${driver()} simulate --replay`, String(seed), ...this.#options.flags].join(" ");
+    const again = replayCommand(String(seed), this.#options.flags);
     const failed = { seed, failure, evidence: undefined, folder: undefined, again };
     this.#failures.set(seed, failed);
-    this.#options.listener.failed?.(seed, failure);
-    if (this.#shrunk >= SHRUNK_MAX) {
-      this.#options.listener.told?.(failed);
-      return;
-    }
-    this.#shrunk += 1;
-    this.#toShrink.push({ type: "shrink", seed, failure });
+    this.#options.progress.failed(seed, failure);
+    if (this.#failures.size > SHRUNK_MAX) this.#options.onFailed(failed);
+    else this.#toShrink.push({ type: "shrink", seed, failure });
   }
 
   #hasEvidence(seed: bigint, evidence: Evidence | undefined): void {
@@ -128,7 +122,7 @@ class Run {
     const folder = evidence === undefined ? undefined : this.#keep(seed, evidence);
     const failed = { ...before, evidence, folder };
     this.#failures.set(seed, failed);
-    this.#options.listener.told?.(failed);
+    this.#options.onFailed(failed);
   }
 
   #keep(seed: bigint, { files }: Evidence): string {
@@ -141,7 +135,7 @@ class Run {
   }
 }
 
-/** The command that runs a schedule from a file. */
-export function replayCommand(file: string, flags: readonly string[]): string {
-  return [`${driver()} simulate --replay`, shellWord(file), ...flags].join(" ");
+/** The command that runs a seed, or the schedule in a file. */
+export function replayCommand(what: string, flags: readonly string[]): string {
+  return [`${driver()} simulate --replay`, shellWord(what), ...flags].join(" ");
 }

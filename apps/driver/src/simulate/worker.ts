@@ -13,9 +13,8 @@ const PROGRESS_EVERY = 25;
 function work(job: Job, options: SimulationOptions, tell: (report: Report) => void): void {
   const { seed } = job;
   if (job.type === "run") {
-    const examined = examine(seed, options);
-    const statistics = "result" in examined ? examined.result.statistics : undefined;
-    tell({ type: "ran", outcome: { seed, statistics, failure: examined.failure } });
+    const { run, failure } = examine(seed, options);
+    tell({ type: "ran", seed, statistics: run?.result.statistics, failure });
     return;
   }
   const evidence = gatherEvidence(seed, job.failure, options, ({ attempts, best }) => {
@@ -28,15 +27,13 @@ function work(job: Job, options: SimulationOptions, tell: (report: Report) => vo
 
 async function main(port: MessagePort, settings: ThreadSettings): Promise<void> {
   const tell = (report: Report): void => port.postMessage(report);
-  let options: SimulationOptions;
   try {
-    options = await simulationOptions(settings);
+    const options = await simulationOptions(settings);
+    port.on("message", (job: Job) => work(job, options, tell));
+    tell({ type: "ready" });
   } catch (error) {
     tell({ type: "broken", message: reason(error) });
-    return;
   }
-  port.on("message", (job: Job) => work(job, options, tell));
-  tell({ type: "ready" });
 }
 
 if (parentPort !== null) await main(parentPort, workerData as ThreadSettings);
