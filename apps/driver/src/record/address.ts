@@ -23,12 +23,8 @@ export function serverAddresses(
   environment: string | undefined,
 ): readonly ServerAddress[] {
   const fromEnvironment = environment?.split(",").filter((each) => each.trim() !== "") ?? [];
-  const [texts, source] =
-    given !== undefined
-      ? [given, "--servers"]
-      : fromEnvironment.length > 0
-        ? [fromEnvironment, "VC_SERVERS"]
-        : [DEFAULT, "default"];
+  const texts = given ?? (fromEnvironment.length > 0 ? fromEnvironment : DEFAULT);
+  const source = given === undefined ? "VC_SERVERS" : "--servers";
   const servers = texts.map((text, index) => parse(text.trim(), index + 1, source));
   for (const [index, { name }] of servers.entries()) {
     if (servers.findIndex((other) => other.name === name) < index)

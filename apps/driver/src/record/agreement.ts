@@ -66,17 +66,13 @@ async function look(
     const verb = down.length === 1 ? "does" : "do";
     return { why: `${down.join(", ")} ${verb} not answer`, isDown: true };
   }
-  let clock: VersionVector | undefined;
-  for (const report of reports) {
-    if (report.type === "down") continue;
-    const { phase, name } = report.status;
-    if (phase !== "serving") {
-      return { why: `${name} is ${phase}`, isDown: false };
-    }
-    clock ??= report.status.clock;
-    if (!report.status.clock.equals(clock)) {
+  const statuses = reports.flatMap((report) => (report.type === "up" ? [report.status] : []));
+  const [first] = statuses;
+  if (first === undefined) return { why: "there is no server", isDown: true };
+  for (const { name, phase, clock } of statuses) {
+    if (phase !== "serving") return { why: `${name} is ${phase}`, isDown: false };
+    if (!clock.equals(first.clock))
       return { why: "the servers have different updates", isDown: false };
-    }
   }
-  return clock ?? { why: "there is no server", isDown: true };
+  return first.clock;
 }

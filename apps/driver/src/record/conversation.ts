@@ -14,7 +14,7 @@ import {
 import { isWrite } from "@vclock/protocol/internal";
 import type { HistoryOperation } from "@vclock/checker";
 import type { Directions, Filter, MakeFilters } from "@vclock/toolkit/tcp-link";
-import { type Pending, type RecordedRequest, operationsOf } from "./operation.js";
+import { operationsOf, type Pending, type RecordedRequest } from "./operation.js";
 
 /** The client has to wait while it has more requests without an answer. */
 const PENDING_MAX = 8_192;
@@ -27,7 +27,7 @@ export interface Listener {
   connected(cluster: string): void;
   /** A server has answered. */
   answered(): void;
-  operation(operation: HistoryOperation): void;
+  operations(operations: readonly HistoryOperation[]): void;
   /** A frame cannot be decoded or described, so the rest of this connection is not recorded. */
   lost(reason: string): void;
 }
@@ -92,7 +92,7 @@ export class Conversation {
   /** The outcome of requests without an answer is unknown. */
   #end(): void {
     for (const pending of this.#pending.values()) {
-      this.#tell(operationsOf(this.#session, pending, undefined, undefined));
+      this.#listener.operations(operationsOf(this.#session, pending, undefined, undefined));
     }
     this.#pending.clear();
   }
@@ -129,11 +129,7 @@ export class Conversation {
     const answeredBy = "server" in reply ? reply.server : this.#server;
     const session =
       answeredBy === this.#server ? this.#session : `${this.#session}@${answeredBy ?? ""}`;
-    this.#tell(operationsOf(session, pending, reply, this.#now()));
-  }
-
-  #tell(operations: readonly HistoryOperation[]): void {
-    for (const operation of operations) this.#listener.operation(operation);
+    this.#listener.operations(operationsOf(session, pending, reply, this.#now()));
   }
 
   #record(decoder: FrameDecoder, chunk: Uint8Array, take: (body: Uint8Array) => void): void {

@@ -1,11 +1,4 @@
-import type {
-  ClientReply,
-  DeleteRequest,
-  ReadReply,
-  ReadRequest,
-  UpdateRequest,
-  WriteReply,
-} from "@vclock/protocol";
+import type { ClientReply, DeleteRequest, ReadRequest, UpdateRequest } from "@vclock/protocol";
 import type { HistoryOperation, Outcome } from "@vclock/checker";
 import { historyValue } from "./value.js";
 
@@ -25,18 +18,13 @@ export interface Pending {
  */
 export function operationsOf(
   session: string,
-  pending: Pending,
+  { request, start }: Pending,
   reply: ClientReply | undefined,
   end: number | undefined,
 ): HistoryOperation[] {
-  const { request, start } = pending;
   const others = request.type === "read" ? readsOf(request, reply) : writesOf(request, reply);
-  return [
-    operationOf(session, pending, reply, end),
-    ...others.map((other) =>
-      operationOf(session, { request: other.request, start }, other.reply, end),
-    ),
-  ];
+  const all = [{ request, reply }, ...others];
+  return all.map((exchange) => operationOf(exchange, { session, start, end }));
 }
 
 interface Exchange {
@@ -69,10 +57,8 @@ function writesOf(
 }
 
 function operationOf(
-  session: string,
-  { request, start }: Pending,
-  reply: ClientReply | undefined,
-  end: number | undefined,
+  { request, reply }: Exchange,
+  { session, start, end }: Pick<HistoryOperation, "session" | "start" | "end">,
 ): HistoryOperation {
   const read = reply?.type === "readReply" ? reply : undefined;
   const written = reply?.type === "writeReply" ? reply : undefined;
@@ -88,13 +74,17 @@ function operationOf(
     clock: (read ?? written)?.clock,
     line: 0,
   };
-  if (request.type === "read")
-    return { ...common, operation: "read", ...shown(read), final: false };
+  if (request.type === "read") {
+    const values = read?.versions.map(({ value }) => historyValue(value));
+    const dots = read?.versions.map(({ dot }) => dot);
+    return { ...common, operation: "read", values, dots, final: false };
+  }
   return {
     ...common,
     operation: request.type,
     value: request.type === "update" ? historyValue(request.value) : undefined,
-    dot: dotOf(reply, written),
+    // The error of an update that too few servers confirmed has its dot.
+    dot: reply?.type === "errorReply" ? reply.dot : written?.dot,
     context: request.context,
     seen: written?.context,
   };
@@ -104,18 +94,4 @@ function outcomeOf(reply: ClientReply | undefined): Outcome {
   if (reply === undefined) return "unknown";
   if (reply.type !== "errorReply") return "ok";
   return reply.applied === "no" ? "failed" : "unknown";
-}
-
-function shown(
-  reply: ReadReply | undefined,
-): Pick<Extract<HistoryOperation, { operation: "read" }>, "values" | "dots"> {
-  return {
-    values: reply?.versions.map(({ value }) => historyValue(value)),
-    dots: reply?.versions.map(({ dot }) => dot),
-  };
-}
-
-/** The error of an update that too few servers confirmed has its dot. */
-function dotOf(reply: ClientReply | undefined, written: WriteReply | undefined): WriteReply["dot"] {
-  return written?.dot ?? (reply?.type === "errorReply" ? reply.dot : undefined);
 }

@@ -1,4 +1,3 @@
-import { setInterval } from "node:timers";
 import { formatAddress } from "@vclock/protocol/internal";
 import { count } from "@vclock/toolkit/text";
 import { InterruptedError } from "../errors.js";
@@ -69,16 +68,8 @@ export async function record(options: RecordOptions): Promise<Recorded> {
     const environment = { VC_SERVERS: await recorder.open(servers) };
     log(`Recording ${servers.map(formatAddress).join(", ")} into ${options.out}.`);
     const progress = setInterval(() => log(progressOf(recorder)), PROGRESS_EVERY_MS);
-    let code: number;
-    try {
-      code = await runLoad(options.command, {
-        environment,
-        usesStderr: options.usesStderr,
-        signal,
-      });
-    } finally {
-      clearInterval(progress);
-    }
+    const load = runLoad(options.command, { ...options, environment });
+    const code = await load.finally(() => clearInterval(progress));
     log(`The command has ended with exit code ${code}. ${progressOf(recorder)}`);
     const notFinal = options.final ? await readFinally(recorder, options) : undefined;
     await recorder.close();

@@ -1,6 +1,5 @@
-import { performance } from "node:perf_hooks";
 import type { VersionVector } from "@vclock/clock";
-import type { HistoryOperation, ReadOperation } from "@vclock/checker";
+import type { HistoryOperation } from "@vclock/checker";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import type { ServerAddress } from "./address.js";
 import { Conversation, type Listener } from "./conversation.js";
@@ -23,7 +22,7 @@ export interface Counts {
 export class Recorder {
   readonly counts: Counts = { operations: 0, failed: 0, unknown: 0, connections: 0, lost: 0 };
   /** The keys that were used, up to a limit. */
-  readonly keys: ReadonlySet<string>;
+  readonly keys = new Set<string>();
   /** The cluster that clients connect to. */
   cluster: string | undefined;
   /** Why operations are missing. */
@@ -32,7 +31,6 @@ export class Recorder {
   hasAnswer = false;
   /** The clock that all servers have in the end. Reads that show it are final. */
   agreed: VersionVector | undefined;
-  readonly #keys = new Set<string>();
   #keyCharacters = 0;
   readonly #file: HistoryFile;
   readonly #proxies: TcpLink[] = [];
@@ -40,7 +38,6 @@ export class Recorder {
 
   constructor(file: HistoryFile) {
     this.#file = file;
-    this.keys = this.#keys;
   }
 
   /** Starts the proxies. @returns their addresses as a value for `VC_SERVERS` */
@@ -48,7 +45,7 @@ export class Recorder {
     const listener: Listener = {
       connected: (cluster) => (this.cluster ??= cluster),
       answered: () => (this.hasAnswer = true),
-      operation: (operation) => this.#add(operation),
+      operations: (operations) => operations.forEach((operation) => this.#add(operation)),
       lost: (reason) => {
         this.counts.lost += 1;
         this.lostReason ??= reason;
@@ -83,7 +80,8 @@ export class Recorder {
   }
 
   #add(given: HistoryOperation): void {
-    const operation = this.#isFinal(given) ? { ...given, final: true } : given;
+    const isFinal = given.operation === "read" && this.agreed && given.clock?.equals(this.agreed);
+    const operation = isFinal ? { ...given, final: true } : given;
     this.counts.operations += 1;
     if (operation.outcome !== "ok") this.counts[operation.outcome] += 1;
     this.#touch(operation.key);
@@ -91,17 +89,9 @@ export class Recorder {
   }
 
   #touch(key: string): void {
-    if (this.#keys.size >= KEYS_MAX || this.#keyCharacters >= KEY_CHARACTERS_MAX) return;
-    if (this.#keys.has(key)) return;
-    this.#keys.add(key);
+    if (this.keys.size >= KEYS_MAX || this.#keyCharacters >= KEY_CHARACTERS_MAX) return;
+    if (this.keys.has(key)) return;
+    this.keys.add(key);
     this.#keyCharacters += key.length;
-  }
-
-  #isFinal(operation: HistoryOperation): operation is ReadOperation {
-    return (
-      this.agreed !== undefined &&
-      operation.operation === "read" &&
-      operation.clock?.equals(this.agreed) === true
-    );
   }
 }

@@ -6,31 +6,24 @@ import type { Recorded } from "./record.js";
 export function recordReport(recorded: Recorded, paint: Paint): string {
   const { file, counts, incomplete, notFinal } = recorded;
   const { operations, failed, unknown, lost } = counts;
-  const lines = [
-    `Recorded ${count(operations, "operation")} in ${file}: ${failed} failed, ${unknown} with unknown outcome.`,
-  ];
+  const warnings: string[] = [];
   if (operations === 0) {
-    lines.push(
-      paint(
-        "yellow",
-        "Nothing was verified, because no read, update or delete came through the proxies.",
-      ),
-      paint(
-        "yellow",
-        "The command must connect to the addresses in VC_SERVERS, which record sets for it.",
-      ),
+    warnings.push(
+      "Nothing was verified, because no read, update or delete came through the proxies.",
+      "The command must connect to the addresses in VC_SERVERS, which record sets for it.",
     );
   } else if (notFinal !== undefined) {
-    lines.push(paint("yellow", `Without final reads, because ${escapeInLine(notFinal)}.`));
+    warnings.push(`Without final reads, because ${escapeInLine(notFinal)}.`);
   }
   if (incomplete !== undefined) {
     const where = lost === 0 ? "" : ` on ${lost} of ${count(counts.connections, "connection")}`;
-    lines.push(
-      paint("yellow", `The history is incomplete${where}: ${escapeInLine(incomplete)}.`),
-      paint("yellow", "Missing operations can look like violations."),
+    warnings.push(
+      `The history is incomplete${where}: ${escapeInLine(incomplete)}.`,
+      "Missing operations can look like violations.",
     );
   }
-  return lines.join("\n");
+  const summary = `Recorded ${count(operations, "operation")} in ${file}: ${failed} failed, ${unknown} with unknown outcome.`;
+  return [summary, ...warnings.map((warning) => paint("yellow", warning))].join("\n");
 }
 
 export function recordJson(recorded: Recorded, checked: CheckedFile | undefined): string {

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { dot, nodeId } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
+import { toJson } from "@vclock/protocol/internal";
 import { type Data, decodeVersion } from "@vclock/sdk";
 import type { HistoryValue } from "@vclock/checker";
 
@@ -23,22 +24,8 @@ export function historyValue(value: Value): HistoryValue {
   }
   const version = decodeVersion<Data>({ dot: ANY_DOT, value });
   return version.type === "value"
-    ? json(version.value)
+    ? (toJson(version.value, { fields: {}, toBase64: base64 }) as HistoryValue)
     : { $raw: { tag: value.tag, bytes: base64(value.bytes) } };
-}
-
-function json(value: Data): HistoryValue {
-  if (value instanceof Uint8Array) return { $binary: base64(value) };
-  if (value instanceof Date) {
-    return Number.isNaN(value.getTime()) ? { $number: "NaN" } : value.toISOString();
-  }
-  if (typeof value === "bigint") return { $bigint: value.toString() };
-  if (typeof value === "number") return Number.isFinite(value) ? value : { $number: String(value) };
-  if (Array.isArray(value)) return value.map(json);
-  if (typeof value === "object" && value !== null) {
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, json(each)]));
-  }
-  return value;
 }
 
 function base64(bytes: Uint8Array): string {
