@@ -78,6 +78,8 @@ export const PUBLIC_API: Family = {
   guard(exchange) {
     const { services, request, response } = exchange;
     response.setTimeout(STALLED_MS, () => response.destroy());
+    // A backup has the data of all users, and no page needs it.
+    if (exchange.path === "/v1/backup") return services.guard.checkRead(request.headers);
     services.guard.checkProgram(request.headers);
     allowOrigin(exchange);
   },
