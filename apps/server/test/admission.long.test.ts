@@ -1,8 +1,9 @@
-/** Replies that are larger than what the operating system buffers, to readers that stall. */
+/** What the admission guarantees for stalled readers of large replies, and for requests from many workers. */
 import { CausalContext } from "@vclock/clock";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { metric } from "./support/metrics.js";
-import { ALL, Host, HOSTS, NEAR } from "./support/transports.js";
+import { hasNats, skipped } from "./support/site.js";
+import { ALL, FAR, Host, HOSTS, NEAR } from "./support/transports.js";
 import { waitFor } from "./support/wait-for.js";
 
 const READERS = 12;
@@ -47,3 +48,33 @@ it.each(HOSTS)(
   },
   120_000,
 );
+
+describe.skipIf(!hasNats)(`through several workers, one user cannot use up${skipped}`, () => {
+  it("the waiting requests of another worker", async () => {
+    const tuning = { waitingRequestsMax: 16 };
+    const hosts = await Host.startWorkers(4, { ann: ALL, bob: ALL }, { tuning });
+    const [host] = hosts as [Host];
+    const seen = await host.future();
+    let refused = 0;
+    for (const each of hosts) {
+      const ann = await each.as("ann", "socket");
+      for (let i = 0; i < 16; i++)
+        void ann.update(FAR, { seen }).then((code) => (refused += Number(code === "overloaded")));
+    }
+    await waitFor("all to wait or be refused", () => host.waiting + refused === 64);
+    expect(await (await host.as("bob", "socket")).update(FAR)).toBe("ok");
+    expect(refused).toBe(48);
+  }, 120_000);
+
+  it("its memory", async () => {
+    const limits = { clientBytesMax: 100_000 };
+    const hosts = await Host.startWorkers(3, { ann: ALL, bob: ALL }, { limits });
+    const [host] = hosts as [Host];
+    const context = CausalContext.of(await host.future());
+    const value = { tag: 0, bytes: new Uint8Array(110_000) };
+    const update = { type: "update", key: FAR, value, context } as const;
+    const anns = await Promise.all(hosts.map((each) => each.as("ann", "socket")));
+    expect(await Promise.race(anns.map((ann) => ann.ask(update)))).toBe("overloaded");
+    expect(await (await host.as("bob", "socket")).update(FAR)).toBe("ok");
+  }, 120_000);
+});

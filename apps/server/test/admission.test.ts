@@ -143,6 +143,21 @@ it("a request waits no longer than the server allows", async () => {
     expect(await (await host.as("ann", transport)).update(FAR, { seen }), transport).toBe("behind");
 });
 
+it("an HTTP body waits for memory no longer than the server allows", async () => {
+  const limits = { clientBytesMax: 100_000, stallMs: 200 };
+  const host = await Host.start("server", { ann: ALL }, { limits });
+  const context = CausalContext.of(await host.future());
+  const holder = await host.as("ann", "socket");
+  const value = { tag: 0, bytes: new Uint8Array(110_000) };
+  void holder.ask({ type: "update", key: FAR, value, context });
+  await waitFor("it to wait", () => host.waiting === 1);
+  const callers = [await host.as("ann", "/v1"), await host.as("ann", "/api")];
+  for (const ann of callers) expect(await ann.update(FAR), ann.transport).toBe("overloaded");
+  holder.leave();
+  await waitFor("it to be cancelled", () => host.waiting === 0);
+  for (const ann of callers) expect(await ann.update(FAR), ann.transport).toBe("ok");
+});
+
 it("one user cannot take all connections", async () => {
   const host = await Host.start("server", { ann: ALL, bob: ALL }, { limits: { clientsMax: 2 } });
   await host.as("ann", "socket");

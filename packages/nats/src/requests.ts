@@ -22,9 +22,11 @@ export interface RequestOptions {
   readonly signal?: AbortSignal | undefined;
   /** The same for requests that are seldom ended: it costs nothing until then, and then a message to every worker. */
   readonly cancel?: AbortSignal | undefined;
+  /** Whose share of the worker's limits the request uses. */
+  readonly user?: string | undefined;
 }
 
-/** Answers a request. `signal`: the other worker does not wait any more. */
+/** Answers a request. `signal`: the other worker does not wait any more. An optional third parameter gets the `user` of its options. */
 export type Answer = (request: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>;
 
 /** A worker that takes requests. */
@@ -45,6 +47,7 @@ const QUEUE = "workers";
 const MORE = "Vclock-More";
 /** On a request that the other worker may end. */
 const ENDS = "Vclock-Ends";
+const USER = "Vclock-User";
 /** Room for the headers of a message. */
 const HEADERS_BYTES = 1_024;
 /** What NATS answers if no worker takes a request. */
@@ -91,15 +94,16 @@ export class Requests {
    * @throws {MessageTooLargeError} if NATS does not accept the request
    */
   async ask(part: number, request: Uint8Array, options: RequestOptions): Promise<Uint8Array> {
-    const { timeoutMs, signal } = options;
+    const { timeoutMs, signal, user } = options;
     const ending = signal ?? options.cancel;
     ending?.throwIfAborted();
     const bytesMax = this.#bytesMax;
     if (request.length > bytesMax)
       throw new MessageTooLargeError("request", request.length, bytesMax);
     const reply = `${this.#inbox}.${++this.#last}`;
-    const ends = headers();
-    if (signal !== undefined) ends.set(ENDS, "1");
+    const sent = headers();
+    if (signal !== undefined) sent.set(ENDS, "1");
+    if (user !== undefined) sent.set(USER, user);
     const end = (): void => {
       if (signal === undefined) this.#publish(cancelSubject(this.#site), reply);
       else this.#publish(endOf(reply));
@@ -122,7 +126,7 @@ export class Requests {
         };
         ending?.addEventListener("abort", leave);
         const subject = requestSubject(this.#site, part, this.#parts);
-        this.#publish(subject, request, { reply, ...(signal && { headers: ends }) });
+        this.#publish(subject, request, { reply, ...((signal ?? user) && { headers: sent }) });
       });
     } finally {
       clearTimeout(timer);
@@ -170,7 +174,7 @@ export class Requests {
 
   async #answer(
     { data, reply, headers: sent }: Msg,
-    answer: Answer,
+    answer: (request: Uint8Array, signal: AbortSignal, user?: string) => Promise<Uint8Array>,
     closing: AbortSignal,
   ): Promise<void> {
     if (reply === undefined) return;
@@ -182,7 +186,7 @@ export class Requests {
       : undefined;
     const signal = end === undefined ? asker.signal : AbortSignal.any([asker.signal, closing]);
     try {
-      this.#send(reply, await answer(data, signal));
+      this.#send(reply, await answer(data, signal, sent?.get(USER) || undefined));
     } catch {
       // Otherwise, the other worker has left, or hears nothing and asks again.
       if (end !== undefined && closing.aborted)

@@ -5,6 +5,7 @@ export * from "./client-requests.js";
 export * from "./values/json-notation.js";
 export { inexactNumber, replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
+export { CLIENT_REQUESTS } from "./schema/requests.js";
 export { withDetail } from "./legacy/details.js";
 export { checkPacked, fits64Bits, forEachItem, VALUE_DEPTH_MAX } from "./values/unpack-value.js";
 export * from "./legacy/older-readers.js";

@@ -21,6 +21,8 @@ export interface SessionUser {
   readonly caller: Caller | undefined;
   /** Whether the transport applies the user's permissions itself. Any change of them then denies all requests. */
   readonly isUnfiltered?: boolean;
+  /** Whose shares it uses, if not those of `user`. */
+  readonly account?: string | undefined;
 }
 
 /** For requests that have no user, or whose user another worker has checked. */
@@ -43,8 +45,9 @@ export class Session {
   #state: "same" | "changed" | "gone" = "same";
 
   /** @param server the name of this server */
-  constructor(access: Access, server: string, { user, caller, isUnfiltered = false }: SessionUser) {
-    this.account = user.name;
+  constructor(access: Access, server: string, asker: SessionUser) {
+    const { user, caller, isUnfiltered = false, account = user.name } = asker;
+    this.account = account;
     this.#access = access;
     this.#server = server;
     this.#caller = caller;

@@ -9,11 +9,10 @@ import type { VersionVector } from "@vclock/clock";
 import {
   type ClientReply,
   type ClientRequest,
-  encodeClientRequest,
   type ErrorReply,
   ProtocolError,
 } from "@vclock/protocol";
-import { isWrite, replyTooLarge, withTimeLeft } from "@vclock/protocol/internal";
+import { CLIENT_REQUESTS, isWrite, replyTooLarge, withTimeLeft } from "@vclock/protocol/internal";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { Access } from "../access/access.js";
 import { Session, type SessionUser } from "../access/session.js";
@@ -41,12 +40,15 @@ export interface AdmissionParts {
 
 export class Admission {
   readonly memory: MemoryBudget;
+  /** How long an HTTP body waits for memory. */
+  readonly stallMs: number;
   readonly #parts: AdmissionParts;
   readonly #server: string;
   readonly #clients = new BriefMap<ClientHandle, Client>();
   readonly #requestPools: readonly [Pool];
   /** Watches wait for long, so they leave room for other requests. */
   readonly #watchPools: readonly [Pool, Pool];
+  readonly #forwardedPools: readonly [Pool];
   readonly #replyBytesMax: number;
   readonly #requestMsMax: number;
   #lastHandle = 0;
@@ -57,6 +59,8 @@ export class Admission {
     this.#parts = parts;
     this.#server = name;
     this.memory = new MemoryBudget(limits.clientBytesMax);
+    this.stallMs = limits.stallMs;
+    this.#forwardedPools = [new Pool(tuning.waitingRequestsMax)];
     this.#requestPools = [new Pool(tuning.waitingRequestsMax)];
     this.#watchPools = [...this.#requestPools, new Pool(Math.ceil(tuning.waitingRequestsMax / 4))];
     this.#replyBytesMax = replicaTuning(parts.settings).replyBytesMax;
@@ -69,6 +73,11 @@ export class Admission {
   /** Requests that wait for their replies, of all users. */
   get waiting(): number {
     return this.#requestPools[0].used;
+  }
+
+  /** The name under which a client holds its shares, also at other workers. */
+  accountOf(handle: ClientHandle): string | undefined {
+    return this.#clients.get(handle)?.session.account;
   }
 
   /** Starts to serve a client. Call {@link close} when it leaves. */
@@ -119,16 +128,14 @@ export class Admission {
     const delayMs = this.#judge(client, request);
     const reply = delayMs === 0 ? this.#readNow(client, request) : delayMs;
     if (typeof reply === "object") {
-      this.#answer(client, request, since, reply, bytesOfReply(reply));
-      return;
+      return this.#answer(client, request, since, reply, bytesOfReply(reply));
     }
     const { account } = client.session;
     const pools = this.#poolsOf(client, request);
     for (const pool of pools) {
       if (pool.hasRoomFor(account)) continue;
-      const overload = this.#overload(request, `${this.waiting} requests are waiting`);
-      this.#answer(client, request, since, overload, 0);
-      return;
+      const overload = this.#overload(request, `${pool.used} requests are waiting`);
+      return this.#answer(client, request, since, overload, 0);
     }
     for (const pool of pools) pool.take(account, 1);
     const waiting: Waiting = {
@@ -196,6 +203,9 @@ export class Admission {
   /** Returns how many milliseconds a request has to wait, or the reply if the replica must not see it. */
   #judge(client: Client, request: ClientRequest): number | ErrorReply {
     const { session, transport } = client;
+    // Other transports stop reading instead.
+    if (transport.kind === "worker" && !this.memory.hasRoomFor(session.account, true))
+      return this.#overload(request, "it has no memory for the request");
     if (KINDS[transport.kind].isInternal) return 0;
     const message = client.dismissed ?? this.#stopped;
     if (message !== undefined)
@@ -210,7 +220,7 @@ export class Admission {
     try {
       // Only within the process can a page have the empty prefix.
       const isOfAll = request.type === "read" && request.page !== undefined && request.key === "";
-      encodeClientRequest(isOfAll ? { ...request, key: "*" } : request);
+      CLIENT_REQUESTS.encode(isOfAll ? { ...request, key: "*" } : request);
       return undefined;
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
@@ -226,7 +236,8 @@ export class Admission {
   }
 
   #poolsOf({ transport }: Client, { type }: ClientRequest): readonly Pool[] {
-    if (type === "status" || KINDS[transport.kind].isInternal) return [];
+    if (type === "status" || transport.kind === "part") return [];
+    if (transport.kind === "worker") return this.#forwardedPools;
     return type === "changes" || type === "trace" ? this.#watchPools : this.#requestPools;
   }
 
@@ -265,25 +276,14 @@ export class Admission {
 
   /** Passes a request on when there is memory for its reply, or fails it when its time is up. */
   #awaitRoom(client: Client, waiting: Waiting, bytes: number): void {
-    const { request } = waiting;
-    const resume = (): void => {
-      if (!this.#hasRoom(client, bytes, waiting)) {
-        this.memory.wait(resume);
-        return;
-      }
-      endWait(waiting);
-      this.#pass(client, waiting, timeLeft(waiting), bytes);
-    };
-    const timer = setTimeout(() => {
-      const reply = this.#overload(request, "it has no memory for the reply");
-      this.reply({ client: client.handle, reply });
-    }, leftMs(waiting));
-    waiting.giveUp = () => {
-      clearTimeout(timer);
-      this.memory.leave(resume);
-    };
+    const hasRoom = (): boolean => this.#hasRoom(client, bytes, waiting);
     this.#expect(client, waiting, 0);
-    this.memory.wait(resume);
+    waiting.giveUp = this.memory.waitUntil(hasRoom, leftMs(waiting), (isInTime) => {
+      endWait(waiting);
+      if (isInTime) return this.#pass(client, waiting, timeLeft(waiting), bytes);
+      const reply = this.#overload(waiting.request, "it has no memory for the reply");
+      this.reply({ client: client.handle, reply });
+    });
   }
 
   #pass(client: Client, waiting: Waiting, asked: ClientRequest, replyBytes: number): void {

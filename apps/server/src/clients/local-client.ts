@@ -37,11 +37,11 @@ export class LocalClient {
    * @param at for a read that a worker has answered before: the clock of that reply
    * @returns `undefined` if the client is closed first
    */
-  send(request: ClientRequest, at?: VersionVector): Promise<ClientReply | undefined> {
+  send(request: ClientRequest, at?: VersionVector, bytes = 0): Promise<ClientReply | undefined> {
     if (this.#isClosed) return Promise.resolve(undefined);
     return new Promise((resolve) => {
       this.#waiting.set(request.id, resolve);
-      this.#admission.submit(this.#client, request, 0, at);
+      this.#admission.submit(this.#client, request, bytes, at);
     });
   }
 
@@ -75,11 +75,12 @@ export class LocalClient {
   }
 }
 
-/** Sends one request of the server itself. Rejects with the reason of `signal` when that cancels it. */
+/** Sends one request of the server itself, or one that another worker has forwarded. Rejects with the reason of `signal` when that cancels it. */
 export type AskOnce = (
   request: ClientRequest,
   signal: AbortSignal,
   at?: VersionVector,
+  forwarded?: { readonly user: string | undefined; readonly bytes: number },
 ) => Promise<ClientReply>;
 
 /** @param sent resolves when a reply has left the process. A large one counts until then */
@@ -88,12 +89,12 @@ export function askingOnce(
   transport: LocalTransport,
   sent?: () => Promise<void>,
 ): AskOnce {
-  return async (request, signal, at) => {
+  return async (request, signal, at, { user, bytes } = { user: undefined, bytes: 0 }) => {
     signal.throwIfAborted();
-    const client = new LocalClient(admission, SERVER_ITSELF, transport);
+    const client = new LocalClient(admission, { ...SERVER_ITSELF, account: user }, transport);
     const close = (): void => client.close();
     signal.addEventListener("abort", close);
-    const reply = await client.send(request, at);
+    const reply = await client.send(request, at, bytes);
     signal.removeEventListener("abort", close);
     if (sent === undefined || client.heldBytes <= SMALL_BYTES) close();
     else void sent().then(close);

@@ -49,6 +49,26 @@ export class MemoryBudget extends Pool {
     this.#checking ??= setInterval(() => this.#expel(), CHECK_EVERY_MS).unref();
   }
 
+  /** Calls back once: as soon as there is room, or after `timeoutMs` without it. @returns a function that ends the wait */
+  waitUntil(
+    hasRoom: () => boolean,
+    timeoutMs: number,
+    done: (isInTime: boolean) => void,
+  ): () => void {
+    const cancel = (): void => {
+      clearTimeout(timer);
+      this.leave(resume);
+    };
+    const end = (isInTime: boolean): void => {
+      cancel();
+      done(isInTime);
+    };
+    const resume = (): void => (hasRoom() ? end(true) : this.wait(resume));
+    const timer = setTimeout(end, Math.max(0, timeoutMs), false).unref();
+    this.wait(resume);
+    return cancel;
+  }
+
   leave(resume: () => void): void {
     this.#queue.delete(resume);
   }

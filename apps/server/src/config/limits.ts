@@ -27,7 +27,7 @@ export interface Limits {
   readonly requestMsMax?: number;
   /** Bytes waiting for a peer to read them, beyond which it is disconnected; it catches up by pulling. One message always fits. */
   readonly peerBufferBytesMax: number;
-  /** How long bytes may wait for a reader that takes none of them. */
+  /** How long bytes may wait for a reader that takes none of them, and an HTTP body for memory. */
   readonly stallMs: number;
   /** The wait before a peer is dialled again: doubles from `backoffMinMs` to `backoffMaxMs`, less a random part of up to half. */
   readonly backoffMinMs: number;

@@ -56,14 +56,18 @@ export class HttpClient extends LocalClient implements Holder {
     return this.#unfiltered.ask(request);
   }
 
-  /** Waits until there is memory for something that has not arrived yet. @throws HttpError if the client leaves meanwhile */
+  /** Waits until there is memory for something that has not arrived yet. @throws HttpError if that takes too long, or the client leaves */
   async reserve(bytes: number): Promise<void> {
-    const { memory } = this.#admission;
-    const patientUntilMs = performance.now() + PATIENCE_MS;
+    const { memory, stallMs } = this.#admission;
+    const startMs = performance.now();
     // Sockets that keep the budget full do not starve small requests.
-    const isUrgent = (): boolean => bytes <= SMALL_BYTES && performance.now() > patientUntilMs;
-    while (!this.isClosed && !memory.hasRoomFor(this.user, isUrgent())) {
-      await new Promise<void>((resume) => memory.wait(resume));
+    const isUrgent = (): boolean =>
+      bytes <= SMALL_BYTES && performance.now() > startMs + PATIENCE_MS;
+    const hasRoom = (): boolean => this.isClosed || memory.hasRoomFor(this.user, isUrgent());
+    while (!hasRoom()) {
+      const leftMs = startMs + stallMs - performance.now();
+      if (!(await new Promise((done) => memory.waitUntil(hasRoom, leftMs, done))) && !hasRoom())
+        throw new HttpError(503, "overloaded", "this server has no memory for the request");
     }
     if (this.isClosed) throw cancelled();
     this.hold(bytes);

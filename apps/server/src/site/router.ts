@@ -5,6 +5,7 @@
 import type { ClientReply, ClientRequest, ReadReply, ReadRequest } from "@vclock/protocol";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { PartRange, SiteInput } from "@vclock/replica/site";
+import type { Admission } from "../clients/admission.js";
 import { appliedIfLost, failure } from "../clients/failure.js";
 import type { Front, Loop } from "../incarnation/loop.js";
 import { changesTogether } from "./scatter-gather/changes-together.js";
@@ -17,6 +18,7 @@ export interface RouterParts {
   readonly range: PartRange;
   readonly loop: Loop<SiteInput>;
   readonly workers: Workers;
+  readonly admission: Pick<Admission, "accountOf">;
   readonly isServing: () => boolean;
   /** Takes the replies that do not come from the replica. */
   readonly reply: (reply: Reply) => void;
@@ -112,8 +114,9 @@ export class Router implements Front {
     this.#asking.set(client, all.set(asking, request));
     const { signal } = asking;
     const untilMs = performance.now() + ("timeoutMs" in request ? request.timeoutMs : 0);
+    const user = this.#parts.admission.accountOf(client);
     try {
-      const reply = await this.#answer({ request, untilMs, signal }, place);
+      const reply = await this.#answer({ request, untilMs, signal, user }, place);
       this.#parts.reply({ client, reply });
     } catch (error) {
       if (error instanceof FailedRequest) this.#parts.reply({ client, reply: error.reply });

@@ -73,7 +73,8 @@ export class Worker implements Incarnation {
     const isServing = (): boolean => this.#replica.isServing;
     const post = site.requests;
     const workers = new Workers({ name: settings.name, range, askOwn, post, isServing });
-    this.front = new Router({ ...edge.output, range, loop, workers, isServing });
+    const { admission, output } = edge;
+    this.front = new Router({ ...output, range, loop, workers, isServing, admission });
     const everyMs = settings.site?.snapshotMs ?? SNAPSHOT_MS;
     const damaged = (error: Error): void => this.#failed(error);
     this.#saver = new SnapshotSaver({ site, range, store, everyMs, output: edge.output, damaged });
@@ -176,9 +177,9 @@ export class Worker implements Incarnation {
     const { first, last } = config.parts;
     const ask = this.#asking("worker", () => site.requests.flush());
     this.#saver.start();
-    this.#serving = site.requests.serve(config.parts, async (bytes, signal) => {
+    this.#serving = site.requests.serve(config.parts, async (bytes, signal, user?: string) => {
       const { request, at } = decodeWorkerRequest(bytes);
-      const reply = await ask(request, signal, at);
+      const reply = await ask(request, signal, at, { user, bytes: bytes.length });
       return encodeWorkerReply({ type: "workerReply", reply, first, last });
     });
   }

@@ -11,6 +11,7 @@ import {
 } from "@vclock/protocol";
 import { isWrite, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
+import { UNRESTRICTED } from "../access/user.js";
 import { codeOf, messageOf } from "../errors.js";
 import { failure } from "../clients/failure.js";
 import type { ReplyOf } from "../clients/operations.js";
@@ -47,6 +48,7 @@ export interface Asked<R extends ClientRequest = ClientRequest> {
   /** By `performance.now()`. */
   readonly untilMs: number;
   readonly signal: AbortSignal;
+  readonly user?: string | undefined;
 }
 
 type Range = Pick<PartRange, "first" | "last">;
@@ -137,7 +139,7 @@ export class Workers {
   async #send(
     part: number,
     request: ClientRequest,
-    { at, signal }: Asked,
+    { at, signal, user }: Asked,
   ): Promise<Omit<WorkerReply, "type">> {
     const bytes = encodeWorkerRequest({ type: "workerRequest", request, at });
     const leftMs = "timeoutMs" in request ? request.timeoutMs : 0;
@@ -147,6 +149,7 @@ export class Workers {
       timeoutMs: silenceMs + TRAVEL_MS,
       signal: waitMs > 0 ? signal : undefined,
       cancel: signal,
+      user: user === UNRESTRICTED.name ? undefined : user,
     };
     return decodeWorkerReply(await this.#parts.post.ask(part, bytes, options));
   }

@@ -54,11 +54,22 @@ export class Host {
     const access = await TestAccess.of({ ...always, ...users });
     const options = { accessFile: access.path, ...more };
     const servers =
-      kind === "server" ? ([await alone(options)] as [RunningServer]) : await twoWorkers(options);
+      kind === "server" ? ([await alone(options)] as [RunningServer]) : await startWorkers(options);
     return new Host(
       servers,
       access,
       await TestClient.withToken(servers[0].port, access.token("root")),
+    );
+  }
+
+  /** The same site, as the clients of each worker that does not have {@link FAR} see it. */
+  static async startWorkers(count: number, users: Users, more: Partial<ServerOptions>) {
+    const access = await TestAccess.of({ ...always, ...users });
+    const all = await startWorkers({ accessFile: access.path, ...more }, count);
+    const root = await TestClient.withToken(all[0].port, access.token("root"));
+    const near = all.slice(0, count);
+    return near.map(
+      (each) => new Host([each, ...all.filter((other) => other !== each)], access, root),
     );
   }
 
@@ -97,14 +108,20 @@ export class Host {
   }
 }
 
-async function twoWorkers(more: Partial<ServerOptions>): Promise<[RunningServer, RunningServer]> {
+/** @param count how many have the first half of the parts. One more has the second */
+async function startWorkers(
+  more: Partial<ServerOptions>,
+  count = 1,
+): Promise<[RunningServer, ...RunningServer[]]> {
   const site = await TestSite.start();
   const start = async (name: string, parts: string) => {
     const worker = await startMember(name, { ...(await site.options(name, parts)), ...more });
     await worker.untilServing();
     return worker;
   };
-  return [await start("w1", "1/2"), await start("w2", "2/2")];
+  const all: [RunningServer] = [await start("w1", "1/2")];
+  for (let i = 1; i <= count; i++) all.push(await start(`w${i + 1}`, i < count ? "1/2" : "2/2"));
+  return all;
 }
 
 /** Each request resolves to `ok`, the code of its error, or `left`. */
