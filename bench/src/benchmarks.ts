@@ -9,12 +9,11 @@ import { disk } from "./benchmarks/disk.js";
 import { logReaders } from "./benchmarks/log-readers.js";
 import { logs } from "./benchmarks/logs.js";
 import { newWorker } from "./benchmarks/new-worker.js";
-import { protection } from "./benchmarks/protection.js";
+import { protection, tracing } from "./benchmarks/overhead.js";
 import { scaling } from "./benchmarks/scaling.js";
 import { sites } from "./benchmarks/sites.js";
 import { startup } from "./benchmarks/startup.js";
 import { pipelined, single, systems } from "./benchmarks/systems.js";
-import { tracing } from "./benchmarks/tracing.js";
 import { ycsb } from "./benchmarks/ycsb.js";
 
 export const BENCHMARKS: readonly Benchmark[] = [

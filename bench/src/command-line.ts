@@ -2,42 +2,62 @@
  * `npm run bench -- [BENCHMARK…] [FLAGS]`: one table of flags, from which the command line is read and the help is written.
  */
 import { parseArgs } from "node:util";
+import type { Consistency } from "@vclock/sdk";
 
 /** The command line has a mistake. */
 export class UsageError extends Error {}
 
+/** The values that a flag takes. */
+interface Value<T> {
+  /** Stands for the value in the help. */
+  readonly placeholder: string;
+  /** Completes "must be …". */
+  readonly rule?: string;
+  /** @returns `undefined` for a value that breaks the rule */
+  readonly parse: (text: string) => T | undefined;
+}
+
 interface Flag<T> {
-  /** Stands for the value in the help; a flag without it takes none. */
-  readonly placeholder?: string;
+  /** A flag without it is a switch. */
+  readonly value?: Value<T>;
   readonly help: string;
   readonly fallback: T;
-  /** @throws UsageError with the rule that the value breaks */
-  readonly parse: (text: string) => T;
 }
+
+const COUNT: Value<number> = {
+  placeholder: "N",
+  rule: "a whole number from 1",
+  parse: (given) => (/^[1-9]\d{0,8}$/.test(given) ? Number(given) : undefined),
+};
+
+const LEVEL: Value<Consistency> = {
+  placeholder: "LEVEL",
+  rule: "one, quorum or all",
+  parse: (given) => (["one", "quorum", "all"] as const).find((level) => level === given),
+};
 
 const FLAGS = {
   quick: toggle("one short turn of everything: shows that it works, not how fast it is"),
   write: toggle("write the results into bench/RESULTS.md"),
-  json: text("FILE", "write the results as JSON"),
-  dir: text("FOLDER", "where servers keep their data; default: the temporary folder"),
-  profile: text("FOLDER", "where vclock servers leave CPU profiles"),
-  systems: text("NAMES", "compare only these, such as vclock,etcd"),
-  repetitions: count("N", "repeat each measurement so often; figures are medians", undefined),
-  keys: count("N", "keys in the store", undefined),
+  json: option(text("FILE"), "write the results as JSON"),
+  dir: option(text("FOLDER"), "where servers keep their data; default: the temporary folder"),
+  profile: option(text("FOLDER"), "where vclock servers leave CPU profiles"),
+  systems: option(text("NAMES"), "compare only these, such as vclock,etcd"),
+  repetitions: option(COUNT, "repeat each measurement so often; figures are medians"),
+  keys: option(COUNT, "keys in the store"),
   help: toggle("show this help"),
 };
 
 const LOAD_FLAGS = {
-  servers: text("LIST", "host:port,… of running servers. Overwrites their keys key-…"),
-  echo: toggle("measure the bare echo server"),
-  connections: count("N", "default: 50", 50),
-  depth: count("N", "requests under way on each connection; default: 1", 1),
-  zipf: decimal("THETA", "prefer few keys, as YCSB does with 0.99; default: all alike", undefined),
-  "read-share": decimal("SHARE", "0 to 1; the other operations are updates; default: 0.5", 0.5, 1),
-  reads: level("default: quorum"),
-  updates: level("default: quorum"),
-  "value-bytes": count("N", "default: 100", 100),
-  seconds: decimal("S", "default: 5", 5),
+  servers: option(text("LIST"), "host:port,… of running servers. Overwrites their keys key-…"),
+  connections: option(COUNT, "connections to the servers", 50),
+  depth: option(COUNT, "requests in flight on each connection", 1),
+  zipf: option(decimal("THETA"), "prefer few keys, as YCSB does with 0.99; default: all alike"),
+  "read-share": option(decimal("SHARE", 1), "0 to 1; the other operations are updates", 0.5),
+  reads: option(LEVEL, "consistency level of reads", "quorum"),
+  updates: option(LEVEL, "consistency level of updates", "quorum"),
+  "value-bytes": option(COUNT, "size of each value", 100),
+  seconds: option(decimal("S"), "how long to measure", 5),
 };
 
 const ALL_FLAGS = { ...FLAGS, ...LOAD_FLAGS };
@@ -61,8 +81,11 @@ export function parseCommandLine(args: readonly string[]): CommandLine {
     if (given !== undefined && name in LOAD_FLAGS && positionals.join() !== "load") {
       throw new UsageError(`--${name} only works with the benchmark load.`);
     }
-    settings[name] =
-      typeof given === "string" ? parse(name, flag, given) : (given ?? flag.fallback);
+    const value = typeof given === "string" ? flag.value?.parse(given) : given;
+    if (given !== undefined && value === undefined) {
+      throw new UsageError(`--${name}: must be ${flag.value?.rule}, not "${String(given)}".`);
+    }
+    settings[name] = value ?? flag.fallback;
   }
   return { names: positionals, settings: settings as Settings };
 }
@@ -72,8 +95,8 @@ export function help(
   benchmarks: readonly { readonly name: string; readonly title: string }[],
 ): string {
   const lines = (flags: Record<string, Flag<unknown>>): string[] =>
-    Object.entries(flags).map(([name, { placeholder = "", help: what }]) =>
-      line(`--${name} ${placeholder}`, what),
+    Object.entries(flags).map(([name, { value, help }]) =>
+      line(`--${name} ${value?.placeholder ?? ""}`, help),
     );
   return [
     "Measures vclock: beside other systems, and its parts by themselves.",
@@ -92,8 +115,8 @@ function line(name: string, what: string): string {
 }
 
 function split(args: readonly string[]): ReturnType<typeof parseArgs> {
-  const options = Object.entries<Flag<unknown>>(ALL_FLAGS).map(([name, { placeholder }]) => {
-    return [name, { type: placeholder === undefined ? "boolean" : "string" }] as const;
+  const options = Object.entries<Flag<unknown>>(ALL_FLAGS).map(([name, { value }]) => {
+    return [name, { type: value === undefined ? "boolean" : "string" }] as const;
   });
   try {
     return parseArgs({
@@ -106,52 +129,23 @@ function split(args: readonly string[]): ReturnType<typeof parseArgs> {
   }
 }
 
-function parse(name: string, flag: Flag<unknown>, given: string): unknown {
-  try {
-    return flag.parse(given);
-  } catch (error) {
-    throw new UsageError(`--${name}: ${(error as Error).message}, not "${given}".`);
-  }
-}
-
 function toggle(help: string): Flag<boolean> {
-  return { help, fallback: false, parse: Boolean };
+  return { help, fallback: false };
 }
 
-function text(placeholder: string, help: string): Flag<string | undefined> {
-  return { placeholder, help, fallback: undefined, parse: String };
+function option<T>(value: Value<T>, help: string): Flag<T | undefined>;
+function option<T>(value: Value<T>, help: string, fallback: T): Flag<T>;
+function option<T>(value: Value<T>, help: string, fallback?: T): Flag<T | undefined> {
+  const withDefault = fallback === undefined ? help : `${help}; default: ${String(fallback)}`;
+  return { value, help: withDefault, fallback };
 }
 
-function level(help: string): Flag<"one" | "quorum" | "all"> {
-  const parse = (given: string): "one" | "quorum" | "all" => {
-    if (given === "one" || given === "quorum" || given === "all") return given;
-    throw new UsageError("must be one, quorum or all");
-  };
-  return { placeholder: "LEVEL", help, fallback: "quorum", parse };
+function text(placeholder: string): Value<string> {
+  return { placeholder, parse: String };
 }
 
-function count<T extends number | undefined>(
-  placeholder: string,
-  help: string,
-  fallback: T,
-): Flag<T | number> {
-  const parse = (given: string): number => {
-    if (/^[1-9]\d{0,8}$/.test(given)) return Number(given);
-    throw new UsageError("must be a whole number from 1");
-  };
-  return { placeholder, help, fallback, parse };
-}
-
-function decimal<T extends number | undefined>(
-  placeholder: string,
-  help: string,
-  fallback: T,
-  max = 1_000,
-): Flag<T | number> {
-  const parse = (given: string): number => {
-    const value = Number.parseFloat(given);
-    if (/^\d*\.?\d+$/.test(given) && value <= max) return value;
-    throw new UsageError(`must be a number from 0 to ${max}`);
-  };
-  return { placeholder, help, fallback, parse };
+function decimal(placeholder: string, max = 1_000): Value<number> {
+  const parse = (given: string): number | undefined =>
+    /^\d*\.?\d+$/.test(given) && Number(given) <= max ? Number(given) : undefined;
+  return { placeholder, rule: `a number from 0 to ${max}`, parse };
 }

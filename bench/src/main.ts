@@ -31,6 +31,6 @@ try {
   stderr.write(
     `${clear}${isExpected ? (error as Error).message : String((error as Error).stack)}\n`,
   );
-  // What was under way may still wait for servers that are gone.
+  // What was in flight may still wait for servers that are gone.
   process.exit(interrupt.signal.aborted ? 130 : error instanceof UsageError ? 2 : 1);
 }

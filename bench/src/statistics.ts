@@ -1,3 +1,5 @@
+type Figure<T> = (measured: T) => number | undefined;
+
 /** The value below which a `share` of all values lie, interpolated between neighbours. `NaN` without values. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((a, b) => a - b);
@@ -12,20 +14,19 @@ export function median(values: readonly number[]): number {
 }
 
 /**
- * Compares two lists of measurements that were taken in turns: one ratio per turn, then the median. A moment in which the
- * machine is slow then affects both sides of a ratio.
- *
- * @returns `undefined` without a turn that has both figures
+ * Compares two lists of measurements that were taken in turns: one ratio for each turn that has both figures. A moment in which
+ * the machine is slow then affects both sides of a ratio.
  */
-export function medianRatio<T>(
-  ours: readonly T[],
-  theirs: readonly T[],
-  figure: (measured: T) => number | undefined,
-): number | undefined {
-  const ratios = ours.flatMap((each, turn) => {
+export function ratios<T>(ours: readonly T[], theirs: readonly T[], figure: Figure<T>): number[] {
+  return ours.flatMap((each, turn) => {
     const other = theirs[turn];
     const [dividend, divisor] = [figure(each), other && figure(other)];
     return dividend === undefined || !divisor ? [] : [dividend / divisor];
   });
-  return ratios.length === 0 ? undefined : median(ratios);
+}
+
+/** The median of {@link ratios}; `undefined` without any. */
+export function medianRatio<T>(...compared: Parameters<typeof ratios<T>>): number | undefined {
+  const all = ratios(...compared);
+  return all.length === 0 ? undefined : median(all);
 }

@@ -1,6 +1,7 @@
 /**
  * What a benchmark starts and writes: processes and a folder, all gone when it ends, however it ends.
  */
+import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -46,20 +47,21 @@ export class Workspace {
     const end = workspace.#end;
     const interrupt = (): void => end.abort(signal?.reason);
     signal?.addEventListener("abort", interrupt);
+    const ended = once(end.signal, "abort").then(() => Promise.reject(end.signal.reason as Error));
     if (signal?.aborted) interrupt();
-    const ended = new Promise<never>((_, reject) => {
-      const fail = (): void => reject(end.signal.reason as Error);
-      end.signal.addEventListener("abort", fail);
-      if (end.signal.aborted) fail();
-    });
     try {
       return await Promise.race([ended, work(workspace)]);
     } finally {
       signal?.removeEventListener("abort", interrupt);
       end.abort(new Error("the benchmark has ended"));
-      await workspace.stopAll();
+      await Promise.all([...workspace.#processes].map((each) => each.stop()));
       await rm(directory, { recursive: true, force: true, maxRetries: 3 });
     }
+  }
+
+  /** Makes an empty folder, and returns its path. */
+  folder(name: string): Promise<string> {
+    return mkdtemp(join(this.directory, `${name}-`));
   }
 
   /** Starts a program. When it ends before it is stopped, the benchmark fails. */
@@ -69,11 +71,6 @@ export class Workspace {
     this.#processes.add(started);
     started.failure().catch((error: unknown) => this.#end.abort(error));
     return started;
-  }
-
-  /** Stops all programs that were started so far. */
-  async stopAll(): Promise<void> {
-    await Promise.all([...this.#processes].map((each) => each.stop()));
   }
 
   /**

@@ -7,7 +7,7 @@ import type { Cell } from "../results/table.js";
 import { preload, SERVERS } from "../systems/system.js";
 import { Cluster, connectTo } from "../systems/vclock.js";
 
-export const KEYS = 1_000_000;
+const KEYS = 1_000_000;
 /** How many keys change while a server is away. */
 const CHANGES = [0, 1, 1_000];
 /** The server that is away. */
@@ -31,7 +31,9 @@ export const catchUp: Benchmark = {
       rows.push([keys, changes, ...(await measure(cluster))]);
     }
     progress("a server lost its disk");
-    rows.push([keys, keys, ...(await measureNewServer(cluster))]);
+    await cluster.processes[AWAY]?.stop();
+    await rm(cluster.dataDir(AWAY), { recursive: true });
+    rows.push([keys, keys, ...(await measure(cluster))]);
     return {
       head: ["keys", "missing", "seconds", "KiB received", "its CPU s", "its memory MiB"],
       rows,
@@ -39,17 +41,8 @@ export const catchUp: Benchmark = {
   },
 };
 
-type Figures = readonly [seconds: number, ...others: Cell[]];
-
-/** Starts a server again without its data. */
-export async function measureNewServer(cluster: Cluster): Promise<Figures> {
-  await cluster.processes[AWAY]?.stop();
-  await rm(cluster.dataDir(AWAY), { recursive: true });
-  return measure(cluster);
-}
-
 /** Starts the server that is away. */
-async function measure(cluster: Cluster): Promise<Figures> {
+async function measure(cluster: Cluster): Promise<Cell[]> {
   const { adminPort } = await cluster.startServer(AWAY);
   const startMs = performance.now();
   await cluster.untilServing();

@@ -1,8 +1,8 @@
 import type { Benchmark } from "../benchmark.js";
-import { measure, type Measured } from "../clocks/measure.js";
+import { measure } from "../clocks/measure.js";
 import { SCALAR_TYPES, typeSubjects, VECTOR_TYPES } from "../clocks/types.js";
 import { OTHERS, OURS, VECTOR_OPERATIONS } from "../clocks/vectors.js";
-import { median } from "../statistics.js";
+import { median, ratios } from "../statistics.js";
 import { packageVersion } from "../systems/system.js";
 
 export const clocks: Benchmark = {
@@ -15,9 +15,11 @@ export const clocks: Benchmark = {
       for (const entries of [3, 16, 128]) {
         run.progress(`${operation}, ${entries} entries`);
         const [ours, ...others] = await measure(run, subjects(entries));
-        const ratios = others.map((other) => ratio(other, ours as Measured));
+        const slower = others.map(({ rounds }) =>
+          median(ratios(rounds, ours?.rounds ?? [], Number)),
+        );
         const cells = OTHERS.map((name) => others.find((other) => other.name === name)?.ns);
-        rows.push([operation, entries, ours?.ns, ...cells, Math.min(...ratios)]);
+        rows.push([operation, entries, ours?.ns, ...cells, Math.min(...slower)]);
       }
     }
     const versions = OTHERS.slice(0, 2).map((name) => `${name} ${packageVersion(name)}`);
@@ -29,10 +31,6 @@ export const clocks: Benchmark = {
   },
 };
 
-function ratio(other: Measured, ours: Measured): number {
-  return median(other.rounds.map((ns, round) => ns / (ours.rounds[round] ?? 0)));
-}
-
 const OPERATIONS = ["event", "compare", "merge", "encode", "decode"];
 
 export const clockTypes: Benchmark = {
@@ -40,13 +38,9 @@ export const clockTypes: Benchmark = {
   title: "All clocks",
   method: `Nanoseconds for one operation of each type in \`@vclock/clock\`. An event is a tick, an update, or a message sent and received.`,
   run: async (run) => {
-    const types = [
-      ...Object.entries(SCALAR_TYPES).map(([name, make]) => ({ name, make, sizes: [1] })),
-      ...Object.entries(VECTOR_TYPES).map(([name, make]) => ({ name, make, sizes: [3, 128] })),
-    ];
     const rows = [];
-    for (const { name, make, sizes } of types) {
-      for (const entries of sizes) {
+    for (const [name, make] of Object.entries({ ...SCALAR_TYPES, ...VECTOR_TYPES })) {
+      for (const entries of name in SCALAR_TYPES ? [1] : [3, 128]) {
         run.progress(`${name}, ${entries} entries`);
         const measured = await measure(run, typeSubjects(make, Math.max(3, entries)));
         const ns = (operation: string): number | undefined =>

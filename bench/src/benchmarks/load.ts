@@ -1,8 +1,8 @@
-import type { Benchmark, Run } from "../benchmark.js";
-import type { Connect } from "../load/client.js";
+import type { Benchmark } from "../benchmark.js";
+import { clientCpuUs, serversCpuUs } from "../load/in-turns.js";
 import { runLoad, type LoadResult } from "../load/run-load.js";
-import { Workload, type Load } from "../load/workload.js";
-import { echo } from "../systems/echo/system.js";
+import { STANDARD_LOAD, Workload, type Load } from "../load/workload.js";
+import type { Cell } from "../results/table.js";
 import { preload, SERVERS } from "../systems/system.js";
 import { Cluster, connectTo } from "../systems/vclock.js";
 
@@ -11,66 +11,33 @@ export const load: Benchmark = {
   name: "load",
   title: "One load, as the flags say",
   method: "Each connection sends its next request when the last one is answered.",
-  run: async (run) => {
-    const { settings, progress } = run;
-    const { connections, depth, zipf, reads, updates, seconds } = settings;
+  run: async ({ settings, workspace, progress }) => {
+    const { connections, depth, zipf, reads, updates, seconds, servers } = settings;
     const asked: Load = {
       connections,
       depth,
       zipf,
-      keys: settings.keys ?? 10_000,
+      keys: settings.keys ?? STANDARD_LOAD.keys,
       valueBytes: settings["value-bytes"],
       readShare: settings["read-share"],
       writes: "update",
       warmUpMs: 1_000,
       measureMs: 1_000 * seconds,
     };
-    const { connect, servers } = await target(run);
+    const { addresses, pids } =
+      servers === undefined
+        ? await Cluster.start(workspace, SERVERS)
+        : { addresses: servers.split(","), pids: [] };
     progress(`writing ${asked.keys} keys`);
-    await preload(connect("all", "all"), new Workload(asked).records());
+    await preload(connectTo(addresses, "all", "all"), new Workload(asked).records());
     progress("measuring");
-    const result = await runLoad(connect(reads, updates), asked, { servers });
+    const result = await runLoad(connectTo(addresses, reads, updates), asked, { servers: pids });
     return { head: ["figure", "value"], rows: rows(result) };
   },
 };
 
-interface Target {
-  readonly connect: (...levels: Parameters<Cluster["connect"]>) => Connect;
-  readonly servers: readonly number[];
-}
-
-async function target({ settings, workspace, progress }: Run): Promise<Target> {
-  if (settings.servers !== undefined) {
-    const addresses = settings.servers.split(",");
-    return {
-      connect: (reads, updates = reads) => connectTo(addresses, reads, updates),
-      servers: [],
-    };
-  }
-  progress("starting servers");
-  if (settings.echo) {
-    const { ways, processes } = await echo.start(workspace);
-    return {
-      connect: () => ways[0]?.connect as Connect,
-      servers: processes.map(({ pid = 0 }) => pid),
-    };
-  }
-  const cluster = await Cluster.start(workspace, SERVERS);
-  return {
-    connect: (...levels) => cluster.connect(...levels),
-    servers: cluster.pids,
-  };
-}
-
-function rows({
-  operations,
-  perSecond,
-  latencyMs,
-  absent,
-  errors,
-  cost,
-}: LoadResult): [string, number | undefined][] {
-  const each = (ms: number | undefined): number | undefined => ms && (1_000 * ms) / operations;
+function rows(result: LoadResult): Cell[][] {
+  const { operations, perSecond, latencyMs, absent, errors, cost } = result;
   return [
     ["operations", operations],
     ["a second", perSecond],
@@ -78,12 +45,9 @@ function rows({
     ["p99 ms", latencyMs.p99],
     ["longest ms", latencyMs.max],
     ["reads without a value", absent],
-    ...Object.entries(errors).map(([name, count]): [string, number] => [
-      `failed with ${name}`,
-      count,
-    ]),
-    ["servers' CPU µs for each", each(cost.serversCpuMs)],
-    ["client's CPU µs for each", each(cost.clientCpuMs)],
+    ...Object.entries(errors).map(([name, count]) => [`failed with ${name}`, count]),
+    ["servers' CPU µs for each", serversCpuUs(result)],
+    ["client's CPU µs for each", clientCpuUs(result)],
     ["others' share of the CPU, %", 100 * cost.othersShare],
   ];
 }

@@ -1,15 +1,6 @@
 import type { Benchmark } from "../benchmark.js";
-import {
-  disturbances,
-  measureInTurns,
-  over,
-  p50,
-  perSecond,
-  type Case,
-  type Measured,
-} from "../load/in-turns.js";
+import { disturbances, measureInTurns, over, p50, perSecond } from "../load/in-turns.js";
 import { STANDARD_LOAD, Workload } from "../load/workload.js";
-import { preload } from "../systems/system.js";
 import { Cluster } from "../systems/vclock.js";
 
 const SERVERS = [1, 3, 5, 7, 9];
@@ -29,10 +20,10 @@ export const scaling: Benchmark = {
     const { quick } = run.settings;
     const load = { ...STANDARD_LOAD, keys: quick ? 100 : STANDARD_LOAD.keys };
     const rows: (number | undefined)[][] = [];
-    const all: Measured<Case>[] = [];
+    const all = [];
     for (const servers of quick ? [1, 3] : SERVERS) {
       const cluster = await Cluster.start(run.workspace, servers);
-      await preload(cluster.connect("all"), new Workload(load).records());
+      await cluster.fill(new Workload(load).records());
       for (const connections of servers === 3 ? CONNECTIONS : [load.connections]) {
         const cases = OPERATIONS.map(({ title, readShare, level }) => ({
           title: `${servers} servers, ${connections} connections: ${title}`,

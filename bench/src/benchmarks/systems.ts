@@ -1,5 +1,6 @@
 import type { Benchmark, Run } from "../benchmark.js";
 import {
+  clientCpuUs,
   disturbances,
   measureInTurns,
   over,
@@ -10,7 +11,7 @@ import {
   type Case,
   type Measured,
 } from "../load/in-turns.js";
-import { type Load, STANDARD_LOAD } from "../load/workload.js";
+import type { Load } from "../load/workload.js";
 import type { Cell, Table } from "../results/table.js";
 import { medianRatio } from "../statistics.js";
 import { startSystems } from "../systems/start.js";
@@ -39,40 +40,35 @@ export const pipelined: Benchmark = {
 };
 
 interface Operation extends Case {
-  readonly counterpart: string | undefined;
+  readonly counterpart?: string;
 }
 
 async function compare(run: Run, change: Partial<Load>): Promise<Table> {
-  const keys = run.settings.keys ?? (run.settings.quick ? 1_000 : STANDARD_LOAD.keys);
-  const load = { ...STANDARD_LOAD, keys, ...change };
+  const { load, ways, notes } = await startSystems(run, change);
   const isPipelined = load.depth > 1;
   const isStandard = Object.keys(change).length === 0;
-  const { ways, notes } = await startSystems(run, load);
   const cases = ways
     .filter(({ kind }) => kind !== "mix")
-    .map(({ title, kind, connect, connectDeep = connect, servers, counterpart }): Operation => {
-      const mix = { ...load, readShare: kind === "read" ? 1 : 0 };
-      return {
-        title,
-        connect: isPipelined ? connectDeep : connect,
-        load: mix,
-        servers,
-        counterpart,
-      };
-    });
+    .map(({ kind, connect, connectDeep = connect, ...way }) => ({
+      ...way,
+      connect: isPipelined ? connectDeep : connect,
+      load: { ...load, readShare: kind === "read" ? 1 : 0 },
+    }));
   const measured = await measureInTurns(run, cases, isPipelined ? 2 : 5);
   const halfLoad = isStandard ? await atHalfLoad(run, measured) : [];
   const columns: Record<string, (row: Measured<Operation>, at: number) => Cell> = {
     operation: ({ of }) => of.title,
     "a second": (row) => over(row, perSecond),
-    "vclock / this": (row) => ratioToOurs(row, measured),
+    "vclock / this": ({ of, turns }) => {
+      const ours = measured.find((each) => each.of.title === of.counterpart);
+      return ours && medianRatio(ours.turns, turns, perSecond);
+    },
     "compared with": ({ of }) => of.counterpart?.replace("vclock ", ""),
     "p50 ms": (row) => over(row, p50),
     "p99 ms": (row) => over(row, p99),
     ...(isStandard && { "p99 ms at half load": (_, at) => halfLoad[at] }),
     "servers' CPU µs": (row) => over(row, serversCpuUs),
-    "client's CPU µs": (row) =>
-      over(row, ({ cost, operations }) => (1_000 * cost.clientCpuMs) / operations),
+    "client's CPU µs": (row) => over(row, clientCpuUs),
     "servers' memory MiB": (row) =>
       over(row, ({ cost }) => cost.serversMemoryBytes && cost.serversMemoryBytes / 2 ** 20),
   };
@@ -83,18 +79,7 @@ async function compare(run: Run, change: Partial<Load>): Promise<Table> {
   };
 }
 
-function ratioToOurs(
-  { of, turns }: Measured<Operation>,
-  measured: readonly Measured<Operation>[],
-): number | undefined {
-  const ours = measured.find((each) => each.of.title === of.counterpart);
-  return ours && medianRatio(ours.turns, turns, perSecond);
-}
-
-async function atHalfLoad(
-  run: Run,
-  measured: readonly Measured<Operation>[],
-): Promise<(number | undefined)[]> {
+async function atHalfLoad(run: Run, measured: readonly Measured<Case>[]): Promise<Cell[]> {
   const cases = measured.map((row) => ({
     ...row.of,
     title: `${row.of.title}, half load`,

@@ -1,6 +1,6 @@
 import type { Benchmark } from "../benchmark.js";
 import { disturbances, measureInTurns, over, perSecond } from "../load/in-turns.js";
-import { STANDARD_LOAD, type Load } from "../load/workload.js";
+import type { Load } from "../load/workload.js";
 import type { Cell } from "../results/table.js";
 import { startSystems } from "../systems/start.js";
 
@@ -17,20 +17,15 @@ export const ycsb: Benchmark = {
   title: "YCSB core workloads",
   method: `Operations a second, with 50 connections. Keys are drawn by zipf with 0.99, as published. A record is one value of 1,000 bytes, read and written whole, and there are 10,000 instead of 1,000. See [the workloads](https://github.com/brianfrankcooper/YCSB/wiki/Core-Workloads).`,
   run: async (run) => {
-    const keys = run.settings.keys ?? (run.settings.quick ? 1_000 : STANDARD_LOAD.keys);
-    const load = { ...STANDARD_LOAD, keys, zipf: 0.99, valueBytes: 1_000 };
-    const { ways, notes } = await startSystems(run, load);
+    const { load, ways, notes } = await startSystems(run, { zipf: 0.99, valueBytes: 1_000 });
     const mixes = ways.filter(({ kind }) => kind === "mix");
-    const cases = mixes.flatMap(({ title: system, connect, servers }) =>
-      Object.entries(WORKLOADS).map(([workload, mix]) => {
-        return {
-          system,
-          title: `${system}, ${workload}`,
-          connect,
-          servers,
-          load: { ...load, ...mix },
-        };
-      }),
+    const cases = mixes.flatMap((way) =>
+      Object.entries(WORKLOADS).map(([workload, mix]) => ({
+        ...way,
+        system: way.title,
+        title: `${way.title}, ${workload}`,
+        load: { ...load, ...mix },
+      })),
     );
     const measured = await measureInTurns(run, cases, 2);
     return {

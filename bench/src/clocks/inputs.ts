@@ -22,10 +22,8 @@ export function pairs(
   membersDiffer = false,
 ): Pair<PlainClock>[] {
   const random = new Random(1n);
-  const ids = Array.from({ length: entries }, (_, at) => nodeName(at + 1, random)).sort(
-    byCodeUnits,
-  );
-  const others = membersDiffer ? ids.with(0, nodeName(0, random)).sort(byCodeUnits) : ids;
+  const ids = Array.from({ length: entries }, (_, at) => nodeName(at + 1, random)).sort();
+  const others = membersDiffer ? ids.with(0, nodeName(0, random)).sort() : ids;
   return Array.from({ length: PAIRS }, (_, at) => {
     const counters = ids.map(() => 2 + random.below(COUNTER_MAX));
     const changed = counters.map(
@@ -37,15 +35,8 @@ export function pairs(
 
 /** As servers have them: `s17~k3q9x7ab`. */
 function nodeName(server: number, random: Random): string {
-  return `s${server}~${random
-    .below(2 ** 32)
-    .toString(36)
-    .padStart(8, "k")}`;
-}
-
-function byCodeUnits(a: string, b: string): number {
-  if (a === b) return 0;
-  return a < b ? -1 : 1;
+  const suffix = random.below(2 ** 32).toString(36);
+  return `s${server}~${suffix.padStart(8, "k")}`;
 }
 
 function record(ids: readonly string[], counters: readonly number[]): PlainClock {

@@ -11,12 +11,12 @@ interface Message {
 /**
  * A log without a mistake, in ShiViz's default format, in chunks.
  *
- * A quarter of the events are local. The others send a message, or receive one that is under way.
+ * A quarter of the events are local. The others send a message, or receive one that is in flight.
  */
 export function* shivizLog(events: number, hosts: number): Generator<string> {
   const random = new Random(1n);
   const clocks = Array.from({ length: hosts }, () => new Float64Array(hosts));
-  const underWay: Message[] = [];
+  const inFlight: Message[] = [];
   let chunk = "";
   for (let event = 0; event < events; event++) {
     const host = random.below(hosts);
@@ -24,9 +24,9 @@ export function* shivizLog(events: number, hosts: number): Generator<string> {
     clock[host] = (clock[host] as number) + 1;
     let text = `computes step ${event}`;
     if (random.chance(0.75)) {
-      const message = underWay.length < 2 * hosts ? undefined : underWay.shift();
+      const message = inFlight.length < 2 * hosts ? undefined : inFlight.shift();
       text = message ? `receives from s${message.from + 1}` : `sends request ${event}`;
-      if (message === undefined) underWay.push({ from: host, clock: clock.slice() });
+      if (message === undefined) inFlight.push({ from: host, clock: clock.slice() });
       message?.clock.forEach((counter, at) => (clock[at] = Math.max(clock[at] as number, counter)));
     }
     chunk += `${text}\ns${host + 1} ${clockJson(clock)}\n`;

@@ -15,7 +15,7 @@ export interface Work {
 export type Arrivals = (work: Work) => Promise<void>;
 
 /**
- * Each connection keeps `depth` operations under way and starts the next when one ends. This finds out what a store can do,
+ * Each connection keeps `depth` operations in flight and starts the next when one ends. This finds out what a store can do,
  * but when the store stalls, so does the load, and latencies look better than they are.
  */
 export function closedLoop(depth: number): Arrivals {
@@ -44,7 +44,7 @@ export function openLoop(ratePerSecond: number): Arrivals {
       const gapMs = (): number => (-Math.log(1 - random.fraction()) * 1_000) / ratePerSecond;
       let dueAtMs = performance.now() + gapMs();
       let turn = 0;
-      let underWay = 0;
+      let inFlight = 0;
       let timer: NodeJS.Timeout | undefined;
       /** Runs when the next operation is due, and whenever one ends, since timers have steps of a millisecond. */
       const startDue = (): void => {
@@ -54,18 +54,18 @@ export function openLoop(ratePerSecond: number): Arrivals {
             timer ??= setTimeout(onTime, waitMs);
             return;
           }
-          underWay += 1;
+          inFlight += 1;
           void work.perform(turn, dueAtMs).then(ended);
           turn = (turn + 1) % work.connections;
         }
-        if (underWay === 0) resolve();
+        if (inFlight === 0) resolve();
       };
       const onTime = (): void => {
         timer = undefined;
         startDue();
       };
       const ended = (): void => {
-        underWay -= 1;
+        inFlight -= 1;
         startDue();
       };
       startDue();

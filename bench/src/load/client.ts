@@ -1,5 +1,5 @@
 /**
- * One connection to a store under load. Many requests may be under way on it.
+ * One connection to a store under load. Many requests may be in flight on it.
  *
  * Every method rejects when the store, or the way to it, fails.
  */

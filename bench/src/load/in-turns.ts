@@ -62,6 +62,10 @@ export function serversCpuUs({ cost, operations }: LoadResult): number | undefin
   return cost.serversCpuMs && (1_000 * cost.serversCpuMs) / operations;
 }
 
+export function clientCpuUs({ cost, operations }: LoadResult): number {
+  return (1_000 * cost.clientCpuMs) / operations;
+}
+
 /** The median over all turns; `undefined` if a turn lacks the figure. */
 export function over(
   { turns }: Measured<Case>,

@@ -4,9 +4,9 @@
  * The measured operations are those that start between the beginning and the end, and each of them counts until it has
  * ended: nothing that is slow at the end is left out.
  */
-import { createHistogram, type RecordableHistogram } from "node:perf_hooks";
+import { createHistogram } from "node:perf_hooks";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { closedLoop, openLoop, type Work } from "./arrivals.js";
+import { closedLoop, openLoop, type Arrivals } from "./arrivals.js";
 import type { Connect, StoreClient } from "./client.js";
 import { countCost, type Cost } from "./usage.js";
 import { Workload, type Load, type Operation } from "./workload.js";
@@ -39,82 +39,62 @@ export async function runLoad(
   const indexes = Array.from({ length: load.connections }, (_, index) => index);
   const clients = await Promise.all(indexes.map(connect));
   try {
-    const measurement = new Measurement(clients, load, servers);
-    const start = ratePerSecond === undefined ? closedLoop(load.depth) : openLoop(ratePerSecond);
-    await start(measurement);
-    return measurement.result();
+    const arrivals = ratePerSecond === undefined ? closedLoop(load.depth) : openLoop(ratePerSecond);
+    return await measure(clients, load, servers, arrivals);
   } finally {
     await Promise.all(clients.map((client) => client.close()));
   }
 }
 
-class Measurement implements Work {
-  readonly connections: number;
-  readonly #clients: readonly StoreClient[];
-  readonly #next: readonly (() => Operation)[];
-  readonly #servers: readonly number[];
-  /** In microseconds. */
-  readonly #latency: RecordableHistogram = createHistogram({ highest: 3_600_000_000 });
-  readonly #startMs: number;
-  readonly #endMs: number;
-  readonly #errors = new Map<string, number>();
-  #firstError: Error | undefined;
-  #absent = 0;
-  #lastEndMs = 0;
-  #endCost: (() => Cost) | undefined;
-
-  constructor(clients: readonly StoreClient[], load: Load, servers: readonly number[]) {
-    this.connections = clients.length;
-    this.#clients = clients;
-    const workload = new Workload(load);
-    this.#next = clients.map((_, index) => workload.operations(index));
-    this.#servers = servers;
-    this.#startMs = performance.now() + load.warmUpMs;
-    this.#endMs = this.#startMs + load.measureMs;
-  }
-
-  goesOn(dueAtMs: number): boolean {
-    if (dueAtMs >= this.#startMs) this.#endCost ??= countCost(this.#servers);
-    return dueAtMs < this.#endMs;
-  }
-
-  async perform(connection: number, dueAtMs: number): Promise<void> {
-    const client = this.#clients[connection] as StoreClient;
-    const operation = (this.#next[connection] as () => Operation)();
-    const isMeasured = dueAtMs >= this.#startMs;
-    try {
-      const hasValue = await carryOut(client, operation);
-      if (!isMeasured) return;
-      this.#lastEndMs = performance.now();
-      this.#latency.record(Math.max(1, Math.round((this.#lastEndMs - dueAtMs) * 1_000)));
-      if (!hasValue) this.#absent += 1;
-    } catch (error) {
-      this.#firstError ??= error as Error;
-      const { code, name } = error as Error & { readonly code?: string | number };
-      const word = String(code ?? name);
-      if (isMeasured) this.#errors.set(word, (this.#errors.get(word) ?? 0) + 1);
-      // A store that fails at once would otherwise keep this process from reading its sockets.
-      await nextTurn();
-    }
-  }
-
-  result(): LoadResult {
-    const { count } = this.#latency;
-    if (count === 0 && this.#firstError !== undefined) throw this.#firstError;
-    const ms = (microseconds: number): number => microseconds / 1_000;
-    return {
-      operations: count,
-      perSecond: count === 0 ? 0 : (1_000 * count) / (this.#lastEndMs - this.#startMs),
-      latencyMs: {
-        p50: ms(this.#latency.percentile(50)),
-        p99: ms(this.#latency.percentile(99)),
-        max: ms(this.#latency.max),
-      },
-      absent: this.#absent,
-      errors: Object.fromEntries(this.#errors),
-      cost: (this.#endCost ?? countCost(this.#servers))(),
-    };
-  }
+async function measure(
+  clients: readonly StoreClient[],
+  load: Load,
+  servers: readonly number[],
+  arrivals: Arrivals,
+): Promise<LoadResult> {
+  const workload = new Workload(load);
+  const next = clients.map((_, index) => workload.operations(index));
+  const latencyUs = createHistogram({ highest: 3_600_000_000 });
+  const startMs = performance.now() + load.warmUpMs;
+  const errors: Record<string, number> = {};
+  let firstError: Error | undefined;
+  let absent = 0;
+  let lastEndMs = 0;
+  let endCost: (() => Cost) | undefined;
+  await arrivals({
+    connections: clients.length,
+    goesOn: (dueAtMs) => {
+      if (dueAtMs >= startMs) endCost ??= countCost(servers);
+      return dueAtMs < startMs + load.measureMs;
+    },
+    perform: async (connection, dueAtMs) => {
+      const operation = (next[connection] as () => Operation)();
+      try {
+        const hasValue = await carryOut(clients[connection] as StoreClient, operation);
+        if (dueAtMs < startMs) return;
+        lastEndMs = performance.now();
+        latencyUs.record(Math.max(1, Math.round((lastEndMs - dueAtMs) * 1_000)));
+        if (!hasValue) absent += 1;
+      } catch (error) {
+        firstError ??= error as Error;
+        const { name, code = name } = error as NodeJS.ErrnoException;
+        if (dueAtMs >= startMs) errors[code] = (errors[code] ?? 0) + 1;
+        // A store that fails at once would otherwise keep this process from reading its sockets.
+        await nextTurn();
+      }
+    },
+  });
+  const { count, max } = latencyUs;
+  if (count === 0 && firstError !== undefined) throw firstError;
+  const percentileMs = (percent: number): number => latencyUs.percentile(percent) / 1_000;
+  return {
+    operations: count,
+    perSecond: count === 0 ? 0 : (1_000 * count) / (lastEndMs - startMs),
+    latencyMs: { p50: percentileMs(50), p99: percentileMs(99), max: max / 1_000 },
+    absent,
+    errors,
+    cost: (endCost ?? countCost(servers))(),
+  };
 }
 
 /** @returns false for a read that found nothing */

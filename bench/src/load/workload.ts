@@ -7,7 +7,7 @@ import type { StoreRecord } from "./client.js";
 /** One load, as plain data. */
 export interface Load {
   readonly connections: number;
-  /** Requests under way on each connection. */
+  /** Requests in flight on each connection. */
   readonly depth: number;
   readonly keys: number;
   /** The skew with which keys are drawn, 0.99 in YCSB; `undefined` draws all alike. */

@@ -32,21 +32,14 @@ export async function conditions(directory: string): Promise<Conditions> {
   const memoryGiB = Math.round(totalmem() / 2 ** 30);
   return {
     date: new Date().toISOString().slice(0, 10),
-    commit: commitIn(import.meta.dirname),
+    commit: commit(),
     machine: `${cpus().length} × ${cpu?.model.trim()}, ${memoryGiB} GiB, ${fileSystem}, Node ${process.version}`,
     loadBefore: loadavg()[0] ?? 0,
   };
 }
 
-/** `undefined` outside a repository. */
-function commitIn(folder: string): string | undefined {
-  const git = (...args: string[]): string | undefined => {
-    const { status, stdout } = spawnSync("git", args, {
-      cwd: folder,
-      encoding: "utf8",
-    });
-    return status === 0 ? stdout.trim() : undefined;
-  };
-  const head = git("rev-parse", "--short", "HEAD");
-  return head && git("status", "--porcelain") !== "" ? `${head} with changes` : head;
+function commit(): string | undefined {
+  const args = ["describe", "--always", "--exclude=*", "--dirty= with changes"];
+  const { status, stdout } = spawnSync("git", args, { cwd: import.meta.dirname, encoding: "utf8" });
+  return status === 0 ? stdout.trim() : undefined;
 }

@@ -1,10 +1,10 @@
 /**
  * One server of CouchDB. Three would need a cluster, which takes several steps to set up.
  */
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
-import { CouchClient } from "./couch-client.js";
+import { couchWays } from "./couch-client.js";
 import { packageVersion, type System } from "./system.js";
 
 /** CouchDB does not start without an administrator. */
@@ -14,8 +14,7 @@ export const couchdb: System = {
   name: "couchdb",
   needs: { program: "couchdb", install: "conda install -c conda-forge couchdb" },
   start: async (workspace) => {
-    const directory = join(workspace.directory, "couchdb");
-    await mkdir(directory);
+    const directory = await workspace.folder("couchdb");
     const [port = 0] = await freePorts(1);
     const settings = join(directory, "settings.ini");
     await writeFile(settings, settingsOf(directory, port));
@@ -34,15 +33,10 @@ export const couchdb: System = {
     await workspace.until("the start of CouchDB", async () => (await fetch(`${url}_up`)).ok);
     const { version } = (await (await fetch(url)).json()) as { readonly version: string };
     const credentials = Buffer.from(`${ADMIN.name}:${ADMIN.password}`).toString("base64");
-    const connect = await CouchClient.open(port, `Basic ${credentials}`);
     return {
       versions: `CouchDB ${version} with undici ${packageVersion("undici")}`,
       processes: [server],
-      ways: [
-        { title: "CouchDB put", kind: "update", connect, counterpart: "vclock update, one" },
-        { title: "CouchDB get", kind: "read", connect, counterpart: "vclock read, one" },
-        { title: "CouchDB", kind: "mix", connect },
-      ],
+      ways: await couchWays("CouchDB", port, { authorization: `Basic ${credentials}` }),
     };
   },
 };

@@ -1,8 +1,6 @@
 /**
  * A Redis primary with replicas, all of which sync their append-only file at every write.
  */
-import { mkdir } from "node:fs/promises";
-import { join } from "node:path";
 import { Redis } from "ioredis";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { programVersion } from "@vclock/toolkit/programs";
@@ -17,12 +15,10 @@ export const redis: System = {
     const [primary = 0] = ports;
     const processes = [];
     for (const port of ports) {
-      const directory = join(workspace.directory, `redis-${port}`);
-      await mkdir(directory);
       const flags = {
         port,
         bind: LOOPBACK,
-        dir: directory,
+        dir: await workspace.folder("redis"),
         appendonly: "yes",
         appendfsync: "always",
         save: "",

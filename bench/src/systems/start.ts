@@ -3,7 +3,7 @@
  */
 import type { Run } from "../benchmark.js";
 import { UsageError } from "../command-line.js";
-import { Workload, type Load } from "../load/workload.js";
+import { STANDARD_LOAD, Workload, type Load } from "../load/workload.js";
 import { couchdb } from "./couchdb.js";
 import { echo } from "./echo/system.js";
 import { etcd } from "./etcd/system.js";
@@ -21,6 +21,8 @@ export interface RunningWay extends Way {
 }
 
 export interface StartedSystems {
+  /** The standard load, with the change and the number of keys that the user wants. */
+  readonly load: Load;
   readonly ways: readonly RunningWay[];
   /** Versions, and systems that are not installed. */
   readonly notes: readonly string[];
@@ -29,8 +31,10 @@ export interface StartedSystems {
 /** Starts all systems that the user wants and that are installed. Each key of the load gets a value. */
 export async function startSystems(
   { settings, workspace, progress }: Run,
-  load: Load,
+  change: Partial<Load>,
 ): Promise<StartedSystems> {
+  const keys = settings.keys ?? (settings.quick ? 1_000 : STANDARD_LOAD.keys);
+  const load = { ...STANDARD_LOAD, keys, ...change };
   const records = new Workload(load).records();
   const ways: RunningWay[] = [];
   const versions: string[] = [];
@@ -48,7 +52,7 @@ export async function startSystems(
     const writer = running.ways.find(({ kind }) => kind === "mix");
     if (writer !== undefined) await preload(writer.connect, records);
   }
-  return { ways, notes: [versions.join("; "), ...missing] };
+  return { load, ways, notes: [versions.join("; "), ...missing] };
 }
 
 function chosen(names: string | undefined): readonly System[] {

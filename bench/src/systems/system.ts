@@ -31,7 +31,7 @@ export interface Way {
   /** What the load consists of. A `mix` also replaces what it read. */
   readonly kind: "read" | "update" | "mix";
   readonly connect: Connect;
-  /** Another client, where that is faster with many requests under way on each connection. */
+  /** Another client, where that is faster with many requests in flight on each connection. */
   readonly connectDeep?: Connect;
   /** The way of vclock with the closest guarantee, by its title. */
   readonly counterpart?: string;

@@ -1,16 +1,16 @@
 /**
- * vclock's HTTP API, beside etcd's gateway and CouchDB's API. All are used with undici.
+ * vclock's HTTP API, beside etcd's gateway and CouchDB's API.
  */
-import { Client } from "undici";
 import type { Consistency } from "@vclock/sdk";
 import type { StoreClient } from "../load/client.js";
+import { HttpClient } from "./http-client.js";
 import { TIMEOUT_MS, type Way } from "./system.js";
 
 export function httpWays(addresses: readonly string[]): readonly Way[] {
   const way = (kind: "read" | "update", level: Consistency): Way => ({
     title: `vclock ${kind} over HTTP, ${level}`,
     kind,
-    connect: async (index) => new HttpClient(addresses[index % addresses.length] as string, level),
+    connect: async (index) => new ApiClient(addresses[index % addresses.length] as string, level),
     counterpart: `vclock ${kind}, ${level}`,
   });
   return [way("update", "quorum"), way("read", "one"), way("read", "quorum")];
@@ -21,51 +21,35 @@ interface Found {
   readonly context: string;
 }
 
-class HttpClient implements StoreClient<Found> {
-  readonly #client: Client;
+class ApiClient extends HttpClient implements StoreClient<Found> {
   readonly #query: string;
 
   constructor(address: string, level: Consistency) {
-    this.#client = new Client(`http://${address}`);
+    super(address);
     this.#query = `?consistency=${level}&timeoutMs=${TIMEOUT_MS}`;
   }
 
   async read(key: string): Promise<Found | undefined> {
+    const request = { method: "GET", path: this.#path(key) } as const;
     // Connections that write at the same time may leave a conflict. It has a context, too.
-    const { status, body, context } = await this.#request("GET", key, [200, 300, 404]);
-    return status === 404 ? undefined : { value: body, context };
+    const { statusCode, headers, body } = await this.request([200, 300, 404], request);
+    const value = await body.bytes();
+    return statusCode === 404 ? undefined : { value, context: String(headers["vclock-context"]) };
   }
 
   write(key: string, value: Uint8Array): Promise<unknown> {
-    return this.#request("PUT", key, [200], value);
+    return this.replace(key, value, undefined);
   }
 
   async replace(key: string, value: Uint8Array, seen: Found | undefined): Promise<true> {
-    await this.#request("PUT", key, [200], value, seen?.context);
+    const headers = seen === undefined ? {} : { "vclock-context": seen.context };
+    const request = { method: "PUT", path: this.#path(key), headers, body: value } as const;
+    const { body } = await this.request([200], request);
+    await body.bytes();
     return true;
   }
 
-  close(): Promise<void> {
-    return this.#client.destroy();
-  }
-
-  async #request(
-    method: "GET" | "PUT",
-    key: string,
-    expected: readonly number[],
-    content?: Uint8Array,
-    context?: string,
-  ) {
-    const { statusCode, headers, body } = await this.#client.request({
-      method,
-      path: `/v1/keys/${encodeURIComponent(key)}${this.#query}`,
-      headers: context === undefined ? {} : { "vclock-context": context },
-      body: content ?? null,
-    });
-    const bytes = await body.bytes();
-    if (!expected.includes(statusCode)) {
-      throw new Error(`vclock answered ${statusCode}: ${Buffer.from(bytes).toString()}`);
-    }
-    return { status: statusCode, body: bytes, context: String(headers["vclock-context"]) };
+  #path(key: string): string {
+    return `/v1/keys/${encodeURIComponent(key)}${this.#query}`;
   }
 }

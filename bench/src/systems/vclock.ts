@@ -3,13 +3,7 @@
  */
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import {
-  connect,
-  type Client,
-  type ConnectOptions,
-  type Consistency,
-  type ReadResult,
-} from "@vclock/sdk";
+import { connect, type ConnectOptions, type Consistency, type ReadResult } from "@vclock/sdk";
 import type { ServerOptions } from "@vclock/server";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, type Listening, type ServerProcess } from "@vclock/toolkit/server-process";
@@ -148,8 +142,8 @@ export class Cluster {
   }
 
   /** Connections spread over the servers, for a load with this level of reads and updates. */
-  connect(reads: Consistency, updates: Consistency = reads): Connect {
-    return connectTo(this.addresses, reads, updates, { credentials: this.#credentials });
+  connect(level: Consistency): Connect {
+    return connectTo(this.addresses, level, level, { credentials: this.#credentials });
   }
 
   /** Writes records, and waits until all servers have them. */
@@ -182,38 +176,19 @@ export function connectTo(
     const agent = "vclock-bench";
     const client = await connect({ servers, timeoutMs: TIMEOUT_MS, agent, ...credentials });
     if (connectsToAll) await client.statusAll();
-    return new VclockClient(client, reads, updates);
+    const [read, update] = [{ consistency: reads }, { consistency: updates }];
+    return {
+      read: async (key) => {
+        const result = await client.read(key, read);
+        return result.type === "absent" ? undefined : result;
+      },
+      write: (key, value) => client.update(key, value, update),
+      // Always succeeds: a concurrent update is kept beside this one.
+      replace: async (key, value, seen) => {
+        await client.update(key, value, seen ? { ...update, context: seen.context } : update);
+        return true;
+      },
+      close: () => client.close(),
+    } satisfies StoreClient<ReadResult>;
   };
-}
-
-class VclockClient implements StoreClient<ReadResult> {
-  readonly #client: Client;
-  readonly #read: { readonly consistency: Consistency };
-  readonly #update: { readonly consistency: Consistency };
-
-  constructor(client: Client, reads: Consistency, updates: Consistency) {
-    this.#client = client;
-    this.#read = { consistency: reads };
-    this.#update = { consistency: updates };
-  }
-
-  async read(key: string): Promise<ReadResult | undefined> {
-    const result = await this.#client.read(key, this.#read);
-    return result.type === "absent" ? undefined : result;
-  }
-
-  write(key: string, value: Uint8Array): Promise<unknown> {
-    return this.#client.update(key, value, this.#update);
-  }
-
-  /** Always succeeds: a concurrent update is kept beside this one. */
-  async replace(key: string, value: Uint8Array, seen: ReadResult | undefined): Promise<true> {
-    const { context } = seen ?? {};
-    await this.#client.update(key, value, context ? { ...this.#update, context } : this.#update);
-    return true;
-  }
-
-  close(): Promise<void> {
-    return this.#client.close();
-  }
 }

@@ -1,8 +1,8 @@
 /**
  * etcd's JSON gateway: for a Node client with one request at a time on a connection, the way that costs least CPU.
  */
-import { Client } from "undici";
 import type { StoreClient, StoreRecord } from "../../load/client.js";
+import { HttpClient } from "../http-client.js";
 
 /** What a read found. */
 export interface Found {
@@ -17,13 +17,12 @@ interface Answer {
   readonly succeeded?: boolean;
 }
 
-export class GatewayClient implements StoreClient<Found> {
-  readonly #client: Client;
+export class GatewayClient extends HttpClient implements StoreClient<Found> {
   readonly #serializable: boolean;
 
   /** @param serializable whether the server answers reads alone: the value may be old */
   constructor(address: string, serializable: boolean) {
-    this.#client = new Client(`http://${address}`);
+    super(address);
     this.#serializable = serializable;
   }
 
@@ -36,38 +35,32 @@ export class GatewayClient implements StoreClient<Found> {
   }
 
   write(key: string, value: Uint8Array): Promise<unknown> {
-    return this.#post("put", { key: base64(key), value: base64(value) });
+    return this.#post("put", put(key, value));
   }
 
   async replace(key: string, value: Uint8Array, seen?: Found): Promise<boolean> {
     const unchanged = { key: base64(key), target: "MOD", mod_revision: seen?.revision ?? "0" };
     const { succeeded = false } = await this.#post("txn", {
       compare: [unchanged],
-      success: [{ request_put: { key: base64(key), value: base64(value) } }],
+      success: [{ request_put: put(key, value) }],
     });
     return succeeded;
   }
 
   writeMany(records: readonly StoreRecord[]): Promise<unknown> {
-    const success = records.map(([key, value]) => ({
-      request_put: { key: base64(key), value: base64(value) },
-    }));
+    const success = records.map(([key, value]) => ({ request_put: put(key, value) }));
     return this.#post("txn", { success });
   }
 
-  close(): Promise<void> {
-    return this.#client.destroy();
-  }
-
   async #post(method: "range" | "put" | "txn", message: object): Promise<Answer> {
-    const { statusCode, body } = await this.#client.request({
-      method: "POST",
-      path: `/v3/kv/${method}`,
-      body: JSON.stringify(message),
-    });
-    if (statusCode === 200) return (await body.json()) as Answer;
-    throw new Error(`etcd answered ${statusCode}: ${await body.text()}`);
+    const request = { method: "POST", path: `/v3/kv/${method}`, body: JSON.stringify(message) };
+    const { body } = await this.request([200], request);
+    return (await body.json()) as Answer;
   }
+}
+
+function put(key: string, value: Uint8Array): object {
+  return { key: base64(key), value: base64(value) };
 }
 
 function base64(data: string | Uint8Array): string {

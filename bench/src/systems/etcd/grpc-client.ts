@@ -4,7 +4,7 @@
 import { parse, type Type } from "protobufjs";
 import type { StoreClient } from "../../load/client.js";
 import type { Found } from "./gateway-client.js";
-import { GrpcConnection, type Method } from "./grpc.js";
+import type { GrpcConnection, Method } from "./grpc.js";
 
 /** The part of etcd's `rpc.proto` and `kv.proto`, API v3, that is used here. */
 const { root } = parse(`
@@ -43,14 +43,10 @@ export class GrpcClient implements StoreClient<Found> {
   readonly #connection: GrpcConnection;
   readonly #serializable: boolean;
 
-  private constructor(connection: GrpcConnection, serializable: boolean) {
+  /** @param serializable whether the server answers reads alone: the value may be old */
+  constructor(connection: GrpcConnection, serializable: boolean) {
     this.#connection = connection;
     this.#serializable = serializable;
-  }
-
-  /** @param serializable whether the server answers reads alone: the value may be old */
-  static async connect(address: string, serializable: boolean): Promise<GrpcClient> {
-    return new GrpcClient(await GrpcConnection.open(address), serializable);
   }
 
   async read(key: string): Promise<Found | undefined> {

@@ -4,6 +4,7 @@
  *
  * @see gRPC over HTTP2, "Requests" and "Responses"
  */
+import { once } from "node:events";
 import { connect, constants, type ClientHttp2Session, type IncomingHttpHeaders } from "node:http2";
 import type { Type } from "protobufjs";
 
@@ -29,12 +30,10 @@ export class GrpcConnection {
     session.on("error", () => undefined);
   }
 
-  static open(authority: string): Promise<GrpcConnection> {
-    return new Promise((resolve, reject) => {
-      const session = connect(`http://${authority}`);
-      session.once("error", reject);
-      session.once("connect", () => resolve(new GrpcConnection(session)));
-    });
+  static async open(authority: string): Promise<GrpcConnection> {
+    const session = connect(`http://${authority}`);
+    await once(session, "connect");
+    return new GrpcConnection(session);
   }
 
   /** @throws an error with the status of a call that failed */

@@ -5,6 +5,7 @@ import { programVersion } from "@vclock/toolkit/programs";
 import { packageVersion, SERVERS, type System, type Way } from "../system.js";
 import { GatewayClient } from "./gateway-client.js";
 import { GrpcClient } from "./grpc-client.js";
+import { GrpcConnection } from "./grpc.js";
 
 export const etcd: System = {
   name: "etcd",
@@ -43,7 +44,8 @@ export const etcd: System = {
       title,
       kind,
       connect: async (index) => new GatewayClient(address(index), serializable),
-      connectDeep: (index) => GrpcClient.connect(address(index), serializable),
+      connectDeep: async (index) =>
+        new GrpcClient(await GrpcConnection.open(address(index)), serializable),
     });
     return {
       versions: `etcd ${programVersion("etcd")} with undici ${packageVersion("undici")}`,

@@ -1,0 +1,27 @@
+/** The client of all HTTP APIs, so that their figures can be compared. */
+import { Client, type Dispatcher } from "undici";
+
+export class HttpClient {
+  readonly #client: Client;
+
+  /** @param pipelining how many requests are sent before the first response */
+  constructor(address: string, pipelining = 1) {
+    this.#client = new Client(`http://${address}`, { pipelining });
+  }
+
+  close(): Promise<void> {
+    return this.#client.destroy();
+  }
+
+  /** The caller reads the body. @throws an error with the body, if the status is not expected */
+  protected async request(
+    expected: readonly number[],
+    options: Dispatcher.RequestOptions,
+  ): Promise<Dispatcher.ResponseData> {
+    const response = await this.#client.request(options);
+    if (expected.includes(response.statusCode)) return response;
+    throw new Error(
+      `${options.path}: status ${response.statusCode}, ${await response.body.text()}`,
+    );
+  }
+}
