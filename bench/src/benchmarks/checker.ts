@@ -12,8 +12,8 @@ type Prepare = (operations: number) => () => boolean;
 const CHECKS: Readonly<Record<string, Prepare>> = {
   "multi-value registers, 100 keys": multiValue(KEYS),
   "multi-value registers, 1 key": multiValue(1),
-  "transactions, causal": transactions("causal", "latest"),
-  "transactions, cm": transactions("cm", "last"),
+  "transactions, causal": transactions("causal"),
+  "transactions, cm": transactions("cm"),
 };
 
 export const checker: Benchmark = {
@@ -51,9 +51,9 @@ function multiValue(keys: number): Prepare {
   };
 }
 
-function transactions(level: IsolationLevel, wins: "latest" | "last"): Prepare {
+function transactions(level: IsolationLevel): Prepare {
   return (operations) => {
-    const history = transactionHistory(operations, KEYS, wins);
+    const history = transactionHistory(operations, KEYS);
     return () => checkTransactions(history, { levels: [level] }).levels[level]?.result === "holds";
   };
 }

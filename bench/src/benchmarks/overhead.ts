@@ -80,8 +80,11 @@ async function compare(
     return [
       operations[at],
       over(off, perSecond),
-      ...[0.5, 0.25, 0.75].map((share) => quantile(throughput, share)),
-      ...[p50, serversCpuUs].map((figure) => medianRatio(on, off.turns, figure)),
+      quantile(throughput, 0.5),
+      quantile(throughput, 0.25),
+      quantile(throughput, 0.75),
+      medianRatio(on, off.turns, p50),
+      medianRatio(on, off.turns, serversCpuUs),
     ];
   });
   const head = ["operation", `a second, ${without}`, ...RATIOS];

@@ -40,7 +40,7 @@ export const pipelined: Benchmark = {
 };
 
 interface Operation extends Case {
-  readonly counterpart?: string;
+  readonly counterpart: string | undefined;
 }
 
 async function compare(run: Run, change: Partial<Load>): Promise<Table> {
@@ -49,8 +49,10 @@ async function compare(run: Run, change: Partial<Load>): Promise<Table> {
   const isStandard = Object.keys(change).length === 0;
   const cases = ways
     .filter(({ kind }) => kind !== "mix")
-    .map(({ kind, connect, connectDeep = connect, ...way }) => ({
-      ...way,
+    .map(({ title, kind, connect, connectDeep = connect, servers, counterpart }) => ({
+      title,
+      servers,
+      counterpart,
       connect: isPipelined ? connectDeep : connect,
       load: { ...load, readShare: kind === "read" ? 1 : 0 },
     }));

@@ -19,11 +19,12 @@ export const ycsb: Benchmark = {
   run: async (run) => {
     const { load, ways, notes } = await startSystems(run, { zipf: 0.99, valueBytes: 1_000 });
     const mixes = ways.filter(({ kind }) => kind === "mix");
-    const cases = mixes.flatMap((way) =>
+    const cases = mixes.flatMap(({ title: system, connect, servers }) =>
       Object.entries(WORKLOADS).map(([workload, mix]) => ({
-        ...way,
-        system: way.title,
-        title: `${way.title}, ${workload}`,
+        system,
+        connect,
+        servers,
+        title: `${system}, ${workload}`,
         load: { ...load, ...mix },
       })),
     );

@@ -17,28 +17,14 @@ const SESSIONS = 20;
 /** A replica is at most so many updates behind. */
 const LAG_MAX = 20;
 
-interface Replica<Update> {
-  apply(update: Update): void;
-}
+/** Applies all updates of the log but the last `lag`. */
+type CatchUp = (lag: number) => void;
 
-/** The log, and how much of it each replica has applied. */
-class Log<Update> {
-  readonly #updates: Update[] = [];
-  readonly #applied = new Map<Replica<Update>, number>();
-
-  /** Applies all updates but the last `lag`. */
-  catchUp(replica: Replica<Update>, lag: number): void {
-    let applied = this.#applied.get(replica) ?? 0;
-    for (; applied < this.#updates.length - lag; applied++) {
-      replica.apply(this.#updates[applied] as Update);
-    }
-    this.#applied.set(replica, applied);
-  }
-
-  append(replica: Replica<Update>, update: Update): void {
-    this.#updates.push(update);
-    this.catchUp(replica, 0);
-  }
+function follow<Update>(log: readonly Update[], apply: (update: Update) => void): CatchUp {
+  let applied = 0;
+  return (lag) => {
+    while (applied < log.length - lag) apply(log[applied++] as Update);
+  };
 }
 
 interface Version {
@@ -48,15 +34,20 @@ interface Version {
   readonly supersedes: readonly Version[];
 }
 
-class MultiValueReplica implements Replica<Version> {
+class MultiValueReplica {
   clock: VersionVector = VersionVector.empty;
+  readonly catchUp: CatchUp;
   readonly #live = new Map<string, readonly Version[]>();
+
+  constructor(log: readonly Version[]) {
+    this.catchUp = follow(log, (version) => this.#apply(version));
+  }
 
   live(key: string): readonly Version[] {
     return this.#live.get(key) ?? [];
   }
 
-  apply(version: Version): void {
+  #apply(version: Version): void {
     const { key, dot, supersedes } = version;
     const kept = this.live(key).filter((other) => !supersedes.includes(other));
     this.#live.set(key, [...kept, version]);
@@ -67,8 +58,8 @@ class MultiValueReplica implements Replica<Version> {
 /** Registers that keep concurrent values. Half of the operations are updates, most of them with the context of a read. */
 export function multiValueHistory(count: number, keys: number): History {
   const random = new Random(1n);
-  const replicas = Array.from({ length: SERVERS }, () => new MultiValueReplica());
-  const log = new Log<Version>();
+  const log: Version[] = [];
+  const replicas = Array.from({ length: SERVERS }, () => new MultiValueReplica(log));
   const clocks: (VersionVector | undefined)[] = [];
   const operations: HistoryOperation[] = [];
   for (let at = 0; at < count; at++) {
@@ -76,7 +67,7 @@ export function multiValueHistory(count: number, keys: number): History {
     const server = session % SERVERS;
     const replica = replicas[server] as MultiValueReplica;
     const key = `key-${random.below(keys)}`;
-    log.catchUp(replica, random.below(LAG_MAX));
+    replica.catchUp(random.below(LAG_MAX));
     const common = {
       session: `session-${session}`,
       key,
@@ -90,59 +81,35 @@ export function multiValueHistory(count: number, keys: number): History {
     } as const;
     if (random.chance(0.5)) {
       const context = random.chance(0.7) ? CausalContext.of(replica.clock) : undefined;
-      log.catchUp(replica, 0);
+      replica.catchUp(0);
       const seen = context ?? CausalContext.of(replica.clock);
       const node = nodeId(`s${server + 1}~1`);
       const dot = { node, counter: replica.clock.get(node) + 1 };
       const supersedes = replica.live(key).filter((version) => seen.covers(version.dot));
       const value = `value-${at}`;
-      log.append(replica, { key, value, dot, supersedes });
-      const { clock } = replica;
-      operations.push({
-        operation: "update",
-        ...common,
-        clock,
-        value,
-        dot,
-        context,
-        seen: seen.add(dot),
-      });
+      log.push({ key, value, dot, supersedes });
+      replica.catchUp(0);
+      const written = { clock: replica.clock, value, dot, context, seen: seen.add(dot) };
+      operations.push({ operation: "update", ...common, ...written });
     } else {
       const live = replica.live(key);
       const values = live.map(({ value }) => value);
       const dots = live.map(({ dot }) => dot);
-      operations.push({
-        operation: "read",
-        ...common,
-        clock: replica.clock,
-        values,
-        dots,
-        final: false,
-      });
+      const found = { clock: replica.clock, values, dots, final: false };
+      operations.push({ operation: "read", ...common, ...found });
     }
     clocks[session] = clocks[session]?.merge(replica.clock) ?? replica.clock;
   }
   return { servers: SERVERS, operations };
 }
 
-/**
- * Registers with one value, and one transaction for each operation.
- *
- * @param wins which of two concurrent writes stays: the latest at all replicas, or at each replica the one that arrived last
- */
-export function transactionHistory(
-  count: number,
-  keys: number,
-  wins: "latest" | "last",
-): TransactionHistory {
+/** Registers with one value, and one transaction for each operation. */
+export function transactionHistory(count: number, keys: number): TransactionHistory {
   const random = new Random(1n);
-  const log = new Log<readonly [key: string, value: number]>();
+  const log: [key: string, value: number][] = [];
   const replicas = Array.from({ length: SERVERS }, () => {
     const values = new Map<string, number>();
-    const apply = ([key, value]: readonly [string, number]): void => {
-      if (wins === "last" || (values.get(key) ?? 0) < value) values.set(key, value);
-    };
-    return { values, apply };
+    return { values, catchUp: follow(log, ([key, value]) => values.set(key, value)) };
   });
   const sessions = Array.from({ length: SESSIONS }, (_, session) => ({
     name: `session-${session}`,
@@ -152,9 +119,12 @@ export function transactionHistory(
     const session = random.below(SESSIONS);
     const replica = replicas[session % SERVERS] as (typeof replicas)[0];
     const key = `key-${random.below(keys)}`;
-    log.catchUp(replica, random.below(LAG_MAX));
+    replica.catchUp(random.below(LAG_MAX));
     const isWrite = random.chance(0.5);
-    if (isWrite) log.append(replica, [key, line]);
+    if (isWrite) {
+      log.push([key, line]);
+      replica.catchUp(0);
+    }
     const value = isWrite ? line : (replica.values.get(key) ?? null);
     const operation = isWrite ? "write" : "read";
     sessions[session]?.transactions.push({

@@ -16,11 +16,8 @@ describe("histories", () => {
     expect(isClean(checkHistory({ ...history, operations }))).toBe(false);
   });
 
-  it.each([
-    ["causal", "latest"],
-    ["cm", "last"],
-  ] as const)("of transactions hold %s if the %s write wins", (level, wins) => {
-    const history = transactionHistory(400, 10, wins);
+  it.each(["causal", "cm"] as const)("of transactions hold %s", (level) => {
+    const history = transactionHistory(400, 10);
     expect(checkTransactions(history).levels[level]?.result).toBe("holds");
   });
 });

@@ -5,6 +5,7 @@ import { Redis } from "ioredis";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { programVersion } from "@vclock/toolkit/programs";
 import type { StoreClient } from "../load/client.js";
+import { coalesceWrites } from "./sockets.js";
 import { packageVersion, SERVERS, type System, TIMEOUT_MS } from "./system.js";
 
 export const redis: System = {
@@ -65,12 +66,6 @@ interface WithReplace extends Redis {
   replace(key: string, seen: Buffer, value: Buffer): Promise<number>;
 }
 
-/** What is sent in one turn of the event loop. */
-interface Turn {
-  replicated?: Promise<void>;
-  waiting?: { readonly resolve: () => void; readonly reject: (error: unknown) => void };
-}
-
 /**
  * `SET` and `WAIT 1`, or `GET`, at the primary.
  *
@@ -79,7 +74,8 @@ interface Turn {
  */
 class RedisClient implements StoreClient<Buffer> {
   readonly #redis: WithReplace;
-  #turn: Turn | undefined;
+  /** The `WAIT` behind the writes of this turn of the event loop. */
+  #waiting: Promise<void> | undefined;
 
   private constructor(redis: WithReplace) {
     this.#redis = redis;
@@ -95,7 +91,7 @@ class RedisClient implements StoreClient<Buffer> {
   }
 
   async read(key: string): Promise<Buffer | undefined> {
-    this.#inTurn();
+    coalesceWrites(this.#redis.stream);
     return (await this.#redis.getBuffer(key)) ?? undefined;
   }
 
@@ -120,29 +116,19 @@ class RedisClient implements StoreClient<Buffer> {
 
   /** Resolves when a replica has everything that is sent in this turn. */
   #replicated(): Promise<void> {
-    const turn = this.#inTurn();
-    turn.replicated ??= new Promise((resolve, reject) => {
-      turn.waiting = { resolve, reject };
-    });
-    return turn.replicated;
+    return (this.#waiting ??= new Promise((resolve) => {
+      const { stream } = this.#redis;
+      stream.cork();
+      process.nextTick(() => {
+        this.#waiting = undefined;
+        resolve(this.#wait());
+        stream.uncork();
+      });
+    }));
   }
 
   async #wait(): Promise<void> {
     const replicas = await this.#redis.wait(REPLICAS_THAT_HAVE_IT, TIMEOUT_MS);
     if (replicas < REPLICAS_THAT_HAVE_IT) throw new Error("Redis did not replicate in time");
-  }
-
-  #inTurn(): Turn {
-    if (this.#turn !== undefined) return this.#turn;
-    const turn: Turn = {};
-    this.#turn = turn;
-    const { stream } = this.#redis;
-    stream.cork();
-    process.nextTick(() => {
-      this.#turn = undefined;
-      if (turn.waiting) this.#wait().then(turn.waiting.resolve, turn.waiting.reject);
-      stream.uncork();
-    });
-    return turn;
   }
 }

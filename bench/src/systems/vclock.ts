@@ -54,10 +54,10 @@ export class Cluster {
   readonly addresses: readonly string[];
   /** The same of their HTTP APIs, once all have started. */
   readonly httpAddresses: string[] = [];
+  readonly processes: ServerProcess[] = [];
   readonly #workspace: Workspace;
   readonly #options: readonly ServerOptions[];
   readonly #credentials: Credentials;
-  readonly #processes: ServerProcess[] = [];
 
   private constructor(
     workspace: Workspace,
@@ -102,12 +102,8 @@ export class Cluster {
     return cluster;
   }
 
-  get processes(): readonly ServerProcess[] {
-    return this.#processes;
-  }
-
   get pids(): number[] {
-    return this.#processes.map(({ pid = 0 }) => pid);
+    return this.processes.map(({ pid = 0 }) => pid);
   }
 
   /** Starts a server that was not started, or was stopped. Resolves when it listens. */
@@ -115,7 +111,7 @@ export class Cluster {
     const options = this.#options[at] as ServerOptions;
     const [program, ...args] = serverCommand(SERVER_MAIN, options, this.#workspace.nodeOptions);
     const server = this.#workspace.start(options.name, program, args);
-    this.#processes[at] = server;
+    this.processes[at] = server;
     const listening = await server.started;
     this.httpAddresses[at] = `${LOOPBACK}:${listening.adminPort}`;
     return listening;
@@ -154,7 +150,7 @@ export class Cluster {
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#processes.map((server) => server.stop()));
+    await Promise.all(this.processes.map((server) => server.stop()));
   }
 }
 

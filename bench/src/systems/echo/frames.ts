@@ -3,6 +3,7 @@
  */
 import type { Socket } from "node:net";
 import { Packr } from "msgpackr";
+import { coalesceWrites } from "../sockets.js";
 
 /** What is sent and comes back: an id, a key, a value. */
 export type EchoMessage = readonly [id: number, key: string, value: Uint8Array];
@@ -19,12 +20,8 @@ export function encodeFrame(message: EchoMessage): Uint8Array {
   return frame;
 }
 
-/** All that one turn of the event loop sends leaves in one write. */
 export function send(socket: Socket, message: EchoMessage): void {
-  if (socket.writableCorked === 0) {
-    socket.cork();
-    process.nextTick(() => socket.uncork());
-  }
+  coalesceWrites(socket);
   socket.write(encodeFrame(message));
 }
 

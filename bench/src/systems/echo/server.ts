@@ -2,7 +2,7 @@
  * The bare echo, as a process: decodes each message, encodes it again and sends it back.
  */
 import { createServer } from "node:net";
-import { listen } from "../listen.js";
+import { listen } from "../sockets.js";
 import { FrameReader, send } from "./frames.js";
 
 listen(

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import expressPouchDB from "express-pouchdb";
 import leveldb from "pouchdb-adapter-leveldb";
 import PouchDB from "pouchdb-core";
-import { listen } from "../listen.js";
+import { listen } from "../sockets.js";
 
 const directory = process.argv[2] as string;
 const Database = PouchDB.plugin(leveldb).defaults({ prefix: join(directory, "/") });

@@ -1,4 +1,5 @@
-import type { AddressInfo, Server } from "node:net";
+/** Sockets of the servers and clients that the benchmarks bring themselves. */
+import type { AddressInfo, Server, Socket } from "node:net";
 
 /** Listens on a free port of this machine, and says so as vclock servers do. */
 export function listen(server: Server): void {
@@ -8,4 +9,11 @@ export function listen(server: Server): void {
     process.once("disconnect", () => process.exit());
     process.stdout.write(`${JSON.stringify({ event: "listening", port })}\n`);
   });
+}
+
+/** Call it before writing: all that one turn of the event loop sends then leaves in one write. */
+export function coalesceWrites(socket: Socket): void {
+  if (socket.writableCorked > 0) return;
+  socket.cork();
+  process.nextTick(() => socket.uncork());
 }
