@@ -8,10 +8,11 @@
 import { closeSync, fstatSync, openSync } from "node:fs";
 
 import {
-  HttpError,
+  PageError,
   PageFlag,
   branchesOf,
   check,
+  checkPages,
   isDataPage,
   leavesOf,
   readBig,
@@ -72,11 +73,8 @@ export function checkFile(path: string, budgetBytes: number): FileReport {
     const walk = new Walk(file, meta, Math.floor(budgetBytes / meta.pageBytes));
     const main = walk.tree(meta.main, compareKeys, (leaf, value) => {
       const isOwnRecord = leaf.key[0] === 0;
-      if (isOwnRecord)
-        check(
-          unseal(leaf.key.subarray(1), value) !== undefined,
-          "a record of the store is damaged",
-        );
+      if (!isOwnRecord) return;
+      check(unseal(leaf.key.subarray(1), value) !== undefined, "a record of the store is damaged");
     });
     const freePages: number[] = [];
     const free = walk.tree(meta.free, compareTransactions, (_, value) => {
@@ -158,14 +156,10 @@ class Walk {
   }
 
   #take(first: number, count: number): boolean {
-    const last = first + count - 1;
-    check(
-      isDataPage(first, this.meta) && isDataPage(last, this.meta),
-      "a page number is impossible",
-    );
+    checkPages(first, count, this.meta);
     this.pagesLeft -= count;
     if (this.pagesLeft < 0) return false;
-    for (let page = first; page <= last; page++) {
+    for (let page = first; page < first + count; page++) {
       check(!this.visited.has(page), `page ${page} is in two places`);
       this.visited.add(page);
     }
@@ -226,7 +220,7 @@ function withFile(
     entries = metas[0].main.entries;
     return { problem: undefined, entries, firstValue: look(file, metas[0]) };
   } catch (error) {
-    if (!(error instanceof HttpError)) throw error;
+    if (!(error instanceof PageError)) throw error;
     return { problem: error.message, entries, firstValue: undefined };
   } finally {
     closeSync(file);

@@ -68,7 +68,8 @@ export class LmdbStore implements Store {
     if (this.#writing !== undefined) {
       throw new InvariantError("a store is given one batch at a time");
     }
-    checkKeys(batch);
+    for (const [key] of batch.puts) checkKey(key);
+    for (const key of batch.deletes) checkKey(key);
     if (batch.puts.length === 0 && batch.deletes.length === 0) return;
     const format = this.#formatWith(batch.puts);
     this.#writing =
@@ -172,11 +173,6 @@ export class LmdbStore implements Store {
       throw new StoreReadError(`${this.directory}: cannot read: ${reason}`, { cause });
     }
   }
-}
-
-function checkKeys({ puts, deletes }: Batch): void {
-  for (const [key] of puts) checkKey(key);
-  for (const key of deletes) checkKey(key);
 }
 
 function checkKey({ length }: Uint8Array): void {

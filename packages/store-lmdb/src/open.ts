@@ -17,18 +17,11 @@ import { Hold } from "./hold.js";
 import { Journal } from "./journal/journal.js";
 import { parseState } from "./journal/state.js";
 import { LmdbStore } from "./lmdb-store.js";
-import {
-  MARKER_FILE,
-  formatMarker,
-  makeMarker,
-  parseMarker,
-  writeMarker,
-  type Marker,
-} from "./marker.js";
+import { MARKER_FILE, formatMarker, makeMarker, writeMarker, type Marker } from "./marker.js";
 import { canMap } from "./native.js";
 import { Room, isFull } from "./room.js";
-import { Sealer, unseal } from "./seal.js";
-import { DATA_FILE, LOCK_FILE, damagedData, survey, type Survey } from "./survey.js";
+import { Sealer } from "./seal.js";
+import { DATA_FILE, LOCK_FILE, damagedData, markerIn, survey, type Survey } from "./survey.js";
 import { Tree } from "./tree.js";
 
 export interface LmdbStoreOptions {
@@ -101,17 +94,14 @@ export async function openWith(
   checkOption("checkBytesMax", checkBytesMax, 0);
   try {
     await makeDirectory(directory);
+    const opening = { directory, mapSizeMax: Math.floor(mapSizeMax), checkBytesMax, segmentBytes };
     const giveUpAtMs = performance.now() + HELD_GRACE_MS;
     for (;;) {
-      const opening = {
-        directory,
-        mapSizeMax: Math.floor(mapSizeMax),
-        checkBytesMax,
-        segmentBytes,
-      };
-      const result = await openHeld(opening);
-      if (result instanceof LmdbStore) return result;
-      if (performance.now() >= giveUpAtMs) throw result;
+      try {
+        return await openHeld(opening);
+      } catch (error) {
+        if (!(error instanceof DirectoryHeldError) || performance.now() >= giveUpAtMs) throw error;
+      }
       await delay(HELD_RETRY_MS);
     }
   } catch (error) {
@@ -119,34 +109,26 @@ export async function openWith(
   }
 }
 
-interface Opening {
-  readonly directory: string;
-  readonly mapSizeMax: number;
-  readonly checkBytesMax: number;
+interface Opening extends Required<LmdbStoreOptions> {
   readonly segmentBytes: number;
 }
 
-async function openHeld(opening: Opening): Promise<LmdbStore | DirectoryHeldError> {
+async function openHeld(opening: Opening): Promise<LmdbStore> {
   const { directory } = opening;
   const hold = Hold.take(directory);
-  if (hold === undefined) return new DirectoryHeldError(directory, Hold.holderOf(directory));
-  let result: LmdbStore | DirectoryHeldError | undefined;
+  if (hold === undefined) throw new DirectoryHeldError(directory, Hold.holderOf(directory));
   try {
     const found = await survey(directory);
     hold.sign();
-    result = await openOnce(opening, found, hold);
-    return result;
-  } finally {
-    if (!(result instanceof LmdbStore)) hold.release();
+    return await openOnce(opening, found, hold);
+  } catch (error) {
+    hold.release();
+    throw error;
   }
 }
 
-/** Versions before {@link Hold} have LMDB's locks alone: they are asked, too. */
-async function openOnce(
-  opening: Opening,
-  found: Survey,
-  hold: Hold,
-): Promise<LmdbStore | DirectoryHeldError> {
+/** Versions before {@link Hold} have LMDB's locks alone: they are checked, too. */
+async function openOnce(opening: Opening, found: Survey, hold: Hold): Promise<LmdbStore> {
   const { directory, mapSizeMax, checkBytesMax } = opening;
   const path = join(directory, DATA_FILE);
   if (found.type === "empty") await trySpace(directory, FIRST_BYTES);
@@ -155,30 +137,28 @@ async function openOnce(
   const mapBytes = await mapBytesFor(path, mapSizeMax);
   // lmdb crashes where the kernel refuses it.
   if (!canMap(mapBytes)) {
-    throw new DirectoryUnusableError(
-      directory,
-      `this process cannot map ${mapBytes} bytes of memory`,
-    );
+    const problem = `this process cannot map ${mapBytes} bytes of memory`;
+    throw new DirectoryUnusableError(directory, problem);
   }
   const environment = new Environment(directory, mapBytes);
+  const checkNoReader = (): void => {
+    const [holder] = environment.readers();
+    if (holder !== undefined) throw new DirectoryHeldError(directory, holder);
+  };
   try {
-    const holder = environment.readers()[0];
-    if (holder !== undefined) return await heldBy(environment, directory, holder);
-    if (found.type !== "empty") {
-      const { problem } = checkFile(path, checkBytesMax);
-      // Unless somebody was quicker, and changes the file.
-      const holder = problem === undefined ? undefined : environment.readers()[0];
-      if (holder !== undefined) return await heldBy(environment, directory, holder);
-      if (problem !== undefined) throw damagedData(directory, problem);
+    checkNoReader();
+    const problem = found.type === "empty" ? undefined : checkFile(path, checkBytesMax).problem;
+    if (problem !== undefined) {
+      // Unless another process was quicker, and changes the file.
+      checkNoReader();
+      throw damagedData(directory, problem);
     }
     const marker = found.type === "empty" ? makeMarker() : found.marker;
     const claim = claimStore(environment.database(), found.type === "empty" ? marker : undefined);
-    if (!claim.isOurs) return await heldBy(environment, directory, environment.readers()[0]);
-    if (recordIn(directory, claim.record)?.id !== marker.id) {
-      throw new DirectoryDamagedError(
-        directory,
-        `${DATA_FILE} and ${MARKER_FILE} are of two stores`,
-      );
+    if (!claim.isOurs) throw new DirectoryHeldError(directory, environment.readers()[0]);
+    if (markerIn(directory, claim.record)?.id !== marker.id) {
+      const mixed = `${DATA_FILE} and ${MARKER_FILE} are of two stores`;
+      throw new DirectoryDamagedError(directory, mixed);
     }
     if (found.type !== "store") await writeMarker(directory, marker);
     await syncDirectory(directory);
@@ -195,7 +175,7 @@ async function withJournal(
   marker: Marker,
   hold: Hold,
 ): Promise<LmdbStore> {
-  const room = await Room.of(join(directory, DATA_FILE), mapSizeMax);
+  const room = await Room.of(join(directory, DATA_FILE), mapSizeMax, environment.database());
   try {
     const tree = new Tree({ directory, environment, room, hold });
     const state = parseState(directory, tree.get(JOURNAL_KEY));
@@ -230,20 +210,6 @@ function claimStore(
     database.put(MARKER_KEY, sealed);
     return { isOurs: true, record: sealed };
   });
-}
-
-function recordIn(directory: string, sealed: Uint8Array | undefined): Marker | undefined {
-  const bytes = sealed && unseal(MARKER_KEY, sealed);
-  return bytes && parseMarker(directory, bytes, "the record in LMDB");
-}
-
-async function heldBy(
-  environment: Environment,
-  directory: string,
-  holder: number | undefined,
-): Promise<DirectoryHeldError> {
-  await environment.close();
-  return new DirectoryHeldError(directory, holder);
 }
 
 /** The map is somewhat larger than what the file may become, so that lmdb never has to move it. */

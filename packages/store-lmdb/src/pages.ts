@@ -62,14 +62,14 @@ export interface Leaf {
 }
 
 /** The file was not written by LMDB, or is damaged. The message completes "the data file is damaged: …". */
-export class HttpError extends Error {}
+export class PageError extends Error {}
 
 /**
  * The two commits that a data file has headers of, the newer one first.
  *
  * @param file a file descriptor
  * @param fileBytes the file's size
- * @throws HttpError when either of the two headers is not one, or they do not belong together
+ * @throws PageError when either of the two headers is not one, or they do not belong together
  */
 export function readMetas(file: number, fileBytes: number): readonly [Meta, Meta] {
   const first = parseMeta(readAt(file, 0, META_BYTES), 0);
@@ -132,12 +132,14 @@ export function isDataPage(number: number, meta: Meta): boolean {
   return number >= 2 && number <= meta.lastPage;
 }
 
+export function checkPages(first: number, count: number, meta: Meta): void {
+  const last = first + count - 1;
+  check(isDataPage(first, meta) && isDataPage(last, meta), "a page number is impossible");
+}
+
 /** Reads `count` pages that lie together; only the first has a header. */
 export function readPage(file: number, meta: Meta, number: number, count: number): Page {
-  check(
-    isDataPage(number, meta) && isDataPage(number + count - 1, meta),
-    "a page number is impossible",
-  );
+  checkPages(number, count, meta);
   const bytes = readAt(file, number * meta.pageBytes, count * meta.pageBytes);
   const page = {
     number: number64(bytes, 0),
@@ -226,7 +228,7 @@ export function readBig(
 }
 
 export function check(condition: boolean, problem: string): asserts condition {
-  if (!condition) throw new HttpError(problem);
+  if (!condition) throw new PageError(problem);
 }
 
 /** Above what a number holds exactly it is garbage anyhow, and found out by what it is compared with. */

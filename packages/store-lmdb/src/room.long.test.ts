@@ -57,22 +57,22 @@ it("is ample only where there is nothing to do", async () => {
   const database = environment.database();
   await database.batch(() => database.put(Buffer.from("key"), Buffer.from("value")));
   const path = join(directory, DATA_FILE);
-  const room = await Room.of(path, 2 ** 22);
+  const room = await Room.of(path, 2 ** 22, database);
   const claims: readonly Claim[] = ["ordinary", "reserve", "freeing", "owed"];
   // The first makes the file longer, the second asks what file system it is on.
-  for (let i = 0; i < 2; i++) await room.expect(0, "ordinary", database);
+  for (let i = 0; i < 2; i++) await room.expect(0, "ordinary");
   const { size } = statSync(path);
-  const isAmple = (bytes: number): boolean => room.isAmple(bytes, database);
+  const isAmple = (bytes: number): boolean => room.isAmple(bytes);
   const ample = Array.from({ length: 64 }, (_, at) => at * 2 ** 14).filter(isAmple);
   expect(ample.length).toBeGreaterThan(0);
   expect(ample.length).toBeLessThan(64);
   for (const bytes of ample) {
-    for (const claim of claims) await room.expect(bytes, claim, database);
+    for (const claim of claims) await room.expect(bytes, claim);
     expect(statSync(path).size, `${bytes} bytes`).toBe(size);
   }
   room.refused();
   expect(isAmple(0), "after a refused batch, it has to be asked").toBe(false);
-  await room.expect(0, "ordinary", database);
+  await room.expect(0, "ordinary");
   expect(isAmple(0)).toBe(true);
   await room.close();
   await environment.close();

@@ -12,6 +12,7 @@ import { dirname } from "node:path";
 import type { Batch } from "@vclock/replica";
 
 import type { Database, Stats } from "./environment.js";
+import { PAGE_HEADER_BYTES } from "./pages.js";
 import { SEAL_BYTES } from "./seal.js";
 
 /** The file grows by an eighth, within these bounds, so that it does not grow often. */
@@ -65,7 +66,6 @@ export function claimOf({ puts, deletes, reserve }: Batch): Claim {
 }
 
 const NODE_HEADER_BYTES = 9;
-const PAGE_HEADER_BYTES = 24;
 /** In the leaf of a large value. */
 const PAGE_NUMBER_BYTES = 8;
 const PAGES_SPARE = 8;
@@ -103,7 +103,7 @@ export class Room {
   #fileBytes: number;
   #copyOnWrite: boolean | undefined;
   /** As of the last commit. */
-  #stats: Stats | undefined;
+  #knownStats: Stats | undefined;
   #making: Promise<void> = Promise.resolve();
   /** A batch was refused, and no ordinary claim was granted since. */
   #isFull = false;
@@ -112,15 +112,16 @@ export class Room {
     private readonly file: FileHandle,
     private readonly directory: string,
     private readonly fileBytesMax: number,
+    private readonly database: Database,
     fileBytes: number,
   ) {
     this.#fileBytes = fileBytes;
   }
 
   /** @param fileBytesMax what the file may grow to */
-  static async of(path: string, fileBytesMax: number): Promise<Room> {
+  static async of(path: string, fileBytesMax: number, database: Database): Promise<Room> {
     const file = await open(path, "r+");
-    return new Room(file, dirname(path), fileBytesMax, (await file.stat()).size);
+    return new Room(file, dirname(path), fileBytesMax, database, (await file.stat()).size);
   }
 
   /**
@@ -128,9 +129,8 @@ export class Room {
    *
    * @throws NoRoomError, and errors of the file system.
    */
-  async make(batch: Batch, claim: Claim, database: Database): Promise<void> {
-    const stats = (this.#stats ??= database.getStats());
-    await this.#grant(claim, pagesNeeded(batch, stats), stats);
+  async make(batch: Batch, claim: Claim): Promise<void> {
+    await this.#grant(claim, pagesNeeded(batch, this.#stats), this.#stats);
   }
 
   /**
@@ -139,17 +139,20 @@ export class Room {
    * @param bytes what the pairs that wait take up in LMDB when pages are full; they may be half full
    * @throws NoRoomError, and errors of the file system.
    */
-  async expect(bytes: number, claim: Claim, database: Database): Promise<void> {
-    const stats = (this.#stats ??= database.getStats());
-    await this.#grant(claim, pagesExpected(bytes, stats), stats);
+  async expect(bytes: number, claim: Claim): Promise<void> {
+    await this.#grant(claim, pagesExpected(bytes, this.#stats), this.#stats);
   }
 
   /** Whether {@link expect} would grant any claim, and find nothing to do. */
-  isAmple(bytes: number, database: Database): boolean {
+  isAmple(bytes: number): boolean {
     if (this.#isFull || this.#copyOnWrite !== false) return false;
-    const stats = (this.#stats ??= database.getStats());
+    const stats = this.#stats;
     const pages = stats.lastPageNumber + 1 + pagesExpected(bytes, stats) + reservePages(stats);
     return pages * stats.root.pageSize <= Math.min(this.#fileBytes, this.fileBytesMax);
+  }
+
+  get #stats(): Stats {
+    return (this.#knownStats ??= this.database.getStats());
   }
 
   async #grant(claim: Claim, needed: number, stats: Stats): Promise<void> {
@@ -199,7 +202,7 @@ export class Room {
 
   /** A transaction was committed, or failed. */
   changed(): void {
-    this.#stats = undefined;
+    this.#knownStats = undefined;
   }
 
   /** Makes all writes to the file durable, including LMDB's. */

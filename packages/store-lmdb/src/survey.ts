@@ -54,12 +54,16 @@ export async function survey(directory: string): Promise<Survey> {
     throw new DirectoryDamagedError(directory, `${DATA_FILE} and ${MARKER_FILE} are gone`);
   if (dataBytes === undefined || dataBytes === 0) return { type: "empty" };
   const { problem, entries, firstValue } = lookAtFile(path);
-  const record = firstValue && unseal(MARKER_KEY, firstValue);
   if (problem === undefined && entries === 0) return { type: "empty" };
-  if (problem !== undefined || record === undefined) {
-    throw new DirectoryForeignError(directory, `its ${DATA_FILE} was written by another program`);
-  }
-  return { type: "unfinished", marker: parseMarker(directory, record, "the record in LMDB") };
+  const recorded = markerIn(directory, firstValue);
+  if (recorded !== undefined) return { type: "unfinished", marker: recorded };
+  throw new DirectoryForeignError(directory, `its ${DATA_FILE} was written by another program`);
+}
+
+/** The marker in LMDB; `undefined` if the value is missing or is no marker's. */
+export function markerIn(directory: string, sealed: Uint8Array | undefined): Marker | undefined {
+  const bytes = sealed && unseal(MARKER_KEY, sealed);
+  return bytes && parseMarker(directory, bytes, "the record in LMDB");
 }
 
 export function damagedData(directory: string, problem: string): DirectoryDamagedError {

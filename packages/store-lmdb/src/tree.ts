@@ -27,6 +27,8 @@ const RUN_PAIRS_MIN = 8;
 const RUN_PAIRS_MAX = 512;
 const RUN_BYTES_MAX = 1024 * 1024;
 
+type Bounds = Parameters<Database["getRange"]>[0];
+
 interface TreeParts {
   readonly directory: string;
   readonly environment: Environment;
@@ -37,16 +39,16 @@ interface TreeParts {
 
 export class Tree {
   readonly directory: string;
+  readonly room: Room;
   readonly #environment: Environment;
   readonly #database: Database;
-  readonly #room: Room;
   readonly #hold: Hold;
 
   constructor({ directory, environment, room, hold }: TreeParts) {
     this.directory = directory;
     this.#environment = environment;
     this.#database = environment.database();
-    this.#room = room;
+    this.room = room;
     this.#hold = hold;
   }
 
@@ -70,7 +72,7 @@ export class Tree {
     let start = clip(from);
     let exclusiveStart = false;
     for (let pairsMax = RUN_PAIRS_MIN; ; pairsMax = Math.min(2 * pairsMax, RUN_PAIRS_MAX)) {
-      const { pairs, isLast } = this.#run(start, end, exclusiveStart, pairsMax);
+      const { pairs, isLast } = this.#run({ start, end, exclusiveStart }, pairsMax);
       for (const pair of pairs) yield pair;
       const last = pairs.at(-1);
       if (isLast || last === undefined) return;
@@ -93,7 +95,7 @@ export class Tree {
       found = findRun(database, puts);
       const { behind } = found;
       const written = behind.length === 0 ? batch : { puts: [...puts, ...behind], deletes };
-      await this.#room.make(written, claim, database);
+      await this.room.make(written, claim);
     } catch (error) {
       throw this.unwritten(error);
     }
@@ -112,7 +114,7 @@ export class Tree {
     } catch (error) {
       throw this.#explain(await causeOf(error));
     } finally {
-      this.#room.changed();
+      this.room.changed();
     }
     if (!isDsyncDurable()) await this.#syncHeader();
     this.#database.resetReadTxn();
@@ -121,7 +123,7 @@ export class Tree {
   /** The commit has happened, so no error of this counts as a refused batch. */
   async #syncHeader(): Promise<void> {
     try {
-      await this.#room.sync();
+      await this.room.sync();
     } catch (error) {
       throw this.failed("it is not known what of it is on the disk", error);
     }
@@ -135,32 +137,17 @@ export class Tree {
    */
   async expect(bytes: number, claim: Claim): Promise<void> {
     try {
-      await this.#room.expect(bytes, claim, this.#database);
+      await this.room.expect(bytes, claim);
     } catch (error) {
       throw this.unwritten(error);
     }
-  }
-
-  /** Whether {@link expect} would have nothing to do. */
-  hasAmpleRoom(bytes: number): boolean {
-    return this.#room.isAmple(bytes, this.#database);
-  }
-
-  /** Whether other files can have so many bytes of the disk. */
-  canSpare(bytes: number): Promise<boolean> {
-    return this.#room.canSpare(bytes);
-  }
-
-  /** A batch was refused for want of room. */
-  refused(): void {
-    this.#room.refused();
   }
 
   /** When no commit is under way. */
   async close(): Promise<void> {
     try {
       await this.#environment.close();
-      await this.#room.close();
+      await this.room.close();
     } finally {
       this.#hold.release();
     }
@@ -208,15 +195,10 @@ export class Tree {
     }
   }
 
-  #run(
-    start: Uint8Array,
-    end: Uint8Array,
-    exclusiveStart: boolean,
-    pairsMax: number,
-  ): { pairs: FoundPair[]; isLast: boolean } {
+  #run(bounds: Bounds, pairsMax: number): { pairs: FoundPair[]; isLast: boolean } {
     const pairs: FoundPair[] = [];
     let bytes = 0;
-    for (const { key, value } of this.#database.getRange({ start, end, exclusiveStart })) {
+    for (const { key, value } of this.#database.getRange(bounds)) {
       pairs.push([key, unseal(key, value)]);
       bytes += value.byteLength;
       if (pairs.length === pairsMax || bytes >= RUN_BYTES_MAX) return { pairs, isLast: false };

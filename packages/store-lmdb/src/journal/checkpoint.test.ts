@@ -70,8 +70,8 @@ async function bring(segment: Segment, pairs: Pairs, next?: Segment): Promise<vo
 async function emptySegment(): Promise<Segment> {
   const directory = freshDirectoryInMemory();
   mkdirSync(directory);
-  await Segment.make(directory, "a store", 0, 256 * 1024);
-  const segment = (await Segment.open(directory, "a store", 0, 1)) as Segment;
+  await Segment.make({ directory, storeId: "a store", seed: 1 }, 0, 256 * 1024);
+  const segment = (await Segment.open({ directory, storeId: "a store", seed: 1 }, 0)) as Segment;
   onTestFinished(() => segment.close());
   return segment;
 }

@@ -55,18 +55,10 @@ export class DurableFile {
     });
   }
 
-  /** All of the file, which is then on the disk: a process may have been killed between a write and its sync. */
+  /** To be called once. All of the file, which is then on the disk: a process may have been killed between a write and its sync. */
   async read(): Promise<Buffer> {
     if (!isDsyncDurable()) await this.#handle.datasync();
-    const { size } = await this.#handle.stat();
-    const bytes = Buffer.alloc(size);
-    let done = 0;
-    while (done < size) {
-      const { bytesRead } = await this.#handle.read(bytes, done, size - done, done);
-      if (bytesRead === 0) break;
-      done += bytesRead;
-    }
-    return bytes.subarray(0, done);
+    return this.#handle.readFile();
   }
 
   async close(): Promise<void> {

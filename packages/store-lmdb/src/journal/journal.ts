@@ -22,7 +22,7 @@ import { layered } from "./layers.js";
 import { RECORD_PUTS_MAX, recordBytes, type LostBatch } from "./record.js";
 import { NODE_EXTRA_BYTES } from "./overlay.js";
 import { enlarge, recover, reuseOrMake } from "./recovery.js";
-import type { Segment, SegmentIndex } from "./segment.js";
+import type { JournalFiles, Segment } from "./segment.js";
 import { newSeed, statePair, type JournalState } from "./state.js";
 
 /** Longer batches make efficient transactions of LMDB, so they go there directly if no more than that waits in the journal. */
@@ -83,12 +83,7 @@ export class Journal {
   static async open(parts: JournalParts, { applied, seed }: JournalState): Promise<Journal> {
     const journal = new Journal(parts, applied);
     if (seed === undefined) return journal;
-    const { last, lost, active, frozen, free } = await recover(
-      parts.tree.directory,
-      parts.storeId,
-      seed,
-      applied,
-    );
+    const { last, lost, active, frozen, free } = await recover(journal.#files(seed), applied);
     journal.#seed = seed;
     journal.#last = last;
     journal.#lost = lost;
@@ -129,7 +124,7 @@ export class Journal {
         await this.#tree.commit(batch, claimOf(batch));
       } else {
         // Usually there is nothing to wait for, and the write begins before this function first returns.
-        if (!this.#tree.hasAmpleRoom(this.#bytesWith(batch, bytes))) await this.#admit(batch);
+        if (!this.#tree.room.isAmple(this.#bytesWith(batch, bytes))) await this.#admit(batch);
         if (this.#active?.hasRoom(bytes) !== true || this.#seed === undefined)
           await this.#makeRoom(bytes);
         if (this.#lags(CHECKPOINT_END, 1)) await this.#holdBack();
@@ -207,13 +202,11 @@ export class Journal {
 
   /** Makes the files, and has LMDB say that they have to be there. Before that, nothing of them counts. */
   async #begin(): Promise<void> {
-    const { tree, storeId, segmentBytes } = this.#parts;
+    const { tree, segmentBytes } = this.#parts;
     const seed = this.#freshSeed;
-    const take = (index: SegmentIndex): Promise<Segment> =>
-      reuseOrMake(tree.directory, storeId, index, seed, segmentBytes);
     try {
-      this.#active ??= await take(0);
-      this.#free ??= await take(1);
+      this.#active ??= await reuseOrMake(this.#files(seed), 0, segmentBytes);
+      this.#free ??= await reuseOrMake(this.#files(seed), 1, segmentBytes);
       // What is left of a former journal has another seed, and would look damaged.
       for (const segment of [this.#active, this.#free]) await segment.prepare();
     } catch (error) {
@@ -314,13 +307,13 @@ export class Journal {
 
   /** A segment that takes batches again. All that it had is in LMDB. */
   async #emptied(segment: Segment): Promise<Segment> {
-    const { tree, storeId, segmentBytes } = this.#parts;
+    const { tree, segmentBytes } = this.#parts;
     const bytes = GROWTH * segmentBytes;
     const isSmall = segment.size < bytes && segment.fullness > CHECKPOINT_END;
     segment.clear();
-    if (isSmall && (await tree.canSpare(bytes))) {
+    if (isSmall && (await tree.room.canSpare(bytes))) {
       try {
-        return await enlarge(tree.directory, storeId, segment, this.#seed as number, bytes);
+        return await enlarge(this.#files(this.#seed as number), segment, bytes);
       } catch (error) {
         throw tree.failed("the journal cannot be used", error);
       }
@@ -328,6 +321,10 @@ export class Journal {
     // When it fails, it is tried again before the segment takes a batch.
     await segment.prepare().catch(() => undefined);
     return segment;
+  }
+
+  #files(seed: number): JournalFiles {
+    return { directory: this.#tree.directory, storeId: this.#parts.storeId, seed };
   }
 
   async #commitState(seed: number | undefined): Promise<void> {
@@ -339,7 +336,7 @@ export class Journal {
   /** After an error other than for want of room nothing more is written. */
   #noted(error: unknown): unknown {
     if (error instanceof StoreWriteError) this.#failed ??= error;
-    if (error instanceof StoreFullError) this.#tree.refused();
+    if (error instanceof StoreFullError) this.#tree.room.refused();
     return error;
   }
 }

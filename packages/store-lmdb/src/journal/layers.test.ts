@@ -15,8 +15,8 @@ type Changes = ReadonlyMap<string, string | undefined>;
 async function overlayOf(changes: Changes): Promise<Overlay> {
   const directory = freshDirectoryInMemory();
   mkdirSync(directory);
-  await Segment.make(directory, "a store", 0, 64 * 1024);
-  const segment = (await Segment.open(directory, "a store", 0, 1)) as Segment;
+  await Segment.make({ directory, storeId: "a store", seed: 1 }, 0, 64 * 1024);
+  const segment = (await Segment.open({ directory, storeId: "a store", seed: 1 }, 0)) as Segment;
   let number = 0;
   for (const [key, value] of changes) {
     // Each in a batch of its own, over something else.
@@ -78,8 +78,8 @@ describe("layers", () => {
   it("show keys that are added between two ranges, once each", async () => {
     const directory = freshDirectoryInMemory();
     mkdirSync(directory);
-    await Segment.make(directory, "a store", 0, 8 * 1024);
-    const segment = (await Segment.open(directory, "a store", 0, 1)) as Segment;
+    await Segment.make({ directory, storeId: "a store", seed: 1 }, 0, 8 * 1024);
+    const segment = (await Segment.open({ directory, storeId: "a store", seed: 1 }, 0)) as Segment;
     const keys = (from: string, to: string): string[] =>
       Array.from(layered([segment.overlay], [], from, to), ([name]) => text(name));
     const put = (names: string[], number: number): Promise<void> =>

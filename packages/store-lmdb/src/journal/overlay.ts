@@ -117,15 +117,11 @@ export class Overlay implements EntryVisitor {
     ends.fill(size, firstMin, firstMax + 1);
   }
 
-  put(keyAt: number, valueAt: number, valueEnd: number): void {
-    this.#add(keyAt, valueAt, valueEnd);
-  }
-
   delete(keyAt: number, keyEnd: number): void {
-    this.#add(keyAt, keyEnd, 0);
+    this.put(keyAt, keyEnd, 0);
   }
 
-  #add(keyAt: number, keyEnd: number, valueEnd: number): void {
+  put(keyAt: number, keyEnd: number, valueEnd: number): void {
     const group = this.#group;
     const i = group.size++;
     group.keyAts[i] = keyAt;
@@ -139,19 +135,14 @@ export class Overlay implements EntryVisitor {
     const { size, keyAts, keyEnds, valueEnds, hashes } = this.#group;
     this.#group.size = 0;
     this.#table.prefetch(hashes, size);
-    for (let i = 0; i < size; i++)
-      this.#set(
-        keyAts[i] as number,
-        keyEnds[i] as number,
-        valueEnds[i] as number,
-        hashes[i] as number,
-      );
-  }
-
-  #set(keyAt: number, keyEnd: number, valueEnd: number, hash: number): void {
-    const formerBytes = this.#table.set(keyAt, keyEnd, valueEnd, hash);
-    const extraBytes = NODE_EXTRA_BYTES + keyEnd - keyAt;
-    if (formerBytes >= 0) this.#bytes -= extraBytes + formerBytes;
-    if (valueEnd > 0) this.#bytes += extraBytes + valueEnd - keyEnd;
+    for (let i = 0; i < size; i++) {
+      const keyAt = keyAts[i] as number;
+      const keyEnd = keyEnds[i] as number;
+      const valueEnd = valueEnds[i] as number;
+      const formerBytes = this.#table.set(keyAt, keyEnd, valueEnd, hashes[i]);
+      const extraBytes = NODE_EXTRA_BYTES + keyEnd - keyAt;
+      if (formerBytes >= 0) this.#bytes -= extraBytes + formerBytes;
+      if (valueEnd > 0) this.#bytes += extraBytes + valueEnd - keyEnd;
+    }
   }
 }

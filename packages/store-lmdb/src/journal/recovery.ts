@@ -11,7 +11,7 @@ import { DirectoryDamagedError, StoreDirectoryError } from "../errors.js";
 import { syncDirectory } from "../files.js";
 import { isFull } from "../room.js";
 import type { LostBatch, RecordHead } from "./record.js";
-import { SEGMENT_FILES, Segment, type SegmentIndex } from "./segment.js";
+import { SEGMENT_FILES, Segment, type JournalFiles, type SegmentIndex } from "./segment.js";
 
 /** The content of a journal. */
 export interface Recovered {
@@ -28,21 +28,15 @@ export interface Recovered {
 }
 
 /**
- * @param seed what checksums of records begin with
  * @param applied every batch up to this number is in LMDB
  * @throws DirectoryDamagedError, DirectoryNewerError, and errors of the file system
  */
-export async function recover(
-  directory: string,
-  storeId: string,
-  seed: number,
-  applied: number,
-): Promise<Recovered> {
-  const first = await openPresent(directory, storeId, 0, seed);
+export async function recover(files: JournalFiles, applied: number): Promise<Recovered> {
+  const first = await openPresent(files, 0);
   let second: Segment | undefined;
   try {
-    second = await openPresent(directory, storeId, 1, seed);
-    return await takeIn(directory, [first, second], applied);
+    second = await openPresent(files, 1);
+    return await takeIn(files.directory, [first, second], applied);
   } catch (error) {
     await first.close();
     await second?.close();
@@ -50,34 +44,26 @@ export async function recover(
   }
 }
 
-async function openPresent(
-  directory: string,
-  storeId: string,
-  index: SegmentIndex,
-  seed: number,
-): Promise<Segment> {
-  const segment = await Segment.open(directory, storeId, index, seed);
+async function openPresent(files: JournalFiles, index: SegmentIndex): Promise<Segment> {
+  const segment = await Segment.open(files, index);
   if (segment !== undefined) return segment;
-  throw new DirectoryDamagedError(directory, `${SEGMENT_FILES[index]} is gone`);
+  throw new DirectoryDamagedError(files.directory, `${SEGMENT_FILES[index]} is gone`);
 }
 
 /** Returns a segment of at least so many bytes for a new journal: the existing file if it can be reused, or a new one. */
 export async function reuseOrMake(
-  directory: string,
-  storeId: string,
+  files: JournalFiles,
   index: SegmentIndex,
-  seed: number,
   bytes: number,
 ): Promise<Segment> {
-  const open = (): Promise<Segment | undefined> => Segment.open(directory, storeId, index, seed);
-  const old = await open().catch((error: unknown) => {
+  const old = await Segment.open(files, index).catch((error: unknown) => {
     if (error instanceof StoreDirectoryError) return undefined;
     throw error;
   });
   if (old !== undefined && old.size >= bytes) return old;
   await old?.close();
-  await Segment.make(directory, storeId, index, bytes);
-  return (await open()) as Segment;
+  await Segment.make(files, index, bytes);
+  return openPresent(files, index);
 }
 
 /**
@@ -86,16 +72,10 @@ export async function reuseOrMake(
  *
  * @throws errors of the file system, after which the journal must not be used
  */
-export async function enlarge(
-  directory: string,
-  storeId: string,
-  old: Segment,
-  seed: number,
-  bytes: number,
-): Promise<Segment> {
+export async function enlarge(files: JournalFiles, old: Segment, bytes: number): Promise<Segment> {
   // A file that has its new name must keep it in a power failure.
-  await Segment.make(directory, storeId, old.index, bytes).catch(() => syncDirectory(directory));
-  const present = await openPresent(directory, storeId, old.index, seed);
+  await Segment.make(files, old.index, bytes).catch(() => syncDirectory(files.directory));
+  const present = await openPresent(files, old.index);
   await old.close();
   return present;
 }

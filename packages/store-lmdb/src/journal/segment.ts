@@ -40,6 +40,15 @@ const HEADER_LINE_BYTES = 512;
 /** Zeros are written in pieces of this size, so that batches can be written in between. */
 const PIECE_BYTES = 512 * 1024;
 
+/** Where a journal's files are, and what makes them its own. */
+export interface JournalFiles {
+  readonly directory: string;
+  /** The store's id, of its marker. */
+  readonly storeId: string;
+  /** What checksums of records begin with. */
+  readonly seed: number;
+}
+
 interface Header {
   readonly format: string;
   readonly version: number;
@@ -75,19 +84,9 @@ export class Segment {
   }
 
   /** Makes the file, whole and durable, in place of one that is there. */
-  static async make(
-    directory: string,
-    storeId: string,
-    index: SegmentIndex,
-    bytes: number,
-  ): Promise<void> {
-    const header = {
-      format: FORMAT_NAME,
-      version: FORMAT_VERSION,
-      store: storeId,
-      segment: index,
-      bytes,
-    };
+  static async make(files: JournalFiles, index: SegmentIndex, bytes: number): Promise<void> {
+    const { directory, storeId: store } = files;
+    const header = { format: FORMAT_NAME, version: FORMAT_VERSION, store, segment: index, bytes };
     const content = Buffer.alloc(bytes);
     writeHeader(content, header);
     await replaceFile(directory, SEGMENT_FILES[index], content);
@@ -96,15 +95,10 @@ export class Segment {
   /**
    * Opens the file and reads it. `undefined` when there is none.
    *
-   * @param seed what checksums of records begin with
    * @throws DirectoryDamagedError, DirectoryNewerError, and errors of the file system
    */
-  static async open(
-    directory: string,
-    storeId: string,
-    index: SegmentIndex,
-    seed: number,
-  ): Promise<Segment | undefined> {
+  static async open(files: JournalFiles, index: SegmentIndex): Promise<Segment | undefined> {
+    const { directory, seed } = files;
     const name = SEGMENT_FILES[index];
     let file: DurableFile;
     try {
@@ -115,7 +109,7 @@ export class Segment {
     }
     try {
       const image = await file.read();
-      const header = readHeader(directory, image, storeId, index);
+      const header = readHeader(files, image, index);
       if (typeof header === "string")
         throw new DirectoryDamagedError(directory, `${name}: ${header}`);
       return new Segment(file, image, header, seed);
@@ -251,23 +245,13 @@ function writeHeader(image: Buffer, header: Header): void {
 }
 
 /** A file's header, or what is wrong with it. */
-function readHeader(
-  directory: string,
-  image: Buffer,
-  storeId: string,
-  index: SegmentIndex,
-): Header | string {
-  let header: Partial<Record<keyof Header | "checksum", unknown>>;
+function readHeader(files: JournalFiles, image: Buffer, index: SegmentIndex): Header | string {
+  const { directory, storeId } = files;
+  const lineEnd = Math.max(0, image.subarray(0, HEADER_BYTES).indexOf(10));
+  let header: Partial<Record<keyof Header | "checksum", unknown>> = {};
   try {
-    const line = image.toString(
-      "utf8",
-      0,
-      Math.max(0, image.subarray(0, HEADER_BYTES).indexOf(10)),
-    );
-    header = Object(JSON.parse(line)) as typeof header;
-  } catch {
-    return "its header is not one of a journal";
-  }
+    header = Object(JSON.parse(image.toString("utf8", 0, lineEnd))) as typeof header;
+  } catch {}
   const { format, version, store, segment, bytes, checksum } = header;
   if (format !== FORMAT_NAME) return "its header is not one of a journal";
   if (typeof version === "number" && version > FORMAT_VERSION)
