@@ -3,11 +3,9 @@ import { forEachParallel } from "@vclock/toolkit/parallel";
 import { shellWord } from "@vclock/toolkit/text";
 import { Cluster } from "./cluster/cluster.js";
 import { type Reaper, withReaper } from "./cluster/reaper.js";
-import { DeadlineError, DriverError, ExpectationError, reason } from "./errors.js";
 import type { FailureReport, RunOutcome, ScenarioOutcome, StepOutcome } from "./play/outcome.js";
-import { type Failure, play, type Played } from "./play/play.js";
+import { play, type Played } from "./play/play.js";
 import { driver } from "./report/call.js";
-import { describeStep } from "./scenario/story.js";
 import type { Scenario } from "./scenario/types.js";
 
 /** Called while scenarios are played. With `jobs`, several are played at the same time. */
@@ -96,6 +94,7 @@ async function one(
     if (!isKept) rmSync(cluster.dir, { recursive: true, force: true });
   }
   const { steps, failure } = played;
+  const again = `${driver()} run ${shellWord(file)} --keep`;
   return {
     name,
     file,
@@ -104,7 +103,7 @@ async function one(
     servers,
     ports: ports?.slice(0, servers),
     steps,
-    failure: failure && report(failure, scenario, logs, isKept ? cluster.dir : undefined),
+    failure: failure && { ...failure, logs, kept: isKept ? cluster.dir : undefined, again },
     elapsedMs: since(startMs),
   };
 }
@@ -112,27 +111,6 @@ async function one(
 function skipped({ name, file, teaches, servers }: Scenario): ScenarioOutcome {
   const nothing = { ports: undefined, steps: [], failure: undefined, elapsedMs: 0 };
   return { name, file, teaches, servers, outcome: "skipped", ...nothing };
-}
-
-function report(
-  { error, step, turns }: Failure,
-  { file }: Scenario,
-  logs: FailureReport["logs"],
-  kept: string | undefined,
-): FailureReport {
-  const isCompared = error instanceof ExpectationError || error instanceof DeadlineError;
-  const within = error instanceof DeadlineError ? ` within ${error.withinMs} ms` : "";
-  return {
-    step: step && `${describeStep(step)}${turns === "" ? "" : ` (${turns})`}`,
-    line: step?.line,
-    code: error instanceof DriverError ? error.code : "VC_DRIVER_UNEXPECTED",
-    message: reason(error),
-    expected: isCompared ? `${error.expected}${within}` : undefined,
-    got: isCompared ? error.got : undefined,
-    logs,
-    kept,
-    again: `${driver()} run ${shellWord(file)} --keep`,
-  };
 }
 
 function since(startMs: number): number {

@@ -46,7 +46,7 @@ export const restoreDisk: FaultHandler<"restore-disk"> = async (fault, context) 
   const skipped = await alone([server], context, async () => {
     await servers.end(server, copyAfter);
     rmSync(copy, { recursive: true, force: true });
-    cpSync(cluster.dataDir(server), copy, { recursive: true });
+    cpSync(cluster.member(server).dataDir, copy, { recursive: true });
     // Until clients connect, the server's status is that of the copy.
     servers.close(server);
     await cluster.start(server);
@@ -72,7 +72,7 @@ async function restore(
     if (why !== undefined) return why;
     await servers.end(server, "kill");
     context.diskLost();
-    const dataDir = servers.cluster.dataDir(server);
+    const dataDir = servers.cluster.member(server).dataDir;
     rmSync(dataDir, { recursive: true, force: true });
     cpSync(copy, dataDir, { recursive: true });
     // Before it has met another server, it cannot know that its data is old, and would give out the same dots again.

@@ -81,7 +81,7 @@ export async function readAll(
 export async function alarms({ servers: { cluster } }: ChaosContext): Promise<readonly Problem[]> {
   const problems: Problem[] = [];
   for (const position of cluster.all) {
-    const file = cluster.logFile(position);
+    const file = cluster.member(position).logFile;
     if (!existsSync(file)) continue;
     let found = 0;
     for await (const line of createInterface({ input: createReadStream(file) })) {

@@ -76,7 +76,7 @@ export class Servers {
   /** Starts a server once its disk has room, and lets clients connect. */
   async start(position: Position): Promise<void> {
     await this.#full.get(position)?.promise;
-    pruneSetAside(this.cluster.dataDir(position));
+    pruneSetAside(this.cluster.member(position).dataDir);
     const starting = this.cluster.start(position);
     const isUp = await Promise.race([
       starting.then(() => true),

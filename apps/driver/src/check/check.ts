@@ -38,14 +38,11 @@ export async function checkFile(file: string, options: CheckFileOptions): Promis
   const startMs = performance.now();
   const source = new Source(file);
   const format = options.format ?? formatOf(await source.head());
-  let found: Found;
-  try {
-    found = await (format === "multi-value"
-      ? multiValue(source, options)
-      : transactions(source, format, options));
-  } catch (error) {
+  const checking =
+    format === "multi-value" ? multiValue(source, options) : transactions(source, format, options);
+  const found = await checking.catch((error: unknown) => {
     throw inputError(source.name, error);
-  }
+  });
   return { file: source.name, ...found, elapsedMs: Math.round(performance.now() - startMs) };
 }
 

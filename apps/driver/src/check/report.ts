@@ -2,13 +2,7 @@
 import { count, duration, escapeInLine, list } from "@vclock/toolkit/text";
 import { type InputProblem, InputSyntaxError } from "../errors.js";
 import { type JUnitCase, junitDocument } from "../report/junit.js";
-import {
-  isViolated,
-  onlyViolated,
-  ruleCases,
-  verdictReport,
-  violatedRules,
-} from "../report/verdict.js";
+import { isViolated, onlyViolated, ruleCases, verdictReport } from "../report/verdict.js";
 import type { Paint } from "../report/words.js";
 import { type CheckedFile, checkedFileJson } from "./outcome.js";
 
@@ -29,7 +23,7 @@ export function checkSummary(
 ): string {
   const bad = files.filter(({ verdict }) => isViolated(verdict));
   const rules = new Set(
-    bad.flatMap(({ verdict }) => violatedRules(verdict).map(({ rule }) => rule)),
+    bad.flatMap(({ verdict }) => onlyViolated(verdict).rules.map(({ rule }) => rule)),
   );
   const found =
     bad.length === 0

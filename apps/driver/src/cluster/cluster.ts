@@ -115,16 +115,9 @@ export class Cluster {
     return this.#member(position).process?.listening?.port;
   }
 
-  dataDir(position: Position): string {
-    return this.#member(position).dataDir;
-  }
-
-  logFile(position: Position): string {
-    return this.#member(position).logFile;
-  }
-
-  idBefore(position: Position): string | undefined {
-    return this.#member(position).idBefore;
+  /** A server's files, and what is known of its earlier process. */
+  member(position: Position): Readonly<Pick<Member, "dataDir" | "logFile" | "idBefore">> {
+    return this.#member(position);
   }
 
   /**

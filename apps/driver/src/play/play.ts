@@ -2,14 +2,14 @@
 import { setMaxListeners } from "node:events";
 import { count } from "@vclock/toolkit/text";
 import type { Cluster } from "../cluster/cluster.js";
-import { reason } from "../errors.js";
+import { DeadlineError, DriverError, ExpectationError, reason } from "../errors.js";
 import { describeExpectation, describeStep } from "../scenario/story.js";
 import type { Scenario, Step } from "../scenario/types.js";
 import { burst, checkBurst } from "./burst.js";
 import { wait, waitFor } from "./conditions.js";
 import { actOnAll, fault, heal, partition } from "./faults.js";
 import { parallel, repeat } from "./flow.js";
-import type { StepOutcome } from "./outcome.js";
+import type { FailureReport, StepOutcome } from "./outcome.js";
 import { keys, read, remove, resolve, status, update } from "./requests.js";
 import type { Handler, ScenarioState } from "./state.js";
 
@@ -50,13 +50,7 @@ export interface Played {
   readonly failure: Failure | undefined;
 }
 
-export interface Failure {
-  readonly error: unknown;
-  /** The step that failed; `undefined` when the servers did not start. */
-  readonly step: Step | undefined;
-  /** The current number of each `repeat` around it, such as `i = 3`. */
-  readonly turns: string;
-}
+type Failure = Omit<FailureReport, "logs" | "kept" | "again">;
 
 /** Starts the servers, waits until all of them serve, and plays the steps in order. Never rejects. */
 export async function play(
@@ -89,7 +83,7 @@ export async function play(
   } catch (error) {
     // When a server died, or on Ctrl-C, the error of the step is only a consequence.
     const cause: unknown = state.signal.aborted ? state.signal.reason : error;
-    failure = { error: cause, step: recorder.failed?.step, turns: recorder.failed?.turns ?? "" };
+    failure = { ...recorder.failed, ...describeError(cause) };
   }
   return { steps: recorder.outcomes, failure };
 }
@@ -103,11 +97,22 @@ async function startAll(state: ScenarioState): Promise<string> {
   return "all serve and are connected";
 }
 
+function describeError(error: unknown): Omit<Failure, "step" | "line"> {
+  const isCompared = error instanceof ExpectationError || error instanceof DeadlineError;
+  const within = error instanceof DeadlineError ? ` within ${error.withinMs} ms` : "";
+  return {
+    code: error instanceof DriverError ? error.code : "VC_DRIVER_UNEXPECTED",
+    message: reason(error),
+    expected: isCompared ? `${error.expected}${within}` : undefined,
+    got: isCompared ? error.got : undefined,
+  };
+}
+
 type About = Pick<StepOutcome, "line" | "depth" | "say" | "text" | "expected">;
 
 class Recorder {
   /** The first step that failed, within the steps that consist of others. */
-  failed: { readonly step: Step; readonly turns: string } | undefined;
+  failed: Pick<Failure, "step" | "line"> = { step: undefined, line: undefined };
   /** In the order in which the steps began; `undefined` until a step has ended. */
   readonly #outcomes: (StepOutcome | undefined)[] = [];
 
@@ -156,7 +161,8 @@ class Recorder {
       return await (handlers[step.type] as Handler)(step, state);
     } catch (error) {
       const turns = [...state.turns].map(([name, turn]) => `${name} = ${turn}`).join(", ");
-      this.failed ??= { step, turns };
+      const text = `${describeStep(step)}${turns === "" ? "" : ` (${turns})`}`;
+      if (this.failed.step === undefined) this.failed = { step: text, line: step.line };
       throw error;
     }
   }

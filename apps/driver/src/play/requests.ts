@@ -159,7 +159,7 @@ export const status: Handler<StatusStep> = checked(async (step, { cluster, scena
   const client = await cluster.client(step.server);
   const seen = await client.at(0).status({ timeoutMs: scenario.timeoutMs, signal });
   const { phase, rememberedDeletes } = seen;
-  const before = cluster.idBefore(step.server);
+  const before = cluster.member(step.server).idBefore;
   const id = before === undefined || before === seen.node ? "same" : "new";
   const clock = countsOf(seen.clock, scenario.servers);
   const text = `${phase} with ${id === "new" ? "a new" : "the same"} id, clock ${clock.join(",")}, ${count(seen.keys, "key")}, ${count(rememberedDeletes, "remembered delete")}`;

@@ -72,17 +72,14 @@ export async function clockBefore(options: Waiting & Pick<FinalReads, "cluster">
   try {
     const clock = await agreement(client, options);
     if (typeof clock === "string") return { type: "unknown", why: clock };
-    return { type: "known", clock, sites: await areWorkers(client, options.signal) };
+    const reports = await client.statusAll({ timeoutMs: READ_MS, signal: options.signal });
+    const sites = reports.every((report) => report.type === "up" && isWorker(report.status));
+    return { type: "known", clock, sites };
   } catch (error) {
     return { type: "unknown", why: reason(error) };
   } finally {
     await client.close();
   }
-}
-
-async function areWorkers(client: Client, signal: AbortSignal): Promise<boolean> {
-  const reports = await client.statusAll({ timeoutMs: READ_MS, signal });
-  return reports.every((report) => report.type === "up" && isWorker(report.status));
 }
 
 function clientOf(

@@ -2,11 +2,11 @@ import { formatAddress } from "@vclock/protocol/internal";
 import { count } from "@vclock/toolkit/text";
 import { InterruptedError } from "../errors.js";
 import type { ServerAddress } from "./address.js";
+import type { Waiting } from "./agreement.js";
 import { type Before, clockBefore, finalReads } from "./final-reads.js";
 import { HistoryFile } from "./history-file.js";
-import { runLoad } from "./load.js";
+import { checkStartable, runLoad } from "./load.js";
 import { type Counts, Recorder } from "./recorder.js";
-import { checkStartable } from "./startable.js";
 
 const PROGRESS_EVERY_MS = 10_000;
 
@@ -51,7 +51,9 @@ export interface Recorded {
 export async function record(options: RecordOptions): Promise<Recorded> {
   const { servers, log, signal } = options;
   checkStartable(options.command[0] ?? "", process.env["PATH"]);
-  const before = await clockBefore({ ...options, waits: (why) => log(waitingText(why, options)) });
+  const waits = (why: string): void =>
+    log(`Waiting up to ${options.agreeMs / 1_000} s (--agree), because ${why}.`);
+  const before = await clockBefore({ ...options, waits });
   if (signal.aborted) {
     throw new InterruptedError("interrupted before the command started; nothing was recorded");
   }
@@ -71,7 +73,7 @@ export async function record(options: RecordOptions): Promise<Recorded> {
     const load = runLoad(options.command, { ...options, environment });
     const code = await load.finally(() => clearInterval(progress));
     log(`The command has ended with exit code ${code}. ${progressOf(recorder)}`);
-    const notFinal = options.final ? await readFinally(recorder, options) : undefined;
+    const notFinal = options.final ? await readFinally(recorder, { ...options, waits }) : undefined;
     await recorder.close();
     const { counts, keys, lostReason } = recorder;
     const { out } = options;
@@ -88,7 +90,7 @@ export async function record(options: RecordOptions): Promise<Recorded> {
 
 async function readFinally(
   recorder: Recorder,
-  options: RecordOptions,
+  options: RecordOptions & Waiting,
 ): Promise<string | undefined> {
   const { cluster, log, signal } = options;
   if (recorder.keys.size > 0) {
@@ -99,15 +101,10 @@ async function readFinally(
     addresses: recorder.addresses,
     cluster: recorder.cluster ?? cluster,
     keys: recorder.keys,
-    waits: (why) => log(waitingText(why, options)),
     // The interrupt that ended the command does not prevent the final reads.
     signal: signal.aborted ? new AbortController().signal : signal,
     agreed: (clock) => (recorder.agreed = clock),
   });
-}
-
-function waitingText(why: string, { agreeMs }: RecordOptions): string {
-  return `Waiting up to ${agreeMs / 1_000} s (--agree), because ${why}.`;
 }
 
 function beforeText({ type, why }: Exclude<Before, { type: "known" }>): string {

@@ -49,13 +49,9 @@ export function isViolated({ rules }: Checked): boolean {
   return rules.some(({ result }) => result === "violated");
 }
 
-export function violatedRules({ rules }: Checked): readonly CheckedRule[] {
-  return rules.filter(({ result }) => result === "violated");
-}
-
 /** The verdict without the rules that passed or were skipped. */
 export function onlyViolated<T extends Checked>(verdict: T): T {
-  return { ...verdict, rules: violatedRules(verdict) };
+  return { ...verdict, rules: verdict.rules.filter(({ result }) => result === "violated") };
 }
 
 /** `1,200 operations of 8 sessions on 3 keys`. */
