@@ -6,7 +6,6 @@ import { Interner } from "./interner.js";
 import type { SmallRequest, SmallWorld } from "./small-world.js";
 
 export interface Answer {
-  readonly isOk: boolean;
   /** The dot of an acknowledged update or delete. */
   readonly dot: Dot | undefined;
   /** Whether enough servers have it on disk that a later read at `quorum` must show it. */
@@ -17,7 +16,6 @@ export interface Answer {
 }
 
 const NONE: Answer = {
-  isOk: false,
   dot: undefined,
   isConfirmed: false,
   context: undefined,
@@ -56,7 +54,6 @@ export class SmallClients {
     const isUsed = this.#used.has(index);
     const all = reply.type === "writeReply" ? reply.context : CausalContext.of(reply.clock);
     const answer: Answer = {
-      isOk: true,
       dot,
       isConfirmed: dot !== undefined && consistency !== undefined && consistency !== "one",
       context: isUsed ? all : undefined,
