@@ -2,13 +2,12 @@
  * One connection after its hello, with many requests in flight. Their frames are written together once per turn of the event loop, and replies
  * arrive in any order.
  *
- * Requests beyond `inFlightMax`, or while the socket's buffer is full, are queued. If the connection breaks, a queued request
+ * Requests beyond `inFlightMax`, or while the link is full, are queued. If the connection breaks, a queued request
  * was certainly not applied; a write that was sent may have been.
  *
  * A server that stops announces it while it still answers. The connection then takes no more requests, and closes after the
  * last reply.
  */
-import type { Socket } from "node:net";
 import {
   decodeClientReply,
   encodeClientRequest,
@@ -37,6 +36,7 @@ import { Queue } from "./queue.js";
 import { countRequest, sendSoon } from "./sending.js";
 import { errorOfReply } from "../routing/server-error.js";
 import { StallWatch } from "./stall-watch.js";
+import type { Link } from "../transport/link.js";
 import type { Opened } from "./versions.js";
 
 /** Creates a request's error from what ended all of them. */
@@ -46,7 +46,7 @@ export class Connection {
   readonly hello: ServerHello;
   /** Whether the server knows all requests. */
   readonly isFull: boolean;
-  readonly #socket: Socket;
+  readonly #link: Link;
   readonly #decoder: FrameDecoder;
   readonly #inFlightMax: number;
   readonly #onClose: (error: VclockError) => void;
@@ -64,43 +64,33 @@ export class Connection {
   #retirement: Failure | undefined;
   /** Why no more replies can arrive. */
   #failure: Failure | undefined;
-  /** Resolves once the socket is closed. */
+  /** Resolves once the link is closed. */
   readonly ended: Promise<void>;
 
   /** @param onClose called once, when it takes no more requests */
   constructor(
-    { socket, hello, decoder, input, opening }: Opened,
+    { link, hello, decoder, input, opening }: Opened,
     inFlightMax: number,
     onClose: (error: VclockError) => void,
   ) {
     this.hello = hello;
     this.isFull = supports(capabilitiesOf(hello, opening), "full");
-    this.#socket = socket;
+    this.#link = link;
     this.#decoder = decoder;
     this.#inFlightMax = inFlightMax;
     this.#onClose = onClose;
     this.#watch = new StallWatch({ ping: () => this.#ping(), stalled: () => this.#stalled() });
     decoder.frameBytesMax = REPLY_FRAME_BYTES_MAX;
-    let cause: Error | undefined;
     input.take = (chunk) => this.#receive(chunk);
-    socket.on("drain", () => {
+    input.drained = () => {
       this.#blocked = false;
       this.#flush();
+    };
+    this.ended = link.lost.then(({ cause }) => {
+      this.#lost(cause);
+      return link.close();
     });
-    socket.on("error", (error) => {
-      cause = error;
-    });
-    // The server has closed its side, so no reply can arrive.
-    socket.on("end", () => this.#lost(undefined));
-    this.ended = new Promise((resolve) => {
-      socket.on("close", () => {
-        this.#lost(cause);
-        resolve();
-      });
-    });
-    socket.unref();
-    socket.resume();
-    if (socket.destroyed) this.#lost(undefined);
+    link.holdProcess(false);
   }
 
   get usable(): boolean {
@@ -119,7 +109,7 @@ export class Connection {
     this.#open += 1;
     if (this.#open === 1) {
       this.#watch.begin();
-      this.#holdProcess(true);
+      this.#link.holdProcess(true);
     }
     if (this.#retirement !== undefined) {
       pending.reject(this.#retirement(pending.details));
@@ -145,7 +135,7 @@ export class Connection {
       const hint = details.applied === "unknown" ? `${details.hint} ${advice}` : advice;
       return new ClosedError("The client was closed", { ...details, hint });
     });
-    if (!this.#socket.closed) await this.ended;
+    await this.ended;
   }
 
   readonly #settled = (pending: Pending): void => {
@@ -155,16 +145,9 @@ export class Connection {
     if (this.#queue.length > 0) this.#scheduleFlush();
     if (this.#open > 0) return;
     this.#watch.end();
-    this.#holdProcess(false);
+    this.#link.holdProcess(false);
     if (this.#retirement !== undefined) this.#fail(this.#retirement);
   };
-
-  /** A closed socket would keep a listener for each call. */
-  #holdProcess(hold: boolean): void {
-    if (this.#socket.destroyed) return;
-    if (hold) this.#socket.ref();
-    else this.#socket.unref();
-  }
 
   #scheduleFlush(): void {
     if (this.#flushing || this.#blocked) return;
@@ -185,7 +168,7 @@ export class Connection {
       this.#inFlight.add(pending);
       frames.push(frame);
     }
-    this.#write(frames);
+    if (frames.length > 0) this.#blocked = !this.#link.write(frames);
   };
 
   #encode(pending: Pending): Uint8Array | undefined {
@@ -212,12 +195,6 @@ export class Connection {
     }
   }
 
-  #write(frames: readonly Uint8Array[]): void {
-    const [first] = frames;
-    if (first === undefined) return;
-    this.#blocked = !this.#socket.write(frames.length === 1 ? first : Buffer.concat(frames));
-  }
-
   *#waiting(): Generator<Pending, void, undefined> {
     yield* this.#inFlight;
     yield* this.#queue;
@@ -225,7 +202,7 @@ export class Connection {
 
   #ping(): void {
     // Any reply shows that the server is alive; this one is ignored.
-    this.#socket.write(encodeClientRequest({ type: "status", id: this.#nextId++ }));
+    this.#link.write([encodeClientRequest({ type: "status", id: this.#nextId++ })]);
   }
 
   #stalled(): void {
@@ -289,7 +266,7 @@ export class Connection {
     this.#failure = failure;
     this.#watch.stop();
     this.#deadlines.stop();
-    this.#socket.destroy();
+    void this.#link.close();
     for (const pending of this.#inFlight) pending.reject(failure(pending.details));
     this.#retire(failure);
   }

@@ -2,7 +2,6 @@
  * Finds out which requests a server knows. A client opens with the latest version of its credentials. A server that does not know it refuses,
  * and the client connects again with the version before it.
  */
-import type { Socket } from "node:net";
 import {
   CREDENTIALS_VERSION,
   type FrameDecoder,
@@ -11,6 +10,7 @@ import {
 } from "@vclock/protocol";
 import { LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import { VersionMismatchError } from "../errors.js";
+import type { Input, Link } from "../transport/link.js";
 
 /** The version of the credentials that a client sends; `undefined`: none, for servers of the first release. */
 export type Opening = number | undefined;
@@ -23,14 +23,9 @@ const OPENINGS: readonly Opening[] = [
   undefined,
 ];
 
-/** What takes the chunks that a socket reads: first the dialling, then the connection. */
-export interface Input {
-  take: (chunk: Uint8Array) => void;
-}
-
 /** A connection after both hellos. `decoder` may already hold bytes that follow them. */
 export interface Dialled {
-  readonly socket: Socket;
+  readonly link: Link;
   readonly hello: ServerHello;
   readonly decoder: FrameDecoder;
   readonly input: Input;
@@ -59,7 +54,7 @@ export async function negotiate(
       if (i === 0 || i > first || dialled.hello.run === last?.hello.run)
         return { ...dialled, opening };
       // The server has restarted, perhaps with a later release.
-      dialled.socket.destroy();
+      void dialled.link.close();
       return await negotiate(connect, undefined, signal);
     } catch (error) {
       const isLast = i === OPENINGS.length - 1;

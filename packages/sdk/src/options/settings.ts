@@ -1,5 +1,4 @@
 /** The options of a client, checked and completed with defaults. */
-import type { SecureContext } from "node:tls";
 import {
   type Consistency,
   NAME_BYTES_MAX,
@@ -14,7 +13,9 @@ import type { Resolver } from "./options.js";
 import { Codec } from "../values/codec.js";
 import { InvalidOptionError } from "../errors.js";
 import type { SchemaOf } from "../values/schema.js";
-import { secureContextOf } from "../connection/tls.js";
+import type { Transport } from "../transport/link.js";
+import { overTcp } from "../transport/tcp.js";
+import { secureContextOf } from "../transport/tls.js";
 
 export interface Settings {
   readonly addresses: readonly Address[];
@@ -24,8 +25,7 @@ export interface Settings {
   readonly agent: string;
   /** Returns the user's token. It is a function because `util.inspect` and loggers would show a string. */
   readonly token: () => string | undefined;
-  /** `undefined`: connections without TLS. */
-  readonly tls: SecureContext | undefined;
+  readonly transport: Transport;
   readonly consistency: Consistency;
   readonly timeoutMs: number;
   readonly connectTimeoutMs: number;
@@ -48,7 +48,7 @@ export function settingsOf<T>(options: ClientOptions<T>): Settings {
     cluster: checkName(options.cluster ?? "vclock", "cluster"),
     agent: options.agent ?? "@vclock/sdk",
     token: tokenSource(options),
-    tls: secureContextOf(options.tls),
+    transport: overTcp(secureContextOf(options.tls)),
     consistency: checkConsistency(options.consistency ?? "quorum"),
     timeoutMs: checkTimeoutMs(options.timeoutMs ?? 5000, "timeoutMs"),
     connectTimeoutMs: checkTimeoutMs(options.connectTimeoutMs ?? 1500, "connectTimeoutMs"),

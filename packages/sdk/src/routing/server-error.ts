@@ -2,8 +2,7 @@
 import type { ErrorCode, ErrorReply, Refusal } from "@vclock/protocol";
 import { withDetail } from "@vclock/protocol/internal";
 import * as errors from "../errors.js";
-import type { ErrorDetails, VclockError } from "../errors.js";
-import { isOfTls, tlsRequired } from "../connection/tls.js";
+import type { ErrorDetailCode, ErrorDetails, VclockError } from "../errors.js";
 import { outdatedWithout } from "./outdated.js";
 
 interface Meaning {
@@ -102,6 +101,26 @@ export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
   }
 }
 
+/** The server's port requires TLS, and the client has not used it. */
+export function tlsRequired(server: string): errors.ConnectFailedError {
+  return new errors.ConnectFailedError(`${server} requires TLS`, {
+    server,
+    detail: "tls-required",
+    hint: "Pass `tls` to connect, with the certificate of the servers' authority as `ca`.",
+  });
+}
+
+/** A certificate is wrong, or only one side uses TLS. */
+const OF_TLS: ReadonlySet<ErrorDetailCode | undefined> = new Set([
+  "tls-required",
+  "no-tls",
+  "unknown-authority",
+  "wrong-host",
+  "certificate-expired",
+  "certificate-not-yet-valid",
+  "tls-failed",
+] as const);
+
 /** Errors of one server or its connection. Any other error is one of the request, and would occur at every server. */
 const TROUBLE_OF_SERVER = [
   errors.UnavailableError,
@@ -146,7 +165,7 @@ export function isOfRestart(error: unknown): boolean {
 export function mayBeStarting(error: unknown): boolean {
   if (error instanceof errors.TimeoutError) return true;
   if (!(error instanceof errors.NoServerError)) return false;
-  return error.attempts.some((attempt) => isOfRestart(attempt.error) && !isOfTls(attempt.error));
+  return error.attempts.some((each) => isOfRestart(each.error) && !OF_TLS.has(each.error.detail));
 }
 
 /** Whether another server may accept the client. One that rejects it may have an older access file. */

@@ -2,20 +2,8 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import type { TlsOptions } from "../client.js";
-import {
-  ConnectFailedError,
-  type ErrorDetailCode,
-  InvalidOptionError,
-  type VclockError,
-} from "../errors.js";
-
-/** What is wrong with a connection, and what to do. */
-export interface Fault {
-  /** Continues a sentence that begins with the server's address. */
-  readonly what: string;
-  readonly hint: string;
-  readonly detail?: ErrorDetailCode;
-}
+import { InvalidOptionError } from "../errors.js";
+import type { Fault } from "./link.js";
 
 type Field = keyof TlsOptions;
 
@@ -132,18 +120,4 @@ export function tlsFault(
     hint: "Check the certificates.",
   };
   return FAULTS[code] ?? (isOfTls ? other : undefined);
-}
-
-/** The server's port requires TLS, and the client has not used it. */
-export function tlsRequired(server: string): ConnectFailedError {
-  return new ConnectFailedError(`${server} requires TLS`, {
-    server,
-    detail: "tls-required",
-    hint: "Pass `tls` to connect, with the certificate of the servers' authority as `ca`.",
-  });
-}
-
-/** Whether a connection failed because of a certificate, or because only one side uses TLS. */
-export function isOfTls({ cause, detail }: VclockError): boolean {
-  return detail === "tls-required" || tlsFault((cause ?? {}) as Error)?.detail !== undefined;
 }

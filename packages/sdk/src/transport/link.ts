@@ -1,0 +1,34 @@
+/** What a connection needs of its transport: a stream of bytes in each direction. */
+import type { Address } from "@vclock/protocol/internal";
+import type { ErrorDetailCode } from "../errors.js";
+
+/** What is wrong with a connection, and what to do. */
+export interface Fault {
+  /** Continues a sentence that begins with the server's address. */
+  readonly what: string;
+  readonly hint: string;
+  readonly detail?: ErrorDetailCode;
+  readonly cause?: Error | undefined;
+}
+
+export const UNREACHABLE_HINT = "Check the address, and that the server is running.";
+
+/** Gets the events of a link: first the dialling, then the connection. */
+export interface Input {
+  take: (chunk: Uint8Array) => void;
+  /** Called when a link that was full has room again. */
+  drained?: () => void;
+}
+
+export interface Link {
+  /** Resolves when nothing more can arrive. The words of the fault are for a link that had no hello yet. */
+  readonly lost: Promise<Fault>;
+  /** @returns `false` if the link is full now */
+  write(frames: readonly Uint8Array[]): boolean;
+  /** Sets whether the link keeps the process alive. At first, it does. */
+  holdProcess(hold: boolean): void;
+  close(): Promise<void>;
+}
+
+/** Opens a link, and sends the frames of `opening` as soon as it is ready. */
+export type Transport = (address: Address, opening: readonly Uint8Array[], input: Input) => Link;
