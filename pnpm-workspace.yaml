@@ -21,6 +21,7 @@ catalog:
   "@seriousme/openapi-schema-validator": 2.11.0
   "@thi.ng/vclock": 0.1.10
   "@types/node": ^20.19.0
+  "@types/ws": 8.18.2
   ajv: 8.20.0
   axe-core: 4.14.1
   diff: 9.0.0
@@ -52,6 +53,7 @@ catalog:
   vectorclock: 0.0.0
   vite: 8.3.8
   vitest: 4.1.12
+  ws: 8.23.4
   yaml: 2.9.1
   zod: 4.6.7
 

@@ -8,8 +8,11 @@ import { rolldown } from "rolldown";
 const cwd = process.cwd();
 const dist = join(cwd, "dist");
 
-/** The source of each entry point, by the name of its file in dist/. */
-const entries = Object.values(JSON.parse(readFileSync(join(cwd, "package.json"), "utf8")).exports)
+const { exports, imports = {} } = JSON.parse(readFileSync(join(cwd, "package.json"), "utf8"));
+
+/** The source of each entry point, and of each file that a condition can choose, by the name of its file in dist/. */
+const entries = [exports, ...Object.values(imports)]
+  .flatMap((targets) => Object.values(targets))
   .filter((entry) => typeof entry === "object")
   .map((entry) => [entry.default.replace(/^\.\/dist\/|\.js$/g, ""), entry["@vclock/source"]]);
 

@@ -118,13 +118,14 @@ const bundle = await rolldown({
   cwd: dir,
   input: { vc: "src/start.ts" },
   platform: "node",
-  // Servers run in their own processes, oclif reads the installed packages, and only one command makes certificates.
+  // Servers run in their own processes, oclif reads the installed packages, only one command makes certificates, and none uses a WebSocket.
   external: [
     /^@vclock\/server(?!\/access)/,
     "@oclif/core/execute",
     "@peculiar/x509",
     "@vclock/nats",
     "reflect-metadata",
+    "ws",
   ],
   resolve: {
     conditionNames: ["@vclock/source"],

@@ -4,13 +4,15 @@
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 
+import { connect } from "@vclock/sdk";
+import { startServer } from "@vclock/server";
 import { chromiumPath, launch, open } from "@vclock/toolkit/browser";
 import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates";
 import { programVersion } from "@vclock/toolkit/programs";
@@ -22,6 +24,7 @@ import { freePorts, runVc, Serving } from "./support/processes.js";
 import { type ProxyName, type RunningProxy, startProxy } from "./support/proxies.js";
 
 const HOST = "kv.example";
+const PATIENT = { timeoutMs: 20_000, connectTimeoutMs: 20_000 };
 const PROXIES: readonly ProxyName[] = ["nginx", "haproxy"];
 const missing: string[] = [...PROXIES, "curl"].filter((name) => programVersion(name) === undefined);
 if (chromiumPath === undefined) missing.push("Chromium");
@@ -37,7 +40,7 @@ const toPlainServers = (configuration: string): string =>
 const toOwnHost = (configuration: string): string =>
   toPlainServers(configuration)
     .replace(/443 ssl[^;\n]*/, "443")
-    .replace("proxy_set_header Host $http_host;", "")
+    .replaceAll("proxy_set_header Host $http_host;", "")
     .replace("option httpchk", "http-request set-header Host vclock\n    $&");
 
 const dir = mkdtempSync(join(tmpdir(), "vc-proxies-"));
@@ -86,6 +89,7 @@ describe.skipIf(missing.length > 0)(`load balancers${skipped}`, () => {
     const authority = await createAuthority("a public authority", 1);
     const { cert, key } = await issueCertificate(authority, {
       name: HOST,
+      hosts: ["127.0.0.1"],
       role: "server",
       days: 1,
     });
@@ -151,6 +155,19 @@ describe.skipIf(missing.length > 0)(`load balancers${skipped}`, () => {
         await expect.poll(watched).toEqual(["both"]);
       });
 
+      it("the SDK writes and watches over WebSockets, at different servers", async () => {
+        const servers = `${scheme.replace("http", "ws")}://127.0.0.1:${proxy.port}`;
+        const tls = scheme === "https" && { ca: readFileSync(file("public.crt")) };
+        const options = { servers, tls, token, ...PATIENT };
+        await using writer = await connect(options);
+        await using watcher = await connect(options);
+        expect(writer.using?.name).not.toBe(watcher.using?.name);
+        const key = `${name}-socket`;
+        const change = watcher.changes(key, { since: "beginning" }).next();
+        await writer.update(key, "x".repeat(1_000_000));
+        expect((await change).value).toMatchObject({ type: "changed", key });
+      });
+
       it("passes large batches, but no requests of other sites", async () => {
         const value = "x".repeat(1_000_000);
         const operations = ["a", "b"].map((key) => ({ method: "PUT", key, value }));
@@ -191,6 +208,37 @@ describe.skipIf(missing.length > 0)(`load balancers${skipped}`, () => {
       });
     });
   });
+
+  it.each(PROXIES)(
+    "%s finds a running server for a WebSocket, and keeps it while it is idle",
+    async (name) => {
+      const members = [{ name: "s1", host: "127.0.0.1", port: 0 }];
+      const quiet = { admin: { port: 0 }, dataDir: null, logLevel: "silent" } as const;
+      await using server = await startServer({
+        name: "s1",
+        members,
+        allowedHosts: ["vclock"],
+        limits: { stallMs: 200 },
+        ...quiet,
+      });
+      await server.untilServing();
+      const [down = ""] = await freePorts(1);
+      const up = String(server.adminPort);
+      const impatient = (configuration: string): string =>
+        toOwnHost(configuration)
+          .replaceAll("60s", "6s")
+          .replace("proxy_connect_timeout", "proxy_read_timeout 6s; $&");
+      const proxy = await startProxy(name, { dir, ports: [down, up, up], edit: impatient });
+      onTestFinished(() => proxy.stop());
+      await using client = await connect({ servers: `ws://127.0.0.1:${proxy.port}`, ...PATIENT });
+      const events: string[] = [];
+      for await (const { type } of client.events({ signal: AbortSignal.timeout(7_000) }))
+        events.push(type);
+      expect(events).toEqual([]);
+      expect((await client.update("k", "v")).type).toBe("written");
+    },
+    60_000,
+  );
 
   it.each(PROXIES)("%s skips a server that is down, and repeats no update", async (name) => {
     const received: string[] = [];

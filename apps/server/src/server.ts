@@ -167,6 +167,7 @@ export class Server {
         writingMs: () =>
           this.#over ? undefined : (this.#incarnations.current?.loop.writingMs ?? 0),
         isStopping: () => this.#stopping !== undefined,
+        upgrade: (request, head) => this.#listener.upgrade(request, head),
         store: () => this.#incarnations.current?.store,
       });
   }

@@ -3,13 +3,14 @@ import { CausalContext } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { metric } from "./support/metrics.js";
 import { hasNats, skipped } from "./support/site.js";
-import { ALL, FAR, Host, HOSTS, NEAR } from "./support/transports.js";
+import { ALL, FAR, Host, HOSTS, isFramed, NEAR } from "./support/transports.js";
 import { waitFor } from "./support/wait-for.js";
 
 const READERS = 12;
 const KEY = encodeURIComponent(NEAR);
 const READS = [
   ["socket", "read"],
+  ["websocket", "read"],
   [`/v1/keys/${KEY}`, "read"],
   [`/api/key?key=${KEY}`, "read"],
   [`/v1/changes?prefix=${KEY}&since=beginning`, "changes"],
@@ -31,11 +32,11 @@ it.each(HOSTS)(
         (await metric(host.server, "vclock_requests_total", { type, outcome: "ok" })) ?? 0;
       const [before, beganAt] = [await answered(), performance.now()];
       const readers = await Promise.all(
-        Array.from({ length: READERS }, () => host.as("ann", path === "socket" ? path : "/v1")),
+        Array.from({ length: READERS }, () => host.as("ann", isFramed(path) ? path : "/v1")),
       );
       for (const reader of readers) {
         reader.pause();
-        if (path === "socket") void reader.read(NEAR);
+        if (isFramed(path)) void reader.read(NEAR);
         else reader.stall(path);
       }
       await waitFor(`a reply to ${path}`, async () => (await answered()) > before);

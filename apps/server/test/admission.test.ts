@@ -2,11 +2,11 @@
 import { CausalContext } from "@vclock/clock";
 import { TTL_MS_MAX } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
-import { ALL, FAR, Host, HOSTS, NEAR, TRANSPORTS } from "./support/transports.js";
+import { ALL, FAR, FRAMED, Host, HOSTS, isFramed, NEAR, TRANSPORTS } from "./support/transports.js";
 import { waitFor } from "./support/wait-for.js";
 
 /** Those that have sessions, and requests for several keys. */
-const PUBLIC = ["socket", "/v1"] as const;
+const PUBLIC = [...FRAMED, "/v1"] as const;
 
 function times<T>(count: number, make: (i: number) => T): T[] {
   return Array.from({ length: count }, (_, i) => make(i));
@@ -15,7 +15,7 @@ function times<T>(count: number, make: (i: number) => T): T[] {
 describe.each(HOSTS)("at a %s", (kind) => {
   it("a read that is too large is refused, and other requests get the same answer everywhere", async () => {
     const slow = { ...ALL, requestsPerSecond: 1 };
-    const users = { ann: ALL, "slow-0": slow, "slow-1": slow };
+    const users = { ann: ALL, "slow-0": slow, "slow-1": slow, "slow-2": slow };
     const host = await Host.start(kind, users, { limits: { clientBytesMax: 1_000_000 } });
     const [far, near] = [times(3, (i) => `${FAR}${i}`), times(3, (i) => `${NEAR}${i}`)];
     for (const key of [...far, ...near]) await host.root.update(key, new Uint8Array(100_000));
@@ -32,9 +32,7 @@ describe.each(HOSTS)("at a %s", (kind) => {
       expect(await limited.updateMany(times(100, (at) => `${FAR}many-${at}`)), transport).toBe(
         "ok",
       );
-      expect(await limited.read(FAR), transport).toBe(
-        transport === "socket" ? "overloaded" : "busy",
-      );
+      expect(await limited.read(FAR), transport).toBe(isFramed(transport) ? "overloaded" : "busy");
     }
     const socket = await host.as("ann", "socket");
     expect(await socket.readMany(times(1_000, (i) => (i % 2 === 0 ? `${FAR}0` : `${NEAR}0`)))).toBe(
@@ -53,7 +51,7 @@ describe.each(HOSTS)("at a %s", (kind) => {
       const ann = await host.as("ann", transport);
       expect(await ann.update(FAR, { ttlMs: TTL_MS_MAX }), transport).toBe("ok");
       // A socket cannot carry this.
-      if (transport !== "socket")
+      if (!isFramed(transport))
         expect(await ann.update(FAR, { ttlMs: TTL_MS_MAX + 1 })).toBe("bad-request");
     }
   });
@@ -90,10 +88,10 @@ describe.each(HOSTS)("at a %s", (kind) => {
     const watch = { type: "changes", prefix: FAR, since: seen, limit: 1, waitMs: 60_000 } as const;
     expect(await Promise.race(times(5, () => socket.ask(watch)))).toBe("overloaded");
     expect(await http.fetch("/v1/changes")).toBe("overloaded");
-    expect(await bobs[1]?.fetch("/v1/changes?once=true")).toBe("ok");
+    expect(await bobs[2]?.fetch("/v1/changes?once=true")).toBe("ok");
     const pages = await Promise.all(times(17, () => http.fetch("/api/events")));
     expect(pages.filter((outcome) => outcome !== "ok")).toEqual(["overloaded"]);
-    expect(await bobs[2]?.fetch("/api/events")).toBe("ok");
+    expect(await bobs[3]?.fetch("/api/events")).toBe("ok");
 
     await host.reach(seen);
     expect((await host.root.keys(FAR)).keys.map(({ key }) => key)).toEqual([
@@ -126,13 +124,13 @@ describe.each(HOSTS)("at a %s", (kind) => {
     for (const [name, outcome] of Object.entries(outcomes)) {
       const [user, transport, operation] = name.split(" ");
       const denial =
-        user === "demoted" ? "not-allowed" : transport === "socket" ? "stopped" : "unauthorized";
+        user === "demoted" ? "not-allowed" : isFramed(transport) ? "stopped" : "unauthorized";
       // The other worker does not say how far it had come.
       const isUnknown = kind === "worker" && operation === "update";
       expect(await outcome, name).toBe(user === "kept" ? "ok" : isUnknown ? "stopped" : denial);
     }
     const written = (await host.root.keys(FAR)).keys.map(({ key }) => key.slice(FAR.length));
-    expect(written).toEqual(["kept /api", "kept /v1", "kept socket", "tick"]);
+    expect(written).toEqual(["kept /api", "kept /v1", "kept socket", "kept websocket", "tick"]);
   });
 });
 
@@ -143,24 +141,27 @@ it("a request waits no longer than the server allows", async () => {
     expect(await (await host.as("ann", transport)).update(FAR, { seen }), transport).toBe("behind");
 });
 
-it("an HTTP body waits for memory no longer than the server allows", async () => {
-  const limits = { clientBytesMax: 100_000, stallMs: 200 };
-  const host = await Host.start("server", { ann: ALL }, { limits });
-  const context = CausalContext.of(await host.future());
-  const holder = await host.as("ann", "socket");
-  const value = { tag: 0, bytes: new Uint8Array(110_000) };
-  void holder.ask({ type: "update", key: FAR, value, context });
-  await waitFor("it to wait", () => host.waiting === 1);
-  const callers = [await host.as("ann", "/v1"), await host.as("ann", "/api")];
-  for (const ann of callers) expect(await ann.update(FAR), ann.transport).toBe("overloaded");
-  holder.leave();
-  await waitFor("it to be cancelled", () => host.waiting === 0);
-  for (const ann of callers) expect(await ann.update(FAR), ann.transport).toBe("ok");
-});
+it.each(FRAMED)(
+  "an HTTP body waits no longer than allowed for memory that a %s holds",
+  async (transport) => {
+    const limits = { clientBytesMax: 100_000, stallMs: 200 };
+    const host = await Host.start("server", { ann: ALL }, { limits });
+    const context = CausalContext.of(await host.future());
+    const holder = await host.as("ann", transport);
+    const value = { tag: 0, bytes: new Uint8Array(110_000) };
+    void holder.ask({ type: "update", key: FAR, value, context });
+    await waitFor("it to wait", () => host.waiting === 1);
+    const callers = [await host.as("ann", "/v1"), await host.as("ann", "/api")];
+    for (const ann of callers) expect(await ann.update(FAR), ann.transport).toBe("overloaded");
+    holder.leave();
+    await waitFor("it to be cancelled", () => host.waiting === 0);
+    for (const ann of callers) expect(await ann.update(FAR), ann.transport).toBe("ok");
+  },
+);
 
-it("one user cannot take all connections", async () => {
+it.each(FRAMED)("one user cannot take all connections: %s", async (transport) => {
   const host = await Host.start("server", { ann: ALL, bob: ALL }, { limits: { clientsMax: 2 } });
   await host.as("ann", "socket");
-  await expect(host.as("ann", "socket")).rejects.toThrow("has reached its limit of clients");
-  expect(await (await host.as("bob", "socket")).read(FAR)).toBe("ok");
+  await expect(host.as("ann", transport)).rejects.toThrow("has reached its limit of clients");
+  expect(await (await host.as("bob", transport)).read(FAR)).toBe("ok");
 });

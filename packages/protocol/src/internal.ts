@@ -10,3 +10,4 @@ export { withDetail } from "./legacy/details.js";
 export { checkPacked, fits64Bits, forEachItem, VALUE_DEPTH_MAX } from "./values/unpack-value.js";
 export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
+export * from "./websocket.js";

@@ -47,8 +47,8 @@ export interface TlsOptions {
  */
 export interface ConnectOptions<T = Data> {
   /**
-   * `"host:port"` of each server, or `"[::1]:9990"` for IPv6. The client tries them in this order, and keeps the first that
-   * answers.
+   * `"host:port"` of each server, or `"[::1]:9990"` for IPv6. `"ws://host:port"` and `"wss://host"` reach the HTTP port
+   * by a WebSocket, as browsers must. The client tries them in this order, and keeps the first that answers.
    */
   readonly servers: readonly string[];
   /** The cluster's name; default `"vclock"`. Servers of other clusters reject the client. */
@@ -65,7 +65,7 @@ export interface ConnectOptions<T = Data> {
   readonly consistency?: Consistency | undefined;
   /** The default for all requests, and the limit for connecting; 5,000 ms if not given. */
   readonly timeoutMs?: number | undefined;
-  /** How long to wait for one server to accept the connection before trying the next; default 1,500 ms. */
+  /** How long to wait for one server to accept the connection before trying the next; default 1,500 ms, or 4,000 ms for a single WebSocket address. */
   readonly connectTimeoutMs?: number | undefined;
   /** The most requests in flight per server; further ones are queued. Default 1,024. */
   readonly inFlightMax?: number | undefined;

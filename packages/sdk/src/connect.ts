@@ -1,8 +1,8 @@
+import { withEnvironment } from "#platform";
 import { RoutedAccess } from "./keys/store.js";
 import { Budget } from "./time/deadline.js";
 import type { Client, ClientEvent, ClientOptions, ConnectOptions, ServerReport } from "./client.js";
 import type { RequestOptions } from "./options/options.js";
-import { optionsOf, processEnvironment } from "./options/environment.js";
 import { VclockError } from "./errors.js";
 import { pause } from "./time/on-abort.js";
 import { Pool } from "./routing/pool.js";
@@ -39,7 +39,7 @@ export async function connect<T = Data>(
 ): Promise<Client> {
   const options = isOptions(given) ? given : { servers: given };
   checkConnectOptions(options);
-  const settings = settingsOf(await completed(options));
+  const settings = await settingsOf(await withEnvironment(options));
   const pool = new Pool(settings);
   try {
     await findServer(pool, settings, options.signal);
@@ -55,20 +55,6 @@ function isOptions<T>(
   given: ClientOptions<T> | string | readonly string[],
 ): given is ClientOptions<T> {
   return typeof given === "object" && given !== null && !Array.isArray(given);
-}
-
-/** Without `servers`, takes what is missing from the environment. */
-async function completed<T>(options: ClientOptions<T>): Promise<ClientOptions<T>> {
-  if (options.servers !== undefined) return options;
-  const unused = options.token === undefined ? {} : { VC_TOKEN_FILE: undefined };
-  const { servers, cluster, token, tls } = await optionsOf({ ...processEnvironment(), ...unused });
-  return {
-    ...options,
-    servers,
-    cluster: options.cluster ?? cluster,
-    token: options.token ?? token,
-    tls: options.tls ?? tls,
-  };
 }
 
 /** Connects to a first server. For `waitMs`, it tries again while servers may be starting. */

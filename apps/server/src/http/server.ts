@@ -1,9 +1,12 @@
 /** The HTTP port: its connections, their limits, and which family of routes gets a request. */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer, IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { WEBSOCKET_PATH } from "@vclock/protocol/internal";
 import type { Address } from "../config/options.js";
+import { messageOf } from "../errors.js";
 import { FrontDoor } from "../trust/acceptor.js";
 import { HEALTH } from "./health.js";
+import { HttpError } from "./http-error.js";
 import { PAGE_API } from "./page/api.js";
 import { FILES } from "./page/files.js";
 import { type Family, respond } from "./router.js";
@@ -40,6 +43,22 @@ const UNREADABLE: Readonly<Record<string, readonly [status: string, message: str
 };
 const NOT_HTTP = ["400 Bad Request", "This is not an HTTP request."] as const;
 
+/**
+ * Once a server handles upgrades, Node gives it every request that offers one, such as `h2c` from Java's client. It asks this property, so
+ * the requests for other paths stay ordinary.
+ */
+class Request extends IncomingMessage {
+  declare private offersUpgrade: boolean;
+
+  get upgrade(): boolean {
+    return this.offersUpgrade && (this.url === WEBSOCKET_PATH || this.method === "CONNECT");
+  }
+
+  set upgrade(offers: boolean) {
+    this.offersUpgrade = offers;
+  }
+}
+
 export class HttpServer {
   readonly #services: Services;
   readonly #server: Server;
@@ -51,6 +70,7 @@ export class HttpServer {
     this.#services = createServices(parts);
     this.#server = createServer(
       {
+        IncomingMessage: Request,
         headersTimeout: REQUEST_MS,
         requestTimeout: BODY_MS,
         keepAliveTimeout: IDLE_MS,
@@ -59,6 +79,7 @@ export class HttpServer {
       (request, response) => this.#receive(request, response),
     );
     this.#server.on("connection", (socket) => this.#accept(socket));
+    this.#server.on("upgrade", (request, _, head) => void this.#upgrade(request, head));
     this.#server.on("clientError", (error, socket) => this.#reject(error, socket as Socket));
     this.#door = new FrontDoor({
       ...parts,
@@ -108,6 +129,27 @@ export class HttpServer {
     const [path = "/"] = url.split("?", 1);
     const family = FAMILIES.findLast(({ owns }) => owns(path)) ?? HEALTH;
     void respond(family, { services: this.#services, request, response, method, path });
+  }
+
+  /** Passes on a request for a WebSocket, which then counts as a client of the client port. */
+  async #upgrade(request: IncomingMessage, head: Buffer): Promise<void> {
+    const { socket, headers } = request;
+    const { guard, isStopping, upgrade } = this.#services;
+    const refuse = (status: string, message: string): void =>
+      void socket.end(rawResponse(status, message), () => socket.destroy());
+    // The event `close` follows.
+    socket.on("error", () => undefined);
+    // Earlier responses would end up among the frames.
+    if (this.#connections.get(socket)?.size !== 0) return void socket.destroy();
+    if (isStopping()) return refuse("503 Service Unavailable", "This server is stopping.");
+    try {
+      guard.checkProgram(headers);
+      this.#connections.delete(socket);
+      await upgrade(request, head);
+    } catch (error) {
+      const status = error instanceof HttpError ? "403 Forbidden" : "500 Internal Server Error";
+      refuse(status, messageOf(error));
+    }
   }
 
   /** Answers a request that is not HTTP, or is too slow or too long. */

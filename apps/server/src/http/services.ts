@@ -1,4 +1,5 @@
 /** What the handlers of routes work with. Routes are constants, so all state of the HTTP port is here. */
+import type { IncomingMessage } from "node:http";
 import type { ServerStatus } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Access } from "../access/access.js";
@@ -38,6 +39,8 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
   /** How long the disk has been writing the current batch. `undefined` once the server has stopped. */
   readonly writingMs: () => number | undefined;
   readonly isStopping: () => boolean;
+  /** Takes over a request for a WebSocket. */
+  readonly upgrade: (request: IncomingMessage, head: Buffer) => Promise<void>;
 }
 
 export interface Services extends HttpParts {

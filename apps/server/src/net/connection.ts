@@ -1,14 +1,16 @@
 /**
- * One TCP connection, with bounded frames in both directions.
+ * One TCP connection or WebSocket, with bounded frames in both directions.
  *
  * Frames sent within one turn share a write. A reader that is too slow, or reads nothing, is disconnected.
  */
 import type { Socket } from "node:net";
+import type { Duplex } from "node:stream";
 import { TLSSocket } from "node:tls";
 import { FrameDecoder } from "@vclock/protocol";
 import { messageOf } from "../errors.js";
 import { GatheringWriter } from "./gathering-writer.js";
 import { PacedWriter } from "./paced-writer.js";
+import type { Tunnel } from "./websocket.js";
 
 /** A frame of which more has arrived, and not all, is long: a socket gives so much at once. */
 const PART_BYTES = 65_536;
@@ -32,6 +34,8 @@ export interface Closed {
 
 export interface ConnectionOptions {
   readonly socket: Socket;
+  /** Set if the socket carries a WebSocket. */
+  readonly tunnel?: Tunnel | undefined;
   /** How long bytes may wait for a reader that takes none of them. */
   readonly stallMs: number;
   /** Called with each frame's body, in order, and never while the connection is held. What it throws closes the connection. */
@@ -56,6 +60,8 @@ export interface Admission {
 
 export class Connection {
   readonly #socket: Socket;
+  /** Has the bytes of the frames: the socket itself, or its tunnel. */
+  readonly #stream: Duplex;
   readonly #writer: GatheringWriter | PacedWriter;
   #remote: string | undefined;
   readonly #decoder = new FrameDecoder();
@@ -74,15 +80,16 @@ export class Connection {
     return this.#remote ?? UNKNOWN;
   }
 
-  constructor({ socket, stallMs, onFrame, onClosed }: ConnectionOptions) {
+  constructor({ socket, tunnel, stallMs, onFrame, onClosed }: ConnectionOptions) {
     this.#socket = socket;
+    const stream = (this.#stream = tunnel?.stream ?? socket);
     const onEmpty = (): void => this.#onDrain?.();
     // Node's socket timeout counts a write that makes progress as activity, so it rings for readers that take nothing.
     const watch = (): void => {
       if (socket.timeout !== stallMs) socket.setTimeout(stallMs);
     };
-    if (socket instanceof TLSSocket) {
-      this.#writer = new PacedWriter(socket, onEmpty);
+    if (socket instanceof TLSSocket || tunnel !== undefined) {
+      this.#writer = new PacedWriter(stream, onEmpty);
       socket.setTimeout(stallMs);
     } else {
       // Only once it is needed: from then on, each read and each write moves a timer.
@@ -98,17 +105,21 @@ export class Connection {
     socket.setKeepAlive(true, 60_000);
     socket.on("timeout", () => {
       if (this.bufferedBytes > 0) this.destroy("does not read", "slow-reader");
+      // Proxies close idle connections.
+      else tunnel?.ping();
     });
-    socket.on("data", (chunk: Uint8Array) => this.#receive(chunk));
+    stream.on("data", (chunk: Uint8Array) => this.#receive(chunk));
     this.#takeDirectly();
-    socket.on("error", (error) => this.destroy(messageOf(error)));
-    socket.on("end", () => this.destroy("closed by the other side"));
+    stream.on("error", (error: NodeJS.ErrnoException) =>
+      this.destroy(messageOf(error), error.code?.startsWith("WS_ERR_") ? "garbage" : undefined),
+    );
+    stream.on("end", () => this.destroy("closed by the other side"));
     socket.on("close", () => this.destroy("closed"));
   }
 
   /** Bytes that wait for the other side to read them. */
   get bufferedBytes(): number {
-    return this.#socket.writableLength + this.#writer.waitingBytes;
+    return this.#stream.writableLength + this.#writer.waitingBytes;
   }
 
   /** The same where it is much: `onDrain` will be called when they have left. */
@@ -154,7 +165,7 @@ export class Connection {
   hold(): void {
     if (this.#held) return;
     this.#held = true;
-    this.#socket.pause();
+    this.#stream.pause();
   }
 
   /** Delivers what came meanwhile, then reads on. */
@@ -162,7 +173,7 @@ export class Connection {
     if (!this.#held) return;
     this.#held = false;
     this.#deliver();
-    if (!this.#held) this.#socket.resume();
+    if (!this.#held) this.#stream.resume();
   }
 
   /**
@@ -177,10 +188,10 @@ export class Connection {
     const timer = setTimeout(() => socket.destroy(), patienceMs);
     socket.once("close", () => clearTimeout(timer));
     // What still comes is read and forgotten: unread bytes would turn the close into a reset and lose the last reply.
-    socket.resume();
+    this.#stream.resume();
     return new Promise((resolve) => {
       socket.once("close", resolve);
-      this.#writer.whenIdle(() => socket.end(resolve));
+      this.#writer.whenIdle(() => this.#stream.end(resolve));
     });
   }
 
@@ -192,10 +203,10 @@ export class Connection {
 
   /** Takes what arrives before it goes through the socket's queue, which costs as much as decoding a small frame. */
   #takeDirectly(): void {
-    const socket = this.#socket;
-    const queue = socket.push.bind(socket);
-    socket.push = (chunk: unknown, encoding) => {
-      const isNext = chunk instanceof Uint8Array && !this.#held && socket.readableLength === 0;
+    const stream = this.#stream;
+    const queue = stream.push.bind(stream);
+    stream.push = (chunk: unknown, encoding) => {
+      const isNext = chunk instanceof Uint8Array && !this.#held && stream.readableLength === 0;
       if (!isNext) return queue(chunk, encoding);
       this.#receive(chunk);
       return true;

@@ -80,8 +80,8 @@ export function helloOf(self: Self, lists = false): ServerHello {
 }
 
 /** Judges the first frame of a connection that was accepted. */
-export function judgeCaller(self: Self, hello: Hello): Verdict {
-  return judge(self, hello, { roles: ["client", "server"] });
+export function judgeCaller(self: Self, hello: Hello, allowsPeers = true): Verdict {
+  return judge(self, hello, { roles: allowsPeers ? ["client", "server"] : ["client"] });
 }
 
 /** Judges the answer of a server that was dialled as `dialled`. */

@@ -1,4 +1,5 @@
-/** The port for clients and peers: accepts connections, waits for a hello, and passes them on. */
+/** The port for clients and peers: accepts connections, waits for a hello, and passes them on. WebSockets join them here. */
+import type { IncomingMessage } from "node:http";
 import { createServer, type Socket } from "node:net";
 import { encodeHello, TLS_REQUIRED, type Hello, type Refusal } from "@vclock/protocol";
 import { capabilitiesOf, refusalFor, supports } from "@vclock/protocol/internal";
@@ -8,6 +9,7 @@ import type { User } from "../access/user.js";
 import type { Complaints } from "../telemetry/complaints.js";
 import { Connection } from "./connection.js";
 import { explain, helloOf, judgeCaller, type PeerIdentity, type Self } from "./handshake.js";
+import { openTunnel, type Tunnel } from "./websocket.js";
 import type { Limits } from "../config/limits.js";
 import type { Log } from "../telemetry/log.js";
 import type { RefusalReason } from "../telemetry/metrics/metrics.js";
@@ -74,12 +76,19 @@ export class Listener {
     this.#door.close();
   }
 
-  #accept(socket: Socket): void {
+  /** Takes over a request for a WebSocket. Only clients may use one. */
+  upgrade(request: IncomingMessage, head: Buffer): Promise<void> {
+    this.#door.expect(request.socket);
+    return openTunnel(request, head, (tunnel) => this.#accept(request.socket, tunnel));
+  }
+
+  #accept(socket: Socket, tunnel?: Tunnel): void {
     const { limits, complaints, trust, self } = this.#parts;
-    const introduction = new Introduction(socket, trust.secrets, self);
+    const introduction = new Introduction(socket, tunnel ? undefined : trust.secrets, self);
     let greeted = false;
     const connection = new Connection({
       socket,
+      tunnel,
       stallMs: limits.stallMs,
       onFrame: (body) => {
         if (greeted) throw new Error("sent a frame before its hello was answered");
@@ -92,7 +101,7 @@ export class Listener {
         greeted = true;
         this.#door.met(socket);
         if (heard.type === "refusal") this.#refuse(connection, heard, undefined);
-        else this.#greet(connection, heard, introduction);
+        else this.#greet(connection, heard, introduction, tunnel);
       },
       onClosed: ({ reason, fault }) => {
         if (fault !== undefined) complaints.of(fault, connection.remote, reason);
@@ -100,16 +109,17 @@ export class Listener {
     });
   }
 
-  #greet(connection: Connection, hello: Hello, introduction: Introduction): void {
+  #greet(connection: Connection, hello: Hello, introduction: Introduction, tunnel?: Tunnel): void {
     const { self } = this.#parts;
-    const verdict = judgeCaller(self(), hello);
+    const verdict = judgeCaller(self(), hello, tunnel === undefined);
     if (verdict.type === "refuse") {
       const who = hello.role === "client" ? hello.agent : hello.name;
       this.#refuse(connection, verdict.refusal, hello.capabilities, who);
     } else if (verdict.type === "peer") {
       this.#acceptPeer(connection, verdict.peer, introduction);
     } else {
-      this.#admitClient(connection, verdict.agent, hello, introduction);
+      const certificate = tunnel?.isOfPage ? undefined : certificateName(introduction.socket);
+      this.#admitClient(connection, verdict.agent, hello, introduction, certificate);
     }
   }
 
@@ -118,13 +128,10 @@ export class Listener {
     agent: string,
     hello: Hello,
     { socket, client }: Introduction,
+    certificate: string | undefined,
   ): void {
     const { self, access, hasRoomFor, onClient } = this.#parts;
-    const caller: Caller = {
-      token: client?.token,
-      certificate: certificateName(socket),
-      address: ipOf(socket),
-    };
+    const caller: Caller = { token: client?.token, certificate, address: ipOf(socket) };
     const admitted = access.admit(caller);
     if (admitted.type === "rejected") {
       turnAway(connection, { ...admitted, type: "refusal" }, hello.capabilities);

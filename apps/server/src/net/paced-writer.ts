@@ -1,16 +1,16 @@
 /**
- * Writes to a TLS socket in portions.
+ * Writes to a TLS socket or a WebSocket in portions.
  *
  * Node encrypts each write as a whole, and shows no progress before all of it has left. So a slow reader of a long reply would
  * look like one that takes nothing.
  */
-import type { Socket } from "node:net";
+import type { Writable } from "node:stream";
 
 /** The other side must take so much before its patience is over. */
 const PORTION_BYTES = 65_536;
 
 export class PacedWriter {
-  readonly #socket: Socket;
+  readonly #socket: Writable;
   readonly #onEmpty: () => void;
   readonly #frames: Uint8Array[] = [];
   #waitingBytes = 0;
@@ -18,7 +18,7 @@ export class PacedWriter {
   #state: "idle" | "scheduled" | "writing" = "idle";
 
   /** @param onEmpty called each time when everything has left */
-  constructor(socket: Socket, onEmpty: () => void) {
+  constructor(socket: Writable, onEmpty: () => void) {
     this.#socket = socket;
     this.#onEmpty = onEmpty;
   }

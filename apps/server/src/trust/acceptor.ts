@@ -96,6 +96,14 @@ export class FrontDoor {
   }
 
   #accept(socket: Socket): void {
+    // The event `close` follows.
+    socket.on("error", () => undefined);
+    socket.once("readable", () => this.#look(socket));
+    this.expect(socket);
+  }
+
+  /** Counts a connection as a stranger until {@link met}. */
+  expect(socket: Socket): void {
     const { patienceMs, strangersMax } = this.#options;
     const key = keyOf(socket);
     const remote = addressOf(socket) ?? UNKNOWN;
@@ -104,10 +112,7 @@ export class FrontDoor {
       patienceMs,
     );
     this.#strangers.set(key, { socket, remote, timer });
-    // The event `close` follows.
-    socket.on("error", () => undefined);
     socket.once("close", () => this.#remove(key));
-    socket.once("readable", () => this.#look(socket));
     const [oldest] = this.#strangers.keys();
     if (this.#strangers.size > strangersMax && oldest !== undefined) {
       this.#expel(oldest, "too-many-strangers", "too many connections without a hello");

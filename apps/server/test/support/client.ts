@@ -49,9 +49,17 @@ export class TestClient {
     cluster = "vclock",
     tls?: ConnectionOptions,
     token?: string | null,
+    version?: number,
+  ): Promise<TestClient> {
+    return TestClient.over(await RawConnection.to(port, tls), cluster, token, version);
+  }
+
+  static async over(
+    raw: RawConnection,
+    cluster = "vclock",
+    token?: string | null,
     version: number = CREDENTIALS_VERSION,
   ): Promise<TestClient> {
-    const raw = await RawConnection.to(port, tls);
     if (token !== undefined)
       raw.send(encodeCredentials(credentialsOf(token ?? undefined, version)));
     const hello = {

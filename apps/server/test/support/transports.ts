@@ -10,11 +10,18 @@ import { TestAccess } from "./access.js";
 import { defaults, TestClient, valueOf } from "./client.js";
 import { startMember } from "./cluster.js";
 import { alone, OURS, value } from "./http.js";
+import { RawConnection, socketUrl } from "./raw-connection.js";
 import { hasNats, keys, TestSite } from "./site.js";
 
 export const HOSTS = hasNats ? (["server", "worker"] as const) : (["server"] as const);
-export const TRANSPORTS = ["socket", "/v1", "/api"] as const;
+/** The transports that carry frames. */
+export const FRAMED = ["socket", "websocket"] as const;
+export const TRANSPORTS = [...FRAMED, "/v1", "/api"] as const;
 export type Transport = (typeof TRANSPORTS)[number];
+
+export function isFramed(transport: string | undefined): transport is (typeof FRAMED)[number] {
+  return FRAMED.some((each) => each === transport);
+}
 
 /** A key that the other worker has. All keys with this prefix are in its part. */
 export const FAR = `{${keys[7]}}`;
@@ -102,9 +109,11 @@ export class Host {
 
   async as(user: string, transport: Transport): Promise<Caller> {
     const token = this.#access.token(user);
-    const socket =
-      transport === "socket" ? await TestClient.withToken(this.server.port, token) : undefined;
-    return new Caller(this.server, token, transport, socket);
+    if (!isFramed(transport)) return new Caller(this.server, token, transport, undefined);
+    const raw = await (transport === "socket"
+      ? RawConnection.to(this.server.port)
+      : RawConnection.overWebSocket(socketUrl(this.server)));
+    return new Caller(this.server, token, transport, await TestClient.over(raw, "vclock", token));
   }
 }
 

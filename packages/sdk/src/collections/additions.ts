@@ -2,7 +2,6 @@
  * Increments of counters. One whose outcome is unknown is sent again, marked as a retry. A server rejects a retry if it may have forgotten the
  * id, and the outcome then stays unknown.
  */
-import { randomBytes } from "node:crypto";
 import type { NodeId } from "@vclock/clock";
 import type { WriteReply } from "@vclock/protocol";
 import { addRequest } from "@vclock/protocol/internal";
@@ -47,7 +46,7 @@ export class Additions {
     budget: Budget,
   ): Promise<WriteReply> {
     const { key } = fields;
-    const id = given ?? randomBytes(12).toString("base64url");
+    const id = given ?? btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(12))));
     const nodes: NodeId[] = [];
     /** Requests that were sent, and not rejected: each may be applied. */
     let open = 0;

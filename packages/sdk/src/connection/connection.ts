@@ -18,6 +18,7 @@ import {
   type ServerHello,
 } from "@vclock/protocol";
 import { capabilitiesOf, supports } from "@vclock/protocol/internal";
+import { sendSoon } from "#platform";
 import type { Budget } from "../time/deadline.js";
 import { Deadlines } from "../time/timers.js";
 import {
@@ -33,7 +34,7 @@ import { InFlight } from "./in-flight.js";
 import { outdated } from "../routing/outdated.js";
 import { Pending, type Plan, type Recovery } from "./pending.js";
 import { Queue } from "./queue.js";
-import { countRequest, sendSoon } from "./sending.js";
+import { countRequest } from "./sending.js";
 import { errorOfReply } from "../routing/server-error.js";
 import { StallWatch } from "./stall-watch.js";
 import type { Link } from "../transport/link.js";

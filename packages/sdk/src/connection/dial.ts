@@ -8,11 +8,16 @@ import {
   PROTOCOL_VERSION,
 } from "@vclock/protocol";
 import { CAPABILITIES, LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
-import type { Address } from "@vclock/protocol/internal";
 import { ConnectFailedError, ProtocolViolationError, type VclockError } from "../errors.js";
 import { errorOfRefusal, tlsRequired } from "../routing/server-error.js";
 import { deadlineIn, onDeadline } from "../time/steady-time.js";
-import { type Fault, type Input, type Transport, UNREACHABLE_HINT } from "../transport/link.js";
+import {
+  type Fault,
+  type Input,
+  type ServerAddress,
+  type Transport,
+  UNREACHABLE_HINT,
+} from "../transport/link.js";
 import { type Dialled, negotiate, type Opened } from "./versions.js";
 
 export interface DialOptions {
@@ -34,7 +39,7 @@ const TLS_ALERT = 0x15;
  * @throws a {@link VclockError}; the link is closed then
  */
 export async function dial(
-  address: Address,
+  address: ServerAddress,
   options: DialOptions,
   signal: AbortSignal,
   last?: Opened,
@@ -64,7 +69,7 @@ export async function dial(
 
 /** Connects, sends `opening`, and waits for the server's hello. */
 function greet(
-  address: Address,
+  address: ServerAddress,
   opening: readonly Uint8Array[],
   { cluster, transport, connectTimeoutMs }: DialOptions,
   deadlineMs: number,

@@ -4,6 +4,7 @@
  * If requests are in flight and nothing arrives, it sends a ping, which a healthy server answers at once. If that fails too,
  * the server counts as stalled until something arrives.
  */
+import { unref } from "#platform";
 
 const TICK_MS = 250;
 /** The ticks in a second of silence, before a ping, and again before the server counts as stalled. */
@@ -34,7 +35,7 @@ export class StallWatch {
     this.#waiting = true;
     this.#silentTicks = 0;
     // Keeps running until its next tick after the last reply, because requests often follow each other.
-    this.#timer ??= setInterval(() => this.#tick(), TICK_MS).unref();
+    this.#timer ??= unref(setInterval(() => this.#tick(), TICK_MS));
   }
 
   /** Called when no request is in flight. */

@@ -3,6 +3,7 @@
  *
  * A call that takes longer than `TURN_MS_MAX` does not hold up the others: it may itself wait for one of them.
  */
+import { unref } from "#platform";
 import type { Budget } from "../time/deadline.js";
 
 const TURN_MS_MAX = 1000;
@@ -23,7 +24,7 @@ export class Turns {
     let timer: NodeJS.Timeout | undefined;
     try {
       if (before !== undefined) await budget.wait(before);
-      timer = setTimeout(end, TURN_MS_MAX).unref();
+      timer = unref(setTimeout(end, TURN_MS_MAX));
       return await run();
     } finally {
       clearTimeout(timer);

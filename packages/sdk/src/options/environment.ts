@@ -10,9 +10,18 @@ const DEFAULT_SERVERS = "localhost:9990,localhost:9980,localhost:9999";
 
 const TLS_VARIABLES = ["VC_TLS_CA", "VC_TLS_CERT", "VC_TLS_KEY"];
 
-/** Runtimes for browsers have no `process`. */
-export function processEnvironment(): Environment {
-  return (globalThis as { process?: { env?: Environment } }).process?.env ?? {};
+/** Without `servers`, takes what is missing from the environment. */
+export async function withEnvironment<T>(options: ClientOptions<T>): Promise<ClientOptions<T>> {
+  if (options.servers !== undefined) return options;
+  const unused = options.token === undefined ? {} : { VC_TOKEN_FILE: undefined };
+  const { servers, cluster, token, tls } = await optionsOf({ ...process.env, ...unused });
+  return {
+    ...options,
+    servers,
+    cluster: options.cluster ?? cluster,
+    token: options.token ?? token,
+    tls: options.tls ?? tls,
+  };
 }
 
 /**

@@ -6,19 +6,18 @@ import {
   utf8Length,
   VALUE_BYTES_MAX,
 } from "@vclock/protocol";
-import { type Address, parseAddress } from "@vclock/protocol/internal";
+import { parseAddress, WEBSOCKET_PATH } from "@vclock/protocol/internal";
+import { transportFor } from "#platform";
 import { checkTimeoutMs } from "../time/deadline.js";
 import type { ClientOptions } from "../client.js";
 import type { Resolver } from "./options.js";
 import { Codec } from "../values/codec.js";
 import { InvalidOptionError } from "../errors.js";
 import type { SchemaOf } from "../values/schema.js";
-import type { Transport } from "../transport/link.js";
-import { overTcp } from "../transport/tcp.js";
-import { secureContextOf } from "../transport/tls.js";
+import type { ServerAddress, Transport } from "../transport/link.js";
 
 export interface Settings {
-  readonly addresses: readonly Address[];
+  readonly addresses: readonly ServerAddress[];
   /** One for each address. */
   readonly serverNames: readonly string[];
   readonly cluster: string;
@@ -37,9 +36,17 @@ export interface Settings {
 }
 
 /** @throws {InvalidOptionError} */
-export function settingsOf<T>(options: ClientOptions<T>): Settings {
+export async function settingsOf<T>(options: ClientOptions<T>): Promise<Settings> {
   const { serverNames = [], waitMs = 0 } = options;
   const addresses = addressesOf(options.servers);
+  const plain = addresses.find(({ url }) => url?.startsWith("ws:"));
+  if (plain !== undefined && options.tls) {
+    throw new InvalidOptionError(`tls is set, but ${plain.text} has no TLS`, {
+      hint: "Use wss://",
+    });
+  }
+  // A WebSocket takes more round trips, often on a slow network. With one address, no other server waits for its turn.
+  const connectMs = addresses.length === 1 && addresses[0]?.url !== undefined ? 4000 : 1500;
   return {
     addresses,
     serverNames: addresses.map(({ name }, index) =>
@@ -48,10 +55,10 @@ export function settingsOf<T>(options: ClientOptions<T>): Settings {
     cluster: checkName(options.cluster ?? "vclock", "cluster"),
     agent: options.agent ?? "@vclock/sdk",
     token: tokenSource(options),
-    transport: overTcp(secureContextOf(options.tls)),
+    transport: await transportFor(addresses, options.tls),
     consistency: checkConsistency(options.consistency ?? "quorum"),
     timeoutMs: checkTimeoutMs(options.timeoutMs ?? 5000, "timeoutMs"),
-    connectTimeoutMs: checkTimeoutMs(options.connectTimeoutMs ?? 1500, "connectTimeoutMs"),
+    connectTimeoutMs: checkTimeoutMs(options.connectTimeoutMs ?? connectMs, "connectTimeoutMs"),
     waitMs: waitMs === 0 ? 0 : checkTimeoutMs(waitMs, "waitMs"),
     inFlightMax: checkCount(options.inFlightMax ?? 1024, "inFlightMax"),
     codec: new Codec({
@@ -63,7 +70,7 @@ export function settingsOf<T>(options: ClientOptions<T>): Settings {
   };
 }
 
-function addressesOf(servers: ClientOptions["servers"]): readonly Address[] {
+function addressesOf(servers: ClientOptions["servers"]): readonly ServerAddress[] {
   const list =
     typeof servers === "string"
       ? servers.split(",").flatMap((server) => server.trim() || [])
@@ -76,13 +83,27 @@ function addressesOf(servers: ClientOptions["servers"]): readonly Address[] {
   return list.map((server: string) => checkAddress(server));
 }
 
-/** @throws {InvalidOptionError} unless it is `"host:port"`, with or without `"name="` before it */
-export function checkAddress(given: string): Address {
-  const address = typeof given === "string" ? parseAddress(given) : undefined;
+/** @throws {InvalidOptionError} unless it is `"host:port"` or the URL of a WebSocket, with or without `"name="` before it */
+export function checkAddress(given: string): ServerAddress {
+  const text = typeof given === "string" ? given : "";
+  // The error does not quote the address, which may have a token.
+  if (text.includes("://") && /[@?#]/.test(text)) {
+    throw new InvalidOptionError("A server address cannot have a user, a query or a fragment", {
+      hint: "Pass a token as `token`.",
+    });
+  }
+  const address = text.includes("://") ? parseUrl(text) : parseAddress(text);
   if (address !== undefined) return address;
   throw new InvalidOptionError(`Invalid server address ${JSON.stringify(given)}`, {
-    hint: 'Use "host:port", such as "localhost:9990", or "[::1]:9990".',
+    hint: 'Use "host:port", such as "localhost:9990", or "[::1]:9990". For the HTTP port, use "ws://host:port" or "wss://host".',
   });
+}
+
+function parseUrl(given: string): ServerAddress | undefined {
+  const [, name, text = ""] = /^(?:([\w.-]{1,64})=)?(wss?:\/\/\S+)$/.exec(given) ?? [];
+  if (!URL.canParse(text)) return undefined;
+  const url = new URL(text).href.replace(/\/?$/, WEBSOCKET_PATH);
+  return { url, text, ...(name !== undefined && { name }) };
 }
 
 /** @throws {InvalidOptionError} */

@@ -2,7 +2,7 @@
  * Warns about options with unknown names. They are ignored, so a misspelt one changes what a call does. They are no error, because programs
  * that work could stop.
  */
-import process from "node:process";
+import { emitWarning } from "#platform";
 import type { ChangesOptions } from "../streams/change.js";
 import type { ClientOptions } from "../client.js";
 import type { AddOptions } from "../collections/collections.js";
@@ -87,7 +87,7 @@ function warn(fault: string, known: Readonly<Record<string, true>>, of: string):
   const text = `${fault}. The options of ${of} are: ${Object.keys(known).join(", ")}.`;
   if (warned.has(text) || warned.size >= WARNINGS_MAX) return;
   warned.add(text);
-  process.emitWarning(text, { type: "VclockWarning", code: "VC_UNKNOWN_OPTION" });
+  emitWarning(text, "VC_UNKNOWN_OPTION");
 }
 
 /** Options of the methods of counters, sets and maps. */

@@ -1,6 +1,5 @@
 /** One configured server. Opens its connection when it is needed, and again after it broke or stalled. */
 import type { NodeId } from "@vclock/clock";
-import type { Address } from "@vclock/protocol/internal";
 import type { Budget } from "../time/deadline.js";
 import { Connection } from "../connection/connection.js";
 import { dial } from "../connection/dial.js";
@@ -8,6 +7,7 @@ import { ClosedError, VclockError } from "../errors.js";
 import { maySucceedElsewhere } from "./server-error.js";
 import type { ServerInfo } from "./server-info.js";
 import type { Settings } from "../options/settings.js";
+import type { ServerAddress } from "../transport/link.js";
 import type { Opened } from "../connection/versions.js";
 
 /** How long a lost server is expected to return. */
@@ -22,7 +22,7 @@ export interface EndpointEvents {
 
 export class Endpoint {
   readonly index: number;
-  readonly address: Address;
+  readonly address: ServerAddress;
   /** When it last failed a request in a way that another server may not. */
   failedAtMs: number = Number.NEGATIVE_INFINITY;
   readonly #settings: Settings;
@@ -38,7 +38,7 @@ export class Endpoint {
   /** The current attempt, shared by all calls that wait for it. */
   #dialling: Promise<Connection> | undefined;
 
-  constructor(index: number, address: Address, settings: Settings, events: EndpointEvents) {
+  constructor(index: number, address: ServerAddress, settings: Settings, events: EndpointEvents) {
     this.index = index;
     this.address = address;
     this.#settings = settings;
@@ -93,6 +93,12 @@ export class Endpoint {
       if (ready?.usable === true && maySucceedElsewhere(error)) return ready;
       throw error;
     }
+  }
+
+  /** Gives up a WebSocket to this server. If the address is that of a load balancer, the next one may reach another server. */
+  avoid(server: string | undefined): void {
+    const { address, ready } = this;
+    if (address.url !== undefined && ready?.hello.name === server) ready?.replace();
   }
 
   /** Closes the connection for good. */

@@ -1,6 +1,7 @@
 /** Chooses the server for a request, and retries elsewhere only if that cannot apply a write twice. */
 import type { ClientReply } from "@vclock/protocol";
 import type { Budget } from "../time/deadline.js";
+import type { Connection } from "../connection/connection.js";
 import type { Endpoint } from "./endpoint.js";
 import {
   ConnectionLostError,
@@ -13,7 +14,7 @@ import {
 import { pause } from "../time/on-abort.js";
 import type { Plan, Recovery } from "../connection/pending.js";
 import { attemptOf, type Chosen, type Pool } from "./pool.js";
-import { isOfRestart, isTroubleOfServer, maySucceedElsewhere } from "./server-error.js";
+import { isOfRestart, isTroubleOfServer, maySucceedElsewhere, UNFIT } from "./server-error.js";
 import { Workers } from "./workers.js";
 import { RESTART, retry } from "../time/retry.js";
 
@@ -131,7 +132,9 @@ export class AnyServer implements Route {
   /** Prefers another server from now on, if it may do better. */
   #leave(endpoint: Endpoint, plan: Plan, error: unknown): void {
     const isHopeless = plan.needsAll && error instanceof UnavailableError;
-    if (isTroubleOfServer(error) && !isHopeless) this.#pool.leave(endpoint);
+    if (!isTroubleOfServer(error) || isHopeless) return;
+    this.#pool.leave(endpoint);
+    if (UNFIT.some((kind) => error instanceof kind)) endpoint.avoid(error.server);
   }
 
   async #choose(
@@ -195,8 +198,16 @@ export class OneServer implements Route {
 
   async call<R extends ClientReply>(plan: Plan<R>, budget: Budget): Promise<R> {
     this.#pool.checkOpen();
+    const connection = await this.connect(budget);
+    const again: Recovery = (error) => askAgain(this, plan, budget, error);
+    return (await connection.request(plan, budget, again).promise) as R;
+  }
+
+  /** Checks the name each time: behind a load balancer, each connection may reach another server. */
+  async connect(budget: Budget): Promise<Connection> {
     const connection = await this.#endpoint.connect(budget);
-    const { name, address } = this.#endpoint;
+    const { name } = connection.hello;
+    const { address } = this.#endpoint;
     if (this.#nameWanted !== undefined && name !== this.#nameWanted) {
       throw new WrongServerError(
         `The server at ${address.text} is ${name}, not ${this.#nameWanted}`,
@@ -206,8 +217,7 @@ export class OneServer implements Route {
         },
       );
     }
-    const again: Recovery = (error) => askAgain(this.#endpoint, plan, budget, error);
-    return (await connection.request(plan, budget, again).promise) as R;
+    return connection;
   }
 }
 
@@ -216,7 +226,7 @@ export class OneServer implements Route {
  * the server may have restarted since.
  */
 async function askAgain(
-  endpoint: Endpoint,
+  endpoint: Pick<Endpoint, "connect">,
   plan: Plan,
   budget: Budget,
   error: VclockError,

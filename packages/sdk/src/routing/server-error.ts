@@ -121,14 +121,19 @@ const OF_TLS: ReadonlySet<ErrorDetailCode | undefined> = new Set([
   "tls-failed",
 ] as const);
 
-/** Errors of one server or its connection. Any other error is one of the request, and would occur at every server. */
-const TROUBLE_OF_SERVER = [
+/** The server answers, but may be of no use for a long time. */
+export const UNFIT: readonly Meaning["Error"][] = [
   errors.UnavailableError,
   errors.BehindError,
   errors.CatchingUpError,
-  errors.OverloadedError,
   errors.StoreFullError,
   errors.StoreFailedError,
+];
+
+/** Errors of one server or its connection. Any other error is one of the request, and would occur at every server. */
+const TROUBLE_OF_SERVER = [
+  ...UNFIT,
+  errors.OverloadedError,
   errors.StoppedError,
   errors.ConnectionLostError,
   errors.TimeoutError,

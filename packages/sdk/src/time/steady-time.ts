@@ -6,10 +6,9 @@
  * `TICK_MS` ensure that only a suspended process has longer pauses.
  */
 import { TIMEOUT_MS_MAX } from "@vclock/protocol";
+import { afterReading, PAUSE_MS_MAX, unref } from "#platform";
 
 const TICK_MS = 100;
-/** Not 0, so that a busy process still reaches its deadlines. */
-const PAUSE_MS_MAX = 2 * TICK_MS;
 
 let steadyMs = 0;
 let readMs = performance.now();
@@ -33,7 +32,7 @@ export function deadlineIn(milliseconds: number): number {
 export function deadlineAfter(earlierMs: number, milliseconds: number): number {
   const deadlineMs = earlierMs + milliseconds;
   neededUntilMs = Math.max(neededUntilMs, deadlineMs);
-  ticking ??= setInterval(tick, TICK_MS).unref();
+  ticking ??= unref(setInterval(tick, TICK_MS));
   return deadlineMs;
 }
 
@@ -49,20 +48,20 @@ export function onDeadline(
   holdsProcess = true,
 ): () => void {
   let timer: NodeJS.Timeout;
-  let immediate: NodeJS.Immediate | undefined;
+  let cancel: (() => void) | undefined;
   const check = (): void => {
     const leftMs = deadlineMs - steadyNow();
     if (leftMs <= 0) {
-      immediate = setImmediate(callback);
+      cancel = afterReading(callback);
       return;
     }
     timer = setTimeout(check, Math.min(Math.ceil(leftMs), TIMEOUT_MS_MAX));
-    if (!holdsProcess) timer.unref();
+    if (!holdsProcess) unref(timer);
   };
   check();
   return () => {
     clearTimeout(timer);
-    clearImmediate(immediate);
+    cancel?.();
   };
 }
 

@@ -2,6 +2,11 @@
 import type { Address } from "@vclock/protocol/internal";
 import type { ErrorDetailCode } from "../errors.js";
 
+/** A client port, or the `url` of a WebSocket. */
+export type ServerAddress =
+  | (Address & { readonly url?: undefined })
+  | (Pick<Address, "text" | "name"> & { readonly url: string });
+
 /** What is wrong with a connection, and what to do. */
 export interface Fault {
   /** Continues a sentence that begins with the server's address. */
@@ -31,4 +36,8 @@ export interface Link {
 }
 
 /** Opens a link, and sends the frames of `opening` as soon as it is ready. */
-export type Transport = (address: Address, opening: readonly Uint8Array[], input: Input) => Link;
+export type Transport<To = ServerAddress> = (
+  to: To,
+  opening: readonly Uint8Array[],
+  input: Input,
+) => Link;

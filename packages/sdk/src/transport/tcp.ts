@@ -8,7 +8,7 @@ import { tlsFault } from "./tls.js";
 /** All sockets read into this buffer, and their chunks are copied. For each `data` event, Node allocates as much anew. */
 const readBuffer = Buffer.alloc(65_536);
 
-export function overTcp(tls: SecureContext | undefined): Transport {
+export function overTcp(tls: SecureContext | undefined): Transport<Address> {
   return (address, opening, input) => {
     const socket = openSocket(address, tls, input).resume();
     const write = (frames: readonly Uint8Array[]): boolean =>
@@ -23,10 +23,9 @@ export function overTcp(tls: SecureContext | undefined): Transport {
     socket.on("drain", () => input.drained?.());
     const closed = new Promise<void>((resolve) => socket.on("close", () => resolve()));
     const lost = new Promise<Fault>((resolve) => {
-      const hint =
-        tls === undefined
-          ? "Check the address, and whether the server requires TLS."
-          : UNREACHABLE_HINT;
+      const hint = tls
+        ? UNREACHABLE_HINT
+        : "Check the address, and whether the server requires TLS.";
       const end = (): void => resolve({ what: "closed the connection before its hello", hint });
       socket.on("close", end);
       // Before TLS is established, an error follows that says more.

@@ -108,7 +108,7 @@ class Walk {
 
 function isBytes(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === Uint8Array.prototype || prototype === Buffer.prototype;
+  return prototype === Uint8Array.prototype || prototype === globalThis.Buffer?.prototype;
 }
 
 function isWellFormed(text: string): boolean {

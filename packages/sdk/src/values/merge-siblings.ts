@@ -1,5 +1,5 @@
 /** Calls a resolver, and checks what it returns: the next update stores that in place of all siblings. */
-import { isDeepStrictEqual } from "node:util";
+import { isEqual } from "#platform";
 import { InvalidValueError } from "../errors.js";
 import type { Resolver } from "../options/options.js";
 import type { Sibling } from "../keys/read-result.js";
@@ -42,7 +42,7 @@ function faultOf(
   }
   const isSibling = (part: unknown): boolean => {
     const { type, dot } = Object(part) as Partial<Sibling>;
-    return type === "value" && siblings.some((sibling) => isDeepStrictEqual(sibling.dot, dot));
+    return type === "value" && siblings.some((sibling) => isEqual(sibling.dot, dot));
   };
   if (!isSibling(merged) && !(Array.isArray(merged) && merged.some(isSibling))) return undefined;
   return [

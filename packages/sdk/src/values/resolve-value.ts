@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from "node:util";
+import { isEqual } from "#platform";
 import { ConflictError, UnresolvableError } from "../errors.js";
 import { mergeSiblings } from "./merge-siblings.js";
 import type { GetOptions, Resolver } from "../options/options.js";
@@ -31,7 +31,7 @@ export async function resolveValue<T>(
 
 function commonValue<T>(read: ConflictRead<T>): T {
   const [first, ...others] = read.siblings.map(({ value }) => value);
-  if (others.every((value) => isDeepStrictEqual(value, first))) return first as T;
+  if (others.every((value) => isEqual(value, first))) return first as T;
   throw new ConflictError(read);
 }
 

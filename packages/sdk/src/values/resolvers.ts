@@ -2,7 +2,7 @@
  * Resolvers for simple cases. None picks a winner by time or by dot: concurrent updates have no order, and inventing one
  * loses an update.
  */
-import { isDeepStrictEqual } from "node:util";
+import { isEqual } from "#platform";
 import { packValue } from "@vclock/protocol";
 import { mergeSiblings } from "./merge-siblings.js";
 import { checkValue } from "./check-value.js";
@@ -45,7 +45,7 @@ function contentOf(element: object, key: string): string {
   } catch (cause) {
     throw misfit(key, "an array of plain data", cause);
   }
-  return Buffer.from(packValue(sorted(element))).toString("latin1");
+  return packValue(sorted(element)).join();
 }
 
 /** Copies plain data, with the properties of all objects in one order. */
@@ -99,7 +99,7 @@ export function mergeObjects<P = Data>(
         .filter(({ value }) => Object.hasOwn(value, name))
         .map(({ value, dot }) => ({ type: "value" as const, value: value[name] as P, dot }));
       const first = having[0]?.value as P;
-      const agree = having.every(({ value }) => isDeepStrictEqual(value, first));
+      const agree = having.every(({ value }) => isEqual(value, first));
       merged.push([
         name,
         agree ? first : await mergeSiblings(property, having, `${key}.${name}`, { isRead: true }),

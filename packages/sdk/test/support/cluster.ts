@@ -14,6 +14,8 @@ export class Cluster {
   }[];
   readonly #running = new Map<string, RunningServer>();
   readonly #dir: string | undefined;
+  /** Empty unless the servers were started `withHttp`. */
+  httpPorts: readonly number[] = [];
 
   private constructor(ports: readonly number[], dir: string | undefined) {
     this.#members = ports.map((port, index) => ({ name: `s${index + 1}`, host: LOOPBACK, port }));
@@ -21,9 +23,11 @@ export class Cluster {
   }
 
   /** Starts servers named s1, s2, … and waits until they are ready. */
-  static async start(count: number, { onDisk = false } = {}): Promise<Cluster> {
+  static async start(count: number, { onDisk = false, withHttp = false } = {}): Promise<Cluster> {
     const dir = onDisk ? await mkdtemp(join(tmpdir(), "vclock-sdk-")) : undefined;
-    const cluster = new Cluster(await freePorts(count), dir);
+    const ports = await freePorts(withHttp ? 2 * count : count);
+    const cluster = new Cluster(ports.slice(0, count), dir);
+    cluster.httpPorts = ports.slice(count);
     await Promise.all(cluster.names.map((name) => cluster.restart(name)));
     await cluster.ready();
     return cluster;
@@ -59,7 +63,9 @@ export class Cluster {
   /** Starts a server that is not running. */
   async restart(name: string): Promise<void> {
     const dataDir = this.#dir === undefined ? null : join(this.#dir, name);
-    const options = { name, members: this.#members, admin: null, dataDir };
+    const port = this.httpPorts[this.names.indexOf(name)];
+    const admin = port === undefined ? null : { port };
+    const options = { name, members: this.#members, admin, dataDir };
     this.#running.set(name, await startServer({ ...options, logLevel: "silent" }));
   }
 

@@ -60,6 +60,13 @@ export async function startReal(options: Partial<ServerOptions>): Promise<number
   return port;
 }
 
+/** The same, with an HTTP port. @returns that port */
+export async function startHttp(options: Partial<ServerOptions> = {}): Promise<number> {
+  const [port = 0] = await freePorts(1);
+  await startReal({ ...options, admin: { port } });
+  return port;
+}
+
 /** Writes a file that is deleted when the test is over. @returns its path */
 export async function writeTemporary(name: string, content: string | Uint8Array): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "vclock-sdk-"));

@@ -1,0 +1,35 @@
+/** Turns an upgraded HTTP connection into a stream of bytes, which then carries frames as a socket does. */
+import type { IncomingMessage } from "node:http";
+import type { Duplex } from "node:stream";
+import { WEBSOCKET_MESSAGE_BYTES_MAX } from "@vclock/protocol/internal";
+
+/** The bytes in the messages of a WebSocket. */
+export interface Tunnel {
+  readonly stream: Duplex;
+  readonly ping: () => void;
+  /** Whether a web page has opened it. A browser shows its certificate for any page, so that names no user. */
+  readonly isOfPage: boolean;
+}
+
+/** `ws` collects a whole message before the memory budget sees it, so messages are short, and come in few pieces. */
+const OPTIONS = {
+  noServer: true,
+  clientTracking: false,
+  maxPayload: WEBSOCKET_MESSAGE_BYTES_MAX,
+  maxFragments: 64,
+  maxBufferedChunks: 1_024,
+};
+
+/** Completes the handshake, or answers an invalid one and closes the connection. */
+export async function openTunnel(
+  request: IncomingMessage,
+  head: Buffer,
+  onOpen: (tunnel: Tunnel) => void,
+): Promise<void> {
+  // Loading it takes time, and many servers never need it.
+  const { WebSocketServer, createWebSocketStream } = await import("ws");
+  const isOfPage = request.headers.origin !== undefined;
+  new WebSocketServer(OPTIONS).handleUpgrade(request, request.socket, head, (webSocket) =>
+    onOpen({ stream: createWebSocketStream(webSocket), ping: () => webSocket.ping(), isOfPage }),
+  );
+}

@@ -1,0 +1,55 @@
+/** What `#platform` is in browsers and at the edge. `node.ts` describes the exports. */
+import type * as Ws from "ws";
+import { InvalidOptionError } from "../errors.js";
+import { linkOf } from "../transport/websocket.js";
+import type * as Node from "./node.js";
+
+declare const WebSocket: typeof Ws.WebSocket;
+
+/** Pauses count in full: a hidden tab has slow timers, and in `workerd`, a timer ends with the request that set it. */
+export const PAUSE_MS_MAX: number = Infinity;
+
+export const transportFor: typeof Node.transportFor = async (addresses, tls) => {
+  const plain = addresses.find(({ url }) => url === undefined);
+  if (plain !== undefined) {
+    throw new InvalidOptionError(`${plain.text} is not a WebSocket address`, {
+      hint: 'This runtime has no TCP. Use the HTTP port, such as "ws://localhost:8990".',
+    });
+  }
+  if (Object.values(tls ?? {}).some((pem) => pem !== undefined))
+    throw new InvalidOptionError("This runtime cannot use the certificates in tls");
+  return ({ url = "" }, opening, input) => linkOf(new WebSocket(url), opening, input);
+};
+
+export const withEnvironment: typeof Node.withEnvironment = async (options) => options;
+
+/** Each connection sends by itself: in `workerd`, one request must not use the connection of another. */
+export const sendSoon: typeof Node.sendSoon = (send) => queueMicrotask(send);
+
+export const afterReading: typeof Node.afterReading = (callback) => {
+  const timer = setTimeout(callback);
+  return () => clearTimeout(timer);
+};
+
+export const unref: typeof Node.unref = (timer) => timer;
+
+export const emitWarning: typeof Node.emitWarning = (text, code) =>
+  console.warn(`${code}: ${text}`);
+
+/** Compares plain data. Other objects, which a schema may return, are equal only to themselves. */
+export const isEqual: typeof Node.isEqual = (a, b) => {
+  if (Object.is(a, b)) return true;
+  if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
+  const prototype: unknown = Object.getPrototypeOf(a);
+  if (prototype !== Object.getPrototypeOf(b)) return false;
+  if (a instanceof Date) return Number(a) === Number(b);
+  const other = b as Readonly<Record<string, unknown>>;
+  if (Array.isArray(a) || a instanceof Uint8Array)
+    return a.length === other["length"] && a.every((item, at) => isEqual(item, other[at]));
+  const entries = Object.entries(a);
+  return (
+    prototype === Object.prototype &&
+    entries.length === Object.keys(b).length &&
+    entries.every(([name, item]) => Object.hasOwn(b, name) && isEqual(item, other[name]))
+  );
+};
