@@ -83,7 +83,7 @@ it("carries long frames in short messages, and closes on a long message", async 
 });
 
 it("pings an idle client, and disconnects one that does not read", async () => {
-  const server = await alone({ limits: { stallMs: 100 } });
+  const server = await alone({ limits: { stallMs: 100, helloTimeoutMs: 600_000 } });
   const idle = webSocketTo(socketUrl(server));
   await once(idle, "ping");
   await once(idle, "ping");
