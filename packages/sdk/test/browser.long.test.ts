@@ -73,7 +73,7 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, () => {
     const tab = await openTab();
     const failure = (call: string, field: string) =>
       run(tab, `return ${call}.catch((error) => error.${field});`);
-    expect(await failure(`open("ws://${at}")`, "cause.hint")).toContain("--allow-origin");
+    expect(await failure(`open("ws://${at}")`, "hint")).toContain("--allow-origin");
     for (const call of [`open("${at}")`, "open()", `open("wss://${at}", { tls: { ca: "pem" } })`])
       expect(await failure(call, "code"), call).toBe("VC_INVALID_OPTION");
   }, 120_000);

@@ -84,9 +84,9 @@ it("explains a server without WebSockets, and goes on to the next", async () => 
   onTestFinished(() => void old.close());
   await once(old, "listening");
   const url = `ws://127.0.0.1:${(old.address() as AddressInfo).port}`;
-  expect((await errorOf(open(url))).cause).toMatchObject({
-    code: "VC_CONNECT_FAILED",
-    message: `${url} did not accept a WebSocket (status 404)`,
+  expect(await errorOf(open(url))).toMatchObject({
+    code: "VC_NO_SERVER",
+    message: `No server can be used: ${url} did not accept a WebSocket (status 404)`,
     hint: expect.stringContaining("up to date"),
   });
   expect((await open(`${url},ws://127.0.0.1:${await startHttp()}`)).using?.index).toBe(1);

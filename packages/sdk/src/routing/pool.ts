@@ -168,12 +168,13 @@ function noServer(attempts: readonly ServerAttempt[]): VclockError {
   const rejected = attempts.find(({ error }) => error instanceof NotAllowedError);
   if (rejected !== undefined) return rejected.error;
   const reasons = attempts.map(({ error }) => error.message).join("; ");
-  const { detail, user } = attempts[0]?.error ?? {};
+  const { detail, user, hint } = attempts[0]?.error ?? {};
+  const isWebSocket = attempts[0]?.address.includes("://") === true;
   const isCommon = attempts.every(({ error }) => error.detail === detail);
   return new NoServerError(`No server can be used: ${reasons}`, attempts, {
     ...(isCommon && { detail, user }),
     unreachable: attempts.map(({ name }) => name),
     cause: attempts[0]?.error,
-    hint: "Check the addresses, and that the servers are running.",
+    hint: isWebSocket ? hint : "Check the addresses, and that the servers are running.",
   });
 }
