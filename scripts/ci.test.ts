@@ -14,10 +14,9 @@ describe.skipIf(process.platform === "win32")(".ci/install, for a user who is no
   function install(sudo: string) {
     const bin = mkdtempSync(join(tmpdir(), "vclock-ci-"));
     onTestFinished(() => rmSync(bin, { recursive: true }));
-    const script = readFileSync(join(root, ".ci/install"), "utf8").replace(
-      /^programs="[^"]*"/m,
-      'programs="rare-program rare-package -"',
-    );
+    const script = readFileSync(join(root, ".ci/install"), "utf8")
+      .replace(/^programs="[^"]*"/m, 'programs="rare-program rare-package -"')
+      .replaceAll(/^ +install_nats .*/gm, ":");
     for (const [name, body] of Object.entries({ sudo, id: "echo 1001", uname: "echo Linux" })) {
       writeFileSync(join(bin, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
     }

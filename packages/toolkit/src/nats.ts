@@ -22,6 +22,9 @@ export const natsVersion: string | undefined = programVersion("nats-server");
 export const skipped: string =
   natsVersion === undefined ? ", SKIPPED: no nats-server is installed here" : "";
 
+/** The oldest version on which sites run, by the name that `.ci/install` gives it. */
+export const OLD_NATS = "nats-server-2.9";
+
 const READY_MS = 30_000;
 
 /** From 2.10 on, NATS can sync each message to disk. Earlier versions reject the setting, and sync every two minutes. */
@@ -44,6 +47,8 @@ export interface NatsSetup {
   readonly leafOf?: NatsCluster;
   /** Further settings of each server, such as `max_payload`. */
   readonly settings?: object;
+  /** The program, if it is not `nats-server`, such as `OLD_NATS`. */
+  readonly program?: string;
 }
 
 export class NatsCluster {
@@ -60,6 +65,8 @@ export class NatsCluster {
 
   /** Resolves when all servers accept clients. A cluster may need some seconds more to elect its leaders. */
   static async start({ count = 1, ...setup }: NatsSetup = {}): Promise<NatsCluster> {
+    const { program = "nats-server" } = setup;
+    const version = programVersion(program) ?? "";
     const folder = await mkdtemp(join(tmpdir(), "vclock-nats-"));
     const [leafPort = 0, ...ports] = await freePorts(1 + 2 * count);
     const leafLink = await TcpLink.open({ host: LOOPBACK, port: leafPort });
@@ -73,7 +80,7 @@ export class NatsCluster {
         server_name: name,
         listen: address,
         jetstream: {
-          ...jetstreamSettings(join(folder, name), natsVersion ?? ""),
+          ...jetstreamSettings(join(folder, name), version),
           ...(setup.domain === undefined ? {} : { domain: setup.domain }),
         },
         ...(at === 0 && setup.leafOf === undefined ? { leafnodes } : {}),
@@ -81,7 +88,7 @@ export class NatsCluster {
         ...(count === 1 ? {} : { cluster: clusterSettings(routes, at, basename(folder)) }),
         ...setup.settings,
       };
-      return new NatsServer(name, address, join(folder, `${name}.conf`), config);
+      return new NatsServer(name, address, { program, file: join(folder, `${name}.conf`), config });
     });
     const cluster = new NatsCluster(servers, leafLink, folder);
     try {
@@ -120,30 +127,36 @@ function clusterSettings(routes: readonly string[], at: number, name: string): o
   return { name, listen: routes[at], routes: others, no_advertise: true };
 }
 
+interface Launch {
+  readonly program: string;
+  /** Where `config` is written. */
+  readonly file: string;
+  readonly config: object;
+}
+
 /** One server. Its data stays until its cluster is stopped. */
 export class NatsServer {
   readonly name: string;
   readonly address: string;
-  readonly #file: string;
-  readonly #config: object;
+  readonly #launch: Launch;
   #process: ServerProcess | undefined;
 
-  constructor(name: string, address: string, file: string, config: object) {
+  constructor(name: string, address: string, launch: Launch) {
     this.name = name;
     this.address = address;
-    this.#file = file;
-    this.#config = config;
+    this.#launch = launch;
   }
 
   /** Starts the server again after `kill`. */
   async start(): Promise<void> {
+    const { program, file, config } = this.#launch;
     // JSON is valid in the format of NATS.
-    await writeFile(this.#file, JSON.stringify(this.#config));
+    await writeFile(file, JSON.stringify(config));
     let ready = (): void => undefined;
     const isReady = new Promise<void>((resolve) => (ready = resolve));
     this.#process = new ServerProcess({
       name: this.name,
-      command: tiedCommand("nats-server", ["--config", this.#file]),
+      command: tiedCommand(program, ["--config", file]),
       env: { PATH },
       log: (line) => {
         if (line.includes("Server is ready")) ready();
