@@ -11,6 +11,7 @@ import { logs } from "./benchmarks/logs.js";
 import { newWorker } from "./benchmarks/new-worker.js";
 import { protection } from "./benchmarks/protection.js";
 import { scaling } from "./benchmarks/scaling.js";
+import { siteSpeed } from "./benchmarks/site-speed.js";
 import { sites } from "./benchmarks/sites.js";
 import { startup } from "./benchmarks/startup.js";
 import { pipelined, single, systems } from "./benchmarks/systems.js";
@@ -25,6 +26,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   disk,
   scaling,
   catchUp,
+  siteSpeed,
   sites,
   logReaders,
   newWorker,

@@ -11,7 +11,7 @@ const PARTS = 128;
 export const logReaders: Benchmark = {
   name: "log-readers",
   title: "Readers of a site's log",
-  method: `What a log costs its NATS server. Each reader gets the entries of its share of the keys, as a worker does, and also appends them. There is nothing else: no store, no requests of clients.`,
+  method: `What a log costs its three NATS servers. Each reader gets the entries of its share of the keys, as a worker does, and also appends them. There is nothing else: no store, no requests of clients.`,
   run: withSites(async (run, sites) => {
     const all: LogReaders[] = [];
     try {
@@ -23,7 +23,7 @@ export const logReaders: Benchmark = {
         all.push(readers);
         const load = { ...STANDARD_LOAD, readShare: 0 };
         const { connect } = readers;
-        cases.push({ title: `${count} readers`, count, connect, load, servers: [sites.pid] });
+        cases.push({ title: `${count} readers`, count, connect, load, servers: sites.pids });
       }
       const measured = await measureInTurns(run, cases, 2);
       const [alone] = measured;

@@ -8,7 +8,7 @@ import { withSites, type Sites } from "../systems/site.js";
 import { preload } from "../systems/system.js";
 import type { Cluster } from "../systems/vclock.js";
 
-const KEYS = 50_000;
+const KEYS = 500_000;
 const SITE = "new";
 
 export const newWorker: Benchmark = {

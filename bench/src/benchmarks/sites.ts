@@ -6,7 +6,7 @@ import type { LoadResult } from "../load/run-load.js";
 import { STANDARD_LOAD, Workload } from "../load/workload.js";
 import type { Cell, Table } from "../results/table.js";
 import { medianRatio } from "../statistics.js";
-import { withSites } from "../systems/site.js";
+import { withSites, type Sites } from "../systems/site.js";
 import { preload } from "../systems/system.js";
 import { connectTo, type Cluster } from "../systems/vclock.js";
 import { OPERATIONS } from "./scaling.js";
@@ -17,7 +17,7 @@ const KEYS = 2_000;
 export const sites: Benchmark = {
   name: "sites",
   title: "Workers of a site",
-  method: `Operations for each second of CPU time that workers and NATS take together. The same figure for all numbers of workers would mean that each further machine adds as much as the first. 50 requests are under way for each worker. Clients know all workers, and are connected to them, as they are after some hundred requests. So each request goes to the worker that has the key. \`passed on\`: each client knows only one worker, which passes requests for keys of others on.`,
+  method: `Operations for each second of CPU time that workers and NATS take together. The same figure for all numbers of workers would mean that each further machine adds as much as the first. 50 requests are in flight for each worker. Clients know all workers, and are connected to them, as they are after some hundred requests. So each request goes to the worker that has the key. \`passed on\`: each client knows only one worker, which passes requests for keys of others on.`,
   run: withSites(async (run, all) => {
     const { quick, keys = quick ? 100 : KEYS } = run.settings;
     const cases: SiteCase[] = [];
@@ -27,7 +27,7 @@ export const sites: Benchmark = {
       const load = { ...STANDARD_LOAD, keys, depth: workers };
       await preload(cluster.connect("one"), new Workload(load).records());
       const share = await largestShare(cluster);
-      const servers = [all.pid, ...cluster.pids];
+      const servers = [...all.pids, ...cluster.pids];
       for (const { title: operation, readShare, level } of OPERATIONS) {
         const title = `${workers} workers: ${operation}`;
         const one = { operation, workers, share, load: { ...load, readShare }, servers };
@@ -40,7 +40,7 @@ export const sites: Benchmark = {
         cases.push({ ...one, title: `${title}, passed on`, isPassedOn: true, connect: knowsOne });
       }
     }
-    return tableOf(await measureInTurns(run, cases, 2));
+    return tableOf(await measureInTurns(run, cases, 2), all);
   }),
 };
 
@@ -53,7 +53,7 @@ interface SiteCase extends Case {
   readonly isPassedOn: boolean;
 }
 
-function tableOf(measured: readonly Measured<SiteCase>[]): Table {
+function tableOf(measured: readonly Measured<SiteCase>[], { cpuUs }: Sites): Table {
   const head = [
     "operation",
     "workers",
@@ -61,7 +61,7 @@ function tableOf(measured: readonly Measured<SiteCase>[]): Table {
     "a CPU second",
     "to one worker",
     "passed on, to one worker",
-    "NATS' share of the CPU, %",
+    "NATS' CPU µs",
   ];
   const rows = OPERATIONS.flatMap(({ title }) => {
     const own = measured.filter(({ of }) => of.operation === title);
@@ -79,7 +79,7 @@ function tableOf(measured: readonly Measured<SiteCase>[]): Table {
           over(row, perCpuSecond),
           toOne(row),
           toOne(passedOn),
-          over(row, natsShare),
+          over(row, cpuUs),
         ];
       });
   });
@@ -88,11 +88,6 @@ function tableOf(measured: readonly Measured<SiteCase>[]): Table {
 
 function perCpuSecond({ cost, operations }: LoadResult): number | undefined {
   return cost.serversCpuMs && (1_000 * operations) / cost.serversCpuMs;
-}
-
-function natsShare({ cost }: LoadResult): number | undefined {
-  const [natsMs] = cost.eachCpuMs;
-  return cost.serversCpuMs && natsMs && (100 * natsMs) / cost.serversCpuMs;
 }
 
 async function largestShare({ addresses }: Cluster): Promise<number> {

@@ -17,9 +17,9 @@ const BUCKET = "bench";
 
 export const nats: System = {
   name: "nats",
-  needs: { program: "nats-server", install: "apt-get install nats-server" },
+  needs: { program: "nats-server", install: ".ci/install" },
   start: async (workspace) => {
-    const { servers, processes, version } = await startNats(workspace, SERVERS);
+    const { servers, processes, version } = await startNats(workspace);
     await workspace.until("the start of NATS", () => createBucket(servers));
     const open = (index: number): Promise<NatsClient> =>
       NatsClient.connect(servers[index % SERVERS] as string);
@@ -48,11 +48,11 @@ export interface NatsServers {
   readonly version: string;
 }
 
-/** Starts servers with empty folders, as a cluster if there are several. They do not serve yet. */
-export async function startNats(workspace: Workspace, count: number): Promise<NatsServers> {
+/** Starts a cluster with empty folders. It does not serve yet. */
+export async function startNats(workspace: Workspace): Promise<NatsServers> {
   const version = programVersion("nats-server") ?? "";
-  const addresses = (await freePorts(2 * count)).map((port) => `${LOOPBACK}:${port}`);
-  const [servers, routes] = [addresses.slice(count), addresses.slice(0, count)];
+  const addresses = (await freePorts(2 * SERVERS)).map((port) => `${LOOPBACK}:${port}`);
+  const [servers, routes] = [addresses.slice(SERVERS), addresses.slice(0, SERVERS)];
   const start = async (listen: string, at: number): Promise<ServerProcess> => {
     const name = `nats-${at + 1}`;
     const file = join(workspace.directory, `${name}.conf`);
@@ -66,7 +66,7 @@ export async function startNats(workspace: Workspace, count: number): Promise<Na
       server_name: name,
       listen,
       jetstream: jetstreamSettings(join(workspace.directory, name), version),
-      ...(count > 1 ? { cluster } : {}),
+      cluster,
     };
     await writeFile(file, JSON.stringify(options));
     return workspace.start(name, "nats-server", ["--config", file]);
