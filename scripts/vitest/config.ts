@@ -27,6 +27,9 @@ export function packageTests(
   const usesProperties = readFileSync(join(dir, "package.json"), "utf8").includes('"fast-check"');
   const seed = usesProperties ? [join(import.meta.dirname, "seed.ts")] : [];
   const conditions = ["@vclock/source", "module", "node", "development|production"];
+  const isLong = process.env["LONG"] !== undefined;
+  // In a long run, sites have three NATS servers, which take seconds for each election.
+  const timeoutMs = isLong ? 90_000 : 30_000;
   return defineConfig({
     root: dir,
     plugins: [readmeExamples(dir)],
@@ -40,12 +43,12 @@ export function packageTests(
         ...documents,
       ],
       // Long simulation and fuzzing: `npm run test:long` and the continuous integration run them.
-      exclude: process.env["LONG"] === undefined ? ["**/*.long.test.ts"] : [],
+      exclude: isLong ? [] : ["**/*.long.test.ts"],
       passWithNoTests: true,
       // For busy machines. Tests wait for conditions, so a passing test never waits this long.
-      testTimeout: 30_000,
-      hookTimeout: 30_000,
-      expect: { poll: { timeout: 20_000 } },
+      testTimeout: timeoutMs,
+      hookTimeout: timeoutMs,
+      expect: { poll: { timeout: (2 * timeoutMs) / 3 } },
       reporters: ["default", ["json", { outputFile: join(dir, "test-results.json") }]],
       disableConsoleIntercept: true,
       ...test,

@@ -124,12 +124,12 @@ describe.skipIf(isMissing)(`the page of a worker${withoutBrowser || withoutNats}
   });
 
   it("says so when NATS does not answer", async () => {
-    await site.nats.servers[0]?.kill();
+    await site.nats.kill();
     const page = await shared.look("cluster");
     await says(page.getByRole("alert"), "NATS does not answer.");
     await says(card(page, "s2"), "nothing is known of this worker");
     expect(await axe(page)).toEqual([]);
-    await site.nats.servers[0]?.start();
+    await site.nats.start();
     await says(card(page, "s2"), "serving");
   });
 });

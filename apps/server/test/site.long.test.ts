@@ -154,14 +154,13 @@ describe.skipIf(!hasNats)(`workers of a site${skipped}`, () => {
     const site = await TestSite.start();
     const client = await clientOf(await site.worker("w1"));
     await client.update("color", "red");
-    const [nats] = site.nats.servers;
-    await nats?.kill();
+    await site.nats.kill();
     expect(await client.texts("color", { consistency: "one" })).toEqual(["red"]);
     expect(await client.read("color", { timeoutMs: 200 })).toMatchObject({ code: "unavailable" });
     const failed = await client.update("color", "green", { timeoutMs: 200 });
     expect(failed).toMatchObject({ type: "errorReply", code: "unavailable" });
-    const waiting = client.update("size", "large", { timeoutMs: 20_000 });
-    await nats?.start();
+    const waiting = client.update("size", "large", { timeoutMs: 60_000 });
+    await site.nats.start();
     expect(await waiting).toMatchObject({ type: "writeReply" });
     await waitFor("a fresh read", async () => (await client.read("size")).type === "readReply");
   });

@@ -25,6 +25,9 @@ export const skipped: string =
 /** The oldest version on which sites run, by the name that `.ci/install` gives it. */
 export const OLD_NATS = "nats-server-2.9";
 
+/** How many servers the site of a test has: three in a long run, as in production, and otherwise one, which needs no election. */
+export const SITE_SERVERS: number = process.env["LONG"] ? 3 : 1;
+
 const READY_MS = 30_000;
 
 /** From 2.10 on, NATS can sync each message to disk. Earlier versions reject the setting, and sync every two minutes. */
@@ -92,7 +95,7 @@ export class NatsCluster {
     });
     const cluster = new NatsCluster(servers, leafLink, folder);
     try {
-      await Promise.all(servers.map((server) => server.start()));
+      await cluster.start();
     } catch (error) {
       await cluster.stop();
       throw error;
@@ -105,9 +108,19 @@ export class NatsCluster {
     return this.servers.map(({ address }) => address);
   }
 
+  /** Kills all servers. Their data stays. */
+  async kill(): Promise<void> {
+    await Promise.all(this.servers.map((server) => server.kill()));
+  }
+
+  /** Starts all servers, at first or after `kill`. */
+  async start(): Promise<void> {
+    await Promise.all(this.servers.map((server) => server.start()));
+  }
+
   /** Ends the servers and deletes their data. */
   async stop(): Promise<void> {
-    await Promise.all(this.servers.map((server) => server.kill()));
+    await this.kill();
     await this.leafLink.close();
     await rm(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }

@@ -2,7 +2,7 @@
  * A site on a NATS server, with workers as users start them.
  */
 import { listenError } from "@vclock/toolkit/ports";
-import { NatsCluster } from "@vclock/toolkit/nats";
+import { NatsCluster, SITE_SERVERS } from "@vclock/toolkit/nats";
 
 import { Commands } from "./cluster.js";
 import { runCommand } from "./in-process.js";
@@ -32,9 +32,14 @@ export class OwnSite extends Commands {
   }
 
   static async start(): Promise<OwnSite> {
-    const nats = await NatsCluster.start();
+    const nats = await NatsCluster.start({ count: SITE_SERVERS });
     const site = new OwnSite([await portWithPage(), await portWithPage()], nats);
-    const { code, stderr } = await runCommand(["site init", ...site.flags]);
+    const { code, stderr } = await runCommand([
+      "site init",
+      ...site.flags,
+      "--replicas",
+      `${SITE_SERVERS}`,
+    ]);
     if (code !== 0) throw new Error(stderr);
     await Promise.all([site.serve(1), site.serve(2)]);
     return site;

@@ -218,7 +218,11 @@ export class SitesUnderLoad {
       after: undefined,
       start: performance.now(),
     } as const;
-    const answer = await client.at(at).read(key, { consistency: "quorum", timeoutMs: 15_000 });
+    // NATS may still elect a leader after the last fault.
+    const answer = await eventually(
+      () => client.at(at).read(key, { consistency: "quorum" }),
+      MORE_MS,
+    );
     this.#record(readOperation(request, answer, undefined, true));
   }
 

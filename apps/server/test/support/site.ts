@@ -4,7 +4,7 @@ import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nanos } from "@nats-io/transport-node";
 import { connectSite, initSite, type NatsOptions } from "@vclock/nats";
 import { partOf } from "@vclock/replica/site";
-import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { NatsCluster, natsVersion, SITE_SERVERS, skipped } from "@vclock/toolkit/nats";
 import { freePorts } from "@vclock/toolkit/ports";
 import { onTestFinished } from "vitest";
 import type { ServerOptions } from "../../src/config/options.js";
@@ -20,6 +20,8 @@ export const hasNats: boolean = natsVersion !== undefined;
 
 const PARTS = 8;
 
+type Connection = Pick<NatsOptions, "credentialsFile" | "tls">;
+
 export class TestSite {
   readonly nats: NatsCluster;
   readonly dir: string;
@@ -33,13 +35,21 @@ export class TestSite {
    * @param settings of the NATS server
    * @param connection what it asks of its clients
    */
-  static async start(
-    settings: object = {},
-    connection: Pick<NatsOptions, "credentialsFile" | "tls"> = {},
-  ): Promise<TestSite> {
-    const nats = await NatsCluster.start({ settings });
+  static async start(settings: object = {}, connection: Connection = {}): Promise<TestSite> {
+    return TestSite.on(await NatsCluster.start({ count: SITE_SERVERS, settings }), connection);
+  }
+
+  /** Creates the site on these servers, with a replica on each. */
+  static async on(nats: NatsCluster, connection: Connection = {}): Promise<TestSite> {
     onTestFinished(() => nats.stop());
-    await initSite({ servers: nats.addresses, ...connection, site: "eu", parts: PARTS });
+    const replicas = nats.servers.length;
+    await initSite({
+      servers: nats.addresses,
+      ...connection,
+      site: "eu",
+      parts: PARTS,
+      replicas,
+    });
     return new TestSite(nats, await freshDir());
   }
 

@@ -2,7 +2,7 @@
 export async function waitFor<T>(
   what: string,
   probe: () => T | undefined | false | Promise<T | undefined | false>,
-  timeoutMs = 10_000,
+  timeoutMs = process.env["LONG"] ? 60_000 : 10_000,
 ): Promise<T> {
   const until = performance.now() + timeoutMs;
   let last: unknown;
