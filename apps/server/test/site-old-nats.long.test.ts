@@ -13,7 +13,7 @@ it.skipIf(isMissing)(`a site runs on NATS 2.9${skipped}`, async () => {
   const client = await clientOf(first);
   const replies = await Promise.all(keys.map((key) => client.update(key, `value of ${key}`)));
   expect(replies.map(({ type }) => type)).toEqual(keys.map(() => "writeReply"));
-  await Promise.all([first.close(), second.close()]);
+  await Promise.all([first.stop(), second.stop()]);
   const reader = await clientOf(await site.worker("w3"));
   for (const key of keys) expect(await reader.texts(key)).toEqual([`value of ${key}`]);
 });
