@@ -8,6 +8,7 @@ import {
   createInbox,
   headers,
   type Msg,
+  type MsgHdrs,
   type NatsConnection,
   type Subscription,
 } from "@nats-io/transport-node";
@@ -36,13 +37,15 @@ export interface Serving {
 interface Waiting {
   readonly pieces: Uint8Array[];
   readonly answered: (reply: Uint8Array) => void;
-  readonly refused: () => void;
+  readonly failed: (applied: "no" | "unknown") => void;
 }
 
 const DRAIN_MS = 1_000;
 const QUEUE = "workers";
 /** On a piece of a reply that others follow. */
 const MORE = "Vclock-More";
+/** On the last piece of such a reply: how many came before it. NATS drops messages when a route or connection fails. */
+const BEFORE = "Vclock-Before";
 /** On a request that the other worker may end. */
 const ENDS = "Vclock-Ends";
 /** Room for the headers of a message. */
@@ -98,8 +101,6 @@ export class Requests {
     if (request.length > bytesMax)
       throw new MessageTooLargeError("request", request.length, bytesMax);
     const reply = `${this.#inbox}.${++this.#last}`;
-    const ends = headers();
-    if (signal !== undefined) ends.set(ENDS, "1");
     const end = (): void => {
       if (signal === undefined) this.#publish(cancelSubject(this.#site), reply);
       else this.#publish(endOf(reply));
@@ -108,13 +109,13 @@ export class Requests {
     let timer: NodeJS.Timeout | undefined;
     try {
       return await new Promise((answered, reject) => {
-        const fail = (applied: "no" | "unknown") => () =>
+        const failed = (applied: "no" | "unknown"): void =>
           reject(new WorkerUnavailableError(part, applied));
-        this.#waiting.set(reply, { pieces: [], answered, refused: fail("no") });
+        this.#waiting.set(reply, { pieces: [], answered, failed });
         timer = setTimeout(() => {
           // A worker that is only slow must not answer it beside its repetition.
           if (ending !== undefined) end();
-          fail("unknown")();
+          failed("unknown");
         }, timeoutMs);
         leave = () => {
           end();
@@ -122,7 +123,7 @@ export class Requests {
         };
         ending?.addEventListener("abort", leave);
         const subject = requestSubject(this.#site, part, this.#parts);
-        this.#publish(subject, request, { reply, ...(signal && { headers: ends }) });
+        this.#publish(subject, request, { reply, ...(signal && withHeader(ENDS, 1)) });
       });
     } finally {
       clearTimeout(timer);
@@ -196,12 +197,9 @@ export class Requests {
   #send(subject: string, reply: Uint8Array): void {
     const bytesMax = this.#bytesMax;
     let at = 0;
-    for (; reply.length - at > bytesMax; at += bytesMax) {
-      const more = headers();
-      more.set(MORE, "1");
-      this.#publish(subject, reply.subarray(at, at + bytesMax), { headers: more });
-    }
-    this.#publish(subject, reply.subarray(at));
+    for (; reply.length - at > bytesMax; at += bytesMax)
+      this.#publish(subject, reply.subarray(at, at + bytesMax), withHeader(MORE, 1));
+    this.#publish(subject, reply.subarray(at), at === 0 ? {} : withHeader(BEFORE, at / bytesMax));
   }
 
   /** Messages of one turn leave together: a write to the socket costs more than a message. */
@@ -218,7 +216,9 @@ export class Requests {
   #take({ subject, data, headers: sent }: Msg): void {
     const waiting = this.#waiting.get(subject);
     if (waiting === undefined) return;
-    if (sent?.code === NO_RESPONDERS) return waiting.refused();
+    if (sent?.code === NO_RESPONDERS) return waiting.failed("no");
+    if (sent?.has(BEFORE) && Number(sent.get(BEFORE)) !== waiting.pieces.length)
+      return waiting.failed("unknown");
     waiting.pieces.push(data);
     if (sent?.has(MORE) !== true) waiting.answered(joined(waiting.pieces));
   }
@@ -238,6 +238,12 @@ async function drain(subscription: Subscription): Promise<void> {
 /** Where a worker hears that its reply is not needed any more. */
 function endOf(reply: string): string {
   return `${reply}.end`;
+}
+
+function withHeader(name: string, value: number): { readonly headers: MsgHdrs } {
+  const all = headers();
+  all.set(name, `${value}`);
+  return { headers: all };
 }
 
 function joined(pieces: readonly Uint8Array[]): Uint8Array {

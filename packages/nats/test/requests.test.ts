@@ -1,3 +1,4 @@
+import { connect as connectNats } from "@nats-io/transport-node";
 import { natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { connectSite, initSite, type Site, WorkerUnavailableError } from "../src/index.js";
@@ -69,6 +70,30 @@ describe.skipIf(natsVersion === undefined)(`requests between workers${skipped}`,
         asker!.requests.ask(5, Buffer.from("x"), { timeoutMs: 50 }).catch((error) => error.applied),
       )
       .toBe("unknown");
+  });
+
+  it("fail if a piece of a long reply is lost", async () => {
+    const serving = other!.requests.serve({ first: 6, last: 6 }, async () =>
+      Buffer.alloc(3_000_000),
+    );
+    onTestFinished(() => serving.close());
+    // Passes requests for part 4 on to part 6, and their replies back without the second piece.
+    const lossy = await connectNats({ servers: nats.addresses });
+    onTestFinished(() => lossy.close());
+    let [back, pieces] = ["", 0];
+    lossy.subscribe("vc.req.eu.1.0.0", {
+      callback: (_, { reply }) => {
+        back = reply!;
+        lossy.publish("vc.req.eu.1.1.0", "x", { reply: "lossy" });
+      },
+    });
+    lossy.subscribe("lossy", {
+      callback: (_, { data, headers }) => {
+        if (++pieces !== 2) lossy.publish(back, data, headers && { headers });
+      },
+    });
+    await Promise.all([lossy.flush(), other!.requests.flush()]);
+    await expect(ask(4, "x")).rejects.toMatchObject({ part: 4, applied: "unknown" });
   });
 
   it("can have long replies", async () => {
