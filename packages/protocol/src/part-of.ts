@@ -21,7 +21,12 @@ export function partOf(key: string, parts: number): number {
 /** A hash of the text's UTF-8, 0 to 2^32 - 1: FNV-1a, and MurmurHash3's last step, which mixes the bits. */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5;
-  for (const byte of encoder.encode(text)) hash = Math.imul(hash ^ byte, 0x01000193);
+  let at = 0;
+  // ASCII needs no encoder, whose call takes longer than all the rest.
+  for (; at < text.length && text.charCodeAt(at) < 0x80; at++)
+    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  if (at < text.length)
+    for (const byte of encoder.encode(text.slice(at))) hash = Math.imul(hash ^ byte, 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return (hash ^ (hash >>> 16)) >>> 0;

@@ -2,14 +2,13 @@
  * Opens the data of a worker. The parts that it lacks come from copies that other workers have saved, and the logs have everything since
  * then.
  */
-import { mkdir, rename, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { rename, rm } from "node:fs/promises";
 import { type Site, type Snapshot, SnapshotGoneError } from "@vclock/nats";
-import type { Store } from "@vclock/replica";
+import type { Batch } from "@vclock/replica";
 import { inspectIdentity } from "@vclock/replica/inspect";
-import { fillStore, type PartRange, type SiteConfig, storedParts } from "@vclock/replica/site";
-import { loadCopy } from "@vclock/store-lmdb";
+import { Filling, storeRecords } from "@vclock/replica/internal";
+import { type PartRange, type SiteConfig, storedParts } from "@vclock/replica/site";
+import { readCopy } from "@vclock/store-lmdb/internal";
 import { followLink, openStore, type OpenedStore, setAside } from "../incarnation/data-dir.js";
 import type { LoopOutput } from "../incarnation/loop.js";
 import { has } from "./place.js";
@@ -30,7 +29,8 @@ export interface WorkerData {
 
 /** Added to the name of the data directory until the new one is complete. */
 const FILLING = ".filling";
-const COPIES = ".copies";
+/** The worker's own store, as a source of parts. */
+const OWN = "own";
 /** How often to begin again because a newer copy has replaced one that was being loaded. */
 const ATTEMPTS_MAX = 3;
 
@@ -62,38 +62,35 @@ async function fill(
   stored: PartRange | undefined,
 ): Promise<OpenedStore | undefined> {
   const { first, last } = config.parts;
-  const copies = newestWith(await site.snapshots.list(), config.parts, stored);
-  if (stored === undefined && copies.length === 0) return undefined;
+  const sources = sourcesOf(await site.snapshots.list(), config.parts, stored);
+  if (stored === undefined && sources.size === 0) return undefined;
   output.note({
     level: "info",
     event: "loading parts",
-    fields: { first, last, copies: copies.length },
+    fields: { first, last, copies: sources.size - Number(sources.has(OWN)) },
   });
   const place = dataDir && followLink(dataDir);
-  const folder = place === undefined ? join(tmpdir(), `vclock-${config.run}`) : place + COPIES;
   const target = place && place + FILLING;
-  const opened: OpenedStore[] = [];
-  const open = async (directory: string | undefined): Promise<OpenedStore> => {
-    const store = await openStore(directory);
-    opened.push(store);
-    return store;
-  };
+  if (target) await rm(target, { recursive: true, force: true });
+  const filled = await openStore(target);
   try {
-    for (const path of [folder, target]) if (path) await rm(path, { recursive: true, force: true });
-    await mkdir(folder, { recursive: true });
-    const sources: Store[] = stored === undefined ? [] : [present];
-    for (const copy of copies) {
-      const directory = join(folder, `${copy.first}-${copy.last}`);
-      await loadCopy(directory, site.snapshots.load(copy.id));
-      sources.push(await open(directory));
+    const filling = new Filling(filled, config);
+    const write = async (batches: Iterable<Batch>): Promise<void> => {
+      for (const batch of batches) await filled.write(batch);
+    };
+    for (const [source, wanted] of sources) {
+      await write(filling.begin(wanted));
+      const records =
+        source === OWN ? storeRecords(present) : readCopy(site.snapshots.load(source.id));
+      for await (const record of records) await write(filling.add(record));
     }
-    const filled = await open(target);
-    await fillStore(filled, sources, config);
-    if (place === undefined) return opened.pop();
-  } finally {
-    for (const store of opened) await store.close();
-    await rm(folder, { recursive: true, force: true });
+    await write(filling.finish());
+  } catch (error) {
+    await filled.close();
+    throw error;
   }
+  if (place === undefined) return filled;
+  await filled.close();
   await present.close();
   if (stored === undefined) await rm(place, { recursive: true });
   else await setAside(place, new Date());
@@ -101,18 +98,18 @@ async function fill(
   return openStore(dataDir);
 }
 
-/** For each part that a worker is to have and has not, the newest copy that has it. @param copies the newest first */
-function newestWith(
+/** Which parts come from where: from the worker's own store, or else from the newest copy that has them. @param copies the newest first */
+function sourcesOf(
   copies: readonly Snapshot[],
   { first, last }: PartRange,
   stored: PartRange | undefined,
-): Snapshot[] {
-  const found = new Set<Snapshot>();
+): Map<Snapshot | typeof OWN, Set<number>> {
+  const sources = new Map<Snapshot | typeof OWN, Set<number>>();
   for (let part = first; part <= last; part++) {
-    const newest = copies.find((copy) => has(copy, part));
-    if (newest !== undefined && !(stored && has(stored, part))) found.add(newest);
+    const source = stored && has(stored, part) ? OWN : copies.find((copy) => has(copy, part));
+    if (source !== undefined) sources.set(source, (sources.get(source) ?? new Set()).add(part));
   }
-  return [...found];
+  return sources;
 }
 
 function isSame(a: PartRange | undefined, b: PartRange): boolean {

@@ -1,11 +1,13 @@
 /** SPEC.md S-9: new workers begin with copies of others, of different clocks. */
+import { CausalContext } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { additionOf, readOf, updateOf } from "../../test/support/changes.js";
 import { keyIn, PART_COUNT, Sites } from "../../test/support/sites.js";
 import { TestDisk } from "../../test/support/test-disk.js";
 import { InvalidConfigError } from "../errors.js";
 import { inspect } from "../inspect.js";
-import { fillStore, storedParts } from "./fill.js";
+import type { Batch, Store } from "../store.js";
+import { Filling, fillStore, storedParts, storeRecords } from "./fill.js";
 
 const [low, high] = [keyIn(0), keyIn(3)];
 const all = { count: PART_COUNT, first: 0, last: PART_COUNT - 1 };
@@ -112,6 +114,49 @@ describe("a new worker", () => {
     await fillStore(worker.disk, [old, sites.worker("e2").disk.clone()], sites.config("e1"));
     sites.start("e1");
     expect(sites.values("e1", low)).toEqual(["a"]);
+  });
+});
+
+describe("a copy of a store that changed while it was copied", () => {
+  const pairsOf = (store: Store) => [...storeRecords(store)].flatMap(({ puts }) => puts);
+
+  /** The records of a copy that began in one state and ended in the other. */
+  function copyOf(first: Store, last: Store): Batch[] {
+    const deletes = pairsOf(first).flatMap(([key]) => (last.get(key) ? [] : [key]));
+    return [...storeRecords(first), { puts: pairsOf(last).toReversed(), deletes }];
+  }
+
+  it("gives the same store as a copy of its last state, and leaves the parts of others alone", async () => {
+    const sites = started();
+    const middle = keyIn(2);
+    const change = (key: string) =>
+      sites.ask("new", updateOf(key, "x", { ttlMs: 900_000 }), "writeReply");
+    for (const key of [low, middle, high, keyIn(1)]) change(key);
+    sites.ask("new", updateOf(middle, "sibling", { context: CausalContext.empty }), "writeReply");
+    sites.heal();
+    const first = sites.worker("new").disk.clone();
+    for (const key of [low, middle]) change(key);
+    sites.ask("new", { ...updateOf(high, ""), type: "delete" }, "writeReply");
+    const last = sites.worker("new").disk.clone();
+    const fill = async (records: Iterable<Batch>) => {
+      const disk = new TestDisk();
+      const filling = new Filling(disk, sites.config("new"));
+      const copies = [[[0, 1], storeRecords(first)] as const, [[2, 3], records] as const];
+      for (const [parts, copy] of copies) {
+        for (const batch of filling.begin(new Set(parts))) await disk.write(batch);
+        for (const record of copy) for (const batch of filling.add(record)) await disk.write(batch);
+      }
+      for (const batch of filling.finish()) await disk.write(batch);
+      return disk;
+    };
+    const changed = await fill(copyOf(first, last));
+    expect(pairsOf(changed)).toEqual(pairsOf(await fill(storeRecords(last))));
+    expect(inspect(changed)?.cut).toMatchObject({ keys: 3, conflicts: 0, deletes: 1 });
+    expect(inspect(await fill(copyOf(last, first)))?.cut).toMatchObject({
+      keys: 4,
+      conflicts: 1,
+      deletes: 0,
+    });
   });
 });
 

@@ -1,27 +1,16 @@
 /**
- * Fills the store of a new worker from copies of other workers' stores. Each part comes from the newest copy that has it.
+ * Fills the store of a new worker from copies of other workers' stores. Each part comes from one copy, with its entries of the
+ * indexes. A copy is read once, in the order of its keys, which is also the quickest to write.
  *
  * @see SPEC.md S-9
  */
 import { VersionVector } from "@vclock/clock";
+import { compareBytes } from "../compare-bytes.js";
 import { InvalidConfigError } from "../errors.js";
 import { inspectCut, inspectIdentity } from "../inspect.js";
 import { countConflict } from "../state/conflicts.js";
-import type { Container } from "../state/container.js";
-import { expiryEntries } from "../state/expiry-changes.js";
 import { freshIdentity } from "../state/identity.js";
-import {
-  BOOTSTRAP_MARK,
-  counterOfDotKey,
-  dotKey,
-  fromUtf8,
-  nodeOfDotKey,
-  Table,
-  tableRange,
-  textKey,
-  textOfKey,
-  utf8,
-} from "../state/layout/keyspace.js";
+import { BOOTSTRAP_MARK, fromUtf8, Table, textOfKey } from "../state/layout/keyspace.js";
 import type { StorePut } from "../state/raw-writes.js";
 import { type Cut, decodeContainer, encodeBootstrapMark } from "../state/layout/records.js";
 import { State } from "../state/state.js";
@@ -40,8 +29,9 @@ import {
   type StoredParts,
 } from "./parts-record.js";
 
-/** What goes into one batch. */
-const BATCH_ENTRIES_MAX = 4_096;
+/** What goes into one batch. A store on disk would write a shorter one twice: first to its journal. */
+const BATCH_ENTRIES = 4_096;
+const BATCH_BYTES_MIN = 256 << 10;
 const BATCH_BYTES_MAX = 4 << 20;
 
 /** The parts in a worker's store; `undefined` if it is empty, or was not filled completely. @throws StoreReadError, StoreDamagedError */
@@ -49,17 +39,28 @@ export function storedParts(store: Store): PartRange | undefined {
   return readParts(store)?.range;
 }
 
-/** A store to copy from. */
+/** What a copy says of itself. */
 interface Source {
-  readonly store: Store;
+  readonly store: Pick<Store, "get">;
   readonly cut: Cut;
   readonly held: StoredParts;
   /** The parts to take from it. */
   readonly wanted: Set<number>;
 }
 
+/** A copy that is being read. */
+interface Copy extends Pick<Source, "wanted"> {
+  /** Its records of the table `meta`, by name. */
+  readonly meta: Map<string, Uint8Array | undefined>;
+  /** The greatest key so far. */
+  last: Uint8Array;
+}
+
+/** The tables whose values are the users' keys. */
+const INDEXES: ReadonlySet<unknown> = new Set([Table.versions, Table.deletes, Table.expiries]);
+
 /**
- * Fills an empty store. A part that no copy has begins empty, with the first entries of the logs.
+ * Fills an empty store. Each part comes from the newest copy that has it. A part that no copy has begins empty, with the first entries of the logs.
  *
  * If this fails, begin again with another empty store.
  *
@@ -81,54 +82,135 @@ export function* fillBatches(
   copies: readonly Store[],
   config: SiteConfig,
 ): Generator<Batch, void, void> {
-  if (inspectIdentity(store) !== undefined)
-    throw new InvalidConfigError("store: only an empty store can be filled");
-  const sources = copies.map((copy) => sourceOf(copy, config));
-  const { parts, mergeRules = {} } = config;
-  const clocks = chooseSources(sources, config);
-  const identity = freshIdentity(clusterOfOne(config));
-  const state = State.load({ store, recentBytesMax: 0, mergeRules }, identity);
-  const flush = function* (): Generator<Batch, void, void> {
-    const batch = state.seal();
-    if (batch === undefined) return;
-    yield batch;
-    state.settle();
-  };
-  state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, encodeBootstrapMark());
-  const counts = { keys: 0, conflicts: 0, merged: 0, mergeRules };
-  for (const { store: source, wanted } of sources) {
+  const filling = new Filling(store, config);
+  const sources = copies.map((copy) => sourceOf(copy, new Set(), config));
+  chooseSources(sources, config);
+  for (const [at, { wanted }] of sources.entries()) {
     if (wanted.size === 0) continue;
-    const isWanted = (key: string): boolean => wanted.has(partOf(key, parts.count));
-    yield* walk(source, Table.containers, flush, (storeKey, record) => {
-      const key = textOfKey(storeKey);
-      if (!isWanted(key)) return;
-      const container = decodeContainer(record);
-      state.putNew(entriesOf(key, container, record));
-      counts.keys++;
-      countConflict(counts, key, [], container);
-    });
-    yield* walk(source, Table.deletes, flush, (storeKey, name) => {
-      const key = fromUtf8(name);
-      const dot = { node: nodeOfDotKey(storeKey), counter: counterOfDotKey(storeKey) };
-      if (isWanted(key)) state.rememberDelete(dot, key);
-    });
+    yield* filling.begin(wanted);
+    for (const record of storeRecords(copies[at] as Store)) yield* filling.add(record);
   }
-  const used = sources.filter(({ wanted }) => wanted.size > 0);
-  const clock = clocks.reduce((common, each) => common.meet(each));
-  const floor = used.reduce((all, { cut }) => all.merge(cut.floor), VersionVector.empty);
-  state.updateCut({ ...counts, clock, floor });
-  const ahead = clocks.flatMap((each, at): CopiedParts[] =>
-    each.equals(clock) ? [] : [{ first: parts.first + at, last: parts.first + at, clock: each }],
-  );
-  state.putRaw(PARTS_RECORD, PARTS_KEY, encodeParts({ range: parts, ahead }));
-  state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, undefined);
-  yield* flush();
+  yield* filling.finish();
 }
 
-function sourceOf(store: Store, { cluster, parts }: SiteConfig): Source {
-  const cut = inspectCut(store);
+/** Turns copies into the batches of an empty store. Each batch must be in the store before the next is made. */
+export class Filling {
+  readonly #store: Store;
+  readonly #config: SiteConfig;
+  readonly #state: State;
+  readonly #counts: Record<"keys" | "conflicts" | "merged" | "deletes", number> &
+    Pick<Cut, "mergeRules">;
+  readonly #copies: Copy[] = [];
+  /** The next batch. */
+  #puts: StorePut[] = [];
+  #bytes = 0;
+
+  /** @throws InvalidConfigError if the store is not empty */
+  constructor(store: Store, config: SiteConfig) {
+    if (inspectIdentity(store) !== undefined)
+      throw new InvalidConfigError("store: only an empty store can be filled");
+    const { mergeRules = {} } = config;
+    const identity = freshIdentity(clusterOfOne(config));
+    this.#store = store;
+    this.#config = config;
+    this.#state = State.load({ store, recentBytesMax: 0, mergeRules }, identity);
+    this.#counts = { keys: 0, conflicts: 0, merged: 0, deletes: 0, mergeRules };
+    this.#state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, encodeBootstrapMark());
+  }
+
+  /** Starts with the next copy. @param wanted the parts to take from it, and from no other copy */
+  *begin(wanted: Set<number>): Generator<Batch, void, void> {
+    yield* this.#flush();
+    this.#copies.push({ wanted, meta: new Map(), last: new Uint8Array() });
+  }
+
+  /** Takes the next record of the copy. It may replace or delete what earlier ones have put. */
+  *add({ puts, deletes }: Batch): Generator<Batch, void, void> {
+    const copy = this.#copies.at(-1) as Copy;
+    let isNew = deletes.length === 0;
+    for (const [storeKey] of puts) {
+      if (compareBytes(storeKey, copy.last) > 0) copy.last = storeKey;
+      else isNew = false;
+    }
+    if (!isNew) yield* this.#flush();
+    const stored = (storeKey: Uint8Array) => (isNew ? undefined : this.#store.get(storeKey));
+    const taken = puts.filter(([key, value]) => this.#take(copy, key, stored(key), value));
+    if (!isNew) {
+      yield { puts: taken, deletes: deletes.filter((key) => this.#take(copy, key, stored(key))) };
+      return;
+    }
+    for (const put of taken) {
+      this.#puts.push(put);
+      this.#bytes += put[0].length + put[1].length;
+    }
+    const bytesMax = this.#puts.length < BATCH_ENTRIES ? BATCH_BYTES_MAX : BATCH_BYTES_MIN;
+    if (this.#bytes >= bytesMax) yield* this.#flush();
+  }
+
+  /** @throws InvalidConfigError if a copy is not one of this cluster's workers */
+  *finish(): Generator<Batch, void, void> {
+    yield* this.#flush();
+    const state = this.#state;
+    const { parts } = this.#config;
+    const used = this.#copies.map(({ wanted, meta }) =>
+      sourceOf({ get: (storeKey) => meta.get(textOfKey(storeKey)) }, wanted, this.#config),
+    );
+    const clocks = Array.from({ length: parts.last - parts.first + 1 }, (_, at) => {
+      const source = used.find(({ wanted }) => wanted.has(parts.first + at));
+      return (source && clockIn(source, parts.first + at)) ?? VersionVector.empty;
+    });
+    const clock = clocks.reduce((common, each) => common.meet(each));
+    const floor = used.reduce((all, { cut }) => all.merge(cut.floor), VersionVector.empty);
+    state.updateCut({ ...this.#counts, clock, floor });
+    const ahead = clocks.flatMap((each, at): CopiedParts[] =>
+      each.equals(clock) ? [] : [{ first: parts.first + at, last: parts.first + at, clock: each }],
+    );
+    state.putRaw(PARTS_RECORD, PARTS_KEY, encodeParts({ range: parts, ahead }));
+    state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, undefined);
+    yield* this.#flush();
+  }
+
+  /** Whether an entry belongs to the wanted parts. If so, counts it. @param after `undefined` if it is deleted */
+  #take(copy: Copy, storeKey: Uint8Array, before?: Uint8Array, after?: Uint8Array): boolean {
+    const table = storeKey[0];
+    if (table === Table.meta) copy.meta.set(textOfKey(storeKey), after?.slice());
+    const isContainer = table === Table.containers;
+    const name = isContainer ? storeKey.subarray(1) : INDEXES.has(table) && (after ?? before);
+    if (!name) return false;
+    const key = fromUtf8(name);
+    if (!copy.wanted.has(partOf(key, this.#config.parts.count))) return false;
+    const added = Number(after !== undefined) - Number(before !== undefined);
+    if (table === Table.deletes) this.#counts.deletes += added;
+    if (!isContainer) return true;
+    this.#counts.keys += added;
+    countConflict(
+      this.#counts,
+      key,
+      before ? decodeContainer(before) : [],
+      after ? decodeContainer(after) : [],
+    );
+    return true;
+  }
+
+  *#flush(): Generator<Batch, void, void> {
+    const puts = this.#puts;
+    [this.#puts, this.#bytes] = [[], 0];
+    if (puts.length > 0) yield { puts, deletes: [] };
+    const records = this.#state.seal();
+    if (records === undefined) return;
+    yield records;
+    this.#state.settle();
+  }
+}
+
+function sourceOf(
+  store: Source["store"],
+  wanted: Set<number>,
+  { cluster, parts }: SiteConfig,
+): Source {
+  const cut = inspectCut(store as Store);
   const held = readParts(store);
-  const identity = inspectIdentity(store);
+  const identity = inspectIdentity(store as Store);
   if (cut === undefined || held === undefined || identity === undefined)
     throw new InvalidConfigError("copies: one of them is not of a worker");
   if (identity.cluster !== cluster)
@@ -137,59 +219,37 @@ function sourceOf(store: Store, { cluster, parts }: SiteConfig): Source {
     );
   if (held.range.count !== parts.count)
     throw new InvalidConfigError(`copies: one has ${held.range.count} parts, not ${parts.count}`);
-  return { store, cut, held, wanted: new Set() };
+  return { store, cut, held, wanted };
 }
 
-/** Takes each part from the copy that has the most of this site's log. @returns the clocks of the parts */
-function chooseSources(sources: readonly Source[], { parts, site }: SiteConfig): VersionVector[] {
-  const clocks: VersionVector[] = [];
+/** Takes each part from the copy that has the most of this site's log. */
+function chooseSources(sources: readonly Source[], { parts, site }: SiteConfig): void {
   for (let part = parts.first; part <= parts.last; part++) {
-    let chosen: Source | undefined;
-    let newest = VersionVector.empty;
-    for (const source of sources) {
-      const { first, last } = source.held.range;
-      // A part that was ahead has also got what came since.
-      const clock = source.cut.clock.merge(clockOf(source.held, part) ?? VersionVector.empty);
-      if (part < first || part > last) continue;
-      if (chosen !== undefined && clock.get(site) <= newest.get(site)) continue;
-      chosen = source;
-      newest = clock;
-    }
-    chosen?.wanted.add(part);
-    clocks.push(newest);
+    const counters = sources.map((source) => clockIn(source, part)?.get(site) ?? -1);
+    sources[counters.indexOf(Math.max(0, ...counters))]?.wanted.add(part);
   }
-  return clocks;
 }
 
-/** The entries of a container in its table and in the indexes. */
-function entriesOf(key: string, container: Container, record: Uint8Array): StorePut[] {
-  return [
-    [textKey(Table.containers, key), Uint8Array.from(record)],
-    ...container.map(({ dot }): StorePut => [dotKey(Table.versions, dot), utf8(key)]),
-    ...expiryEntries(key, container),
-  ];
+/** The clock of a part in a copy that has it. A part that was ahead has also got what came since. */
+function clockIn({ cut, held }: Source, part: number): VersionVector | undefined {
+  if (part < held.range.first || part > held.range.last) return undefined;
+  return cut.clock.merge(clockOf(held, part) ?? VersionVector.empty);
 }
 
-/** Visits a table. Writes what came of it from time to time: no iteration of a store may last longer. */
-function* walk(
-  store: Store,
-  table: Table,
-  flush: () => Generator<Batch, void, void>,
-  visit: (storeKey: Uint8Array, value: Uint8Array) => void,
-): Generator<Batch, void, void> {
-  let range: Range | undefined = tableRange(table);
-  while (range !== undefined) {
-    const { to }: Range = range;
-    let [entries, bytes] = [0, 0];
-    let next: Uint8Array | undefined;
+/** A store as the records of a copy. Each is a new iteration, because none may last across a write. */
+export function* storeRecords(store: Store): Generator<Batch, void, void> {
+  let range: Range = { from: Uint8Array.of(0), to: Uint8Array.of(0xff) };
+  for (;;) {
+    const puts: StorePut[] = [];
+    let bytes = 0;
     for (const [storeKey, value] of store.range(range)) {
-      visit(storeKey, value);
       bytes += value.length;
-      if (++entries < BATCH_ENTRIES_MAX && bytes < BATCH_BYTES_MAX) continue;
-      next = Uint8Array.of(...storeKey, 0);
-      break;
+      puts.push([new Uint8Array(storeKey), new Uint8Array(value)]);
+      if (puts.length === BATCH_ENTRIES || bytes >= BATCH_BYTES_MAX) break;
     }
-    yield* flush();
-    range = next && { from: next, to };
+    const last = puts.at(-1);
+    if (last === undefined) return;
+    yield { puts, deletes: [] };
+    range = { from: Uint8Array.of(...last[0], 0), to: range.to };
   }
 }

@@ -61,17 +61,12 @@ export class CopyWriter {
   }
 }
 
-/** One entry of a copy. Without a value, the key was deleted. */
-export type CopiedEntry = readonly [key: string, value: Uint8Array | undefined];
-
 /**
  * Reads a copy, one record at a time.
  *
  * @throws CopyError if it is not complete, damaged, or of a newer version
  */
-export async function* readCopy(
-  source: AsyncIterable<Uint8Array>,
-): AsyncGenerator<readonly CopiedEntry[], void> {
+export async function* readCopy(source: AsyncIterable<Uint8Array>): AsyncGenerator<Batch, void> {
   const input = new Input(source);
   const seed = parseHeader(await input.takeLine());
   for (let number = 1; ; number++) {
@@ -82,7 +77,7 @@ export async function* readCopy(
     const record = readRecord(image, 0, seed);
     if (record?.number !== number) throw damaged(number);
     if (bytes === HEAD_BYTES) return;
-    yield entriesOf(image, record);
+    yield batchOf(image, record);
   }
 }
 
@@ -102,15 +97,16 @@ function parseHeader(line: string): number {
   return seed as number;
 }
 
-function entriesOf(image: Buffer, record: RecordHead): readonly CopiedEntry[] {
-  const entries: CopiedEntry[] = [];
-  const text = (from: number, to: number) => image.toString("latin1", from, to);
+function batchOf(image: Buffer, record: RecordHead): Batch {
+  const puts: Batch["puts"][number][] = [];
+  const deletes: Uint8Array[] = [];
+  const { buffer, byteOffset } = image;
+  const view = (from: number, to: number) => new Uint8Array(buffer, byteOffset + from, to - from);
   visitRecord(image, record, {
-    put: (keyAt, valueAt, valueEnd) =>
-      void entries.push([text(keyAt, valueAt), image.subarray(valueAt, valueEnd)]),
-    delete: (keyAt, keyEnd) => void entries.push([text(keyAt, keyEnd), undefined]),
+    put: (keyAt, valueAt, end) => void puts.push([view(keyAt, valueAt), view(valueAt, end)]),
+    delete: (keyAt, end) => void deletes.push(view(keyAt, end)),
   });
-  return entries;
+  return { puts, deletes };
 }
 
 function damaged(number: number): CopyError {

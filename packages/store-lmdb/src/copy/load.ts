@@ -6,6 +6,7 @@ import { dirname, join, resolve } from "node:path";
 import { DirectoryForeignError, DirectoryHeldError } from "../errors.js";
 import { makeDirectory, syncDirectory } from "../files.js";
 import { Hold } from "../hold.js";
+import { keyText } from "../journal/key-order.js";
 import { SEGMENT_FILES } from "../journal/segment.js";
 import type { LmdbStore } from "../lmdb-store.js";
 import { openLmdbStore } from "../open.js";
@@ -92,8 +93,8 @@ async function fill(store: LmdbStore, copy: AsyncIterable<Uint8Array>): Promise<
     bytes = 0;
   };
   for await (const record of readCopy(copy)) {
-    for (const [key, value] of record) {
-      entries.set(key, value);
+    for (const [key, value] of [...record.puts, ...record.deletes.map((key) => [key] as const)]) {
+      entries.set(keyText(key), value);
       bytes += key.length + (value?.length ?? 0);
     }
     if (bytes >= WRITE_BYTES || entries.size >= WRITE_ENTRIES) await write();

@@ -1,0 +1,2 @@
+/** What our other packages share with this one. Not part of the API. */
+export { Filling, storeRecords } from "./site/fill.js";
