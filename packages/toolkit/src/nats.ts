@@ -144,19 +144,27 @@ interface Launch {
   readonly program: string;
   /** Where `config` is written. */
   readonly file: string;
-  readonly config: object;
+  readonly config: NatsConfig;
+}
+
+interface NatsConfig {
+  jetstream: object;
+  cluster?: object;
 }
 
 /** One server. Its data stays until its cluster is stopped. */
 export class NatsServer {
   readonly name: string;
   readonly address: string;
+  /** Its settings. Changes apply at the next start. */
+  readonly config: NatsConfig;
   readonly #launch: Launch;
   #process: ServerProcess | undefined;
 
   constructor(name: string, address: string, launch: Launch) {
     this.name = name;
     this.address = address;
+    this.config = launch.config;
     this.#launch = launch;
   }
 
