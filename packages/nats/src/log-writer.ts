@@ -2,14 +2,14 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { JetStreamApiError } from "@nats-io/jetstream";
 import { RequestError } from "@nats-io/transport-node";
-import { reasonOf } from "./attempts.js";
+import { isUnheard, reasonOf } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { MessageTooLargeError } from "./errors.js";
 
 export interface Message {
   readonly subject: string;
   /** The log drops a message whose id it has taken within the last two minutes. */
-  readonly id: string;
+  readonly id?: string;
   readonly data: Uint8Array;
 }
 
@@ -20,6 +20,7 @@ export type Outcome =
       readonly applied: "no" | "unknown";
       readonly message: string;
       readonly code?: "too-large";
+      readonly detail?: "log-full";
     };
 
 /** How long to wait for an acknowledgement before the next attempt. */
@@ -28,37 +29,78 @@ const RETRY_MS = 50;
 /** The room for headers besides the id. */
 const HEADER_BYTES = 64;
 
-/** The account or the log is full, or the message too large: another attempt would not help soon. */
-const FINAL: ReadonlySet<number> = new Set([10_002, 10_054, 10_077]);
+/** The account, the server or the log has reached its limit. */
+const FULL: ReadonlySet<number> = new Set([10_002, 10_023, 10_077]);
+const TOO_LARGE = 10_054;
+/** Longer than several elections. */
+const LEADERLESS_MS = 15_000;
+const NO_LEADER = "its servers elect no leader, as they do when they have reached max_file_store";
 
-/**
- * Repeats a message with the same id until the log has it.
- *
- * @param leftMs the time that is left, asked before each attempt
- */
-export async function append(nats: Nats, message: Message, leftMs: () => number): Promise<Outcome> {
-  const { subject, id, data } = message;
-  const bytesMax = (nats.connection.info?.max_payload ?? Number.POSITIVE_INFINITY) - HEADER_BYTES;
-  if (data.length + id.length > bytesMax) {
-    const tooLarge = new MessageTooLargeError("entry", data.length, bytesMax - id.length);
-    const text = `${tooLarge.message}; ${tooLarge.hint}`;
-    return { isAppended: false, applied: "no", message: text, code: "too-large" };
+export class LogWriter {
+  readonly #nats: Nats;
+  /** Since when the log has had no leader, although NATS answers. */
+  #leaderlessMs = Number.POSITIVE_INFINITY;
+
+  constructor(nats: Nats) {
+    this.#nats = nats;
   }
-  let applied: "no" | "unknown" = "no";
-  let reason = "no time was left";
-  for (let left = leftMs(); left > 0; left = leftMs()) {
-    try {
-      const timeout = Math.max(1, Math.min(left, ATTEMPT_MS));
-      const { seq, duplicate } = await nats.client.publish(subject, data, { msgID: id, timeout });
-      return { isAppended: true, sequence: seq, isNew: !duplicate };
-    } catch (error) {
-      reason = reasonOf(error);
-      if (!isRefusal(error)) applied = "unknown";
-      if (error instanceof JetStreamApiError && FINAL.has(error.code)) break;
-      await delay(Math.min(RETRY_MS, Math.max(0, leftMs())));
+
+  /**
+   * Repeats a message until the log has it.
+   *
+   * @param leftMs the time that is left, asked before each attempt
+   */
+  async append({ subject, id = "", data }: Message, leftMs: () => number): Promise<Outcome> {
+    const { connection, client } = this.#nats;
+    const bytesMax = (connection.info?.max_payload ?? Number.POSITIVE_INFINITY) - HEADER_BYTES;
+    if (data.length + id.length > bytesMax) {
+      const tooLarge = new MessageTooLargeError("entry", data.length, bytesMax - id.length);
+      const text = `${tooLarge.message}; ${tooLarge.hint}`;
+      return { isAppended: false, applied: "no", message: text, code: "too-large" };
     }
+    let applied: "no" | "unknown" = "no";
+    let reason = "no time was left";
+    for (let left = leftMs(); left > 0; left = leftMs()) {
+      try {
+        const timeout = Math.max(1, Math.min(left, ATTEMPT_MS));
+        const { seq, duplicate } = await client.publish(subject, data, { msgID: id, timeout });
+        this.noteLeaderless(false);
+        return { isAppended: true, sequence: seq, isNew: !duplicate };
+      } catch (error) {
+        reason = reasonOf(error);
+        if (!isRefusal(error)) applied = "unknown";
+        const full = this.#whyFull(error);
+        if (full !== undefined) {
+          const message = `NATS has no room for the site's log: ${full}`;
+          return { isAppended: false, applied, message, detail: "log-full" };
+        }
+        if (error instanceof JetStreamApiError && error.code === TOO_LARGE) break;
+        await delay(Math.min(RETRY_MS, Math.max(0, leftMs())));
+      }
+    }
+    return { isAppended: false, applied, message: `the log did not confirm the entry: ${reason}` };
   }
-  return { isAppended: false, applied, message: `the log did not confirm the entry: ${reason}` };
+
+  /** Takes what a server has just said of the log. */
+  noteLeaderless(isLeaderless: boolean): void {
+    const sinceMs = Math.min(this.#leaderlessMs, performance.now());
+    this.#leaderlessMs = isLeaderless ? sinceMs : Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * A leader that has reached `max_file_store` refuses one message and steps down, and no full server stands for election. So other
+   * writers see only that the log stays without a leader.
+   */
+  #whyFull(error: unknown): string | undefined {
+    if (error instanceof JetStreamApiError && FULL.has(error.code)) {
+      // oxlint-disable-next-line vclock/no-error-text -- NATS has one code for all failures of a stream's store
+      if (!/exceeded|resources|space/.test(error.message)) return undefined;
+      this.#leaderlessMs = Number.NEGATIVE_INFINITY;
+      return error.message;
+    }
+    const isStuck = performance.now() - this.#leaderlessMs > LEADERLESS_MS;
+    return isStuck && isUnheard(error) ? NO_LEADER : undefined;
+  }
 }
 
 /** Whether the log certainly did not take the message. After a timeout, it may have. */

@@ -4,7 +4,7 @@ import { decodeLogEntry, encodeLogEntry } from "@vclock/protocol";
 import { type LogCommand, type LogInput, sequenceOf } from "@vclock/replica/site";
 import type { Nats } from "./connection.js";
 import { LogRewoundError, type LogTrimmedError, LogUnreadableError } from "./errors.js";
-import { append, type Message } from "./log-writer.js";
+import { LogWriter, type Message } from "./log-writer.js";
 import { Looker } from "./looker.js";
 import { entrySubject, filterOf, partOfSubject, type Range } from "./names.js";
 import type { StreamMessage } from "./puller.js";
@@ -47,13 +47,15 @@ export class SiteLog {
   readonly #setup: LogSetup;
   readonly #own: Log;
   readonly #readers = new Map<NodeId, Reader>();
+  readonly #writer: LogWriter;
   readonly #looker: Looker;
   #isClosed = false;
 
   private constructor(setup: LogSetup) {
     this.#setup = setup;
     this.#own = setup.logs[0] as Log;
-    this.#looker = new Looker({ ...setup, failed: (error) => this.#fail(error) });
+    this.#writer = new LogWriter(setup.nats);
+    this.#looker = new Looker({ ...setup, failed: (error) => this.#fail(error) }, this.#writer);
   }
 
   /**
@@ -120,7 +122,7 @@ export class SiteLog {
     const { range, put } = this.#setup;
     const part = partOfSubject(subject);
     if (subject.endsWith(".m")) {
-      this.#looker.takeMark(message);
+      if (site === this.#own.site) this.#looker.takeMark(message);
     } else if (part >= range.first && part <= range.last) {
       try {
         put({ type: "entry", site, sequence, id, entry: decodeLogEntry(data) });
@@ -154,10 +156,10 @@ export class SiteLog {
 
   async #append(message: Message, leftMs: () => number) {
     const known = this.#readers.get(this.#own.site)?.passed ?? 0;
-    const outcome = await append(this.#setup.nats, message, leftMs);
+    const outcome = await this.#writer.append(message, leftMs);
     if (!outcome.isAppended) {
-      const { applied, message: reason, code } = outcome;
-      return { applied, message: reason, code };
+      const { applied, message: reason, code, detail } = outcome;
+      return { applied, message: reason, code, detail };
     }
     const { sequence, isNew } = outcome;
     if (isNew && sequence <= known)

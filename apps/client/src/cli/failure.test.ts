@@ -62,6 +62,11 @@ describe("not available", () => {
     }
   });
 
+  it("names the limits of NATS if its store is full", () => {
+    const full = sdkError("VC_UNAVAILABLE", "NATS has no room", { detail: "log-full" });
+    expect(printed(toCliError(full).hint)).toMatch(/max_file_store[^]*--consistency one/);
+  });
+
   it("does not suggest to start servers that are only slow", () => {
     const slow = sdkError("VC_TIMEOUT", "h:1 did not answer within 500 ms", {
       detail: "no-answer",

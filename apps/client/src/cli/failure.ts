@@ -110,6 +110,12 @@ const MEANINGS: Readonly<Partial<Record<ErrorDetailCode, Meaning>>> = {
   // Level `one` would not help with these two.
   "part-unavailable": { hint: advice`Only another worker has this key. ${FIND_CAUSE}` },
   "log-unconfirmed": { hint: FIND_CAUSE },
+  "log-full": {
+    hint: [
+      "Raise the storage limit in NATS: that of the account, max_file_store, or the stream's max_bytes.",
+      "Until then, only reads with --consistency one work.",
+    ],
+  },
   "not-signed-in": { securityHint: ({ token }) => signInHint(token) },
   "no-permission": {
     securityHint: () =>

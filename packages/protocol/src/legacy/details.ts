@@ -14,6 +14,7 @@ const SENTENCES: Readonly<Record<DetailCode, RegExp>> = {
   "counter-overflow": /^a counter cannot go beyond/,
   "part-unavailable": /^part \d+ is unavailable/,
   "log-unconfirmed": /^the log did not confirm|^\S+ did not get the update back from the log /,
+  "log-full": /^NATS has no room/,
   "no-keep-ttl": /^servers keep values of this form for themselves$/,
   "tls-required": /^This port requires TLS|^\S+ does not use TLS/,
   "client-limit": /^\S+ has reached its limit of clients/,

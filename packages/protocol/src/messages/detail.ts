@@ -8,6 +8,7 @@
  * - `counter-overflow`: the sum would not be a safe integer.
  * - `part-unavailable`: only another worker of the site has the key, and it does not answer.
  * - `log-unconfirmed`: the site's log did not confirm the write in time.
+ * - `log-full`: NATS has no room for the site's log. Only reads at level `one` work.
  * - `no-keep-ttl`: the server has TTLs, but cannot keep one across an update.
  *
  * Of refusals:
@@ -24,6 +25,7 @@ export type DetailCode =
   | "counter-overflow"
   | "part-unavailable"
   | "log-unconfirmed"
+  | "log-full"
   | "no-keep-ttl"
   | "tls-required"
   | "client-limit"

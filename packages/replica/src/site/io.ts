@@ -46,7 +46,7 @@ export type LogCommand =
       /** By the `nowMs` of the steps. */
       readonly untilMs: number;
     }
-  /** Ask where the log ends. Answer with `looked`, however long that takes. */
+  /** Ask where the log ends. Answer with `looked`, however long that takes, or with `notLooked`. */
   | {
       readonly type: "look";
       readonly site: NodeId;
@@ -75,6 +75,13 @@ export type LogInput =
       /** Whether every entry up to `last` that concerns this worker was given in before this input. */
       readonly passed: boolean;
     }
+  /** The log cannot answer a look that is not rough, and will not soon. */
+  | {
+      readonly type: "notLooked";
+      readonly site: NodeId;
+      readonly detail: "log-full";
+      readonly message: string;
+    }
   /** An entry was not published. If it was, nothing tells so but the entry itself. */
   | {
       readonly type: "notPublished";
@@ -84,6 +91,7 @@ export type LogInput =
       readonly message: string;
       /** `too-large`: the log never takes an entry of this size. By default, `unavailable`. */
       readonly code?: "too-large" | undefined;
+      readonly detail?: "log-full" | undefined;
     };
 
 /** A request that may be one of several to different workers, whose answers are to be one cut. */

@@ -4,6 +4,7 @@
  * @see SPEC.md S-6
  */
 import type { NodeId } from "@vclock/clock";
+import type { Failure } from "../requests/outcome.js";
 import type { SiteCore } from "./core.js";
 
 /** How often to look without a reason, so that operators see how far a worker is behind. */
@@ -11,8 +12,8 @@ const REGULAR_MS = 5_000;
 /** The pause before another look for the same reason. What is missing is usually on its way. */
 const AGAIN_MS = 20;
 
-/** Gets the newest sequence of the log at some time after the question. */
-type Call = (last: number) => void;
+/** Gets the newest sequence of the log at some time after the question, or why there is none. */
+type Call = (last: number | Failure) => void;
 
 interface Questions {
   /** Those that the look under way answers; `undefined` if there is none. */
@@ -48,7 +49,7 @@ export class Looks {
     if (questions !== undefined) questions.isWanted = true;
   }
 
-  answered(site: NodeId, last: number): void {
+  answered(site: NodeId, last: number | Failure): void {
     const questions = this.#logs.get(site);
     const calls = questions?.asked;
     if (questions === undefined || calls === undefined) return;

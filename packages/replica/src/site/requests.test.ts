@@ -60,6 +60,19 @@ describe("a read", () => {
     ]);
   });
 
+  it("at quorum fails at once if the log is full, as an update does, and recovers", () => {
+    const sites = started();
+    const full = { detail: "log-full", message: "no room" } as const;
+    const reader = sites.request("e1", read({ consistency: "quorum" }));
+    const writer = sites.request("e1", updateOf(k, "a"));
+    const { looks, published } = sites.worker("e1");
+    sites.step("e1", { type: "notLooked", site: looks.shift()!, ...full });
+    sites.step("e1", { type: "notPublished", id: published.shift()!.id, applied: "no", ...full });
+    for (const client of [reader, writer])
+      expect(sites.answer(client)).toMatchObject({ code: "unavailable", applied: "no", ...full });
+    expect(sites.values("e1", k)).toEqual([]);
+  });
+
   it("at quorum fails if the log cannot be reached, and goes on at one", () => {
     const sites = started();
     const client = sites.request("e1", read({ consistency: "quorum", timeoutMs: 100 }));

@@ -46,7 +46,7 @@ export class SiteRequests extends RequestFlow {
   readonly #at = new WeakMap<ReadRequest, VersionVector>();
   /** Those for which the site's log was looked at after they arrived. */
   readonly #fresh = new WeakSet<DataRequest>();
-  #behind: readonly Behind[] = [];
+  #behind: Behind[] = [];
 
   constructor(deps: SiteRequestsDeps) {
     super(deps.core, deps.table, deps.status);
@@ -116,7 +116,7 @@ export class SiteRequests extends RequestFlow {
 
   /** Goes on with the request when everything is here that the site's log has now. */
   #lookFirst(waiting: WaitingRequest, request: DataRequest): void {
-    const { core, logs } = this.#deps;
+    const { core, logs, table } = this.#deps;
     const { site, name } = core.site;
     const failure = (what: string): Failure => ({
       code: "unavailable",
@@ -125,9 +125,11 @@ export class SiteRequests extends RequestFlow {
     });
     waiting.wait = { type: "log", failure: failure("could not reach") };
     logs.looks.ask(site, (last) => {
+      if (waiting.done) return;
+      if (typeof last !== "number") return table.fail(waiting, last);
       waiting.wait = { type: "log", failure: failure("could not catch up with") };
       this.#fresh.add(request);
-      this.#behind = [...this.#behind, { waiting, counter: counterAfter(last) }];
+      this.#behind.push({ waiting, counter: counterAfter(last) });
     });
   }
 

@@ -173,6 +173,8 @@ export class SiteReplica {
     cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
     entry: (input) => this.#logs.entry(input),
     looked: (input) => this.#logs.looked(input),
+    notLooked: ({ site, detail, message }) =>
+      this.#logs.looks.answered(site, { code: "unavailable", detail, message, applied: "no" }),
     notPublished: (input) => this.#writes.notPublished(input),
     durable: () => {
       this.#core.state.settle();

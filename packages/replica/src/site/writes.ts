@@ -113,7 +113,7 @@ export class SiteWrites implements Publisher {
     const { id, applied, message, code = "unavailable" } = input;
     this.#upkeepDone(id);
     const waiting = this.#published.get(id);
-    const detail = code === "unavailable" ? "log-unconfirmed" : undefined;
+    const { detail = code === "unavailable" ? "log-unconfirmed" : undefined } = input;
     if (waiting !== undefined) this.#table.fail(waiting, { code, detail, message, applied });
   }
 

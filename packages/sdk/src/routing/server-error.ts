@@ -43,8 +43,14 @@ const meanings = {
   stopped: { Error: errors.StoppedError, hint: "Ask another server." },
 } satisfies Record<ErrorCode, Meaning>;
 
-/** For errors of workers that no consistency level avoids: only one worker has the key, or NATS does not answer. */
 const SITE_HINT = "Try again when all workers of the site are up, and NATS.";
+
+/** For errors of workers, which more servers do not avoid. */
+const SITE_HINTS: Readonly<Partial<Record<string, string>>> = {
+  "part-unavailable": SITE_HINT,
+  "log-unconfirmed": SITE_HINT,
+  "log-full": 'Raise the storage limit in NATS. Until then, only reads at consistency "one" work.',
+};
 
 const denial: Meaning = {
   Error: errors.NotAllowedError,
@@ -61,7 +67,7 @@ export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): 
   const applied = writes ? reply.applied : "no";
   const spread =
     "The update may have been applied, and may still spread. Read the key before you write again.";
-  const usual = detail === "part-unavailable" || detail === "log-unconfirmed" ? SITE_HINT : hint;
+  const usual = SITE_HINTS[detail ?? ""] ?? hint;
   const advice = applied === "unknown" ? spread : usual;
   const message =
     key === undefined

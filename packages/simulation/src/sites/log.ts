@@ -15,6 +15,9 @@ export interface StoredEntry {
 /** How long a log remembers ids. Longer than an entry is published, as with NATS, but not longer than different workers publish the same. */
 const DUPLICATE_WINDOW_MS = 15_000;
 
+/** The newest entries that a deposed leader does not know. */
+const DEPOSED_LACKS = 3;
+
 /** The wall clocks of workers are at most so much behind that of the log. */
 export const LAG_MS = 2;
 
@@ -39,9 +42,10 @@ export class SimulatedLog {
     return this.#entries.length;
   }
 
-  /** The newest sequence that workers of a site can read. */
-  endAt(site: number): number {
-    return this.#ends[site] ?? 0;
+  /** The newest sequence that workers of a site can read. @param isDeposed as a leader says that others have replaced */
+  endAt(site: number, isDeposed = false): number {
+    const end = this.#ends[site] ?? 0;
+    return isDeposed ? Math.max(this.first - 1, end - DEPOSED_LACKS) : end;
   }
 
   entry(sequence: number): StoredEntry | undefined {

@@ -58,7 +58,7 @@ const HANDLERS: Handlers = {
     const [look] = worker.looks;
     if (!late) sites.answer(worker);
     else if (look !== undefined)
-      look.seen ??= { last: look.log.endAt(worker.site), first: look.log.first };
+      look.seen ??= { last: look.log.endAt(worker.site, look.isRough), first: look.log.first };
   },
   mirror: ({ logs, workers, cut }, { from, to, count }) => {
     const [one, other] = [workers.get(from)?.site, workers.get(to)?.site];

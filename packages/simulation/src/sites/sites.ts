@@ -301,7 +301,8 @@ export class SimulatedSites {
       if (command.type === "publish") worker.sent.push({ publish: command, run, isUnsure: false });
       else
         for (const log of this.logs)
-          if (log.site === command.site) worker.looks.push({ log, seen: undefined });
+          if (log.site === command.site)
+            worker.looks.push({ log, isRough: command.isRough === true, seen: undefined });
     }
     const paused = this.logs.filter(({ site }) => effects.paused.includes(site));
     worker.paused = new Set(paused.map(({ number }) => number));

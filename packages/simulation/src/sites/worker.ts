@@ -19,6 +19,8 @@ export interface Sent {
 /** A question for the end of a log, and the answer once the log has given it. */
 export interface Look {
   readonly log: SimulatedLog;
+  /** No append confirms the answer. */
+  readonly isRough: boolean;
   seen: { readonly last: number; readonly first: number } | undefined;
 }
 

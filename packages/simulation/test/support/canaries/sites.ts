@@ -138,6 +138,14 @@ export const READS_NOT_FRESH: SiteSystem = requests((request) =>
   request.type === "read" ? { ...request, consistency: "one" } : request,
 );
 
+/** Asks the leader where the log ends, without an append. */
+export const LEADER_TRUSTED: SiteSystem = brokenSite({
+  effects: (effects) => ({
+    ...effects,
+    log: effects.log.map((each) => (each.type === "look" ? { ...each, isRough: true } : each)),
+  }),
+});
+
 export const END_NOT_AWAITED: SiteSystem = brokenSite({
   input: (input) => (input.type === "looked" ? { ...input, passed: true } : input),
 });
@@ -223,8 +231,9 @@ export const SITES: readonly SiteCanary[] = [
   { name: "sessions ignored", breaks: "S-5", system: SESSIONS_IGNORED, seed: 1 },
   { name: "changes ignored", breaks: "S-5", system: CHANGES_IGNORED, seed: 1 },
   { name: "reads that are not fresh", breaks: "S-6", system: READS_NOT_FRESH, seed: 1 },
+  { name: "a deposed leader trusted", breaks: "S-6", system: LEADER_TRUSTED, seed: 14 },
   { name: "the end of a log not awaited", breaks: "S-6", system: END_NOT_AWAITED, seed: 1 },
-  { name: "folds that replace all", breaks: "S-7", system: FOLDS_REPLACE_ALL, seed: 67 },
+  { name: "folds that replace all", breaks: "S-7", system: FOLDS_REPLACE_ALL, seed: 93 },
   { name: "folds without names", breaks: "S-7", system: FOLDS_WITHOUT_NAMES, seed: 3 },
   { name: "nothing expires", breaks: "S-8", system: NOTHING_EXPIRES, seed: 1 },
   { name: "a clock ahead of the log's", breaks: "S-8", system: CLOCK_AHEAD, seed: 1 },
