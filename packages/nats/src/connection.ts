@@ -11,6 +11,7 @@ import {
   credsAuthenticator,
   type NatsConnection,
   type NodeConnectionOptions,
+  type ServerInfo,
 } from "@nats-io/transport-node";
 import { isUnheard } from "./attempts.js";
 import { NatsUnavailableError, SiteError } from "./errors.js";
@@ -44,6 +45,12 @@ const CONNECT_MS = 5_000;
 const PING_MS = 2_000;
 const RECONNECT_MS = 200;
 const REQUEST_MS = 2_000;
+
+/** Whether a server is at least NATS 2.`minorMin`. */
+export function hasVersion(server: ServerInfo | undefined, minorMin: number): boolean {
+  const [major = 0, minor = 0] = server?.version.split(".").map(Number) ?? [];
+  return major > 2 || (major === 2 && minor >= minorMin);
+}
 
 /** @throws {NatsUnavailableError} */
 export async function openNats(options: NatsOptions, name: string): Promise<Nats> {

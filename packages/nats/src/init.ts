@@ -12,7 +12,8 @@ import {
 import { Objm } from "@nats-io/obj";
 import { nanos } from "@nats-io/transport-node";
 import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
-import { type Nats, type NatsOptions, openNats } from "./connection.js";
+import { takesBatches, withBatches } from "./batches.js";
+import { hasVersion, type Nats, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, missingCopies } from "./copies.js";
 import { NatsRefusedError, SiteMismatchError, SiteMissingError } from "./errors.js";
 import {
@@ -37,6 +38,11 @@ export interface InitOptions extends NatsOptions {
   readonly replicas?: number | undefined;
   /** The other sites whose updates this one copies. */
   readonly copies?: readonly OtherSite[] | undefined;
+  /**
+   * Whether workers put several requests into one entry, which is much faster. It needs NATS 2.10, and stops workers of release 727507a, also
+   * at the sites that copy this one. By default, a new log takes batches if NATS allows it, and another one stays as it is.
+   */
+  readonly batches?: boolean | undefined;
   /** Only tells what is missing. */
   readonly isDryRun?: boolean | undefined;
   /** Takes each step when it is done. */
@@ -73,7 +79,7 @@ const CONNECT_MS = 3_000;
 
 /**
  * Creates the log of a site, the copies of other sites' logs, and the object store for snapshots. What exists already is kept, and
- * only its number of replicas is changed.
+ * only its number of replicas and `batches` are changed.
  *
  * @throws {NatsUnavailableError}, {NatsRefusedError}
  * @throws {SiteOptionError}
@@ -131,13 +137,31 @@ class Plan {
         hint: "the number of parts cannot be changed; leave it out",
       });
     }
+    const isPossible = hasVersion(this.#nats.connection.info, 10);
+    const { batches } = this.#options;
+    if (batches === true && !isPossible)
+      throw new NatsRefusedError("batches need NATS 2.10 or later", { hint: "upgrade NATS first" });
     await this.#ensureLog(`log of site ${name}, ${parts} parts`, found?.info, {
       name: stream,
       description: describe({ site, parts }),
       subjects: [logSubjects(name)],
       duplicate_window: nanos(DUPLICATES_MS),
+      ...(isPossible && withBatches(batches ?? true)),
     });
+    if (found !== undefined && batches !== undefined) await this.#batches(found.info, batches);
     return { site, parts };
+  }
+
+  async #batches({ config }: StreamInfo, isOn: boolean): Promise<void> {
+    if (takesBatches(config) === isOn) return;
+    const { isDryRun = false, onStep, replicas = config.num_replicas } = this.#options;
+    const { streams } = this.#nats.manager;
+    const { name } = config;
+    if (!isDryRun) await this.#attempt(() => streams.update(name, withBatches(isOn, config)));
+    const state = isDryRun ? "outdated" : "changed";
+    const step = { name, what: `batches ${isOn ? "on" : "off"}`, state, replicas } as const;
+    this.steps.push(step);
+    onStep?.(step);
   }
 
   async copy(name: string, { site, ...other }: OtherSite, own: Description): Promise<void> {

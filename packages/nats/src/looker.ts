@@ -9,6 +9,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { StreamInfo } from "@nats-io/jetstream";
+import { batchBytesMax } from "./batches.js";
 import { LogRewoundError } from "./errors.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject, parseDescription } from "./names.js";
@@ -83,6 +84,7 @@ export class Looker {
       failed(new LogRewoundError(log.stream, passed, info.state.last_seq));
     if (log !== this.#own) return info;
     this.#first = info?.state.first_seq ?? this.#first;
+    if (info) this.#put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
     this.#writer.noteLeaderless(info !== undefined && !hasLeader(info));
     return info;
   }

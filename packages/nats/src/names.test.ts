@@ -1,13 +1,14 @@
 import { nodeId } from "@vclock/clock/version-vector";
 import { describe as group, expect, it } from "vitest";
 import {
+  batchSubject,
   checkName,
   checkParts,
   describe,
   entrySubject,
-  filterOf,
+  filtersOf,
   parseDescription,
-  partOfSubject,
+  rangeOfSubject,
   requestFilters,
   requestSubject,
 } from "./names.js";
@@ -28,16 +29,33 @@ group.each([1, 2, 8, 16])("with %i parts", (parts) => {
   const all = Array.from({ length: parts }, (_, part) => part);
 
   it("the subject of an entry tells its part", () => {
-    expect(all.map((part) => partOfSubject(entrySubject("eu", part, parts, "k")))).toEqual(all);
+    const told = all.map((part) => rangeOfSubject(entrySubject("eu", part, parts, "k")));
+    expect(told).toEqual(all.map((part) => ({ first: part, last: part })));
+  });
+
+  it("the subject of a batch tells its parts", () => {
+    const told = ranges(parts).map((range) => rangeOfSubject(batchSubject("eu", range, parts)));
+    expect(told).toEqual(ranges(parts));
+  });
+
+  it("exactly one filter of a range lets in a batch that overlaps it", () => {
+    for (const range of ranges(parts)) {
+      const filters = filtersOf("eu", range, parts);
+      const counts = ranges(parts)
+        .filter(({ first, last }) => last >= range.first && first <= range.last)
+        .map((other) => batchSubject("eu", other, parts))
+        .map((subject) => filters.filter((filter) => matches(filter, subject)).length);
+      expect(new Set(counts)).toEqual(new Set([1]));
+    }
   });
 
   it("a filter lets in all entries of a range", () => {
     for (const range of ranges(parts)) {
-      const filter = filterOf("eu", range, parts);
+      const [filter = ""] = filtersOf("eu", range, parts);
       const passed = all.filter((part) => matches(filter, entrySubject("eu", part, parts, "m")));
       for (let part = range.first; part <= range.last; part++) expect(passed).toContain(part);
     }
-    expect(filterOf("eu", { first: 0, last: parts - 1 }, parts)).toBe("vc.op.eu.>");
+    expect(filtersOf("eu", { first: 0, last: parts - 1 }, parts)).toEqual(["vc.op.eu.>"]);
   });
 
   it("each request of a range has exactly one subscription, and no other has one", () => {

@@ -1,8 +1,7 @@
 /**
  * The names that a site has in NATS: of its streams, and of its subjects.
  *
- * A subject spells the part in binary, one token for each bit. So a single wildcard covers an aligned range of parts, which is all
- * that a consumer of NATS 2.9 can filter by.
+ * A subject spells the part in binary, one token for each bit. So a single wildcard covers an aligned range of parts.
  */
 import { isNodeId, type NodeId } from "@vclock/clock";
 import { PARTS_MAX } from "@vclock/replica/site";
@@ -80,20 +79,35 @@ export function entrySubject(name: string, part: number, parts: number, kind: "k
 }
 
 /**
- * The filter for the smallest aligned range around some parts. It may let in entries of others.
+ * Where a batch goes: below the smallest aligned range around its parts.
  *
  * @example
- * filterOf("eu", { first: 1, last: 3 }, 8) //=> "vc.op.eu.0.>"
+ * batchSubject("eu", { first: 1, last: 3 }, 8) //=> "vc.op.eu.0.b.1-3"
  */
-export function filterOf(name: string, { first, last }: Range, parts: number): string {
-  const [from, to] = [bitsOf(first, parts), bitsOf(last, parts)];
-  const differ = from.findIndex((bit, at) => bit !== to[at]);
-  return ["vc.op", name, ...from.slice(0, differ === -1 ? from.length : differ), ">"].join(".");
+export function batchSubject(name: string, range: Range, parts: number): string {
+  return ["vc.op", name, ...commonBits(range, parts), "b", `${range.first}-${range.last}`].join(
+    ".",
+  );
 }
 
-/** The part of an entry, by its subject. */
-export function partOfSubject(subject: string): number {
-  return Number.parseInt(`0${subject.split(".").slice(3, -1).join("")}`, 2);
+/**
+ * The filters for the smallest aligned range around some parts, and for the batches of wider ones. They may let in entries of others.
+ *
+ * @example
+ * filtersOf("eu", { first: 1, last: 3 }, 8) //=> ["vc.op.eu.0.>", "vc.op.eu.b.>"]
+ */
+export function filtersOf(name: string, range: Range, parts: number): string[] {
+  const bits = commonBits(range, parts);
+  const tails = [bits, ...bits.map((_, at) => bits.slice(0, at).concat("b"))];
+  return tails.map((tail) => ["vc.op", name, ...tail, ">"].join("."));
+}
+
+/** The parts that an entry may change, by its subject. */
+export function rangeOfSubject(subject: string): Range {
+  const [, first, last] = /\.b\.(\d+)-(\d+)$/.exec(subject) ?? [];
+  if (first !== undefined) return { first: Number(first), last: Number(last) };
+  const part = Number.parseInt(`0${subject.split(".").slice(3, -1).join("")}`, 2);
+  return { first: part, last: part };
 }
 
 /** Where requests for a part go. */
@@ -122,6 +136,12 @@ export function requestFilters(name: string, { first, last }: Range, parts: numb
 /** Where a worker asks all others how they are. */
 export function rollCallSubject(name: string): string {
   return `vc.all.${name}`;
+}
+
+function commonBits({ first, last }: Range, parts: number): string[] {
+  const [from, to] = [bitsOf(first, parts), bitsOf(last, parts)];
+  const differ = from.findIndex((bit, at) => bit !== to[at]);
+  return differ === -1 ? from : from.slice(0, differ);
 }
 
 function bitsOf(part: number, parts: number): string[] {

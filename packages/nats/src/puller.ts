@@ -3,7 +3,12 @@
  *
  * It exists for one reader, in the memory of one server, and is given up at the first sign of trouble. The reader then opens another.
  */
-import { AckPolicy, type ConsumerInfo, DeliverPolicy } from "@nats-io/jetstream";
+import {
+  AckPolicy,
+  type ConsumerConfig,
+  type ConsumerInfo,
+  DeliverPolicy,
+} from "@nats-io/jetstream";
 import {
   createInbox,
   type Msg,
@@ -12,7 +17,7 @@ import {
   nuid,
   type Subscription,
 } from "@nats-io/transport-node";
-import type { Nats } from "./connection.js";
+import { hasVersion, type Nats } from "./connection.js";
 
 /** A message of a stream. */
 export interface StreamMessage {
@@ -28,7 +33,8 @@ export interface StreamMessage {
 export interface PullerOptions {
   readonly nats: Nats;
   readonly stream: string;
-  readonly filter: string;
+  /** If there are several, messages with other subjects may come, too. */
+  readonly filters: readonly string[];
   /** The sequence after which to begin. */
   readonly after: number;
   readonly message: (message: StreamMessage) => void;
@@ -88,10 +94,10 @@ export class Puller {
 
   /** Creates the consumer. It sends nothing before `flow`. */
   static async open(options: PullerOptions): Promise<Puller> {
-    const { nats, stream, filter, after } = options;
+    const { nats, stream, filters, after } = options;
     const info = await nats.manager.consumers.add(stream, {
       name: nuid.next(),
-      filter_subject: filter,
+      ...filtering(nats, filters),
       deliver_policy: DeliverPolicy.StartSequence,
       opt_start_seq: after + 1,
       ack_policy: AckPolicy.None,
@@ -183,6 +189,12 @@ export class Puller {
       this.#request();
     }
   }
+}
+
+/** NATS 2.9 has only one filter for a consumer, and several later versions have skipped messages if there were more. */
+function filtering({ connection }: Nats, filters: readonly string[]): Partial<ConsumerConfig> {
+  if (filters.length === 1) return { filter_subject: filters[0] as string };
+  return hasVersion(connection.info, 15) ? { filter_subjects: [...filters] } : {};
 }
 
 /** Whether a request has ended as it should: after its time, or because the next message exceeds its `max_bytes`. */

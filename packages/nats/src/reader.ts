@@ -11,7 +11,8 @@ import { Puller, type StreamMessage } from "./puller.js";
 export interface ReaderOptions {
   readonly nats: Nats;
   readonly stream: string;
-  readonly filter: string;
+  /** See `PullerOptions`. */
+  readonly filters: readonly string[];
   /** The sequence after which to begin; if it is left out, with the oldest message. */
   readonly after?: number;
   /** Takes each message, in order. */
@@ -103,11 +104,11 @@ export class Reader {
   }
 
   async #open(): Promise<void> {
-    const { nats, stream, filter } = this.#options;
+    const { nats, stream, filters } = this.#options;
     const options = {
       nats,
       stream,
-      filter,
+      filters,
       after: this.#received,
       message: (message: StreamMessage) => this.#receive(message.sequence, message),
       reached: (sequence: number) => this.#receive(sequence, sequence),

@@ -6,7 +6,7 @@ import type { Nats } from "./connection.js";
 import { LogRewoundError, type LogTrimmedError, LogUnreadableError } from "./errors.js";
 import { LogWriter, type Message } from "./log-writer.js";
 import { Looker } from "./looker.js";
-import { entrySubject, filterOf, partOfSubject, type Range } from "./names.js";
+import { batchSubject, entrySubject, filtersOf, type Range, rangeOfSubject } from "./names.js";
 import type { StreamMessage } from "./puller.js";
 import { Reader } from "./reader.js";
 
@@ -107,7 +107,7 @@ export class SiteLog {
     const reader = await Reader.open({
       nats,
       stream: log.stream,
-      filter: filterOf(log.name, range, parts),
+      filters: filtersOf(log.name, range, parts),
       after: sequenceOf(clock.get(log.site)),
       take: (message) => this.#take(log, message),
       failed: (error) => this.#fail(error),
@@ -120,10 +120,10 @@ export class SiteLog {
     if (this.#isClosed) return;
     const { subject, sequence, id, data } = message;
     const { range, put } = this.#setup;
-    const part = partOfSubject(subject);
+    const { first, last } = rangeOfSubject(subject);
     if (subject.endsWith(".m")) {
       if (site === this.#own.site) this.#looker.takeMark(message);
-    } else if (part >= range.first && part <= range.last) {
+    } else if (last >= range.first && first <= range.last) {
       try {
         put({ type: "entry", site, sequence, id, entry: decodeLogEntry(data) });
       } catch (cause) {
@@ -137,11 +137,15 @@ export class SiteLog {
   async #publish({
     id,
     part,
+    lastPart,
     entry,
     untilMs,
   }: Extract<LogCommand, { type: "publish" }>): Promise<void> {
     const { now, parts, put } = this.#setup;
-    const subject = entrySubject(this.#own.name, part, parts, "k");
+    const subject =
+      lastPart === undefined
+        ? entrySubject(this.#own.name, part, parts, "k")
+        : batchSubject(this.#own.name, { first: part, last: lastPart }, parts);
     const message = { subject, id, data: encodeLogEntry(entry) };
     const outcome = await this.#append(message, () => untilMs - now());
     if (typeof outcome !== "number" && !this.#isClosed)

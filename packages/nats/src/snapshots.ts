@@ -79,7 +79,7 @@ export class Snapshots {
     const reader = await Reader.open({
       nats: this.#nats,
       stream: STREAM,
-      filter,
+      filters: [filter],
       take,
       failed: end,
     });

@@ -1,6 +1,7 @@
 /** What operators should know about the servers of NATS. */
 import { requestFrameBytesMax } from "@vclock/protocol";
 import type { ServerInfo } from "@nats-io/transport-node";
+import { hasVersion } from "./connection.js";
 
 export interface Warning {
   /**
@@ -40,8 +41,7 @@ const HEADERS_BYTES = 1_024;
 export function warningsOf(server: ServerInfo | undefined, replicas: number): Warning[] {
   const warnings: Warning[] = [];
   const { version = "", max_payload = 0 } = server ?? {};
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  if (major < 2 || (major === 2 && minor < 10)) {
+  if (!hasVersion(server, 10)) {
     warnings.push({
       code: "old-server",
       message: `NATS ${version} syncs its files only every two minutes, so a power failure can lose confirmed updates`,

@@ -87,6 +87,14 @@ describe("an entry of a site's log", () => {
     expect(() => decodeLogEntry(pack([96, [], []]))).toThrow("logEntry.changes");
   });
 
+  it("has a code of its own if it is a batch, which may be empty", () => {
+    const batch: LogEntry = { type: "batch", ...entry };
+    const bytes = `9363${recorded.slice(4)}`;
+    expect(Buffer.from(encodeLogEntry(batch)).toString("hex")).toBe(bytes);
+    expect(decodeLogEntry(Buffer.from(bytes, "hex"))).toStrictEqual(batch);
+    expect(decodeLogEntry(encodeLogEntry({ ...batch, changes: [] })).changes).toEqual([]);
+  });
+
   it("is no message of a connection, and no later form", () => {
     expect(() => decodeLogEntry(pack([97, [], []]))).toThrow(UnknownMessageError);
     expect(() => decodeLogEntry(pack([20, 1]))).toThrow(UnknownMessageError);

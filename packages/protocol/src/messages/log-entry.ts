@@ -19,9 +19,11 @@ import type { Value } from "../values/value.js";
 
 /** One entry of a site's log: what one request changes. All keys are in one part. */
 export interface LogEntry {
+  /** A batch has the changes of any number of requests, in any parts, and may change a key several times. */
+  readonly type?: "batch";
   /** What the publishing worker had applied, with what the writer had seen. Everything in it comes before this entry. */
   readonly deps: VersionVector;
-  /** 1 to `ENTRY_CHANGES_MAX`, each of another key. Applied together. */
+  /** At most `ENTRY_CHANGES_MAX`, applied together. Only a batch can have none. */
   readonly changes: readonly LogChange[];
 }
 
@@ -39,15 +41,17 @@ const change = record<LogChange>("log change", {
   value: optional(value),
   context: optional(causalContext),
 });
-const changes = atLeastOne(list(change));
-
-const NAME = "logEntry";
+const fieldsWith = (changesMin: number) =>
+  fieldList({ deps: versionVector, changes: atLeast(changesMin, list(change)) });
 
 /** The codes are those of no other message. A later form of entries gets a code of its own. */
 export const LOG_ENTRIES: MessageSet<LogEntry> = new MessageSet<LogEntry>(
   "log entry",
-  [{ name: NAME, code: 96, fields: fieldList({ deps: versionVector, changes }), constants: {} }],
-  () => NAME,
+  [
+    { name: "logEntry", code: 96, fields: fieldsWith(1), constants: {} },
+    { name: "logBatch", code: 99, fields: fieldsWith(0), constants: { type: "batch" } },
+  ],
+  ({ type }) => (type === "batch" ? "logBatch" : "logEntry"),
 );
 
 /**
@@ -68,10 +72,10 @@ export function decodeLogEntry(bytes: Uint8Array): LogEntry {
   return decodeFrom(LOG_ENTRIES, bytes, SERVER_SCAN);
 }
 
-function atLeastOne<T>(kind: Kind<readonly T[]>): Kind<readonly T[]> {
-  const label = `${kind.label}, 1…${ENTRY_CHANGES_MAX} of them`;
+function atLeast<T>(min: number, kind: Kind<readonly T[]>): Kind<readonly T[]> {
+  const label = `${kind.label}, ${min}…${ENTRY_CHANGES_MAX} of them`;
   const check = <A extends { readonly length: number }>(items: A): A => {
-    if (items.length < 1 || items.length > ENTRY_CHANGES_MAX) throw new Mismatch(label, items);
+    if (items.length < min || items.length > ENTRY_CHANGES_MAX) throw new Mismatch(label, items);
     return items;
   };
   return {

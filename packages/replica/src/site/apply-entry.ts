@@ -1,10 +1,12 @@
 /** Applies the entries of logs. All workers end with the same versions, in whatever order the logs reach them. */
-import { CausalContext, type Dot, dotsEqual, type VersionVector } from "@vclock/clock";
-import type { LogChange } from "@vclock/protocol";
+import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
+import type { LogChange, LogEntry } from "@vclock/protocol";
 import { reportConflict } from "../state/conflicts.js";
 import { afterOperation, type Container, dotsSeen } from "../state/container.js";
 import type { SiteCore } from "./core.js";
 import type { LogInput } from "./io.js";
+import { recordBatches } from "./parts-record.js";
+import type { Parts } from "./parts.js";
 import { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";
 
 export type EntryInput = Extract<LogInput, { readonly type: "entry" }>;
@@ -23,31 +25,39 @@ export interface Applied {
 }
 
 /**
- * Applies an entry to the open batch, which has everything that it depends on.
+ * Applies an entry to the open batch, which has everything that it depends on. If the worker needs nothing of it, the clock stays.
  *
  * @returns what each change did, for an entry that this worker published
  */
 export function applyEntry(
   core: SiteCore,
+  parts: Parts,
   { id, site, sequence, entry }: EntryInput,
   isOwn: boolean,
 ): readonly Applied[] {
   const { state, heard } = core;
-  heard.set(site, entry.deps.get(core.site.site));
   const applied: Applied[] = [];
+  // A fence.
+  let isNeeded = entry.changes.length === 0;
+  if (isNeeded) recordBatches(state);
   for (const [at, change] of entry.changes.entries()) {
     const dot = dotOfChange(site, sequence, at);
+    if (!parts.needs(change.key, dot)) continue;
+    isNeeded = true;
     if (id?.startsWith(NOTICE) === true) state.rememberDelete(dot, change.key);
-    const outcome = applyChange(core, entry.deps, change, dot, isOwn);
+    const outcome = applyChange(core, entry, change, dot, isOwn);
     if (outcome !== undefined) applied.push(outcome);
   }
-  state.updateCut({ clock: state.open.clock.with(site, counterAfter(sequence)) });
+  if (isNeeded) {
+    heard.set(site, entry.deps.get(core.site.site));
+    state.updateCut({ clock: state.open.clock.with(site, counterAfter(sequence)) });
+  }
   return applied;
 }
 
 function applyChange(
   core: SiteCore,
-  deps: VersionVector,
+  { type, deps }: LogEntry,
   { key, value, context }: LogChange,
   dot: Dot,
   isOwn: boolean,
@@ -69,7 +79,8 @@ function applyChange(
     outbox.event({ type: "applied", key, dot });
     return undefined;
   }
-  const after = contextAfter("cut" in seen ? seen : CausalContext.of(seen), supersedes, dot);
+  const known = "cut" in seen ? seen : CausalContext.of(seen);
+  const after = contextAfter(known, supersedes, dot, type === "batch");
   outbox.event({ type: "coordinated", key, dot, value, supersedes, deps, context: after });
   return { key, dot: isNothing ? undefined : dot, context: after, container };
 }
@@ -77,17 +88,19 @@ function applyChange(
 /**
  * What the writer has seen after its change.
  *
- * All dots of the entry are the writer's, so the cut can cover them. A replica that has the change has also replaced the other dots, so
- * the context can leave them out. It then does not grow if each update is based on the one before.
+ * Except in a batch, all dots of the entry are the writer's, so the cut can cover them. A replica that has the change has also replaced the
+ * other dots, so the context can leave them out. It then does not grow if each update is based on the one before.
  */
 function contextAfter(
   { cut, dots }: CausalContext,
   supersedes: readonly Dot[],
   dot: Dot,
+  isInBatch: boolean,
 ): CausalContext {
   const sequence = sequenceOf(dot.counter);
   const left = dots.filter((each) => !supersedes.some((other) => dotsEqual(each, other)));
-  return cut.get(dot.node) >= counterAfter(sequence - 1)
-    ? CausalContext.of(cut.with(dot.node, counterAfter(sequence)), left)
+  const before = isInBatch ? dot.counter - 1 : counterAfter(sequence - 1);
+  return cut.get(dot.node) >= before
+    ? CausalContext.of(cut.with(dot.node, isInBatch ? dot.counter : counterAfter(sequence)), left)
     : CausalContext.of(cut, [...left, dot]);
 }

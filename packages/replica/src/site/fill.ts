@@ -10,6 +10,7 @@ import { InvalidConfigError } from "../errors.js";
 import { inspectCut, inspectIdentity } from "../inspect.js";
 import { countConflict } from "../state/conflicts.js";
 import { freshIdentity } from "../state/identity.js";
+import { BATCHES_KEY } from "../state/layout/format.js";
 import { BOOTSTRAP_MARK, fromUtf8, Table, textOfKey } from "../state/layout/keyspace.js";
 import type { StorePut } from "../state/raw-writes.js";
 import { type Cut, decodeContainer, encodeBootstrapMark } from "../state/layout/records.js";
@@ -26,6 +27,7 @@ import {
   PARTS_KEY,
   PARTS_RECORD,
   readParts,
+  recordBatches,
   type StoredParts,
 } from "./parts-record.js";
 
@@ -159,6 +161,7 @@ export class Filling {
       const source = used.find(({ wanted }) => wanted.has(parts.first + at));
       return (source && clockIn(source, parts.first + at)) ?? VersionVector.empty;
     });
+    if (used.some(({ store }) => store.get(BATCHES_KEY) !== undefined)) recordBatches(state);
     const clock = clocks.reduce((common, each) => common.meet(each));
     const floor = used.reduce((all, { cut }) => all.merge(cut.floor), VersionVector.empty);
     state.updateCut({ ...this.#counts, clock, floor });

@@ -42,6 +42,8 @@ export type LogCommand =
       readonly type: "publish";
       readonly id: string;
       readonly part: number;
+      /** For a batch: its keys are in the parts from `part` to this one. */
+      readonly lastPart?: number;
       readonly entry: LogEntry;
       /** By the `nowMs` of the steps. */
       readonly untilMs: number;
@@ -56,7 +58,7 @@ export type LogCommand =
 
 /** What a log tells a worker. */
 export type LogInput =
-  /** The next entry of a log. Entries of other parts are left out. */
+  /** The next entry of a log. Entries of other parts are left out, but a batch may have keys of any part. */
   | {
       readonly type: "entry";
       readonly site: NodeId;
@@ -82,6 +84,8 @@ export type LogInput =
       readonly detail: "log-full";
       readonly message: string;
     }
+  /** The site's log takes batches of up to so many bytes from now on. With 0, as at the start, it takes none. */
+  | { readonly type: "batches"; readonly bytesMax: number }
   /** An entry was not published. If it was, nothing tells so but the entry itself. */
   | {
       readonly type: "notPublished";

@@ -3,7 +3,7 @@ import type { NodeId } from "@vclock/clock";
 import type { Tuning } from "../config.js";
 import type { EntryInput } from "./apply-entry.js";
 
-/** What an entry weighs beside its keys and values, for the bound only. */
+/** What a change weighs beside its key and value, for the bound only. */
 const ENTRY_OVERHEAD_BYTES = 256;
 
 export class Log {
@@ -113,7 +113,7 @@ export class Log {
 }
 
 function bytesOf({ entry }: EntryInput): number {
-  let bytes = ENTRY_OVERHEAD_BYTES;
+  let bytes = ENTRY_OVERHEAD_BYTES * Math.max(1, entry.changes.length);
   for (const { key, value } of entry.changes) bytes += key.length + (value?.bytes.length ?? 0);
   return bytes;
 }

@@ -144,19 +144,15 @@ export class Logs {
         return;
       }
       this.#apply(next);
+      this.#skipTo(log.site, next.sequence);
       log.applied();
     }
     this.#skipTo(log.site, log.passed);
   }
 
   #apply(input: EntryInput): void {
-    const { site, sequence } = input;
     const isOwn = this.#publisher.arrived(input);
-    if (this.#parts.has(input)) {
-      this.#skipTo(site, sequence);
-      return;
-    }
-    const outcome = applyEntry(this.#core, input, isOwn);
+    const outcome = applyEntry(this.#core, this.#parts, input, isOwn);
     if (isOwn) this.#publisher.applied(input, outcome);
   }
 
@@ -170,7 +166,7 @@ export class Logs {
     if (log.heldAt === sequence) return;
     log.heldAt = sequence;
     const [change] = entry.changes;
-    assert(change !== undefined, () => `entry ${sequence} of ${log.site} has no changes`);
+    if (change === undefined) return;
     const dot = dotOfChange(log.site, sequence, 0);
     this.#core.outbox.event({ type: "held", key: change.key, dot, lacks });
   }

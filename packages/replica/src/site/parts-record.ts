@@ -1,8 +1,10 @@
 /** The record that says what a worker's store holds. */
 import type { VersionVector } from "@vclock/clock";
 import { pack } from "@vclock/protocol";
+import { BATCHES_KEY } from "../state/layout/format.js";
 import { BOOTSTRAP_MARK, Table, textKey } from "../state/layout/keyspace.js";
 import { clockFromPlain, count, flat, FORMAT, list, read } from "../state/layout/records.js";
+import type { State } from "../state/state.js";
 import type { Store } from "../store.js";
 import type { PartRange } from "./io.js";
 
@@ -11,6 +13,11 @@ export const PARTS_KEY: Uint8Array = textKey(Table.meta, PARTS_RECORD);
 
 /** Is on disk until a store is filled completely. */
 export const FILLING_KEY: Uint8Array = textKey(Table.meta, BOOTSTRAP_MARK);
+
+/** Records that a log has batches, which raises the format of the store (SPEC.md S-10). */
+export function recordBatches(state: State): void {
+  state.putRaw("batches", BATCHES_KEY, pack([FORMAT]));
+}
 
 /** Parts whose content comes from a copy, and its clock. */
 export interface CopiedParts {

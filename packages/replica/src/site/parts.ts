@@ -6,8 +6,8 @@
  *
  * @see SPEC.md S-9
  */
+import type { Dot } from "@vclock/clock";
 import { InvalidConfigError } from "../errors.js";
-import type { EntryInput } from "./apply-entry.js";
 import type { SiteCore } from "./core.js";
 import type { PartRange } from "./io.js";
 import { partOf } from "./part-of.js";
@@ -20,7 +20,6 @@ import {
   PARTS_RECORD,
   readParts,
 } from "./parts-record.js";
-import { dotOfChange } from "./sequence.js";
 
 export class Parts {
   readonly #core: SiteCore;
@@ -68,12 +67,11 @@ export class Parts {
     return `${key} is in part ${partOf(key, count)}, and ${name} serves ${describe(this.range)}`;
   }
 
-  /** Whether the store already has an entry. */
-  has({ site, sequence, entry }: EntryInput): boolean {
-    const [change] = entry.changes;
-    if (this.areEven || change === undefined) return false;
-    const part = partOf(change.key, this.range.count);
-    return clockOf({ ahead: this.#ahead }, part)?.covers(dotOfChange(site, sequence, 0)) === true;
+  /** Whether a change is of a key that this worker serves, and that the store does not have already. */
+  needs(key: string, dot: Dot): boolean {
+    const part = this.served(key);
+    if (part === undefined) return false;
+    return this.areEven || clockOf({ ahead: this.#ahead }, part)?.covers(dot) !== true;
   }
 
   /** The durable clock has advanced. */

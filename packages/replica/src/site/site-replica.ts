@@ -157,6 +157,7 @@ export class SiteReplica {
     this.#requests.retry();
     this.#requests.expire();
     this.#requests.progressed();
+    this.#writes.batcher.flush();
     const batch = state.batchIsOut ? undefined : this.#onStoreIdle();
     if (state.damaged.size > 0) {
       outbox.end = { type: "new-life", reason: "a value on the disk is damaged" };
@@ -175,6 +176,9 @@ export class SiteReplica {
     looked: (input) => this.#logs.looked(input),
     notLooked: ({ site, detail, message }) =>
       this.#logs.looks.answered(site, { code: "unavailable", detail, message, applied: "no" }),
+    batches: ({ bytesMax }) => {
+      this.#writes.batcher.bytesMax = bytesMax;
+    },
     notPublished: (input) => this.#writes.notPublished(input),
     durable: () => {
       this.#core.state.settle();
@@ -223,7 +227,7 @@ export class SiteReplica {
 
   #wakeAtMs(): number {
     const requestsAtMs = this.#requests.wakeAtMs(this.#expiries, this.#fullDisk);
-    return Math.min(this.#logs.looks.wakeAtMs(), requestsAtMs);
+    return Math.min(this.#logs.looks.wakeAtMs(), this.#writes.batcher.wakeAtMs, requestsAtMs);
   }
 
   #ended(): SiteEffects {

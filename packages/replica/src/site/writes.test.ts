@@ -68,6 +68,44 @@ describe("an update", () => {
   });
 
   it.each([
+    ["siblings", 1, "too-many-siblings", 8],
+    ["bytes", 1_000, "too-large", 5],
+  ])("keeps the limit of %s among 1,000 concurrent ones", (_, bytes, code, accepted) => {
+    const sites = new Sites({ eu: ["e1"] }, {}, { siblingsMax: 8, containerBytesMax: 5_000 });
+    sites.settle();
+    const value = { tag: 0, bytes: new Uint8Array(bytes) };
+    const clients = sites.requests("e1", 1_000, () =>
+      updateOf("k", "", { value, context: CausalContext.empty }),
+    );
+    sites.settle();
+    expect(inspectContainer(sites.worker("e1").disk, "k")).toHaveLength(accepted);
+    for (const client of clients.slice(accepted))
+      expect(sites.answer(client)).toMatchObject({ code, applied: "no" });
+  });
+
+  it("is not rejected for updates in flight that replace each other, are merged, or fail", () => {
+    const sites = new Sites({ eu: ["e1"] }, {}, { siblingsMax: 3 });
+    sites.crash("e1");
+    sites.start("e1", { mergeRules: { score: "largest" } });
+    sites.settle();
+    const context = CausalContext.empty;
+    sites.requests("e1", 3, () => updateOf("failed", "x", { context }));
+    const clients = [
+      sites.request("e1", updateOf("failed", "y", { context })),
+      ...sites.requests("e1", 20, () => updateOf("k", "x")),
+      sites.request("e1", updateOf("k", "y", { context })),
+      ...sites.requests("e1", 20, (at) =>
+        updateOf("score", "", { value: { tag: 1, bytes: Uint8Array.of(at) }, context }),
+      ),
+    ];
+    for (let i = 0; i < 3; i++) sites.reject("e1", "no");
+    sites.settle();
+    for (const client of clients) expect(sites.answer(client)?.type).toBe("writeReply");
+    expect(sites.numbers("e1", "score")).toEqual([19]);
+    expect(inspectContainer(sites.worker("e1").disk, "score").length).toBeLessThanOrEqual(3);
+  });
+
+  it.each([
     ["nothing", [9, 3]],
     ["all values", [3]],
     ["the highest value", [4, 3]],

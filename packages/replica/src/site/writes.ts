@@ -14,11 +14,12 @@ import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../requests/outcome.js";
 import type { RequestTable } from "../requests/request-table.js";
 import { contextOf } from "../requests/stored.js";
-import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
+import type { Wait, WaitingRequest } from "../requests/waiting-request.js";
 import { nothingDeleted, writeReply } from "../requests/replies/write-reply.js";
 import { type Container, dotsSeen } from "../state/container.js";
 import type { FullDisk } from "../state/full-disk.js";
 import type { Applied, EntryInput } from "./apply-entry.js";
+import { Batcher } from "./batches/batcher.js";
 import type { SiteCore } from "./core.js";
 import { additionTo, correctionOf, foldOf } from "./counters.js";
 import type { LogInput } from "./io.js";
@@ -26,8 +27,6 @@ import type { Publisher } from "./logs.js";
 import type { Parts } from "./parts.js";
 import { counterAfter, dotOfChange } from "./sequence.js";
 
-/** Logs drop a repeated entry for two minutes. So nothing is repeated for longer than this. */
-const PUBLISH_MS_MAX = 60_000;
 /** For entries that no client waits for. */
 const UPKEEP_MS = 10_000;
 /** Before the oldest dot that a fold replaces, in the id of its entry. */
@@ -42,30 +41,31 @@ interface Plan {
 }
 
 interface Unconfirmed {
-  readonly waiting: WaitingRequest;
+  readonly id: string;
   /** The clock has it when the entry is applied. */
   readonly counter: number;
-  readonly coordinated: Coordinated;
+  readonly replies: readonly (readonly [WaitingRequest, Coordinated])[];
 }
 
 export class SiteWrites implements Publisher {
+  readonly batcher: Batcher;
   readonly #core: SiteCore;
   readonly #parts: Parts;
   readonly #table: RequestTable;
   readonly #fullDisk: FullDisk;
-  /** By the ids of their entries. */
-  readonly #published = new Map<string, WaitingRequest>();
+  readonly #waitForLog: Wait;
   /** By their ids, entries that no client waits for, and what to do when they are in the log. */
   readonly #upkeep = new Map<string, () => void>();
   /** Applied, but not on disk. */
   #unconfirmed: Unconfirmed[] = [];
-  #lastId = 0;
 
   constructor(core: SiteCore, parts: Parts, table: RequestTable, fullDisk: FullDisk) {
     this.#core = core;
     this.#parts = parts;
     this.#table = table;
     this.#fullDisk = fullDisk;
+    this.batcher = new Batcher(core);
+    this.#waitForLog = { type: "log", failure: unconfirmed(core) };
   }
 
   /**
@@ -75,21 +75,20 @@ export class SiteWrites implements Publisher {
    * @returns false if the outcome depends on that: for a retry, a kept TTL, and a delete that finds nothing here
    */
   write(waiting: WaitingRequest, request: WriteRequest, isFresh: boolean): boolean {
-    const { config, nowMs } = this.#core;
+    const { config } = this.#core;
     if (request.type === "update" && this.#fullDisk.isFull) {
       this.#table.fail(waiting, storeFull(config.name));
       return true;
     }
     if (!isFresh && (isRetry(request) || keepsTtl(request))) return false;
     const plan = this.#plan(request);
-    if ("code" in plan) {
+    if (plan === "crowded") {
+      this.#table.park(waiting, { type: "log", failure: crowded(this.#core) });
+    } else if ("code" in plan) {
       this.#table.fail(waiting, { applied: "no", ...plan });
     } else if (plan.finds) {
-      const id = `${config.run} ${++this.#lastId}`;
-      this.#published.set(id, waiting);
-      waiting.wait = { type: "log", failure: unconfirmed(this.#core) };
-      whenDone(waiting, () => this.#published.delete(id));
-      this.#publish(id, plan.changes, Math.min(waiting.deadlineMs - nowMs, PUBLISH_MS_MAX));
+      waiting.wait = this.#waitForLog;
+      this.batcher.add(waiting, plan.changes);
     } else if (isFresh) {
       this.#answerNothingDeleted(waiting, request, plan);
     } else return false;
@@ -105,16 +104,21 @@ export class SiteWrites implements Publisher {
   keepUp(id: string, change: LogChange, done: () => void = () => {}): boolean {
     if (this.#upkeep.has(id)) return false;
     this.#upkeep.set(id, done);
-    this.#publish(id, [change], UPKEEP_MS);
+    const { nowMs, state, commands } = this.#core;
+    const part = this.#parts.served(change.key);
+    assert(part !== undefined, () => `${id} changes no key of this worker`);
+    const entry = { deps: state.open.clock, changes: [change] };
+    commands.push({ type: "publish", id, part, entry, untilMs: nowMs + UPKEEP_MS });
     return true;
   }
 
   notPublished(input: Extract<LogInput, { type: "notPublished" }>): void {
     const { id, applied, message, code = "unavailable" } = input;
     this.#upkeepDone(id);
-    const waiting = this.#published.get(id);
     const { detail = code === "unavailable" ? "log-unconfirmed" : undefined } = input;
-    if (waiting !== undefined) this.#table.fail(waiting, { code, detail, message, applied });
+    for (const { waiting } of this.batcher.writesOf(id) ?? [])
+      if (!waiting.done) this.#table.fail(waiting, { code, detail, message, applied });
+    this.batcher.forget(id);
   }
 
   arrived({ id, site, sequence, entry }: EntryInput): boolean {
@@ -122,25 +126,21 @@ export class SiteWrites implements Publisher {
     this.#upkeepDone(id);
     if (id.startsWith(FOLD) && site === this.#core.site.site)
       for (const change of entry.changes) this.#checkFold(change, dotOfChange(site, sequence, 0));
-    return this.#published.has(id);
+    this.batcher.arrived(id);
+    return this.batcher.writesOf(id) !== undefined;
   }
 
   applied({ id = "", sequence }: EntryInput, outcome: readonly Applied[]): void {
-    const waiting = this.#published.get(id);
-    const [first, ...others] = outcome;
-    if (waiting === undefined || first === undefined) return;
-    const counter = counterAfter(sequence);
-    const { add, others: group } = waiting.request as UpdateRequest;
-    if (add !== undefined) {
-      // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.
-      const coordinated = { ...first, context: contextOf(first.container) };
-      this.#unconfirmed.push({ waiting, counter, coordinated });
-      this.fold(first.key, first.container);
-      return;
-    }
-    const dot = outcome.findLast((each) => each.dot !== undefined)?.dot;
-    const coordinated = { ...first, dot, group: group && { first: first.dot, others } };
-    this.#unconfirmed.push({ waiting, counter, coordinated });
+    const counters = new Set<string>();
+    let at = 0;
+    const replies = (this.batcher.writesOf(id) ?? []).map(({ waiting, changes }) => {
+      const request = waiting.request as UpdateRequest;
+      const coordinated = coordinatedOf(request, outcome.slice(at, (at += changes.length)));
+      if (request.add !== undefined) counters.add(request.key);
+      return [waiting, coordinated] as const;
+    });
+    this.#unconfirmed.push({ id, counter: counterAfter(sequence), replies });
+    for (const key of counters) this.fold(key, this.#core.state.container(key));
   }
 
   /** Replaces many versions of a counter by one. @param isForced also if there are few */
@@ -158,8 +158,9 @@ export class SiteWrites implements Publisher {
     const { state, site } = this.#core;
     const counter = state.durable.clock.get(site.site);
     while ((this.#unconfirmed[0]?.counter ?? Number.POSITIVE_INFINITY) <= counter) {
-      const { waiting, coordinated } = this.#unconfirmed.shift() as Unconfirmed;
-      if (!waiting.done) this.#confirm(waiting, coordinated);
+      const { id, replies } = this.#unconfirmed.shift() as Unconfirmed;
+      this.batcher.forget(id);
+      for (const [waiting, outcome] of replies) if (!waiting.done) this.#confirm(waiting, outcome);
     }
   }
 
@@ -182,17 +183,9 @@ export class SiteWrites implements Publisher {
     done?.();
   }
 
-  #publish(id: string, changes: readonly LogChange[], forMs: number): void {
-    const { nowMs, state, commands } = this.#core;
-    const [change] = changes;
-    const part = change && this.#parts.served(change.key);
-    assert(part !== undefined, () => `${id} changes no key of this worker`);
-    const entry = { deps: state.open.clock, changes };
-    commands.push({ type: "publish", id, part, entry, untilMs: nowMs + forMs });
-  }
-
-  #plan(request: WriteRequest): Plan | Excess {
-    const { state } = this.#core;
+  /** @returns `crowded` if the limits of a key cannot be checked before its updates in flight have come back */
+  #plan(request: WriteRequest): Plan | Excess | "crowded" {
+    const { state, tuning } = this.#core;
     const fault = faultOf(request) ?? this.#faultOfParts(request);
     if (fault !== undefined) return fault;
     const { key } = request;
@@ -206,8 +199,10 @@ export class SiteWrites implements Publisher {
     const containers = changes.map((change) => state.container(change.key));
     const folds: LogChange[] = [];
     let finds = false;
-    for (const [at, { key: name, value, context }] of changes.entries()) {
+    for (const [at, change] of changes.entries()) {
+      const { key: name, value, context } = change;
       const before = containers[at] ?? [];
+      if (this.batcher.inFlight.mayCrowdOut(change, before, tuning)) return "crowded";
       const supersedes = dotsSeen(before, context ?? state.open.clock);
       finds ||= value !== undefined || supersedes.length > 0;
       const room = value && roomFor(this.#core, name, before, supersedes, value);
@@ -257,6 +252,24 @@ export class SiteWrites implements Publisher {
     const who = this.#table.participation([]);
     this.#table.finish(waiting, writeReply(this.#core, request, coordinated, clock, who));
   }
+}
+
+/** @param outcome of each change of the request */
+function coordinatedOf({ add, others }: UpdateRequest, outcome: readonly Applied[]): Coordinated {
+  const first = outcome[0] as Applied;
+  // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.
+  if (add !== undefined) return { ...first, context: contextOf(first.container) };
+  if (others === undefined) return first;
+  const dot = outcome.findLast((each) => each.dot !== undefined)?.dot;
+  return { ...first, dot, group: { first: first.dot, others: outcome.slice(1) } };
+}
+
+function crowded({ config }: SiteCore): Failure {
+  return {
+    code: "unavailable",
+    message: `${config.name} did not get earlier updates of the key back from the log in time`,
+    applied: "no",
+  };
 }
 
 function unconfirmed({ config, site }: SiteCore): Failure {

@@ -6,7 +6,6 @@ import {
   type ClientReply,
   type ClientRequest,
   type Consistency,
-  type LogEntry,
   type ReadReply,
   unpackValue,
 } from "@vclock/protocol";
@@ -35,7 +34,7 @@ type Publish = Extract<LogCommand, { type: "publish" }>;
 /** The log of a site. Its entries begin with sequence 1. */
 export interface TestLog {
   readonly id: NodeId;
-  readonly entries: { readonly id: string; readonly part: number; readonly entry: LogEntry }[];
+  readonly entries: Publish[];
   /** The oldest that is left. */
   first: number;
   /** Whether it drops a repeated id. */
@@ -172,6 +171,15 @@ export class Sites {
     return client;
   }
 
+  /** Many requests arrive in one step. */
+  requests(name: string, length: number, requestAt: (at: number) => ClientRequest): number[] {
+    const inputs = Array.from({ length }, (_, at) => {
+      return { type: "request", client: ++this.#lastClient, request: requestAt(at) } as const;
+    });
+    this.step(name, ...inputs);
+    return inputs.map(({ client }) => client);
+  }
+
   answer(client: number): ClientReply | undefined {
     return this.#answers.get(client);
   }
@@ -182,9 +190,7 @@ export class Sites {
     const next = worker.published.shift();
     if (next === undefined) return false;
     const { entries, dropsDuplicates } = this.log(worker.site);
-    const { id, part, entry } = next;
-    if (!dropsDuplicates || !entries.some((other) => other.id === id))
-      entries.push({ id, part, entry });
+    if (!dropsDuplicates || !entries.some(({ id }) => id === next.id)) entries.push(next);
     return true;
   }
 
@@ -357,8 +363,8 @@ export class Sites {
     const { id, entries } = this.log(from);
     const end = this.endOf(from, site);
     for (let next = (given.get(id) ?? 0) + 1; next <= end; next++) {
-      const { part = -1 } = entries[next - 1] ?? {};
-      if (part >= parts.first && part <= parts.last) return next;
+      const { part = -1, lastPart = part } = entries[next - 1] ?? {};
+      if (lastPart >= parts.first && part <= parts.last) return next;
     }
     return undefined;
   }

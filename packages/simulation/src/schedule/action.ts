@@ -168,6 +168,8 @@ export interface Setup {
   readonly sites?: number;
   /** The number of parts of each site, a power of two. */
   readonly parts?: number;
+  /** The largest batch that the logs of sites take, in bytes. Without it, each entry has one request. */
+  readonly batchBytes?: number;
   /** Differences from the replica's defaults. */
   readonly tuning: Partial<Tuning>;
 }

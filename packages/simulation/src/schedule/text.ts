@@ -101,13 +101,14 @@ const PARTS = wholeNumber("a number of parts from 1 to 1024", 1, 1_024);
 const AMOUNT = wholeNumber("a whole number");
 const TUNING_NAMES = Object.keys(DEFAULT_TUNING) as (keyof Tuning)[];
 
-function writeSetup({ servers, keys, connected, sites, parts, tuning }: Setup): string {
+function writeSetup({ servers, keys, connected, sites, parts, batchBytes, tuning }: Setup): string {
   const changed = TUNING_NAMES.filter((name) => tuning[name] !== undefined);
   return [
     `setup servers=${servers} keys=${keys}`,
     ...(connected ? ["connected"] : []),
     ...(sites === undefined ? [] : [`sites=${sites}`]),
     ...(parts === undefined ? [] : [`parts=${parts}`]),
+    ...(batchBytes === undefined ? [] : [`batchBytes=${batchBytes}`]),
     ...changed.map((name) => `${name}=${tuning[name]}`),
   ].join(" ");
 }
@@ -125,6 +126,7 @@ function readSetup(words: Words): Setup {
   const connected = words.take((word) => word === "connected") !== undefined;
   const sites = words.option("sites", SITES);
   const parts = words.option("parts", PARTS);
+  const batchBytes = words.option("batchBytes", AMOUNT);
   const tuning = Object.fromEntries(
     TUNING_NAMES.map((name) => [name, words.option(name, AMOUNT)]).filter(
       ([, value]) => value !== undefined,
@@ -137,6 +139,7 @@ function readSetup(words: Words): Setup {
     connected,
     ...(sites === undefined ? {} : { sites }),
     ...(parts === undefined ? {} : { parts }),
+    ...(batchBytes === undefined ? {} : { batchBytes }),
     tuning,
   };
 }

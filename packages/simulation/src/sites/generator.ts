@@ -51,6 +51,13 @@ export function drawSiteSwarm(random: Random): SiteSwarm {
   return { ...swarm, setup, faults };
 }
 
+/** Lets the logs take batches. These need many requests at once, and differ most from other entries if workers have different parts. */
+export function withBatches(random: Random, swarm: SiteSwarm): SiteSwarm {
+  const setup = { ...swarm.setup, parts: 4, batchBytes: random.pick([1_000, 100_000]) };
+  const faults = new Map(swarm.faults).set("serve", 2);
+  return { ...swarm, setup, faults, clients: 24, load: 0.35 };
+}
+
 export class SiteGenerator {
   readonly #random: Random;
   readonly #swarm: SiteSwarm;

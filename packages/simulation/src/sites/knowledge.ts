@@ -2,7 +2,7 @@
 import { CausalContext, type Dot, formatDot, VersionVector } from "@vclock/clock";
 import type { LogChange, LogEntry } from "@vclock/protocol";
 import { interpret } from "@vclock/replica/inspect";
-import { dotOfChange } from "@vclock/replica/site";
+import { dotOfChange, partOf } from "@vclock/replica/site";
 import { textOf } from "../cluster/describe.js";
 import { type Asked, changesOf, COUNTER } from "../cluster/requests.js";
 import { CausalModel } from "../model/causal-model.js";
@@ -30,6 +30,8 @@ export class SiteKnowledge {
   readonly written: Set<string> = new Set();
   /** By value: each update has its own. */
   readonly #requested = new Map<string, Requested>();
+  /** The logs and parts that have a fence. */
+  readonly #fenced = new Set<string>();
 
   constructor(sites: SimulatedSites) {
     this.sites = sites;
@@ -48,9 +50,13 @@ export class SiteKnowledge {
   }
 
   /** A log has a new entry. @throws Violation if it is not what a client asked for */
-  appended({ site }: SimulatedLog, sequence: number, { id, entry, atMs }: StoredEntry): void {
+  appended({ site }: SimulatedLog, sequence: number, { id, part, entry, atMs }: StoredEntry): void {
+    if (entry.changes.length === 0) this.#fenced.add(`${site} ${part}`);
     for (const [at, change] of entry.changes.entries()) {
       const dot = dotOfChange(site, sequence, at);
+      const isFenced = this.#fenced.has(`${site} ${partOf(change.key, this.sites.parts.count)}`);
+      if (entry.type === "batch" && !isFenced)
+        throw new Violation("S-10", `${formatDot(dot)} is in a batch, but its part has no fence`);
       if (change.value !== undefined) this.written.add(textOf(change.value));
       this.#check(`${formatDot(dot)} (${id})`, change, entry);
       if (id.startsWith("expired")) this.#checkExpired(change, atMs);

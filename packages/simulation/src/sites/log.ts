@@ -1,13 +1,14 @@
 /** The simulated log of a site: what a JetStream stream with its mirrors can do, as far as workers can tell. */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { LogEntry } from "@vclock/protocol";
-import type { LogCommand, PartRange } from "@vclock/replica/site";
+import { type LogCommand, partOf, type PartRange } from "@vclock/replica/site";
 
 export type Publish = Extract<LogCommand, { readonly type: "publish" }>;
 
 export interface StoredEntry {
   readonly id: string;
   readonly part: number;
+  readonly lastPart: number;
   readonly entry: LogEntry;
   readonly atMs: number;
 }
@@ -53,12 +54,12 @@ export class SimulatedLog {
   }
 
   /** @returns the sequence; `undefined` for a duplicate, which is dropped */
-  append({ id, part, entry }: Publish, nowMs: number): number | undefined {
+  append({ id, part, lastPart = part, entry }: Publish, nowMs: number): number | undefined {
     const isKnown = this.#entries.some(
       (other) => other.id === id && other.atMs + DUPLICATE_WINDOW_MS > nowMs,
     );
     if (isKnown) return undefined;
-    this.#entries.push({ id, part, entry, atMs: nowMs });
+    this.#entries.push({ id, part, lastPart, entry, atMs: nowMs });
     this.#ends[this.number] = this.end;
     return this.end;
   }
@@ -78,9 +79,18 @@ export class SimulatedLog {
   /** The next entry for some parts after a sequence, up to another one. */
   nextFor({ first, last }: PartRange, after: number, upTo: number): number | undefined {
     for (let next = after + 1; next <= upTo; next++) {
-      const part = this.entry(next)?.part ?? -1;
-      if (part >= first && part <= last) return next;
+      const { part = -1, lastPart = -1 } = this.entry(next) ?? {};
+      if (lastPart >= first && part <= last) return next;
     }
     return undefined;
+  }
+
+  /** The same without batches that only have keys of other parts. */
+  nextChanging(parts: PartRange, after: number, upTo: number): number | undefined {
+    const next = this.nextFor(parts, after, upTo);
+    if (next === undefined) return undefined;
+    const changed = this.entry(next)?.entry.changes.map(({ key }) => partOf(key, parts.count));
+    const isChanging = changed?.some((part) => part >= parts.first && part <= parts.last);
+    return isChanging === true ? next : this.nextChanging(parts, next, upTo);
   }
 }

@@ -4,7 +4,7 @@ import { Random } from "../random.js";
 import type { SimulationOptions, SimulationResult } from "../result.js";
 import type { Schedule } from "../schedule/action.js";
 import { keysOf } from "../schedule/names.js";
-import { drawSiteSwarm, SiteGenerator } from "./generator.js";
+import { drawSiteSwarm, SiteGenerator, withBatches } from "./generator.js";
 import { checkAgreement, heal, settle } from "./heal.js";
 import { perform } from "./perform.js";
 import { SiteSafety } from "./safety.js";
@@ -18,7 +18,8 @@ export function simulateSites(
   options: SimulationOptions,
 ): SimulationResult {
   const random = new Random(seed);
-  const swarm = drawSiteSwarm(random);
+  const drawn = drawSiteSwarm(random);
+  const swarm = seed % 2n === 0n ? withBatches(random, drawn) : drawn;
   const { plain, mixed } = actions;
   return runSites({ seed, setup: swarm.setup }, options, (sites) => {
     const generator = new SiteGenerator(random, swarm, sites);

@@ -131,12 +131,12 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     for (const log of this.sites.logs) {
       const upTo = sequenceOf(cut.get(log.site));
       const saved = sequenceOf(onDisk.get(log.site));
-      const unsaved = log.nextFor(parts, saved, upTo);
+      const unsaved = log.nextChanging(parts, saved, upTo);
       if (unsaved !== undefined)
         throw new Violation("S-4", `${by} shows ${log.site} ${unsaved}, which is not on disk`);
       let next = sequenceOf(closed.get(log.site));
       for (;;) {
-        const found = log.nextFor(parts, next, upTo);
+        const found = log.nextChanging(parts, next, upTo);
         if (found === undefined) break;
         next = found;
         const { deps } = log.entry(found)?.entry ?? {};

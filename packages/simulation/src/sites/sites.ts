@@ -231,6 +231,7 @@ export class SimulatedSites {
     const stored = sequence && log.entry(sequence);
     if (!sequence || !stored) return;
     this.#messages++;
+    if (sent.publish.lastPart !== undefined) this.journal.count("batch");
     this.#note("note", worker, () => `entry ${sequence} of ${log.site}: ${stored.id}`);
     this.#watch?.appended(log, sequence, stored);
   }
@@ -250,11 +251,13 @@ export class SimulatedSites {
     const look = worker.looks.shift();
     if (look === undefined) return false;
     const { log } = look;
+    const bytesMax = this.setup.batchBytes;
     const { last, first } = look.seen ?? { last: log.endAt(worker.site), first: log.first };
     const next = worker.nextOf(log);
     const passed = next === undefined || next > last;
     if (log === this.#logOf(worker))
       this.input(worker, { type: "epoch", epochMs: EPOCH_MS - (this.#inputs % (LAG_MS + 1)) });
+    if (bytesMax !== undefined) this.input(worker, { type: "batches", bytesMax });
     this.input(worker, { type: "looked", site: log.site, last, first, passed });
     return true;
   }

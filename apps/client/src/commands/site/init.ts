@@ -52,19 +52,25 @@ export default class SiteInit extends VcCommand {
       description:
         "other sites whose updates arrive here; with the JetStream domain of their NATS servers, if it is another one",
     }),
+    batches: Flags.boolean({
+      allowNo: true,
+      helpGroup: "SITE",
+      description:
+        "let workers put several updates into one entry of the log, which is much faster. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
+    }),
     "dry-run": Flags.boolean({ description: "show what is missing, and change nothing" }),
     ...jsonFlag,
   };
 
   async run(): Promise<void> {
     const { flags } = await this.parse(SiteInit);
-    const { site, parts, replicas, copy = [] } = flags;
+    const { site, parts, replicas, batches, copy = [] } = flags;
     const copies = copy.map((text) => {
       const [name = "", domain] = text.split("@", 2);
       return { site: name, domain };
     });
     const [servers, credentialsFile] = [natsServers(flags.nats), flags["nats-creds"]];
-    const options = { servers, credentialsFile, site, parts, replicas, copies };
+    const options = { servers, credentialsFile, site, parts, replicas, batches, copies };
     const { ui } = this;
     const plan = await this.ensure({ ...options, isDryRun: true });
     if (flags["dry-run"]) {

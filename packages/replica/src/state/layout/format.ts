@@ -4,8 +4,9 @@
  *
  * A new kind of data gets the next number, and so does a new encoding that a release would misread.
  */
+import { compareBytes } from "../../compare-bytes.js";
 import { interpret, type Interpreted, mayInterpret } from "../../values/stored-value.js";
-import { Table } from "./keyspace.js";
+import { Table, textKey } from "./keyspace.js";
 import { viewCarried } from "./records.js";
 
 export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
@@ -23,10 +24,15 @@ export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
   part: 2,
 };
 
+/** The record of a worker's store whose logs have batches. A release that continued from this store would skip them. */
+export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
+const BATCHES_FORMAT = 3;
+
 /** The newest format that this version reads and writes. */
 export const FORMAT_MAX: number = Math.max(
   ...Object.values(TABLE_FORMATS),
   ...Object.values(VALUE_FORMATS),
+  BATCHES_FORMAT,
 );
 
 const formatOfTable = new Map<number | undefined, number>(
@@ -37,12 +43,14 @@ const formatOfTable = new Map<number | undefined, number>(
 );
 
 /**
- * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, otherwise 1. Accepts any bytes.
+ * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for the record that a worker's logs have
+ * batches, otherwise 1. Accepts any bytes.
  *
  * A durable store records the number before it writes the pair, and refuses to open with a number above {@link FORMAT_MAX}.
  */
 export function formatOf(key: Uint8Array, record: Uint8Array): number {
   const table = key[0];
+  if (table === Table.meta && compareBytes(key, BATCHES_KEY) === 0) return BATCHES_FORMAT;
   let format = formatOfTable.get(table) ?? 1;
   if ((table !== Table.containers && table !== Table.stage) || !mayInterpret(record)) return format;
   try {

@@ -3,7 +3,13 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { type ClientRequest, type LogChange, pack, unpack } from "@vclock/protocol";
 import type { Batch } from "@vclock/replica";
 import { interpret } from "@vclock/replica/inspect";
-import type { LogCommand, SiteEffects, SiteInput } from "@vclock/replica/site";
+import {
+  counterAfter,
+  type LogCommand,
+  sequenceOf,
+  type SiteEffects,
+  type SiteInput,
+} from "@vclock/replica/site";
 import { SITE_REPLICA, type SiteProcess, type SiteSystem } from "../../../src/sites/system.js";
 
 type Publish = Extract<LogCommand, { type: "publish" }>;
@@ -213,6 +219,40 @@ export const CHANGES_IGNORED: SiteSystem = {
   },
 };
 
+/** The context of a reply covers its whole entry, and so the other requests of a batch. */
+export const CONTEXTS_COVER_BATCH: SiteSystem = brokenSite({
+  effects: (effects) => ({
+    ...effects,
+    replies: effects.replies.map(({ client, reply }) => {
+      if (reply.type !== "writeReply" || reply.dot === undefined) return { client, reply };
+      const { dot, context } = reply;
+      if (!context.cut.covers(dot)) return { client, reply };
+      const cut = context.cut.with(dot.node, counterAfter(sequenceOf(dot.counter)));
+      return { client, reply: { ...reply, context: CausalContext.of(cut, context.dots) } };
+    }),
+  }),
+});
+
+function batches(change: (publish: Publish) => Publish): SiteSystem {
+  return brokenSite({
+    publish: (publish) => (publish.lastPart === undefined ? publish : change(publish)),
+  });
+}
+
+export const BATCHES_FOR_ONE_PART: SiteSystem = batches((publish) => ({
+  ...publish,
+  lastPart: publish.part,
+}));
+
+export const BATCHES_REVERSED: SiteSystem = batches(({ entry, ...publish }) => ({
+  ...publish,
+  entry: { ...entry, changes: entry.changes.toReversed() },
+}));
+
+export const ONE_PART_FENCED: SiteSystem = brokenSite({
+  publish: (publish) => (publish.entry.changes.length === 0 ? { ...publish, part: 0 } : publish),
+});
+
 export interface SiteCanary {
   readonly name: string;
   /** The rule of SPEC.md that it breaks. */
@@ -237,5 +277,9 @@ export const SITES: readonly SiteCanary[] = [
   { name: "folds without names", breaks: "S-7", system: FOLDS_WITHOUT_NAMES, seed: 3 },
   { name: "nothing expires", breaks: "S-8", system: NOTHING_EXPIRES, seed: 1 },
   { name: "a clock ahead of the log's", breaks: "S-8", system: CLOCK_AHEAD, seed: 1 },
-  { name: "copies applied again", breaks: "S-9", system: COPIES_APPLIED_AGAIN, seed: 106 },
+  { name: "copies applied again", breaks: "S-9", system: COPIES_APPLIED_AGAIN, seed: 118 },
+  { name: "contexts that cover a batch", breaks: "S-10", system: CONTEXTS_COVER_BATCH, seed: 2 },
+  { name: "batches for one part", breaks: "S-10", system: BATCHES_FOR_ONE_PART, seed: 6 },
+  { name: "replies to the wrong requests", breaks: "S-10", system: BATCHES_REVERSED, seed: 2 },
+  { name: "parts without a fence", breaks: "S-10", system: ONE_PART_FENCED, seed: 6 },
 ];

@@ -1,0 +1,56 @@
+/**
+ * The updates that a worker has accepted and not applied yet, by key. The limits of a key must leave room for them.
+ *
+ * @see SPEC.md S-4
+ */
+import type { LogChange } from "@vclock/protocol";
+import type { Tuning } from "../../config.js";
+import { bytesOfValues, type Container } from "../../state/container.js";
+
+interface Load {
+  updates: number;
+  /** Those with a context, each of which may become a sibling. */
+  siblings: number;
+  siblingBytes: number;
+  /** The largest of the others, which replace each other. */
+  otherBytes: number;
+}
+
+export class InFlight {
+  readonly #loads = new Map<string, Load>();
+
+  /** @param sign 1 when the changes are accepted, -1 when they have come back or failed */
+  count(changes: readonly LogChange[], sign: 1 | -1): void {
+    for (const { key, value, context } of changes) {
+      if (value === undefined) continue;
+      let load = this.#loads.get(key);
+      if (load === undefined) {
+        load = { updates: 0, siblings: 0, siblingBytes: 0, otherBytes: 0 };
+        this.#loads.set(key, load);
+      }
+      load.updates += sign;
+      if (load.updates === 0) this.#loads.delete(key);
+      if (context === undefined) {
+        load.otherBytes = Math.max(load.otherBytes, value.bytes.length);
+      } else {
+        load.siblings += sign;
+        load.siblingBytes += sign * value.bytes.length;
+      }
+    }
+  }
+
+  /** Whether the limits of a key may leave no room for a change once the updates in flight have come back. */
+  mayCrowdOut({ key, value, context }: LogChange, before: Container, tuning: Tuning): boolean {
+    const load = this.#loads.get(key);
+    if (load === undefined || value === undefined) return false;
+    let { siblings, siblingBytes: bytes } = load;
+    if (context !== undefined) {
+      const staying = before.filter(({ dot }) => !context.covers(dot));
+      const hasOther = load.updates > load.siblings;
+      siblings += staying.length + Number(hasOther);
+      bytes += bytesOfValues(staying) + (hasOther ? load.otherBytes : 0);
+    }
+    if (siblings === 0) return false;
+    return siblings >= tuning.siblingsMax || bytes + value.bytes.length > tuning.containerBytesMax;
+  }
+}
