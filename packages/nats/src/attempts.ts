@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { JetStreamApiCodes, JetStreamApiError } from "@nats-io/jetstream";
 import { errors, RequestError } from "@nats-io/transport-node";
-import { NatsRefusedError, NatsUnavailableError, SiteError } from "./errors.js";
+import { LogRewoundError, NatsRefusedError, NatsUnavailableError, SiteError } from "./errors.js";
 
 /** Servers of NATS elect a leader after 4 to 9 seconds. On a slow machine, the first elections may fail. */
 const WAIT_MS = 60_000;
@@ -70,6 +70,7 @@ function isPassing(error: unknown): boolean {
   return !(
     cause instanceof errors.ClosedConnectionError ||
     cause instanceof errors.PermissionViolationError ||
+    cause instanceof LogRewoundError ||
     cause instanceof TypeError
   );
 }

@@ -81,14 +81,14 @@ export class LogTrimmedError extends SiteError {
   }
 }
 
-/** The log has lost entries that a worker has already applied. A server of NATS lost its disk, or was not synced. */
+/** The log has lost entries that a worker has already applied. NATS was restored from an older copy, lost its disk, or was not synced. */
 export class LogRewoundError extends SiteError {
   readonly code = "VC_LOG_REWOUND";
 
   /**
    * @param stream the log
    * @param known the newest sequence that the worker has seen
-   * @param last the sequence that the log gave to a later entry
+   * @param last where the log ends
    */
   constructor(
     readonly stream: string,
@@ -96,10 +96,10 @@ export class LogRewoundError extends SiteError {
     readonly last: number,
   ) {
     const what =
-      last <= known
-        ? `has lost entries: it is at ${last}, but had ${known} before`
-        : "was created again, without the entries that it had";
-    super(`${stream} ${what}`, { hint: LOST_LOG_HINT });
+      last < known
+        ? `it is at ${last}, but had ${known} before`
+        : "it was restored from an older copy or created again, and has others in their place";
+    super(`${stream} has lost entries: ${what}`, { hint: LOST_LOG_HINT });
   }
 }
 

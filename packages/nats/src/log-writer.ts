@@ -5,6 +5,7 @@ import { RequestError } from "@nats-io/transport-node";
 import { isUnheard, reasonOf } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { MessageTooLargeError } from "./errors.js";
+import type { History } from "./history.js";
 
 export interface Message {
   readonly subject: string;
@@ -14,7 +15,7 @@ export interface Message {
 }
 
 export type Outcome =
-  | { readonly isAppended: true; readonly sequence: number; readonly isNew: boolean }
+  | { readonly isAppended: true; readonly sequence: number }
   | {
       readonly isAppended: false;
       readonly applied: "no" | "unknown";
@@ -38,11 +39,13 @@ const NO_LEADER = "its servers elect no leader, as they do when they have reache
 
 export class LogWriter {
   readonly #nats: Nats;
+  readonly #history: History;
   /** Since when the log has had no leader, although NATS answers. */
   #leaderlessMs = Number.POSITIVE_INFINITY;
 
-  constructor(nats: Nats) {
+  constructor(nats: Nats, history: History) {
     this.#nats = nats;
+    this.#history = history;
   }
 
   /**
@@ -61,11 +64,18 @@ export class LogWriter {
     let applied: "no" | "unknown" = "no";
     let reason = "no time was left";
     for (let left = leftMs(); left > 0; left = leftMs()) {
+      const { isChecked, newest } = this.#history;
+      if (!isChecked) {
+        reason = "it cannot be read, so NATS or a majority of its servers may be down";
+        await delay(Math.min(RETRY_MS, left));
+        continue;
+      }
       try {
         const timeout = Math.max(1, Math.min(left, ATTEMPT_MS));
         const { seq, duplicate } = await client.publish(subject, data, { msgID: id, timeout });
         this.noteLeaderless(false);
-        return { isAppended: true, sequence: seq, isNew: !duplicate };
+        if (!duplicate) this.#history.appended(seq, newest);
+        return { isAppended: true, sequence: seq };
       } catch (error) {
         reason = reasonOf(error);
         if (!isRefusal(error)) applied = "unknown";

@@ -10,9 +10,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { StreamInfo } from "@nats-io/jetstream";
 import { batchBytesMax } from "./batches.js";
-import { LogRewoundError } from "./errors.js";
+import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
-import { entrySubject, parseDescription } from "./names.js";
+import { entrySubject } from "./names.js";
 import type { StreamMessage } from "./puller.js";
 import type { Reader } from "./reader.js";
 import type { Log, LogSetup } from "./site-log.js";
@@ -44,13 +44,14 @@ export class Looker {
     this.#writer = writer;
   }
 
-  async look(log: Log, reader: Reader, isRough = false): Promise<void> {
+  async look(log: Log, reader: Reader, history: History, isRough = false): Promise<void> {
     const { site } = log;
     const isFresh = log === this.#own && !isRough;
     for (let stallMs = STALL_MS, isRetry = false; !this.#isClosed; isRetry = true) {
       if (isRetry) await delay(RETRY_MS);
       const isClockDue = log === this.#own && performance.now() >= this.#clockDueMs;
-      const info = isFresh && !isRetry && !isClockDue ? undefined : await this.#ask(log, reader);
+      const info =
+        isFresh && !isRetry && !isClockDue ? undefined : await this.#ask(log, reader, history);
       const mark = isFresh || (isClockDue && hasLeader(info)) ? await this.#mark() : undefined;
       if (isFresh && mark?.isAppended === false && mark.detail !== undefined)
         return this.#put({ type: "notLooked", site, detail: mark.detail, message: mark.message });
@@ -60,9 +61,14 @@ export class Looker {
         stallMs = Math.min(2 * stallMs, STALL_MS_MAX);
         continue;
       }
+      // The answer may be that of a rewound log.
+      if (!history.isChecked) continue;
+      const isEnd = info?.state.last_seq === last && info.state.messages > 0;
+      history.pass(last, isEnd ? Date.parse(info.state.last_ts) : undefined);
       if (isClockDue) this.#setClock(mark?.isAppended === true, info);
       const first = info?.state.first_seq ?? this.#first;
-      return this.#put({ type: "looked", site, last: reader.passed, first, passed: true });
+      const { sequence, timeMs } = history.newest;
+      return this.#put({ type: "looked", site, last: sequence, timeMs, first, passed: true });
     }
   }
 
@@ -76,13 +82,12 @@ export class Looker {
   }
 
   /** @returns `undefined` if no server answers */
-  async #ask(log: Log, { passed }: Reader): Promise<StreamInfo | undefined> {
-    const { nats, failed } = this.#setup;
+  async #ask(log: Log, reader: Reader, { newest }: History): Promise<StreamInfo | undefined> {
+    const { nats } = this.#setup;
     const info = await nats.manager.streams.info(log.stream).catch(() => undefined);
-    // The log was created again, and may be longer than the one before.
-    if (info && parseDescription(info.config.description)?.site !== log.site)
-      failed(new LogRewoundError(log.stream, passed, info.state.last_seq));
     if (log !== this.#own) return info;
+    // A new consumer makes the reader check the log.
+    if (info !== undefined && info.state.last_seq < newest.sequence) reader.restart();
     this.#first = info?.state.first_seq ?? this.#first;
     if (info) this.#put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
     this.#writer.noteLeaderless(info !== undefined && !hasLeader(info));

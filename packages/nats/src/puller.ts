@@ -23,7 +23,7 @@ import { hasVersion, type Nats } from "./connection.js";
 export interface StreamMessage {
   readonly subject: string;
   readonly sequence: number;
-  /** When the stream's leader took it, in milliseconds since 1970. */
+  /** When the stream's leader took it, in whole milliseconds since 1970. */
   readonly timeMs: number;
   /** The `Nats-Msg-Id` that it was published with. */
   readonly id: string | undefined;
@@ -220,7 +220,7 @@ function parsePosition(reply: string): Position {
   return {
     sequence: sequence as number,
     delivery: delivery as number,
-    timeMs: (time as number) / 1e6,
+    timeMs: Math.floor((time as number) / 1e6),
     pending: pending as number,
   };
 }

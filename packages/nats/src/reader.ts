@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
-import { LogTrimmedError } from "./errors.js";
+import { LogRewoundError, LogTrimmedError } from "./errors.js";
 import { Puller, type StreamMessage } from "./puller.js";
 
 export interface ReaderOptions {
@@ -15,10 +15,12 @@ export interface ReaderOptions {
   readonly filters: readonly string[];
   /** The sequence after which to begin; if it is left out, with the oldest message. */
   readonly after?: number;
+  /** Called before each new consumer. @returns the sequence after which it begins: none later was given to `take` */
+  readonly resume?: () => Promise<number>;
   /** Takes each message, in order. */
   readonly take: (message: StreamMessage) => void;
   /** The reader has ended, because the stream no longer has the next messages. */
-  readonly failed: (error: LogTrimmedError) => void;
+  readonly failed: (error: LogTrimmedError | LogRewoundError) => void;
 }
 
 interface Goal {
@@ -93,7 +95,7 @@ export class Reader {
       try {
         if (!this.#isClosed) await this.#open();
       } catch (error) {
-        if (error instanceof LogTrimmedError) {
+        if (error instanceof LogTrimmedError || error instanceof LogRewoundError) {
           this.#isClosed = true;
           this.#options.failed(error);
         } else {
@@ -109,12 +111,14 @@ export class Reader {
       nats,
       stream,
       filters,
-      after: this.#received,
       message: (message: StreamMessage) => this.#receive(message.sequence, message),
       reached: (sequence: number) => this.#receive(sequence, sequence),
       probed: () => this.#seek(),
     };
-    const puller = await repeat(() => Puller.open(options));
+    const puller = await repeat(async () => {
+      await this.#resume();
+      return Puller.open({ ...options, after: this.#received });
+    });
     if (this.#options.after === undefined && this.#received === 0) this.#received = puller.began;
     if (puller.began > this.#received || this.#isClosed) puller.close();
     if (puller.began > this.#received) {
@@ -123,6 +127,13 @@ export class Reader {
     this.#puller = puller;
     puller.flow(this.#isPaused);
     this.#seek();
+  }
+
+  async #resume(): Promise<void> {
+    const { resume } = this.#options;
+    if (resume === undefined) return;
+    this.#held = [];
+    this.#passed = this.#received = await resume();
   }
 
   #receive(sequence: number, item: StreamMessage | number): void {

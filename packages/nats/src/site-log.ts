@@ -1,10 +1,11 @@
 /** The logs of a site, as one worker uses them. */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import { decodeLogEntry, encodeLogEntry } from "@vclock/protocol";
-import { type LogCommand, type LogInput, sequenceOf } from "@vclock/replica/site";
+import type { LogCommand, LogInput, Stamp } from "@vclock/replica/site";
 import type { Nats } from "./connection.js";
-import { LogRewoundError, type LogTrimmedError, LogUnreadableError } from "./errors.js";
-import { LogWriter, type Message } from "./log-writer.js";
+import { type LogRewoundError, type LogTrimmedError, LogUnreadableError } from "./errors.js";
+import { History } from "./history.js";
+import { LogWriter } from "./log-writer.js";
 import { Looker } from "./looker.js";
 import { batchSubject, entrySubject, filtersOf, type Range, rangeOfSubject } from "./names.js";
 import type { StreamMessage } from "./puller.js";
@@ -24,6 +25,8 @@ export interface LogOptions {
   readonly range: Range;
   /** What the worker has on disk. The logs are read from there on. */
   readonly clock: VersionVector;
+  /** What `storedStamps` finds on that disk. Without them, a rewound log is only noticed while it is too short. */
+  readonly stamps?: readonly Stamp[] | undefined;
   /** The clock of the replica's steps, in milliseconds. */
   readonly now: () => number;
   /** Takes the inputs of the replica. `epoch` makes its wall clock that of the site's log. */
@@ -47,6 +50,7 @@ export class SiteLog {
   readonly #setup: LogSetup;
   readonly #own: Log;
   readonly #readers = new Map<NodeId, Reader>();
+  readonly #histories: ReadonlyMap<NodeId, History>;
   readonly #writer: LogWriter;
   readonly #looker: Looker;
   #isClosed = false;
@@ -54,12 +58,15 @@ export class SiteLog {
   private constructor(setup: LogSetup) {
     this.#setup = setup;
     this.#own = setup.logs[0] as Log;
-    this.#writer = new LogWriter(setup.nats);
-    this.#looker = new Looker({ ...setup, failed: (error) => this.#fail(error) }, this.#writer);
+    const failing: LogSetup = { ...setup, failed: (error) => this.#fail(error) };
+    this.#histories = new Map(setup.logs.map((log) => [log.site, new History(failing, log)]));
+    this.#writer = new LogWriter(setup.nats, this.#historyOf(this.#own));
+    this.#looker = new Looker(setup, this.#writer);
   }
 
   /**
    * @throws {LogTrimmedError} if a log no longer has what the worker needs next
+   * @throws {LogRewoundError}
    * @internal
    */
   static async open(setup: LogSetup): Promise<SiteLog> {
@@ -103,13 +110,18 @@ export class SiteLog {
   }
 
   async #read(log: Log): Promise<void> {
-    const { nats, range, parts, clock } = this.#setup;
+    const { nats, range, parts } = this.#setup;
+    const history = this.#historyOf(log);
     const reader = await Reader.open({
       nats,
       stream: log.stream,
       filters: filtersOf(log.name, range, parts),
-      after: sequenceOf(clock.get(log.site)),
-      take: (message) => this.#take(log, message),
+      after: history.newest.sequence,
+      resume: () => history.check(),
+      take: (message) => {
+        history.pass(message.sequence, message.timeMs);
+        this.#take(log, message);
+      },
       failed: (error) => this.#fail(error),
     });
     this.#readers.set(log.site, reader);
@@ -118,14 +130,14 @@ export class SiteLog {
 
   #take({ site, stream }: Log, message: StreamMessage): void {
     if (this.#isClosed) return;
-    const { subject, sequence, id, data } = message;
+    const { subject, sequence, id, data, timeMs } = message;
     const { range, put } = this.#setup;
     const { first, last } = rangeOfSubject(subject);
     if (subject.endsWith(".m")) {
       if (site === this.#own.site) this.#looker.takeMark(message);
     } else if (last >= range.first && first <= range.last) {
       try {
-        put({ type: "entry", site, sequence, id, entry: decodeLogEntry(data) });
+        put({ type: "entry", site, sequence, timeMs, id, entry: decodeLogEntry(data) });
       } catch (cause) {
         const text = `entry ${sequence} of ${stream} cannot be read`;
         const hint = "check that this worker has the newest version of the site's workers";
@@ -147,28 +159,23 @@ export class SiteLog {
         ? entrySubject(this.#own.name, part, parts, "k")
         : batchSubject(this.#own.name, { first: part, last: lastPart }, parts);
     const message = { subject, id, data: encodeLogEntry(entry) };
-    const outcome = await this.#append(message, () => untilMs - now());
-    if (typeof outcome !== "number" && !this.#isClosed)
-      put({ type: "notPublished", id, ...outcome });
+    const outcome = await this.#writer.append(message, () =>
+      this.#isClosed ? 0 : untilMs - now(),
+    );
+    if (outcome.isAppended || this.#isClosed) return;
+    const { isAppended: _, ...refusal } = outcome;
+    put({ type: "notPublished", id, ...refusal });
   }
 
   #look(site: NodeId, isRough?: boolean): void {
     const log = this.#setup.logs.find((each) => each.site === site);
     const reader = this.#readers.get(site);
-    if (log !== undefined && reader !== undefined) void this.#looker.look(log, reader, isRough);
+    if (log !== undefined && reader !== undefined)
+      void this.#looker.look(log, reader, this.#historyOf(log), isRough);
   }
 
-  async #append(message: Message, leftMs: () => number) {
-    const known = this.#readers.get(this.#own.site)?.passed ?? 0;
-    const outcome = await this.#writer.append(message, leftMs);
-    if (!outcome.isAppended) {
-      const { applied, message: reason, code, detail } = outcome;
-      return { applied, message: reason, code, detail };
-    }
-    const { sequence, isNew } = outcome;
-    if (isNew && sequence <= known)
-      this.#fail(new LogRewoundError(this.#own.stream, known, sequence));
-    return sequence;
+  #historyOf({ site }: Log): History {
+    return this.#histories.get(site) as History;
   }
 
   #fail(error: LogTrimmedError | LogRewoundError | LogUnreadableError): void {

@@ -100,6 +100,7 @@ export class Site {
    * Starts to read the logs for a worker.
    *
    * @throws {LogTrimmedError} if a log no longer has what the worker needs next. Start it from a newer snapshot
+   * @throws {LogRewoundError} if a log has lost entries that the worker has
    */
   async open(options: LogOptions): Promise<SiteLog> {
     const log = await SiteLog.open({

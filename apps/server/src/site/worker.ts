@@ -4,7 +4,13 @@ import type { NodeId } from "@vclock/clock";
 import { LogTrimmedError, type Serving, type Site } from "@vclock/nats";
 import { decodeWorkerRequest, encodeWorkerReply } from "@vclock/protocol";
 import { DamagedValueError, type Input } from "@vclock/replica";
-import { type PartRange, type SiteConfig, type SiteInput, SiteReplica } from "@vclock/replica/site";
+import {
+  type PartRange,
+  type SiteConfig,
+  type SiteInput,
+  SiteReplica,
+  storedStamps,
+} from "@vclock/replica/site";
 import { checkFolder, type OpenedStore } from "../incarnation/data-dir.js";
 import { askingOnce, type AskOnce } from "../clients/local-client.js";
 import { SiteFailedError } from "../errors.js";
@@ -94,6 +100,7 @@ export class Worker implements Incarnation {
     const options = {
       range: config.parts,
       clock: this.loop.status().clock,
+      stamps: storedStamps(this.store),
       now: edge.now,
       put: (input: SiteInput) => {
         if (input.type !== "epoch") this.loop.put(input);
@@ -141,7 +148,8 @@ export class Worker implements Incarnation {
   }
 
   async retire(graceMs: number): Promise<void> {
-    if (!this.#replica.isServing) return;
+    // After a failure, the store may have what the log has lost, and must not become a snapshot.
+    if (!this.#replica.isServing || this.#isOver) return;
     const handedOver = Promise.all([this.#serving?.close(), this.#saver.finish(graceMs)]);
     // Without NATS, neither ends.
     await Promise.race([handedOver, sleep(graceMs, undefined, { ref: false })]);

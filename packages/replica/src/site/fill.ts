@@ -30,6 +30,8 @@ import {
   recordBatches,
   type StoredParts,
 } from "./parts-record.js";
+import { sequenceOf } from "./sequence.js";
+import { encodeStamps, STAMPS_KEY, storedStamps } from "./stamps.js";
 
 /** What goes into one batch. A store on disk would write a shorter one twice: first to its journal. */
 const BATCH_ENTRIES = 4_096;
@@ -169,6 +171,16 @@ export class Filling {
       each.equals(clock) ? [] : [{ first: parts.first + at, last: parts.first + at, clock: each }],
     );
     state.putRaw(PARTS_RECORD, PARTS_KEY, encodeParts({ range: parts, ahead }));
+    // A copy of an older release has only its clock.
+    const stamps = used.flatMap(({ store, cut }) => [
+      ...storedStamps(store),
+      ...[...cut.clock].map(([site, at]) => ({
+        site,
+        sequence: sequenceOf(at),
+        timeMs: undefined,
+      })),
+    ]);
+    state.putRaw("stamps", STAMPS_KEY, encodeStamps(stamps));
     state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, undefined);
     yield* this.#flush();
   }

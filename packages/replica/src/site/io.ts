@@ -63,6 +63,8 @@ export type LogInput =
       readonly type: "entry";
       readonly site: NodeId;
       readonly sequence: number;
+      /** When the log took it: see `Stamp`. */
+      readonly timeMs?: number | undefined;
       /** The id that the entry was published with. */
       readonly id: string | undefined;
       readonly entry: LogEntry;
@@ -72,6 +74,8 @@ export type LogInput =
       readonly site: NodeId;
       /** The newest sequence of the log at some time after the look; 0 for none. */
       readonly last: number;
+      /** When the log took that entry. */
+      readonly timeMs?: number | undefined;
       /** The oldest sequence that is left. */
       readonly first: number;
       /** Whether every entry up to `last` that concerns this worker was given in before this input. */

@@ -2,6 +2,7 @@
 import type { NodeId } from "@vclock/clock";
 import type { Tuning } from "../config.js";
 import type { EntryInput } from "./apply-entry.js";
+import type { Stamp } from "./stamps.js";
 
 /** What a change weighs beside its key and value, for the bound only. */
 const ENTRY_OVERHEAD_BYTES = 256;
@@ -17,6 +18,8 @@ export class Log {
   lookedMs: number | undefined;
   /** The entry that was last reported to wait. */
   heldAt = 0;
+  /** The newest entry that was passed, and later ones that parts from copies have. */
+  stamps: readonly Stamp[];
   readonly #start: number;
   /** Where the log ended when it was first looked at. */
   #firstEnd = Number.POSITIVE_INFINITY;
@@ -27,8 +30,9 @@ export class Log {
   #isPaused = false;
 
   /** @param position the last entry that the store has */
-  constructor(site: NodeId, position: number, nowMs: number) {
+  constructor(site: NodeId, position: number, nowMs: number, stamps: readonly Stamp[]) {
     this.site = site;
+    this.stamps = stamps.filter((stamp) => stamp.site === site);
     this.#start = position;
     this.passed = position;
     this.end = position;
@@ -54,7 +58,7 @@ export class Log {
   push(input: EntryInput, nowMs: number): void {
     const { sequence } = input;
     if (sequence <= this.passed) return;
-    this.passed = sequence;
+    this.#pass(sequence, input.timeMs);
     this.#noteEnd(sequence, nowMs);
     this.#entries.push(input);
     this.#bytes += bytesOf(input);
@@ -71,11 +75,11 @@ export class Log {
     return first > last + 1 ? last : undefined;
   }
 
-  looked(last: number, passed: boolean, nowMs: number): void {
+  looked(last: number, timeMs: number | undefined, passed: boolean, nowMs: number): void {
     if (this.lookedMs === undefined) this.#firstEnd = last;
     this.lookedMs = nowMs;
     this.#noteEnd(last, nowMs);
-    if (passed) this.passed = Math.max(this.passed, last);
+    if (passed && last >= this.passed) this.#pass(last, timeMs);
   }
 
   /** The next entry is in the open batch. */
@@ -103,6 +107,12 @@ export class Log {
       this.#entries.length > share * waitingOperationsMax ||
       this.#bytes > share * waitingOperationBytesMax;
     return this.#isPaused;
+  }
+
+  #pass(sequence: number, timeMs: number | undefined): void {
+    const later = this.stamps.filter((stamp) => stamp.sequence > sequence);
+    this.stamps = [{ site: this.site, sequence, timeMs }, ...later];
+    this.passed = sequence;
   }
 
   #noteEnd(sequence: number, nowMs: number): void {

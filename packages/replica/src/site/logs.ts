@@ -16,6 +16,7 @@ import { Log } from "./log.js";
 import { Looks } from "./looks.js";
 import type { Parts } from "./parts.js";
 import { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";
+import { storedStamps } from "./stamps.js";
 
 /** Gets back what this worker has published. */
 export interface Publisher {
@@ -36,7 +37,9 @@ export class Logs {
     this.#parts = parts;
     this.#publisher = publisher;
     const { state, site, nowMs } = core;
-    const newLog = (id: NodeId): Log => new Log(id, sequenceOf(state.open.clock.get(id)), nowMs);
+    const stamps = storedStamps(core.store);
+    const newLog = (id: NodeId): Log =>
+      new Log(id, sequenceOf(state.open.clock.get(id)), nowMs, stamps);
     this.#logs = new Map(site.logs.map((id) => [id, newLog(id)]));
     this.looks = new Looks(core, site.logs);
   }
@@ -53,7 +56,8 @@ export class Logs {
     this.#known(input.site).push(input, this.#core.nowMs);
   }
 
-  looked({ site, last, first, passed }: Extract<LogInput, { readonly type: "looked" }>): void {
+  looked(input: Extract<LogInput, { readonly type: "looked" }>): void {
+    const { site, last, timeMs, first, passed } = input;
     const { outbox, nowMs } = this.#core;
     const log = this.#known(site);
     const before = log.lastBefore(first);
@@ -62,7 +66,7 @@ export class Logs {
       outbox.end = { type: "new-life", reason };
       return;
     }
-    log.looked(last, passed, nowMs);
+    log.looked(last, timeMs, passed, nowMs);
     this.looks.answered(site, last);
   }
 

@@ -32,6 +32,7 @@ import type { SiteConfig, SiteEffects, SiteInput } from "./io.js";
 import { Logs } from "./logs.js";
 import { Parts } from "./parts.js";
 import { SiteRequests } from "./requests.js";
+import { encodeStamps, STAMPS_KEY } from "./stamps.js";
 import { describeSite, type SiteStatus } from "./status.js";
 import { SiteWrites } from "./writes.js";
 
@@ -213,8 +214,10 @@ export class SiteReplica {
       this.#expiries.onStoreIdle();
       this.#writeClock();
     });
-    if (batch !== undefined) this.#writtenClock = this.#core.state.open.clock;
-    return batch;
+    if (batch === undefined) return undefined;
+    this.#writtenClock = this.#core.state.open.clock;
+    const stamps = encodeStamps(this.#logs.all.flatMap((log) => log.stamps));
+    return { ...batch, puts: [...batch.puts, [STAMPS_KEY, stamps]] };
   }
 
   /** Nothing else writes what the clock skips. */

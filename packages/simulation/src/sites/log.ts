@@ -19,6 +19,8 @@ const DUPLICATE_WINDOW_MS = 15_000;
 /** The newest entries that a deposed leader does not know. */
 const DEPOSED_LACKS = 3;
 
+const RESTORE_MS = 1_000;
+
 /** The wall clocks of workers are at most so much behind that of the log. */
 export const LAG_MS = 2;
 
@@ -62,6 +64,17 @@ export class SimulatedLog {
     this.#entries.push({ id, part, lastPart, entry, atMs: nowMs });
     this.#ends[this.number] = this.end;
     return this.end;
+  }
+
+  /** When it took an entry, as workers learn it; `undefined` if it does not have the entry. */
+  timeOf(sequence: number): number | undefined {
+    return sequence < this.first ? undefined : this.entry(sequence)?.atMs;
+  }
+
+  /** This log, restored from a copy that ended with one entry, after it has grown to another. */
+  rewound(kept: number, end: number): Pick<SimulatedLog, "end" | "timeOf"> {
+    const restoredMs = (this.entry(this.end)?.atMs ?? 0) + RESTORE_MS;
+    return { end, timeOf: (sequence) => (sequence > kept ? restoredMs : this.timeOf(sequence)) };
   }
 
   /** Up to so many further entries arrive at another site. @returns how many */

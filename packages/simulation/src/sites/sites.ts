@@ -24,6 +24,7 @@ import type { Setup } from "../schedule/action.js";
 import { keysOf, serversOf } from "../schedule/names.js";
 import { guard, Violation } from "../violation.js";
 import { LAG_MS, SimulatedLog, type StoredEntry } from "./log.js";
+import { checkRewinds } from "./rewinds.js";
 import type { SiteSystem } from "./system.js";
 import { clockOf, Worker } from "./worker.js";
 
@@ -135,6 +136,7 @@ export class SimulatedSites {
       this.#prepareDisk(worker, config);
       worker.process = this.#system.open(config, worker.disk);
     });
+    checkRewinds(worker, this.#logOf(worker));
     const { clock } = worker;
     worker.run = run;
     worker.closed = VersionVector.empty;
@@ -217,8 +219,8 @@ export class SimulatedSites {
         return true;
       }
       worker.given[log.number] = sequence;
-      const { id, entry } = stored;
-      this.input(worker, { type: "entry", site: log.site, sequence, id, entry });
+      const { id, entry, atMs } = stored;
+      this.input(worker, { type: "entry", site: log.site, sequence, timeMs: atMs, id, entry });
     }
     return true;
   }
@@ -241,6 +243,7 @@ export class SimulatedSites {
     if (batch === undefined) return false;
     worker.disk.commit(batch);
     worker.batch = undefined;
+    checkRewinds(worker, this.#logOf(worker));
     this.#note("durable", worker, () => `${batch.puts.length + batch.deletes.length} pairs`);
     this.input(worker, { type: "durable" });
     return true;
@@ -258,7 +261,8 @@ export class SimulatedSites {
     if (log === this.#logOf(worker))
       this.input(worker, { type: "epoch", epochMs: EPOCH_MS - (this.#inputs % (LAG_MS + 1)) });
     if (bytesMax !== undefined) this.input(worker, { type: "batches", bytesMax });
-    this.input(worker, { type: "looked", site: log.site, last, first, passed });
+    const timeMs = log.timeOf(last);
+    this.input(worker, { type: "looked", site: log.site, last, timeMs, first, passed });
     return true;
   }
 

@@ -263,7 +263,7 @@ function pairs(plain: Plain | undefined): [Plain | undefined, Plain | undefined]
   return found;
 }
 
-function text(plain: Plain | undefined): string {
+export function text(plain: Plain | undefined): string {
   if (typeof plain === "string") return plain;
   throw new StoreDamagedError("a record in the store lacks a text");
 }

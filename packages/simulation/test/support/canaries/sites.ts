@@ -253,6 +253,22 @@ export const ONE_PART_FENCED: SiteSystem = brokenSite({
   publish: (publish) => (publish.entry.changes.length === 0 ? { ...publish, part: 0 } : publish),
 });
 
+/** Knows entries only by their numbers. */
+export const NUMBERS_TRUSTED: SiteSystem = brokenSite({
+  input: (input) => (input.type === "looked" ? { ...input, timeMs: undefined } : input),
+});
+
+/** Takes the clocks of copies without their stamps. */
+export const STAMPS_NOT_COPIED: SiteSystem = {
+  ...SITE_REPLICA,
+  *fill(store, copies, config) {
+    for (const batch of SITE_REPLICA.fill(store, copies, config)) {
+      const puts = batch.puts.filter(([key]) => !String.fromCharCode(...key).endsWith("stamps"));
+      yield { ...batch, puts };
+    }
+  },
+};
+
 export interface SiteCanary {
   readonly name: string;
   /** The rule of SPEC.md that it breaks. */
@@ -282,4 +298,6 @@ export const SITES: readonly SiteCanary[] = [
   { name: "batches for one part", breaks: "S-10", system: BATCHES_FOR_ONE_PART, seed: 6 },
   { name: "replies to the wrong requests", breaks: "S-10", system: BATCHES_REVERSED, seed: 2 },
   { name: "parts without a fence", breaks: "S-10", system: ONE_PART_FENCED, seed: 6 },
+  { name: "skipped entries known by number", breaks: "S-11", system: NUMBERS_TRUSTED, seed: 1 },
+  { name: "copies without their stamps", breaks: "S-11", system: STAMPS_NOT_COPIED, seed: 3 },
 ];
