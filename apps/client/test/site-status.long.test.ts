@@ -1,9 +1,11 @@
 /** `vc status` and `vc doctor` with the workers of a site, on a real NATS server. */
-import { natsVersion, skipped } from "@vclock/toolkit/nats";
-import { expect, it, onTestFinished } from "vitest";
+import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { expect, it, onTestFinished, vi } from "vitest";
 
+import { Commands } from "./support/cluster.js";
+import { runCommand } from "./support/in-process.js";
 import { OwnSite } from "./support/own-site.js";
-import { until } from "./support/processes.js";
+import { freePorts, Serving, until } from "./support/processes.js";
 
 it.skipIf(natsVersion === undefined)(
   `workers are well if they serve all parts, and a missing one is found${skipped}`,
@@ -23,14 +25,14 @@ it.skipIf(natsVersion === undefined)(
 
     const doctor = await site.json("doctor");
     const inCluster = doctor.document.findings.filter(({ section }: any) => section !== "machine");
-    // The NATS server of a test is alone, and `vc` warns about that.
+    // The NATS servers of a test have the default max_payload, and `vc` warns about that.
     const others = inCluster.filter(({ check }: any) => check !== "nats");
     expect(others.filter(({ verdict }: any) => verdict !== "ok")).toEqual([]);
     expect(inCluster).toContainEqual(
       expect.objectContaining({
         check: "nats",
         verdict: "warning",
-        hint: "Use three NATS servers, and 3 replicas.",
+        hint: "Set max_payload: 2MB in the configuration of all NATS servers.",
       }),
     );
     expect(inCluster).toContainEqual(
@@ -45,4 +47,50 @@ it.skipIf(natsVersion === undefined)(
       expect(stdout + stderr).toContain(start);
     }
   },
+);
+
+it.skipIf(natsVersion === undefined).each([1, 3])(
+  `a full store of %i NATS servers is named as the cause, until there is room again${skipped}`,
+  async (count) => {
+    const nats = await NatsCluster.start({ count });
+    onTestFinished(() => nats.stop());
+    const limit = async (max_file_store: number) => {
+      await nats.kill();
+      for (const { config } of nats.servers) Object.assign(config.jetstream, { max_file_store });
+      await nats.start();
+    };
+    await limit(300_000);
+    const flags = ["--nats", nats.addresses.join(), "--site", "eu"];
+    expect(await runCommand(["site init", ...flags, "--replicas", `${count}`])).toMatchObject({
+      code: 0,
+    });
+    const site = new Commands(await freePorts(1));
+    const worker = new Serving(...flags, "--ports", ...site.ports);
+    onTestFinished(async () => void (await worker.stop()));
+    await worker.event("ready");
+    const problems = async () => {
+      const { findings } = (await site.json("doctor", "--admin-ports", "none")).document;
+      return findings.filter(
+        ({ section, verdict }: any) => section === "cluster" && verdict === "problem",
+      );
+    };
+    const update = () => site.vc("update", "big", "x".repeat(100_000), "--timeout", "3000");
+    const patient = { timeout: 120_000, interval: 200 };
+
+    await vi.waitFor(async () => {
+      await update();
+      expect(await problems()).toMatchObject([
+        {
+          message: expect.stringContaining("store of NATS is full"),
+          hint: expect.stringContaining("max_file_store"),
+        },
+      ]);
+    }, patient);
+    await limit(1e9);
+    await vi.waitFor(async () => {
+      expect(await update()).toMatchObject({ code: 0 });
+      expect(await problems()).toEqual([]);
+    }, patient);
+  },
+  300_000,
 );

@@ -127,6 +127,7 @@ export class Server {
       server: name,
       access,
       valueBytesMax: tuning.valueBytesMax,
+      site,
       admission,
     });
     this.#wallClocks = new WallClocks(settings, trust, log);

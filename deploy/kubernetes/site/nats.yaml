@@ -14,6 +14,9 @@ config:
   merge:
     # Otherwise, the largest values do not fit into a message.
     max_payload: << 2MB >>
+container:
+  image:
+    tag: 2.15-alpine
 podTemplate:
   topologySpreadConstraints:
     kubernetes.io/hostname:

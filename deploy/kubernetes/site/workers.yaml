@@ -81,6 +81,11 @@ spec:
             - { name: VC_TLS_KEY, value: /etc/vclock/workers.key }
             - { name: VC_TLS_CA, value: /etc/vclock/ca.crt }
             - { name: VC_ACCESS_FILE, value: /etc/vclock/access.json }
+            # If NATS has users and TLS, add these files to the Secret. The init container needs the same variables and mount.
+            # - { name: VC_NATS_CREDS, value: /etc/vclock/nats.nk }
+            # - { name: VC_NATS_CA, value: /etc/vclock/nats-ca.crt }
+            # - { name: VC_NATS_CERT, value: /etc/vclock/nats-client.crt }
+            # - { name: VC_NATS_KEY, value: /etc/vclock/nats-client.key }
           ports:
             - { name: vclock, containerPort: 9990 }
             - { name: admin, containerPort: 8990 }

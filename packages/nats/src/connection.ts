@@ -10,6 +10,7 @@ import {
   connect,
   credsAuthenticator,
   type NatsConnection,
+  nkeyAuthenticator,
   type NodeConnectionOptions,
   type ServerInfo,
 } from "@nats-io/transport-node";
@@ -23,12 +24,14 @@ export interface NatsOptions {
    * requires TLS.
    */
   readonly servers: readonly string[];
-  /** The path of a `.creds` file, or of a file that has `user:password` or a token in its only line. */
+  /** The path of a `.creds` file, or of a file with an nkey seed, `user:password` or a token. */
   readonly credentialsFile?: string | undefined;
   /** Requires TLS. Certificates and key are in PEM format; without `ca`, those of Node are trusted. */
   readonly tls?:
     | { readonly ca?: string; readonly cert?: string; readonly key?: string }
     | undefined;
+  /** The same as paths of files. They are read at each connection, so they can be renewed. */
+  readonly tlsFiles?: NatsOptions["tls"];
   /** The JetStream domain of the site, if the servers at `servers` are in another one. */
   readonly domain?: string | undefined;
 }
@@ -45,6 +48,8 @@ const CONNECT_MS = 5_000;
 const PING_MS = 2_000;
 const RECONNECT_MS = 200;
 const REQUEST_MS = 2_000;
+/** A seed has 58 characters. One with a typing error must not be sent as a token, either. */
+const SEED = /\bS[AOU][A-Z2-7]{55,57}\b/;
 
 /** Whether a server is at least NATS 2.`minorMin`. */
 export function hasVersion(server: ServerInfo | undefined, minorMin: number): boolean {
@@ -71,7 +76,7 @@ export async function openNats(options: NatsOptions, name: string): Promise<Nats
     const reason = cause instanceof Error ? cause.message : String(cause);
     throw new NatsUnavailableError(`cannot connect to NATS: ${reason}`, {
       cause,
-      hint: `check that a server runs at ${options.servers.join(" or ")}, and the credentials`,
+      hint: `check that a server runs at ${options.servers.join(" or ")}, and the credentials and certificates`,
     });
   }
 }
@@ -86,15 +91,15 @@ async function checkEnabled({ connection, manager }: Nats): Promise<void> {
 }
 
 async function settingsOf(options: NatsOptions, name: string): Promise<NodeConnectionOptions> {
-  const { servers, credentialsFile } = options;
+  const { servers, credentialsFile, tlsFiles } = options;
+  const files = Object.entries(tlsFiles ?? {}).map(([field, path]) => [`${field}File`, path]);
   // The client ignores the protocol of an address, and would connect without TLS where the server has none.
-  const tls =
-    options.tls ?? (servers.some((server) => server.startsWith("tls://")) ? {} : undefined);
+  const hasTls = options.tls ?? tlsFiles ?? servers.some((server) => server.startsWith("tls://"));
   return {
     servers: [...servers],
     name,
     ...(credentialsFile && credentialsOf(await readFile(credentialsFile, "utf8"))),
-    ...(tls && { tls }),
+    ...(hasTls && { tls: { ...Object.fromEntries(files), ...options.tls } }),
     timeout: CONNECT_MS,
     maxReconnectAttempts: -1,
     // Otherwise, credentials that are replaced while a server restarts would end the worker.
@@ -106,9 +111,12 @@ async function settingsOf(options: NatsOptions, name: string): Promise<NodeConne
 }
 
 function credentialsOf(text: string): NodeConnectionOptions {
-  if (text.includes("-----BEGIN")) {
-    return { authenticator: credsAuthenticator(new TextEncoder().encode(text)) };
-  }
+  const [seed] = SEED.exec(text) ?? [];
+  // A `.creds` file has two blocks: a JWT, and the seed.
+  const blocks = text.split("-----BEGIN").length - 1;
+  if (seed !== undefined && blocks < 2)
+    return { authenticator: nkeyAuthenticator(Buffer.from(seed)) };
+  if (blocks > 0) return { authenticator: credsAuthenticator(Buffer.from(text)) };
   const [user = "", ...password] = text.trim().split(":");
   return password.length === 0 ? { token: user } : { user, pass: password.join(":") };
 }

@@ -5,8 +5,11 @@ import { isNoStream } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { unreadCopies } from "./copies.js";
 import { LOST_LOG_HINT } from "./errors.js";
+import { BUCKET } from "./names.js";
+import { askServers } from "./servers.js";
 import type { Log } from "./site-log.js";
-import { type Warning, warningsOf } from "./warnings.js";
+import { accountStorage, storageWarnings } from "./storage.js";
+import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 
 /** How NATS serves a site. */
 export interface SiteHealth {
@@ -17,6 +20,8 @@ export interface SiteHealth {
   /** The logs that answer: the site's own, and the copies of others. */
   readonly logs: readonly LogHealth[];
   readonly warnings: readonly Warning[];
+  /** If the servers do not show their settings. */
+  readonly unchecked?: Unchecked;
 }
 
 export interface LogHealth extends Log {
@@ -50,14 +55,15 @@ export interface CopyHealth {
 
 /** The other site sends at least a heartbeat every second. */
 const SILENT_MS = 5_000;
-const FULL = 0.8;
 
 /** Answers within seconds, whatever is wrong. */
 export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHealth> {
   const { connection, manager } = nats;
   const lost = new Set<Log>();
-  const [account, ...infos] = await Promise.all([
+  const [account, servers, bucket, ...infos] = await Promise.all([
     manager.getAccountInfo().catch(() => undefined),
+    askServers(nats),
+    manager.streams.info(`OBJ_${BUCKET}`).catch(() => undefined),
     ...logs.map((log) =>
       manager.streams.info(log.stream).catch((error: unknown) => {
         if (isNoStream(error)) lost.add(log);
@@ -67,13 +73,10 @@ export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHe
   ]);
   const { info } = connection;
   const server = account && info && { name: info.server_name, version: info.version };
-  const { storage: usedBytes = 0, limits } = account ?? {};
-  const limitBytes =
-    limits !== undefined && limits.max_storage > 0 ? limits.max_storage : undefined;
   const found = logs.flatMap((log, at) => (infos[at] ? [{ log, info: infos[at] }] : []));
   const health = {
     server,
-    storage: { usedBytes, limitBytes },
+    storage: accountStorage(account, infos[0]?.config.num_replicas ?? 1),
     logs: found.map(({ log, info }) => logHealth(log, info)),
   };
   if (server === undefined) {
@@ -84,19 +87,19 @@ export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHe
     };
   }
   const replicas = Math.min(...found.map(({ info }) => info.config.num_replicas));
+  const checked = checkServers(info, servers, replicas);
+  const streams = [...infos, bucket].filter((each) => each !== undefined);
   const warnings = [
-    ...warningsOf(info, replicas),
+    ...checked.warnings,
     ...logs
       .filter((_, at) => infos[at] === undefined)
       .map((log) => unavailable(log, lost.has(log))),
     ...health.logs.flatMap(logWarnings),
     ...(await unreadCopies(manager, logs).catch(() => [])),
     ...found.filter(({ info }) => info.config.max_age === 0).map(({ log }) => untrimmed(log)),
-    ...(limitBytes !== undefined && usedBytes > FULL * limitBytes
-      ? [full(usedBytes / limitBytes)]
-      : []),
+    ...storageWarnings(health.storage, servers, streams),
   ];
-  return { ...health, warnings };
+  return { ...health, ...checked, warnings };
 }
 
 function logHealth(log: Log, { state, cluster, mirror }: StreamInfo): LogHealth {
@@ -161,13 +164,5 @@ function untrimmed({ stream }: Log): Warning {
     code: "old-snapshots",
     message: `${stream} keeps all of its entries, because a part has no young snapshot`,
     hint: "check that workers serve all parts, and their logs for failed snapshots",
-  };
-}
-
-function full(share: number): Warning {
-  return {
-    code: "storage-full",
-    message: `${Math.floor(100 * share)} % of the storage of the NATS account are used`,
-    hint: "raise its limit: a full log refuses updates",
   };
 }

@@ -23,4 +23,4 @@ export type { Retention } from "./retention.js";
 export type { Snapshot, Snapshots } from "./snapshots.js";
 export { connectSite, type Site, type SiteOptions } from "./site.js";
 export type { Log, LogOptions, SiteLog } from "./site-log.js";
-export type { Warning } from "./warnings.js";
+export type { Unchecked, Warning } from "./warnings.js";

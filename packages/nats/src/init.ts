@@ -27,7 +27,8 @@ import {
   streamOf,
 } from "./names.js";
 import { KEPT_MS } from "./retention.js";
-import { type Warning, warningsOf } from "./warnings.js";
+import { askServers } from "./servers.js";
+import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 
 export interface InitOptions extends NatsOptions {
   /** The name of the site: letters, digits and hyphens. */
@@ -59,6 +60,8 @@ export interface OtherSite {
 export interface InitReport extends Description {
   readonly steps: readonly InitStep[];
   readonly warnings: readonly Warning[];
+  /** If the servers do not show their settings. */
+  readonly unchecked?: Unchecked;
 }
 
 export interface InitStep {
@@ -103,11 +106,9 @@ export async function initSite(options: InitOptions): Promise<InitReport> {
       ...(options.copies ?? []).map(({ site }) => site),
       ...(await copiedBy(name, nats.manager, attempt)),
     ];
-    const warnings = [
-      ...warningsOf(nats.connection.info, replicas),
-      ...missingCopies(plan.needed, [name, ...copied]),
-    ];
-    return { ...own, steps: plan.steps, warnings };
+    const checked = checkServers(nats.connection.info, await askServers(nats), replicas);
+    const warnings = [...checked.warnings, ...missingCopies(plan.needed, [name, ...copied])];
+    return { ...own, steps: plan.steps, ...checked, warnings };
   } finally {
     await nats.connection.close();
   }

@@ -42,10 +42,20 @@ export class LogWriter {
   readonly #history: History;
   /** Since when the log has had no leader, although NATS answers. */
   #leaderlessMs = Number.POSITIVE_INFINITY;
+  #refusal: string | undefined;
 
   constructor(nats: Nats, history: History) {
     this.#nats = nats;
     this.#history = history;
+  }
+
+  /** Why NATS has no room for the log, if it has refused the last message or stays without a leader. */
+  get whyFull(): string | undefined {
+    return this.#refusal ?? (this.#isStuck ? NO_LEADER : undefined);
+  }
+
+  get #isStuck(): boolean {
+    return performance.now() - this.#leaderlessMs > LEADERLESS_MS;
   }
 
   /**
@@ -74,12 +84,13 @@ export class LogWriter {
         const timeout = Math.max(1, Math.min(left, ATTEMPT_MS));
         const { seq, duplicate } = await client.publish(subject, data, { msgID: id, timeout });
         this.noteLeaderless(false);
+        this.#refusal = undefined;
         if (!duplicate) this.#history.appended(seq, newest);
         return { isAppended: true, sequence: seq };
       } catch (error) {
         reason = reasonOf(error);
         if (!isRefusal(error)) applied = "unknown";
-        const full = this.#whyFull(error);
+        const full = this.#fullBy(error);
         if (full !== undefined) {
           const message = `NATS has no room for the site's log: ${full}`;
           return { isAppended: false, applied, message, detail: "log-full" };
@@ -101,15 +112,14 @@ export class LogWriter {
    * A leader that has reached `max_file_store` refuses one message and steps down, and no full server stands for election. So other
    * writers see only that the log stays without a leader.
    */
-  #whyFull(error: unknown): string | undefined {
+  #fullBy(error: unknown): string | undefined {
     if (error instanceof JetStreamApiError && FULL.has(error.code)) {
       // oxlint-disable-next-line vclock/no-error-text -- NATS has one code for all failures of a stream's store
       if (!/exceeded|resources|space/.test(error.message)) return undefined;
       this.#leaderlessMs = Number.NEGATIVE_INFINITY;
-      return error.message;
+      return (this.#refusal = error.message);
     }
-    const isStuck = performance.now() - this.#leaderlessMs > LEADERLESS_MS;
-    return isStuck && isUnheard(error) ? NO_LEADER : undefined;
+    return this.#isStuck && isUnheard(error) ? NO_LEADER : undefined;
   }
 }
 

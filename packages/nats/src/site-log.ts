@@ -98,6 +98,11 @@ export class SiteLog {
     return new Map([...this.#readers].map(([site, { passed }]) => [site, passed]));
   }
 
+  /** @internal */
+  get whyFull(): string | undefined {
+    return this.#writer.whyFull;
+  }
+
   /** Reads on with new consumers, because the connection was interrupted. */
   restart(): void {
     for (const reader of this.#readers.values()) reader.restart();

@@ -11,6 +11,8 @@ import { Requests } from "./requests.js";
 import { guardLogs, type Retention } from "./retention.js";
 import { type Log, type LogOptions, SiteLog } from "./site-log.js";
 import { Snapshots } from "./snapshots.js";
+import { refusing } from "./storage.js";
+import type { Warning } from "./warnings.js";
 
 export interface SiteOptions extends NatsOptions {
   /** The name of the site. */
@@ -124,6 +126,12 @@ export class Site {
   /** What operators should know of NATS. Resolves within seconds, also if NATS does not answer. */
   health(): Promise<SiteHealth> {
     return healthOf(this.#nats, this.logs);
+  }
+
+  /** The warning that NATS has no room for the entries of this process, as of now. `health` knows only the limits that NATS shows. */
+  get refusal(): Warning | undefined {
+    const why = [...this.#open].find((log) => log.whyFull)?.whyFull;
+    return why !== undefined && this.#isConnected ? refusing(why) : undefined;
   }
 
   /**

@@ -2,18 +2,20 @@
 import { requestFrameBytesMax } from "@vclock/protocol";
 import type { ServerInfo } from "@nats-io/transport-node";
 import { hasVersion } from "./connection.js";
+import { type ServerFacts, VARZ } from "./servers.js";
 
 export interface Warning {
   /**
-   * Stable across releases. The last ones need a running site, so only `health` has them:
+   * Stable across releases. From `disconnected` on, they need a running site, so only `health` has them:
    *
+   * - `old-server`: a server does not sync each update to its disk.
    * - `disconnected`: NATS does not answer.
    * - `log-unavailable`: a log has no leader. If it is the site's own, updates fail; otherwise, those of another site are missing.
    * - `replica-behind`: a server of NATS is down, or lacks entries.
    * - `copy-behind`: nothing comes from another site.
    * - `copy-incomplete`: the other site removed entries before they were copied.
    * - `old-snapshots`: a log keeps all entries, because a part has no young snapshot.
-   * - `storage-full`: 80 % of the account's storage are used.
+   * - `storage-full`: 80 % of the storage of the account, a server or a stream are used.
    */
   readonly code:
     | "old-server"
@@ -28,24 +30,50 @@ export interface Warning {
     | "storage-full";
   /** With `log-unavailable`: the log does not exist any more. */
   readonly detail?: "log-lost";
+  /** With `old-server`: its version could, but the `setting` is missing. With `storage-full`: NATS is `refusing` updates. */
+  readonly reason?: "setting" | "refusing";
   /** What is wrong, for people. */
   readonly message: string;
   /** What to do. */
   readonly hint: string;
 }
 
+/** A check that could not be made, and how to make it possible. */
+export interface Unchecked {
+  readonly message: string;
+  readonly hint: string;
+}
+
 /** What NATS itself needs of a message. */
 const HEADERS_BYTES = 1_024;
 
+const UNCHECKED: Unchecked = {
+  message: "cannot check whether the NATS servers have sync_interval: always, or how full they are",
+  hint: `import ${VARZ} from the system account: https://github.com/vclock/vclock/blob/main/docs/guides/sites.md#protect-nats`,
+};
+
 /** @param replicas of the log that has the fewest */
-export function warningsOf(server: ServerInfo | undefined, replicas: number): Warning[] {
+export function checkServers(
+  server: ServerInfo | undefined,
+  servers: readonly ServerFacts[],
+  replicas: number,
+): { warnings: Warning[]; unchecked?: Unchecked } {
   const warnings: Warning[] = [];
   const { version = "", max_payload = 0 } = server ?? {};
-  if (!hasVersion(server, 10)) {
+  const isOld = !hasVersion(server, 10);
+  const unsynced = servers.flatMap(({ name, isSynced }) => (isSynced ? [] : name));
+  if (isOld) {
     warnings.push({
       code: "old-server",
       message: `NATS ${version} syncs its files only every two minutes, so a power failure can lose confirmed updates`,
-      hint: "use NATS 2.10 or later, with sync_interval: always",
+      hint: "use NATS 2.15, with sync_interval: always",
+    });
+  } else if (unsynced.length > 0) {
+    warnings.push({
+      code: "old-server",
+      reason: "setting",
+      message: `NATS does not sync each update on ${unsynced.join(", ")}, so a power failure can lose confirmed updates`,
+      hint: "set sync_interval: always in the jetstream block of all NATS servers",
     });
   }
   if (max_payload < requestFrameBytesMax() + HEADERS_BYTES) {
@@ -62,5 +90,5 @@ export function warningsOf(server: ServerInfo | undefined, replicas: number): Wa
       hint: "use three NATS servers, and 3 replicas",
     });
   }
-  return warnings;
+  return isOld || servers.length > 0 ? { warnings } : { warnings, unchecked: UNCHECKED };
 }

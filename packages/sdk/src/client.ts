@@ -110,7 +110,13 @@ export interface ClientOptions<T = Data> extends Omit<ConnectOptions<T>, "server
 
 /** A configured server's status, or why it cannot be reached. */
 export type ServerReport =
-  | { readonly type: "up"; readonly server: ServerInfo; readonly status: ServerStatus }
+  | {
+      readonly type: "up";
+      readonly server: ServerInfo;
+      readonly status: ServerStatus;
+      /** What a worker says of its site, in JSON. @internal */
+      readonly site?: string;
+    }
   | { readonly type: "down"; readonly server: ServerInfo; readonly error: VclockError };
 
 /** An event of the client's connections. */

@@ -13,6 +13,7 @@ import { mayBeStarting } from "./routing/server-error.js";
 import type { ServerInfo, TraceAllOptions, TraceItem } from "./routing/server-info.js";
 import { deadlineIn, steadyNow } from "./time/steady-time.js";
 import { traceAll } from "./streams/trace.js";
+import { statusPlan } from "./keys/plans.js";
 import { Turns } from "./keys/turns.js";
 import { checkConnectOptions } from "./options/unknown-options.js";
 import { retry } from "./time/retry.js";
@@ -123,8 +124,8 @@ class PooledClient extends RoutedAccess implements Client {
   async #report(index: number, options: RequestOptions): Promise<ServerReport> {
     const endpoint = this.shared.pool.find(index);
     try {
-      const status = await this.at(index).status(options);
-      return { type: "up", server: endpoint.info, status };
+      const { status, site } = await this.at(index).route.call(statusPlan, this.budget(options));
+      return { type: "up", server: endpoint.info, status, ...(site !== undefined && { site }) };
     } catch (error) {
       if (!(error instanceof VclockError)) throw error;
       return { type: "down", server: endpoint.info, error };

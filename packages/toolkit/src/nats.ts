@@ -50,6 +50,8 @@ export interface NatsSetup {
   readonly leafOf?: NatsCluster;
   /** Further settings of each server, such as `max_payload`. */
   readonly settings?: object;
+  /** More settings, in the format of NATS. */
+  readonly text?: string;
   /** The program, if it is not `nats-server`, such as `OLD_NATS`. */
   readonly program?: string;
 }
@@ -68,7 +70,7 @@ export class NatsCluster {
 
   /** Resolves when all servers accept clients. A cluster may need some seconds more to elect its leaders. */
   static async start({ count = 1, ...setup }: NatsSetup = {}): Promise<NatsCluster> {
-    const { program = "nats-server" } = setup;
+    const { program = "nats-server", text = "" } = setup;
     const version = programVersion(program) ?? "";
     const folder = await mkdtemp(join(tmpdir(), "vclock-nats-"));
     const [leafPort = 0, ...ports] = await freePorts(1 + 2 * count);
@@ -91,7 +93,12 @@ export class NatsCluster {
         ...(count === 1 ? {} : { cluster: clusterSettings(routes, at, basename(folder)) }),
         ...setup.settings,
       };
-      return new NatsServer(name, address, { program, file: join(folder, `${name}.conf`), config });
+      return new NatsServer(name, address, {
+        program,
+        file: join(folder, `${name}.conf`),
+        config,
+        text,
+      });
     });
     const cluster = new NatsCluster(servers, leafLink, folder);
     try {
@@ -145,6 +152,7 @@ interface Launch {
   /** Where `config` is written. */
   readonly file: string;
   readonly config: NatsConfig;
+  readonly text?: string;
 }
 
 interface NatsConfig {
@@ -170,9 +178,9 @@ export class NatsServer {
 
   /** Starts the server again after `kill`. */
   async start(): Promise<void> {
-    const { program, file, config } = this.#launch;
+    const { program, file, config, text = "" } = this.#launch;
     // JSON is valid in the format of NATS.
-    await writeFile(file, JSON.stringify(config));
+    await writeFile(file, `${JSON.stringify(config)}\n${text}`);
     let ready = (): void => undefined;
     const isReady = new Promise<void>((resolve) => (ready = resolve));
     this.#process = new ServerProcess({

@@ -39,6 +39,8 @@ export interface NatsHealth {
   readonly addresses: readonly string[];
   /** Whether this worker has a file with credentials for NATS. */
   readonly hasCredentials?: boolean;
+  /** Which files it has for TLS with NATS: `ca`, `cert`, `key`. */
+  readonly tlsFiles?: readonly string[];
   readonly server?: { readonly name: string; readonly version: string };
   readonly logs: readonly {
     readonly name: string;
@@ -49,7 +51,9 @@ export interface NatsHealth {
     readonly code: string;
     readonly message: string;
     readonly hint: string;
+    readonly reason?: string;
   }[];
+  readonly unchecked?: { readonly message: string; readonly hint: string };
 }
 
 /** A worker has the id of its site. The id of any other server begins with its name. */

@@ -52,6 +52,9 @@ export const signInFlags = { ...tlsFlags, ...flagsOf("tokenFile") };
 /** The files that protect servers. */
 export const protectionFlags = flagsOf("accessFile", "clusterSecretFile");
 
+/** The files for the connection to NATS. */
+export const natsFlags = flagsOf("natsCreds", "natsCa", "natsCert", "natsKey");
+
 export const jsonFlag = {
   json: Flags.boolean({
     helpGroup: "OUTPUT",

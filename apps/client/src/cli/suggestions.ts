@@ -50,7 +50,7 @@ const CLUSTER = ["hosts", "ports", "cluster", "config"];
 const TLS = ["tls-ca", "tls-cert", "tls-key"];
 const CLIENT = [...CLUSTER, ...TLS, "token-file"];
 const SERVER = ["cluster-secret-file", "access-file", "data", "admin-ports"];
-const SITE = ["nats", "site", "nats-creds"];
+const SITE = ["nats", "site", "nats-creds", "nats-ca", "nats-cert", "nats-key"];
 /** The flags that a suggested command takes over from this call. Most commands read or write keys. */
 const KEY_COMMAND = [...CLIENT, "server", "consistency"];
 /** The same for the other commands that `vc` suggests, by name or by topic. */
@@ -62,7 +62,7 @@ const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["doctor", [...CLIENT, ...SERVER]],
   ["restore", [...CLUSTER, "data"]],
   ["serve", [...CLUSTER, ...TLS, ...SERVER, ...SITE, "only", "merge"]],
-  ["site init", SITE],
+  ["site init", [...SITE, "config"]],
   ["site migrate", []],
   ["status", CLIENT],
   ["trace", CLIENT],
@@ -73,9 +73,14 @@ const WITH_MANY_VALUES = new Set(["hosts", "ports", "only", "merge", "admin-port
 /** Never the token itself: it would be on the screen, and in the history of a shell. */
 const CLUSTER_VARIABLES = ["VC_SERVERS", "VC_CLUSTER"];
 const FILE_VARIABLES = ["VC_CONFIG", "VC_TLS_CA", "VC_TLS_CERT", "VC_TLS_KEY", "VC_TOKEN_FILE"];
-const SERVE_VARIABLES = ["VC_CLUSTER_SECRET_FILE", "VC_ACCESS_FILE", "VC_ALLOWED_HOSTS"];
+const SERVE_VARIABLES = [
+  "VC_CLUSTER_SECRET_FILE",
+  "VC_ACCESS_FILE",
+  "VC_ALLOWED_HOSTS",
+  ...["CREDS", "CA", "CERT", "KEY"].map((name) => `VC_NATS_${name}`),
+];
 const FILE_FLAG =
-  /^--(?:config|tls-ca|tls-cert|tls-key|token-file|cluster-secret-file|access-file|nats-creds)$/;
+  /^--(?:config|tls-ca|tls-cert|tls-key|token-file|cluster-secret-file|access-file|nats-\w+)$/;
 
 /** @param argv the words after the command's name */
 export function callOf(

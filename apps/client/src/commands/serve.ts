@@ -6,7 +6,7 @@ import { list } from "@vclock/toolkit/text";
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ServeError } from "../cli/errors.js";
-import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../cli/flags.js";
+import { clusterFlags, jsonFlag, natsFlags, protectionFlags, tlsFlags } from "../cli/flags.js";
 import { callOf, inAnyFolder, variablesElsewhere } from "../cli/suggestions.js";
 import { checkNotRunning } from "../serve/already-running.js";
 import { chooseData, rememberStart, type ChosenData } from "../serve/choose-data.js";
@@ -22,7 +22,7 @@ import { checkSite, planWorker, withPort, type WorkerFlags } from "../serve/work
 import { findConfigFile } from "../settings/config-file.js";
 import { namedConfigFile } from "../settings/layers.js";
 import type { ClusterFlags } from "../settings/settings.js";
-import { NATS, NATS_CREDS, SITE, WITH_NATS } from "../site/flags.js";
+import { NATS, SITE, WITH_NATS } from "../site/flags.js";
 
 /** `vc serve` */
 export default class Serve extends VcCommand {
@@ -65,7 +65,7 @@ export default class Serve extends VcCommand {
     }),
     nats: Flags.string({ ...NATS, dependsOn: ["site"], exclusive: ["only", "playground"] }),
     site: Flags.string({ ...SITE, dependsOn: ["nats"] }),
-    "nats-creds": Flags.string({ ...NATS_CREDS, ...WITH_NATS }),
+    ...natsFlags,
     worker: Flags.string({
       helpGroup: "SITE",
       helpValue: "N/COUNT",

@@ -22,7 +22,7 @@ export const FILES: readonly Entry[] = [
   {
     name: "vclock.json, .config/vclock.json",
     about:
-      'the config file, in the current folder or the nearest one above that has either. It is a JSON object with the optional fields cluster, servers, server, consistency, timeoutMs, data, tlsCert, tlsKey, tlsCa, clusterSecretFile, accessFile, allowUnprotected, allowedHosts, tokenFile and token. servers is a list of "host:port", "name=host:port" or {"name", "host", "port"}. data is the folder for vc serve. Paths are relative to the file. A flag overrides a variable, and a variable overrides the file. vc doctor shows which file is used',
+      'the config file, in the current folder or the nearest one above that has either. It is a JSON object with the optional fields cluster, servers, server, consistency, timeoutMs, data, tlsCert, tlsKey, tlsCa, clusterSecretFile, accessFile, allowUnprotected, allowedHosts, natsCreds, natsCa, natsCert, natsKey, tokenFile and token. servers is a list of "host:port", "name=host:port" or {"name", "host", "port"}. data is the folder for vc serve. Paths are relative to the file. A flag overrides a variable, and a variable overrides the file. vc doctor shows which file is used',
   },
   {
     name: ".vclock/NAME",

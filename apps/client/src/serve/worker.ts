@@ -10,6 +10,7 @@ import { list } from "@vclock/toolkit/text";
 
 import { advice, vc } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
+import { natsFilesOf } from "../settings/security.js";
 import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
 import { asSentence } from "../cli/failure.js";
@@ -22,7 +23,6 @@ import type { Warn } from "./present.js";
 export interface WorkerFlags extends ServeFlags {
   readonly nats?: string | undefined;
   readonly site?: string | undefined;
-  readonly "nats-creds"?: string | undefined;
   /** `2/8`: the second of eight. */
   readonly worker?: string | undefined;
   /** `0-15` */
@@ -45,11 +45,12 @@ export function planWorker(
   nats: string,
   flags: WorkerFlags,
 ): readonly ServerPlan[] {
-  const { site = "", "nats-creds": credentialsFile } = flags;
+  const { site = "" } = flags;
   const { parts, place } = shareOf(flags);
   const server = addressOf(settings, place);
   const alone = { ...settings, data: join(settings.data, site), servers: [server] };
-  return planServers(alone, flags, { nats: natsServers(nats), name: site, parts, credentialsFile });
+  const files = natsFilesOf(settings.security, server.name);
+  return planServers(alone, flags, { nats: natsServers(nats), name: site, parts, ...files });
 }
 
 /**
@@ -68,12 +69,13 @@ export async function checkSite(
   const options = plan?.options.site;
   if (options === undefined) return;
   const { connectSite, LOST_LOG_HINT, SiteMissingError } = await import("@vclock/nats");
-  const { nats: servers, name: site, credentialsFile } = options;
+  const { nats: servers, name: site, credentialsFile, tls: tlsFiles } = options;
   try {
     const connected = await connectSite({
       servers,
       site,
       credentialsFile,
+      tlsFiles,
       waitMs: Number.POSITIVE_INFINITY,
       signal,
       onWait: ({ message, hint }) =>

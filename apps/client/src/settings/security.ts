@@ -9,7 +9,11 @@ import type { Source } from "./address.js";
 import type { Pick, Picked } from "./layers.js";
 import { isSystem, SETTINGS } from "./table.js";
 
-type FileField = "tlsCert" | "tlsKey" | "tlsCa" | "clusterSecretFile" | "accessFile";
+type FileField =
+  | `${"tls" | "nats"}${"Cert" | "Key" | "Ca"}`
+  | "natsCreds"
+  | "clusterSecretFile"
+  | "accessFile";
 
 /** A file, and the setting that names it. */
 export interface NamedFile {
@@ -43,6 +47,8 @@ export interface Security {
   readonly token: TokenSetting | undefined;
   /** The token or certificate takes the place of an empty variable. It may be that of another user, so a client does not use it. */
   readonly fallback?: { readonly variable: string; readonly source: Source } | undefined;
+  /** For workers and `vc site init`. */
+  readonly nats?: Readonly<Record<"creds" | "ca" | "cert" | "key", NamedFile | undefined>>;
 }
 
 /**
@@ -57,15 +63,19 @@ export function securityOf(pick: Pick, dir: string): Security {
     if (value.trim() === "") throw ConfigError.of(source, "the name of the file is empty");
     return { path: resolve(dir, value), source };
   };
-  const [cert, key] = [file("tlsCert"), file("tlsKey")];
-  if ((cert === undefined) !== (key === undefined)) {
+  const pair = (...fields: readonly [cert: FileField, key: FileField]) => {
+    const [cert, key] = fields.map(file);
+    if ((cert === undefined) === (key === undefined)) return { cert, key };
     const { source } = (cert ?? key) as NamedFile;
+    const [a, b] = [SETTINGS[fields[0]], SETTINGS[fields[1]]];
     throw new ConfigError(
       `${source} also needs the ${cert === undefined ? "certificate" : "key"}`,
-      "Give both: --tls-cert and --tls-key, VC_TLS_CERT and VC_TLS_KEY, or tlsCert and tlsKey in vclock.json.",
+      `Give both: --${a.flag} and --${b.flag}, ${a.variable} and ${b.variable}, or ${fields.join(" and ")} in vclock.json.`,
       { source },
     );
-  }
+  };
+  const { cert, key } = pair("tlsCert", "tlsKey");
+  const nats = { creds: file("natsCreds"), ca: file("natsCa"), ...pair("natsCert", "natsKey") };
   const authorities = pick("tlsCa");
   const ca = isSystem("tlsCa", authorities?.value) ? undefined : file("tlsCa");
   const source = authorities?.source ?? cert?.source;
@@ -76,6 +86,7 @@ export function securityOf(pick: Pick, dir: string): Security {
     fallback:
       identity && variable !== undefined ? { variable, source: identity.source } : undefined,
     tls: source === undefined ? undefined : { cert, key, ca, source },
+    ...(Object.values(nats).some(Boolean) && { nats }),
     clusterSecretFile: file("clusterSecretFile"),
     accessFile: file("accessFile"),
     allowUnprotected: pick("allowUnprotected")?.value ?? false,
@@ -114,6 +125,21 @@ export function mayLackWrite({ token, tls }: Security): boolean {
 /** The file of one server, or that of a client. */
 export function fileOf({ path }: NamedFile, name = "client"): string {
   return path.replaceAll("{name}", name);
+}
+
+/** The files with which a worker, or a client, connects to NATS. */
+export function natsFilesOf(
+  { nats }: Security,
+  name?: string,
+): { credentialsFile: string | undefined; tls: Record<string, string> | undefined } {
+  const { creds, ...tls } = nats ?? {};
+  const paths = Object.entries<NamedFile | undefined>(tls).flatMap(([field, file]) =>
+    file === undefined ? [] : [[field, fileOf(file, name)] as const],
+  );
+  return {
+    credentialsFile: creds && fileOf(creds, name),
+    tls: paths.length === 0 ? undefined : Object.fromEntries(paths),
+  };
 }
 
 /** The flags that protect servers as these settings do, in any folder. A config file stands for all that it names. */

@@ -4,6 +4,7 @@
 import { list } from "@vclock/toolkit/text";
 
 import { ConfigError } from "../cli/errors.js";
+import { WITH_NATS } from "../site/flags.js";
 import { checkName, parseAddress, parsePort, type ServerAddress, type Source } from "./address.js";
 
 export type Env = Readonly<Record<string, string | undefined>>;
@@ -59,6 +60,7 @@ const SERVERS: Type<readonly ServerAddress[]> = {
 };
 
 const SECURITY = { helpGroup: "SECURITY", helpValue: "FILE" };
+const SITE = { helpGroup: "SITE", helpValue: "FILE", ...WITH_NATS };
 
 /** By field. A flag has no `help` here if commands describe it in different words. */
 export const SETTINGS = {
@@ -160,6 +162,34 @@ export const SETTINGS = {
   token: { type: STRING, variable: "VC_TOKEN" },
   allowUnprotected: { type: BOOLEAN, variable: "VC_ALLOW_UNPROTECTED", flag: "allow-unprotected" },
   allowedHosts: { type: STRINGS, variable: "VC_ALLOWED_HOSTS", flag: "allow-host" },
+  natsCreds: {
+    type: FILE,
+    variable: "VC_NATS_CREDS",
+    flag: "nats-creds",
+    help: {
+      ...SITE,
+      description:
+        "your credentials for NATS: a .creds file, or a line with an nkey seed, user:password or a token",
+    },
+  },
+  natsCa: {
+    type: FILE,
+    variable: "VC_NATS_CA",
+    flag: "nats-ca",
+    help: { ...SITE, description: "use TLS with NATS, and accept only this authority" },
+  },
+  natsCert: {
+    type: FILE,
+    variable: "VC_NATS_CERT",
+    flag: "nats-cert",
+    help: { ...SITE, description: "client certificate for NATS" },
+  },
+  natsKey: {
+    type: FILE,
+    variable: "VC_NATS_KEY",
+    flag: "nats-key",
+    help: { ...SITE, description: "private key of that certificate" },
+  },
 } as const satisfies Readonly<Record<string, Setting>>;
 
 export interface Setting {
@@ -211,6 +241,8 @@ export const VARIABLES: readonly { readonly name: string; readonly about: string
   ),
   { name: SETTINGS.allowUnprotected.variable, about: "1 has the effect of --allow-unprotected" },
   likeFlags("host names, separated by commas", SETTINGS.allowedHosts),
+  likeFlags("the credentials for NATS", SETTINGS.natsCreds),
+  likeFlags("files for TLS with NATS", SETTINGS.natsCa, SETTINGS.natsCert, SETTINGS.natsKey),
 ];
 
 function likeFlags(

@@ -52,6 +52,17 @@ describe("workers of a site", () => {
     expect(names("--ports")).toEqual(["s1", "s2", "s3"]);
   });
 
+  it("blame a full store, and not the silence that follows from it", () => {
+    const warnings = [
+      { code: "storage-full", reason: "refusing", message: "it is full", hint: "raise it" },
+      { code: "disconnected", message: "NATS does not answer", hint: "check it" },
+    ];
+    const nats = { addresses: ["a"], logs: [], warnings };
+    expect(complaints(siteOf(0, 63, { logs: [{ ...LOG, silentMs: 60_000 }], nats }))).toEqual([
+      { check: "logs", verdict: "problem", message: "It is full.", hint: "Raise it." },
+    ]);
+  });
+
   it.each([
     ["a free place in the list", [siteOf(0, 31)], "32 to 63", "--worker 2/2"],
     [

@@ -6,19 +6,26 @@ import { coverOf, rangeText, SILENT_MS, type WorkerSite } from "@vclock/toolkit/
 
 import type { Settings } from "../settings/settings.js";
 import { checkConflicts } from "../doctor/cluster.js";
-import { findingsOf, groupBy, type Finding } from "../doctor/finding.js";
+import { findingsOf, groupBy, type Finding, type Verdict } from "../doctor/finding.js";
 import { asSentence } from "../cli/failure.js";
 import type { ClusterState, UpServer } from "../status/status.js";
 import { commandLine, type Call } from "../cli/suggestions.js";
 import { serverOfNode } from "../cli/report.js";
 import { flagsOf, howToServe, type List } from "./missing-parts.js";
-import { lostNats, workersIn } from "./workers.js";
+import { fullStore, lostNats, workersIn } from "./workers.js";
 
 /** With a `server`, the others of the list were not asked. */
 type Asked = List & Partial<Pick<Settings, "server">>;
 
 /** Under load, some entries are always on their way. */
 const FAR_BEHIND = 10_000;
+
+const SIGNS_OF_FULL: ReadonlySet<string> = new Set([
+  "refusing",
+  "disconnected",
+  "log-unavailable",
+  "replica-behind",
+]);
 
 const finding = findingsOf("cluster");
 
@@ -47,7 +54,7 @@ function checkSite(
   const [one] = reports;
   if (one === undefined) return [unknownParts(name)];
   const { gaps } = coverOf(reports);
-  const lost = lostNats(reports);
+  const [full, lost] = [fullStore(reports), lostNats(reports)];
   const checkParts = (): Finding[] => {
     if (gaps.length === 0)
       return [finding.ok("parts", `Workers serve all ${one.parts} parts of site ${name}`)];
@@ -60,10 +67,11 @@ function checkSite(
   if (lost !== undefined) return [withoutNats(lost), ...checkParts()];
   return [
     ...checkParts(),
-    ...logs(workers),
+    // A full log also looks silent.
+    ...(full ? [said("problem", "logs", full)] : logs(workers)),
     ...missingCopies(name, reports, call),
     ...retention(name, reports),
-    ...nats(reports),
+    ...nats(reports, full !== undefined),
   ];
 }
 
@@ -146,19 +154,27 @@ function isOverdue(reports: readonly WorkerSite[]): boolean {
   return reports.some((site) => site.retention?.isTrimming === false);
 }
 
-function nats(reports: readonly WorkerSite[]): Finding[] {
+/** @param isFull whether that was reported. The other signs of it are then left out */
+function nats(reports: readonly WorkerSite[], isFull: boolean): Finding[] {
   const healths = reports.flatMap((site) => site.nats ?? []);
   if (healths.length === 0) return [];
   const warnings = new Map(
     healths
       .flatMap((health) => health.warnings)
+      .filter((warning) => !isFull || !SIGNS_OF_FULL.has(warning.reason ?? warning.code))
       // `retention` has reported it.
       .filter(({ code }) => code !== "old-snapshots" || !isOverdue(reports))
       // Workers asked at different times.
-      .map((warning) => [warning.message.replace(/(?:\b\d+ )?entries/, ""), warning]),
+      .map((warning) => [warning.message.replace(/(?:\b\d+ )?entries|^\d+ %/, ""), warning]),
   );
-  if (warnings.size === 0) return [finding.ok("nats", "NATS reports no problems")];
-  return [...warnings.values()].map(({ message, hint }) =>
-    finding.warning("nats", asSentence(escapeInLine(message)), asSentence(escapeInLine(hint))),
-  );
+  const found = [...warnings.values()].map((warning) => said("warning", "nats", warning));
+  const unchecked = healths.find((health) => health.unchecked)?.unchecked;
+  if (unchecked !== undefined) found.push(said("skipped", "nats", unchecked));
+  return found.length === 0 && !isFull ? [finding.ok("nats", "NATS reports no problems")] : found;
+}
+
+/** A finding in the words of a worker. */
+function said(verdict: Verdict, check: string, text: Record<"message" | "hint", string>): Finding {
+  const { message, hint } = text;
+  return finding[verdict](check, asSentence(escapeInLine(message)), asSentence(escapeInLine(hint)));
 }

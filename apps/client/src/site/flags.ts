@@ -14,12 +14,6 @@ export const SITE = {
   description: "name of the site: letters, digits and hyphens",
 };
 
-export const NATS_CREDS = {
-  helpGroup: "SITE",
-  helpValue: "FILE",
-  description: "your credentials for NATS: a .creds file, or a line with user:password or a token",
-};
-
 /** For flags that need `--nats`. With `dependsOn`, the usage would show `--nats` as if it needed them. */
 export const WITH_NATS: { readonly relationships: { type: "all"; flags: string[] }[] } = {
   relationships: [{ type: "all", flags: ["nats"] }],

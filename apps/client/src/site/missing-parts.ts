@@ -21,7 +21,8 @@ export type List = Pick<Settings, "servers" | "serversSource">;
 export function flagsOf({ name, nats }: WorkerSite): readonly string[] {
   const addresses = nats?.addresses.join(",") ?? "ADDRESS";
   const credentials = nats?.hasCredentials === true ? ["--nats-creds", "FILE"] : [];
-  return ["--nats", addresses, ...credentials, "--site", name];
+  const tls = (nats?.tlsFiles ?? []).flatMap((file) => [`--nats-${file}`, "FILE"]);
+  return ["--nats", addresses, ...credentials, ...tls, "--site", name];
 }
 
 /**

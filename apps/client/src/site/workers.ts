@@ -3,7 +3,7 @@
  */
 import { ENTRY_CHANGES_MAX } from "@vclock/protocol";
 import { escapeInLine } from "@vclock/toolkit/text";
-import { isWorker, type WorkerSite } from "@vclock/toolkit/workers";
+import { isWorker, type NatsHealth, type WorkerSite } from "@vclock/toolkit/workers";
 
 import { formatAddress, type ServerAddress } from "../settings/address.js";
 import { readCredentials } from "../settings/credentials.js";
@@ -30,8 +30,18 @@ export function partsText({ name, parts, first, last }: WorkerSite): string {
   return `${escapeInLine(name)}, parts ${first}-${last} of ${parts}`;
 }
 
-/** The addresses of NATS, if it does not answer a worker. */
+/** What a worker says if NATS has no room for its updates. */
+export function fullStore(
+  sites: readonly (WorkerSite | undefined)[],
+): NatsHealth["warnings"][number] | undefined {
+  return sites
+    .flatMap((site) => site?.nats?.warnings ?? [])
+    .find(({ reason }) => reason === "refusing");
+}
+
+/** The addresses of NATS, if it does not answer a worker, and not because it is full. */
 export function lostNats(sites: readonly (WorkerSite | undefined)[]): string | undefined {
+  if (fullStore(sites)) return undefined;
   const lost = sites.find((site) => site?.nats?.warnings.some(({ code }) => code === DISCONNECTED));
   return lost?.nats && escapeInLine(lost.nats.addresses.join(", "));
 }
@@ -45,7 +55,7 @@ export function serversIn(
   return servers.filter((server) => addresses.has(formatAddress(server)));
 }
 
-/** Asks the pages of workers, at their default ports, for what a client cannot see. */
+/** Workers of earlier releases describe their site only on their HTTP port. Asks them at the default one. */
 export async function withSites(state: ClusterState, settings: Settings): Promise<ClusterState> {
   const workers = workersIn(state);
   if (workers.length === 0) return state;
@@ -56,7 +66,7 @@ export async function withSites(state: ClusterState, settings: Settings): Promis
     servers.map(async (server, i) => {
       const port = ports[i];
       const worker = workers.find(({ address }) => address === formatAddress(server));
-      if (worker === undefined || port === undefined) return undefined;
+      if (worker === undefined || worker.site || port === undefined) return undefined;
       const page = (await askPage({ host: server.host, port }, credentials))?.status;
       return page?.node === worker.status.node ? page.site : undefined;
     }),
@@ -78,7 +88,8 @@ export function describeWorkers(
   if (workersIn(state).length === 0) return state;
   const described = state.servers.map((server): ServerState => {
     if (!server.up || !isWorker(server.status)) return server;
-    const site = sites[servers.findIndex((each) => formatAddress(each) === server.address)];
+    const at = servers.findIndex((each) => formatAddress(each) === server.address);
+    const site = sites[at] ?? server.site;
     if (site === undefined) return { ...server, lag: entryOf(server.lag) };
     return { ...server, site, lag: site.logs.reduce((sum, { lag }) => sum + lag, 0) };
   });

@@ -7,6 +7,7 @@ import type { WorkerSite } from "@vclock/toolkit/workers";
 import { formatAddress } from "../settings/address.js";
 import { openClient } from "../settings/connect.js";
 import type { Settings } from "../settings/settings.js";
+import { ignoringErrors } from "../cli/errors.js";
 import { isSdkError, type Trouble } from "../cli/failure.js";
 
 interface Listed {
@@ -99,7 +100,9 @@ export function describeReports(reports: readonly ServerReport[], cluster: strin
     if (report.type === "down") return downServer(report.server, report.error);
     const { server, status } = report;
     const { name, address } = server;
-    return { up: true, name, address, status, lag: lagOf(status, statuses) };
+    const site =
+      "site" in report && ignoringErrors(() => JSON.parse(String(report.site)) as WorkerSite);
+    return { up: true, name, address, status, lag: lagOf(status, statuses), ...(site && { site }) };
   });
   return { cluster, servers };
 }

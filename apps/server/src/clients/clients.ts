@@ -6,7 +6,7 @@ import {
   encodeClientReply,
   requestFrameBytesMax,
 } from "@vclock/protocol";
-import { replyFor } from "@vclock/protocol/internal";
+import { replyFor, supports } from "@vclock/protocol/internal";
 import type { Access } from "../access/access.js";
 import { type Guest, USER_GONE } from "../access/session.js";
 import type { User } from "../access/user.js";
@@ -32,6 +32,8 @@ export interface ClientsParts {
   readonly metrics: Metrics;
   readonly log: Log;
   readonly complaints: Complaints;
+  /** What a worker says of its site. */
+  readonly site?: () => object | undefined;
 }
 
 interface Connected {
@@ -166,6 +168,9 @@ export class Clients {
 
   #send(connected: Connected, request: ClientRequest, reply: ClientReply): ClientReply {
     const { client, connection, guest } = connected;
+    // Clients that list no capabilities cannot skip optional fields.
+    if (reply.type === "statusReply" && supports(guest.capabilities, "details"))
+      reply = { ...reply, site: JSON.stringify(this.#parts.site?.()) };
     let sent = reply;
     try {
       connection.send(encodeClientReply(replyFor(reply, guest.capabilities)));

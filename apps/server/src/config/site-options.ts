@@ -10,7 +10,7 @@ export interface SiteSettings {
   readonly name: string;
   /** The parts that this worker keeps: `"2/8"` is the second eighth, `"0-15"` are the parts 0 to 15. Default: all. */
   readonly parts?: string | undefined;
-  /** A file with the credentials for NATS: a `.creds` file, or one line with `user:password` or a token. */
+  /** A file with the credentials for NATS: a `.creds` file, or one line with an nkey seed, `user:password` or a token. */
   readonly credentialsFile?: string | undefined;
   /** Requires TLS. Files in PEM format; without `ca`, the authorities of Node are trusted. */
   readonly tls?:

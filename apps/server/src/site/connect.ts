@@ -1,5 +1,4 @@
 /** Connects a worker to its site. */
-import { readFile } from "node:fs/promises";
 import { connectSite, LOST_LOG_HINT, type Site, SiteError } from "@vclock/nats";
 import { InvalidConfigError } from "@vclock/replica";
 import { messageOf, ServerError, SiteFailedError } from "../errors.js";
@@ -15,12 +14,8 @@ export async function connect(
   worker: string,
   output: Pick<LoopOutput, "note">,
 ): Promise<Site> {
-  const { nats, name, credentialsFile, tls = {} } = settings;
+  const { nats, name, credentialsFile, tls } = settings;
   try {
-    const files = Object.entries(tls).map(async ([field, path]) => [
-      field,
-      await readFile(path, "utf8"),
-    ]);
     return await connectSite({
       servers: nats,
       site: name,
@@ -28,7 +23,7 @@ export async function connect(
       credentialsFile,
       onWait: ({ message: reason }) =>
         output.note({ level: "warn", event: "waiting for NATS", fields: { reason } }),
-      tls: settings.tls && Object.fromEntries(await Promise.all(files)),
+      tlsFiles: tls,
     });
   } catch (error) {
     throw siteFailure(error);

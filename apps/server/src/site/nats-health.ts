@@ -5,19 +5,24 @@ import type { Note } from "@vclock/replica";
 const PAUSE_MS = 30_000;
 
 export class NatsHealth {
-  /** `undefined` before the first answer. */
-  latest: SiteHealth | undefined;
-  readonly #site: Pick<Site, "health">;
+  readonly #site: Pick<Site, "health" | "refusal">;
+  #latest: SiteHealth | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
 
-  constructor(site: Pick<Site, "health">) {
+  constructor(site: Pick<Site, "health" | "refusal">) {
     this.#site = site;
+  }
+
+  /** `undefined` before the first answer. */
+  get latest(): SiteHealth | undefined {
+    const [health, { refusal }] = [this.#latest, this.#site];
+    return health && refusal ? { ...health, warnings: [refusal, ...health.warnings] } : health;
   }
 
   async watch(): Promise<void> {
     // Without an answer, the last one would be misleading.
-    this.latest = await this.#site.health().catch(() => undefined);
+    this.#latest = await this.#site.health().catch(() => undefined);
     if (this.#isOver) return;
     this.#timer = setTimeout(() => void this.watch(), PAUSE_MS).unref();
   }

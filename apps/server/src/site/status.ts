@@ -25,6 +25,8 @@ interface NatsConnection {
   readonly addresses: readonly string[];
   /** Whether it uses a file with credentials. */
   readonly hasCredentials: boolean;
+  /** Which files it has for TLS: `ca`, `cert`, `key`. */
+  readonly tlsFiles?: readonly string[];
 }
 
 /** How far this worker has come in a log. Positions are sequence numbers of NATS. */

@@ -130,10 +130,11 @@ export class Worker implements Incarnation {
   describeSite(): SiteDocument {
     const { site, edge, settings } = this.#parts;
     const { latest } = this.#health;
-    const { nats = [], credentialsFile } = settings.site ?? {};
+    const { nats = [], credentialsFile, tls } = settings.site ?? {};
     const connection = {
       addresses: nats.map(withoutPassword),
       hasCredentials: credentialsFile !== undefined,
+      ...(tls && { tlsFiles: Object.keys(tls) }),
     };
     return {
       ...siteDocument(site, this.#replica.replica.siteStatus(edge.now())),

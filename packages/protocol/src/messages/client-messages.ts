@@ -270,6 +270,8 @@ export interface StatusReply {
   readonly type: "statusReply";
   readonly id: number;
   readonly status: ServerStatus;
+  /** Only of a worker: the field `site` of its HTTP route `/v1/status`, in JSON. */
+  readonly site?: string | undefined;
 }
 
 /** A key's state at the reply's clock. */

@@ -10,10 +10,11 @@ import {
   type PeerStatus,
   type ReadReply,
   type ServerStatus,
+  type StatusReply,
   type TransferStatus,
   type WriteReply,
 } from "../messages/client-messages.js";
-import { boolean, integer, key, list, oneOf, optional, pair, prose } from "./kind.js";
+import { boolean, integer, key, list, oneOf, optional, pair, prose, text } from "./kind.js";
 import { causalContext, dot, node, vectorClock, versionVector } from "./kind-causal.js";
 import { DENIAL, type Denial } from "../legacy/denial.js";
 import { PROSE_BYTES_MAX } from "../limits.js";
@@ -86,7 +87,8 @@ const event = record<TracedEvent>("event", {
 const changedKey = record<ChangedKey>("changed key", { key, versions: list(version) });
 
 type PlainReply =
-  | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply>
+  | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply | StatusReply>
+  | Omit<StatusReply, "site">
   | Omit<ChangesReply, "unmerged">
   | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
@@ -148,7 +150,7 @@ const replies: MessageTable<PlainReply> = {
     },
     optional: { detail },
   },
-  statusReply: { code: 36, fields: { id: count, status } },
+  statusReply: { code: 36, fields: { id: count, status }, optional: { site: text(0, 2 ** 20) } },
   traceReply: {
     code: 37,
     fields: {

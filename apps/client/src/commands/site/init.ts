@@ -3,9 +3,10 @@ import type { InitOptions, InitReport, InitStep } from "@vclock/nats";
 
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { jsonFlag } from "../../cli/flags.js";
+import { clusterFlags, jsonFlag, natsFlags } from "../../cli/flags.js";
 import { withProgress } from "../../cli/progress.js";
-import { NATS, NATS_CREDS, natsServers, SITE } from "../../site/flags.js";
+import { natsFilesOf } from "../../settings/security.js";
+import { NATS, natsServers, SITE } from "../../site/flags.js";
 import { initReport, planText } from "../../site/init-report.js";
 
 /** `vc site init` */
@@ -27,13 +28,14 @@ export default class SiteInit extends VcCommand {
   ];
   static override documents = {
     "--json":
-      '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
+      '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "unchecked"?: {"message", "hint"}, "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
   };
   static override related = ["serve", "doctor", "site migrate"];
   static override flags = {
     nats: Flags.string({ ...NATS, required: true }),
     site: Flags.string({ ...SITE, required: true }),
-    "nats-creds": Flags.string(NATS_CREDS),
+    ...natsFlags,
+    config: clusterFlags.config,
     parts: Flags.integer({
       helpGroup: "SITE",
       helpValue: "N",
@@ -69,8 +71,9 @@ export default class SiteInit extends VcCommand {
       const [name = "", domain] = text.split("@", 2);
       return { site: name, domain };
     });
-    const [servers, credentialsFile] = [natsServers(flags.nats), flags["nats-creds"]];
-    const options = { servers, credentialsFile, site, parts, replicas, batches, copies };
+    const servers = natsServers(flags.nats);
+    const { credentialsFile, tls: tlsFiles } = natsFilesOf(this.settings(flags).security);
+    const options = { servers, credentialsFile, tlsFiles, site, parts, replicas, batches, copies };
     const { ui } = this;
     const plan = await this.ensure({ ...options, isDryRun: true });
     if (flags["dry-run"]) {
