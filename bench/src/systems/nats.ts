@@ -92,8 +92,8 @@ async function createBucket(servers: readonly string[]): Promise<boolean> {
   }
 }
 
-/** JetStream's error for an update of a revision that is not the last. */
-const WRONG_REVISION = 10_071;
+/** JetStream's errors for an update of a revision that is not the last, or while another update is in flight. */
+const WRONG_REVISION: ReadonlySet<unknown> = new Set([10_071, 10_164]);
 
 class NatsClient implements StoreClient<number> {
   readonly #connection: NatsConnection;
@@ -127,7 +127,7 @@ class NatsClient implements StoreClient<number> {
       await this.#kv.update(key, value, revision);
       return true;
     } catch (error) {
-      if ((error as { readonly code?: unknown }).code === WRONG_REVISION) return false;
+      if (WRONG_REVISION.has((error as { readonly code?: unknown }).code)) return false;
       throw error;
     }
   }
