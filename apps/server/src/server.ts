@@ -350,7 +350,7 @@ export class Server {
     const { type, reason } = end;
     try {
       if (type === "new-id") this.#incarnations.renew(end);
-      else if (type === "new-life") await (this.#changing = this.#incarnations.startOver(reason));
+      else if (type === "new-life") await (this.#changing = this.#incarnations.startOver(end));
       else await this.#endAsDuplicate(reason);
     } catch (error) {
       this.#fail(error);

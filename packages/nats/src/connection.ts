@@ -81,6 +81,15 @@ export async function openNats(options: NatsOptions, name: string): Promise<Nats
   }
 }
 
+/** The JetStream of another site, over the same connection. @param apiPrefix such as `$JS.us.API`; without one, that of this site */
+export async function natsAt(nats: Nats, apiPrefix: string | undefined): Promise<Nats> {
+  if (!apiPrefix) return nats;
+  const { connection } = nats;
+  const options = { apiPrefix, checkAPI: false, timeout: REQUEST_MS };
+  const manager = await jetstreamManager(connection, options);
+  return { connection, manager, client: jetstream(connection, options) };
+}
+
 /** A server without JetStream may be in a cluster with others that have it. @throws {NatsUnavailableError} */
 async function checkEnabled({ connection, manager }: Nats): Promise<void> {
   const cause: unknown = await manager.getAccountInfo().catch((error: unknown) => error);

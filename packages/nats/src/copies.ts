@@ -1,7 +1,8 @@
-/** Which logs a site copies. */
-import type { JetStreamManager } from "@nats-io/jetstream";
-import type { Attempts } from "./attempts.js";
-import { parseDescription, streamOf } from "./names.js";
+/** Which logs a site copies, and which sites copy its own. */
+import type { JetStreamManager, StreamConfig } from "@nats-io/jetstream";
+import { type Attempts, isNoStream } from "./attempts.js";
+import { type Nats, natsAt } from "./connection.js";
+import { describe, parseDescription, streamOf, UNLIMITED } from "./names.js";
 import type { Log } from "./site-log.js";
 import type { Warning } from "./warnings.js";
 
@@ -19,6 +20,79 @@ export async function copiedBy(
     }
     return copied;
   });
+}
+
+/** A site that copies the log of this one. */
+export interface Copier {
+  readonly name: string;
+  /** The last entry that it is known to have. */
+  readonly last: number;
+  /** For how long its copy has not heard from the log, in nanoseconds; negative if it never has, or does not answer. */
+  readonly active: number;
+}
+
+/**
+ * Asks the sites that may copy a log how far they are: those that its description names, and, because the first release named none,
+ * those on the same servers and those that this site copies.
+ */
+export async function copiersOf(nats: Nats, { name, site, stream }: Log): Promise<Copier[]> {
+  const configOf = async (each: string) => (await nats.manager.streams.info(each)).config;
+  const { copiers = {} } = parseDescription((await configOf(stream)).description) ?? {};
+  const prefixes = new Map<string, string | undefined>();
+  for await (const each of nats.manager.streams.names()) {
+    const [, reader = "", writer] = each.split("_");
+    if (writer === name) prefixes.set(reader, undefined);
+    else if (writer && each === streamOf(writer, name))
+      prefixes.set(writer, (await configOf(each)).mirror?.external?.api);
+  }
+  for (const [other, prefix] of Object.entries(copiers))
+    if (prefix === null) prefixes.delete(other);
+    else prefixes.set(other, prefix);
+  const ask = async ([other, prefix]: [string, string | undefined]): Promise<Copier[]> => {
+    let isSure = true;
+    try {
+      const { streams } = (await natsAt(nats, prefix)).manager;
+      const { config, state, mirror } = await streams.info(streamOf(name, other));
+      if (parseDescription(config.description)?.site === site)
+        return [{ name: other, last: state.last_seq, active: mirror?.active ?? -1 }];
+    } catch (error) {
+      isSure = isNoStream(error);
+    }
+    return isSure && !Object.hasOwn(copiers, other) ? [] : [{ name: other, last: 0, active: -1 }];
+  };
+  return (await Promise.all([...prefixes].map(ask))).flat();
+}
+
+/**
+ * Names a site in the description of a log that it copies, so that the log keeps entries for it.
+ *
+ * @param isReturn even if the site was dropped
+ */
+export async function enrol(
+  nats: Nats,
+  name: string,
+  { mirror }: Partial<StreamConfig>,
+  isReturn = false,
+): Promise<void> {
+  if (mirror === undefined) return;
+  const { domain } = mirror.external ? await nats.manager.getAccountInfo() : {};
+  const { manager } = await natsAt(nats, mirror.external?.api);
+  const prefix = domain === undefined ? "" : `$JS.${domain}.API`;
+  await setCopier(manager, mirror.name, name, (was) => (was === null && !isReturn ? null : prefix));
+}
+
+/** Changes what the description of a log says of a site that copies it. */
+export async function setCopier(
+  { streams }: JetStreamManager,
+  stream: string,
+  name: string,
+  change: (was: string | null | undefined) => string | null,
+): Promise<void> {
+  const found = parseDescription((await streams.info(stream)).config.description);
+  const was = found?.copiers?.[name];
+  if (found === undefined || was === change(was)) return;
+  const copiers = { ...found.copiers, [name]: change(was) };
+  await streams.update(stream, { ...UNLIMITED, description: describe({ ...found, copiers }) });
 }
 
 /** The names of the sites that have a log. */

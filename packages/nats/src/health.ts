@@ -3,9 +3,9 @@ import type { StreamInfo } from "@nats-io/jetstream";
 import { millis } from "@nats-io/transport-node";
 import { isNoStream } from "./attempts.js";
 import type { Nats } from "./connection.js";
-import { unreadCopies } from "./copies.js";
+import { type Copier, copiersOf, unreadCopies } from "./copies.js";
 import { LOST_LOG_HINT } from "./errors.js";
-import { BUCKET } from "./names.js";
+import { BUCKET, parseDescription } from "./names.js";
 import { askServers } from "./servers.js";
 import type { Log } from "./site-log.js";
 import { accountStorage, storageWarnings } from "./storage.js";
@@ -60,7 +60,8 @@ const SILENT_MS = 5_000;
 export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHealth> {
   const { connection, manager } = nats;
   const lost = new Set<Log>();
-  const [account, servers, bucket, ...infos] = await Promise.all([
+  const [copiers, account, servers, bucket, ...infos] = await Promise.all([
+    copiersOf(nats, logs[0] as Log).catch(() => []),
     manager.getAccountInfo().catch(() => undefined),
     askServers(nats),
     manager.streams.info(`OBJ_${BUCKET}`).catch(() => undefined),
@@ -89,14 +90,15 @@ export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHe
   const replicas = Math.min(...found.map(({ info }) => info.config.num_replicas));
   const checked = checkServers(info, servers, replicas);
   const streams = [...infos, bucket].filter((each) => each !== undefined);
+  const own = parseDescription(infos[0]?.config.description);
   const warnings = [
     ...checked.warnings,
     ...logs
       .filter((_, at) => infos[at] === undefined)
       .map((log) => unavailable(log, lost.has(log))),
-    ...health.logs.flatMap(logWarnings),
+    ...health.logs.filter(({ name }) => own?.copiers?.[name] !== null).flatMap(logWarnings),
     ...(await unreadCopies(manager, logs).catch(() => [])),
-    ...found.filter(({ info }) => info.config.max_age === 0).map(({ log }) => untrimmed(log)),
+    ...copiers.flatMap((copier) => holding(copier, logs[0] as Log)),
     ...storageWarnings(health.storage, servers, streams),
   ];
   return { ...health, ...checked, warnings };
@@ -137,7 +139,7 @@ function logWarnings({ name, stream, replicas, copy }: LogHealth): Warning[] {
     warnings.push({
       code: "copy-incomplete",
       message: `${copy.missing} entries of site ${name} were removed there before they were copied`,
-      hint: `start the workers of this site from snapshots of site ${name}`,
+      hint: `if workers of the first release have read past them, export the keys at site ${name}, and import those that are missing here`,
     });
   }
   return warnings;
@@ -159,10 +161,9 @@ function unavailable({ stream }: Log, isLost: boolean): Warning {
   };
 }
 
-function untrimmed({ stream }: Log): Warning {
-  return {
-    code: "old-snapshots",
-    message: `${stream} keeps all of its entries, because a part has no young snapshot`,
-    hint: "check that workers serve all parts, and their logs for failed snapshots",
-  };
+function holding({ name, active }: Copier, own: Log): Warning[] {
+  if (active >= 0 && millis(active) < SILENT_MS) return [];
+  const message = `site ${name} has stopped copying the log of site ${own.name}, which keeps all entries for it and grows`;
+  const hint = `restore the connection. If the site is gone for good, run vc site init for site ${own.name} with --drop ${name}`;
+  return [{ code: "copy-behind", message, hint }];
 }

@@ -2,8 +2,6 @@
 import { randomBytes } from "node:crypto";
 import { nodeId } from "@vclock/clock";
 import {
-  DiscardPolicy,
-  jetstreamManager,
   type JetStreamManager,
   StorageType,
   type StreamConfig,
@@ -13,8 +11,8 @@ import { Objm } from "@nats-io/obj";
 import { nanos } from "@nats-io/transport-node";
 import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
 import { takesBatches, withBatches } from "./batches.js";
-import { hasVersion, type Nats, type NatsOptions, openNats } from "./connection.js";
-import { copiedBy, missingCopies } from "./copies.js";
+import { hasVersion, type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
+import { copiedBy, copiersOf, enrol, missingCopies, setCopier } from "./copies.js";
 import { NatsRefusedError, SiteMismatchError, SiteMissingError } from "./errors.js";
 import {
   BUCKET,
@@ -25,8 +23,9 @@ import {
   logSubjects,
   parseDescription,
   streamOf,
+  UNLIMITED,
 } from "./names.js";
-import { KEPT_MS } from "./retention.js";
+import { isLimited, unlimit } from "./retention.js";
 import { askServers } from "./servers.js";
 import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 
@@ -44,6 +43,8 @@ export interface InitOptions extends NatsOptions {
    * at the sites that copy this one. By default, a new log takes batches if NATS allows it, and another one stays as it is.
    */
   readonly batches?: boolean | undefined;
+  /** The names of sites that are gone for good. The log of this site keeps no entries for them. */
+  readonly drop?: readonly string[] | undefined;
   /** Only tells what is missing. */
   readonly isDryRun?: boolean | undefined;
   /** Takes each step when it is done. */
@@ -82,12 +83,12 @@ const CONNECT_MS = 3_000;
 
 /**
  * Creates the log of a site, the copies of other sites' logs, and the object store for snapshots. What exists already is kept, and
- * only its number of replicas and `batches` are changed.
+ * only its number of replicas and `batches` are changed, and a limit on the age or number of its entries removed.
  *
  * @throws {NatsUnavailableError}, {NatsRefusedError}
  * @throws {SiteOptionError}
  * @throws {SiteMismatchError} if a stream exists and does not fit
- * @throws {SiteMissingError} if another site has no log
+ * @throws {SiteMissingError} if another site has no log, or one to drop does not copy this one
  */
 export async function initSite(options: InitOptions): Promise<InitReport> {
   const name = checkName(options.site);
@@ -100,6 +101,7 @@ export async function initSite(options: InitOptions): Promise<InitReport> {
     const plan = new Plan(nats, options, attempt);
     const own = await plan.log(name);
     for (const other of options.copies ?? []) await plan.copy(name, other, own);
+    for (const other of options.drop ?? []) await plan.drop(name, other, own);
     await plan.bucket();
     const replicas = Math.min(...plan.steps.map((step) => step.replicas));
     const copied = [
@@ -167,10 +169,8 @@ class Plan {
 
   async copy(name: string, { site, ...other }: OtherSite, own: Description): Promise<void> {
     const domain = other.domain === (await this.#domain()) ? undefined : other.domain;
-    const manager =
-      domain === undefined
-        ? this.#nats.manager
-        : await jetstreamManager(this.#nats.connection, { domain, checkAPI: false });
+    const api = domain && `$JS.${domain}.API`;
+    const { manager } = await natsAt(this.#nats, api);
     const origin = await this.#find(manager, streamOf(site));
     if (origin === undefined) {
       throw new SiteMissingError(`site ${site} has no log yet`, {
@@ -193,13 +193,30 @@ class Plan {
         hint: `delete the stream ${stream}, and run this again`,
       });
     }
-    const external =
-      domain === undefined ? {} : { external: { api: `$JS.${domain}.API`, deliver: "" } };
+    const mirror = { name: streamOf(site), ...(api && { external: { api, deliver: "" } }) };
+    if (!this.#options.isDryRun)
+      await this.#attempt(() => enrol(this.#nats, name, { mirror }, true));
     await this.#ensureLog(`copy of the log of site ${site}`, found?.info, {
       name: stream,
-      description: describe(origin),
-      mirror: { name: streamOf(site), ...external },
+      description: describe({ site: origin.site, parts: origin.parts }),
+      mirror,
     });
+  }
+
+  async drop(name: string, other: string, { site }: Description): Promise<void> {
+    const { manager } = this.#nats;
+    const stream = streamOf(name);
+    const found = await this.#find(manager, stream);
+    const isDropped = found?.copiers?.[other] === null;
+    const copiers =
+      found && (await this.#attempt(() => copiersOf(this.#nats, { name, site, stream })));
+    if (!isDropped && !copiers?.some((copier) => copier.name === other)) {
+      const hint = "check the name of the site to drop";
+      throw new SiteMissingError(`site ${other} does not copy the log of site ${name}`, { hint });
+    }
+    const change = () => setCopier(manager, stream, other, () => null);
+    const what = `log without entries kept for site ${other}`;
+    await this.#ensure(what, found?.info, stream, change, isDropped ? undefined : change);
   }
 
   /** The domain of the servers that we are connected to. Under its name, they copy nothing from themselves. */
@@ -246,25 +263,22 @@ class Plan {
     info: StreamInfo | undefined,
     config: Partial<StreamConfig> & Pick<StreamConfig, "name">,
   ): Promise<void> {
-    await this.#ensure(what, info, config.name, async (num_replicas) => {
-      await this.#nats.manager.streams.add({
-        ...config,
-        num_replicas,
-        storage: StorageType.File,
-        max_age: nanos(KEPT_MS),
-        // A full log refuses entries. It must not drop those that a worker still needs.
-        discard: DiscardPolicy.New,
-        deny_delete: true,
-        deny_purge: true,
-      });
-    });
+    const { manager } = this.#nats;
+    const create = async (num_replicas: number): Promise<void> => {
+      const fixed = { storage: StorageType.File, deny_delete: true };
+      await manager.streams.add({ ...config, ...UNLIMITED, ...fixed, num_replicas });
+    };
+    const change = info && isLimited(info) ? () => unlimit(manager, info) : undefined;
+    await this.#ensure(what, info, config.name, create, change);
   }
 
+  /** @param change is needed by a stream that exists */
   async #ensure(
     what: string,
     info: StreamInfo | undefined,
     name: string,
     create: (replicas: number) => Promise<void>,
+    change?: () => Promise<void>,
   ): Promise<void> {
     const [own] = this.steps;
     const present = info?.config.num_replicas ?? own?.replicas ?? 1;
@@ -273,8 +287,9 @@ class Plan {
     if (info === undefined) {
       if (!isDryRun) await this.#attempt(() => create(replicas));
       state = isDryRun ? "missing" : "created";
-    } else if (info.config.num_replicas !== replicas) {
-      if (!isDryRun) await this.#replicate(info, replicas);
+    } else if (info.config.num_replicas !== replicas || change) {
+      if (!isDryRun && change) await this.#attempt(change);
+      if (!isDryRun && info.config.num_replicas !== replicas) await this.#replicate(info, replicas);
       state = isDryRun ? "outdated" : "changed";
     }
     const step = { name, what, state, replicas };
@@ -283,8 +298,8 @@ class Plan {
   }
 
   async #replicate({ config, cluster }: StreamInfo, num_replicas: number): Promise<void> {
-    // Such a server accepts the change, and does nothing.
-    if (cluster === undefined) {
+    // Such a server may accept the change, and do nothing.
+    if (cluster?.name === undefined) {
       throw new NatsRefusedError(
         `${num_replicas} replicas need a cluster, but this NATS server runs alone`,
         {

@@ -21,9 +21,21 @@ export interface Description {
   /** The site's name and random bits: a new log is a new site. */
   readonly site: NodeId;
   readonly parts: number;
-  /** How long entries are kept, in milliseconds, while none are removed. */
+  /** For how long workers of the first release let NATS keep entries, in milliseconds. If it is negative, they set no limit. */
   readonly keptMs?: number | undefined;
+  /**
+   * The sites that copy the log, each with the prefix of its JetStream API; `null` for one that was dropped.
+   *
+   * @internal
+   */
+  readonly copiers?: Readonly<Record<string, string | null>> | undefined;
 }
+
+/** NATS removes no entry of a log by itself. If its store is full, it refuses new ones. */
+export const UNLIMITED = { max_age: 0, max_msgs: -1, discard: "new" } as const;
+
+/** Workers of the first release set `max_age` if their snapshots are younger than half of `keptMs`. By no clock they are. */
+export const KEPT_MS: number = Number.MIN_SAFE_INTEGER;
 
 /** @throws {SiteOptionError} */
 export function checkName(name: string): string {
@@ -46,16 +58,17 @@ export function streamOf(name: string, copiedBy?: string): string {
   return copiedBy === undefined ? `VC_${name}` : `VC_${copiedBy}_${name}`;
 }
 
-export function describe({ site, parts, keptMs }: Description): string {
-  return JSON.stringify({ vclock: 1, site, parts, keptMs });
+export function describe({ site, parts, copiers }: Description): string {
+  return JSON.stringify({ vclock: 1, site, parts, keptMs: KEPT_MS, copiers });
 }
 
 /** @returns `undefined` if no site made the stream */
 export function parseDescription(text: string | undefined): Description | undefined {
   try {
-    const { vclock, site, parts, keptMs } = JSON.parse(text ?? "") as Record<string, unknown>;
+    const fields = JSON.parse(text ?? "") as Record<string, unknown> & Pick<Description, "copiers">;
+    const { vclock, site, parts, keptMs, copiers } = fields;
     return vclock === 1 && isNodeId(site) && typeof parts === "number"
-      ? { site, parts, keptMs: typeof keptMs === "number" ? keptMs : undefined }
+      ? { site, parts, keptMs: typeof keptMs === "number" ? keptMs : undefined, copiers }
       : undefined;
   } catch {
     return undefined;

@@ -1,12 +1,20 @@
-/** Keeps logs from removing entries that no snapshot has. */
-import { millis, nanos } from "@nats-io/transport-node";
+/**
+ * Removes the entries of a site's logs that snapshots and other sites have. NATS removes none by itself.
+ *
+ * @see SPEC.md S-12
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import { DiscardPolicy, type JetStreamManager, type StreamInfo } from "@nats-io/jetstream";
+import { removable } from "@vclock/replica/internal";
 import { repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
-import { describe, parseDescription } from "./names.js";
+import { copiersOf, enrol } from "./copies.js";
+import { describe, KEPT_MS, parseDescription, UNLIMITED } from "./names.js";
+import { ENTRY_STAYS_MS } from "./reader.js";
 import type { Log } from "./site-log.js";
-import type { Snapshot } from "./snapshots.js";
+import { PLACES, type Snapshot } from "./snapshots.js";
 
-/** Whether old entries are removed from the logs of a site. */
+/** Whether the snapshots of a site let its logs be trimmed. */
 export interface Retention {
   /** False as long as a part has no snapshot that is young enough. The logs then only grow. */
   readonly isTrimming: boolean;
@@ -14,39 +22,72 @@ export interface Retention {
   readonly oldestMs: number;
 }
 
-/** How long entries stay in a log. A worker that was away for longer needs a snapshot. */
-export const KEPT_MS: number = 7 * 24 * 60 * 60 * 1000;
+const OVERDUE_MS = 3.5 * 24 * 60 * 60 * 1000;
+/** Entries that may be appended between reading a log's length and limiting it. */
+const APPENDED_MAX = 10_000;
 
-/** Removes old entries only if each part has a snapshot that is younger than half the time for which entries are kept. */
+/** @param logs the site's own first */
 export async function guardLogs(
-  { manager: { streams } }: Nats,
+  nats: Nats,
   logs: readonly Log[],
   parts: number,
-  snapshots: readonly Snapshot[],
+  list: () => Promise<readonly Snapshot[]>,
 ): Promise<Retention> {
+  const { manager } = nats;
+  const infos: StreamInfo[] = [];
+  for (const { stream } of logs) {
+    const info = await repeat(() => manager.streams.info(stream));
+    if (isLimited(info)) await repeat(() => unlimit(manager, info));
+    infos.push(info);
+  }
+  const [own, ownInfo] = [logs[0] as Log, infos[0] as StreamInfo];
+  // A site that is cut off is asked again the next time.
+  await Promise.allSettled(infos.slice(1).map(({ config }) => enrol(nats, own.name, config)));
+  const snapshots = await list();
+  const positions = (await repeat(() => copiersOf(nats, own))).map(({ last }) => last);
+  for (const [at, log] of logs.entries()) {
+    const copied = log === own ? positions : [];
+    const last = removable(log.site, { parts, snapshots, snapshotsMin: PLACES, copied });
+    if (last > (infos[at] as StreamInfo).state.first_seq) await trim(manager, log, last);
+  }
   const oldestMs = Math.min(
     ...Array.from({ length: parts }, (_, part) => newestOf(part, snapshots)),
   );
-  let isTrimming = true;
-  for (const { stream } of logs) {
-    const { config, created } = await repeat(() => streams.info(stream));
-    const description = parseDescription(config.description);
-    if (description === undefined) continue;
-    const isKept = config.max_age === 0;
-    const keptMs = isKept ? (description.keptMs ?? KEPT_MS) : millis(config.max_age);
-    // A new site has no snapshots yet, and needs none.
-    const sinceMs = Math.max(oldestMs, Date.parse(created));
-    const isCovered = Date.now() - sinceMs < keptMs / 2;
-    if (isCovered === isKept) {
-      const change = {
-        max_age: isCovered ? nanos(keptMs) : 0,
-        description: describe({ ...description, keptMs }),
-      };
-      await repeat(() => streams.update(stream, change));
-    }
-    isTrimming &&= isCovered;
+  // A new site has no snapshots yet, and needs none.
+  const sinceMs = Math.max(oldestMs, Date.parse(ownInfo.created));
+  return { isTrimming: Date.now() - sinceMs < OVERDUE_MS, oldestMs };
+}
+
+/** Whether NATS may remove entries by itself, or a worker of the first release may tell it to. */
+export function isLimited({ config }: StreamInfo): boolean {
+  const keptMs = parseDescription(config.description)?.keptMs;
+  return config.max_age !== 0 || config.max_msgs !== -1 || keptMs !== KEPT_MS;
+}
+
+export async function unlimit(
+  { streams }: JetStreamManager,
+  { config }: StreamInfo,
+): Promise<void> {
+  const found = parseDescription(config.description);
+  if (found) await streams.update(config.name, { ...UNLIMITED, description: describe(found) });
+}
+
+/** Removes the entries before one. */
+async function trim(manager: JetStreamManager, { site, stream }: Log, seq: number): Promise<void> {
+  const { streams } = manager;
+  await delay(ENTRY_STAYS_MS);
+  const { config, state } = await repeat(() => streams.info(stream));
+  // The log was created again, or has lost its end.
+  if (parseDescription(config.description)?.site !== site || seq > state.last_seq) return;
+  if (!config.deny_purge) return void (await streams.purge(stream, { seq }));
+  // Logs of the first release can never be purged, but a limit that is set for a moment drops the oldest entries, too.
+  const max_msgs = state.last_seq - seq + 1 + APPENDED_MAX;
+  if (state.messages <= max_msgs) return;
+  try {
+    await streams.update(stream, { max_msgs, discard: DiscardPolicy.Old });
+  } finally {
+    await repeat(() => streams.update(stream, UNLIMITED));
   }
-  return { isTrimming, oldestMs };
 }
 
 function newestOf(part: number, snapshots: readonly Snapshot[]): number {

@@ -3,11 +3,18 @@ import type { NodeId, VersionVector } from "@vclock/clock";
 import { decodeLogEntry, encodeLogEntry } from "@vclock/protocol";
 import type { LogCommand, LogInput, Stamp } from "@vclock/replica/site";
 import type { Nats } from "./connection.js";
-import { type LogRewoundError, type LogTrimmedError, LogUnreadableError } from "./errors.js";
+import { type LogRewoundError, LogTrimmedError, LogUnreadableError } from "./errors.js";
 import { History } from "./history.js";
 import { LogWriter } from "./log-writer.js";
 import { Looker } from "./looker.js";
-import { batchSubject, entrySubject, filtersOf, type Range, rangeOfSubject } from "./names.js";
+import {
+  batchSubject,
+  entrySubject,
+  filtersOf,
+  logSubjects,
+  type Range,
+  rangeOfSubject,
+} from "./names.js";
 import type { StreamMessage } from "./puller.js";
 import { Reader } from "./reader.js";
 
@@ -33,6 +40,8 @@ export interface LogOptions {
   readonly put: (input: LogInput | { readonly type: "epoch"; readonly epochMs: number }) => void;
   /** A log cannot be read any further. Stop the worker; the error's `hint` says what to do. */
   readonly failed: (error: LogTrimmedError | LogRewoundError | LogUnreadableError) => void;
+  /** If it is given, a gap in the copy of another site's log ends only the reading of that copy. */
+  readonly stalled?: ((error: LogTrimmedError) => void) | undefined;
 }
 
 /**
@@ -117,6 +126,8 @@ export class SiteLog {
   async #read(log: Log): Promise<void> {
     const { nats, range, parts } = this.#setup;
     const history = this.#historyOf(log);
+    const isCopy = log !== this.#own;
+    const stalled = isCopy ? this.#setup.stalled : undefined;
     const reader = await Reader.open({
       nats,
       stream: log.stream,
@@ -127,8 +138,14 @@ export class SiteLog {
         history.pass(message.sequence, message.timeMs);
         this.#take(log, message);
       },
-      failed: (error) => this.#fail(error),
+      log: { subjects: logSubjects(log.name), isCopy },
+      failed: (error) =>
+        stalled && error instanceof LogTrimmedError ? stalled(error) : this.#fail(error),
+    }).catch((error: unknown) => {
+      if (stalled === undefined || !(error instanceof LogTrimmedError)) throw error;
+      stalled(error);
     });
+    if (reader === undefined) return;
     this.#readers.set(log.site, reader);
     if (this.#isClosed) reader.close();
   }

@@ -1,8 +1,9 @@
 /** A site, as a program sees it that is connected to it. */
-import type { NodeId } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
+import { counterAfter } from "@vclock/replica/site";
 import { createInbox } from "@nats-io/transport-node";
-import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
-import { type Nats, type NatsOptions, openNats } from "./connection.js";
+import { type Attempts, attemptsWithin, isNoStream, repeat } from "./attempts.js";
+import { type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, sitesIn } from "./copies.js";
 import { NatsRefusedError, type NatsUnavailableError, SiteMissingError } from "./errors.js";
 import { healthOf, type SiteHealth } from "./health.js";
@@ -115,12 +116,25 @@ export class Site {
     return log;
   }
 
-  /**
-   * Lets the logs remove old entries, or not, depending on the age of the snapshots. Call it after each snapshot, and at least once
-   * a day.
-   */
+  /** Removes the entries that all snapshots and all other sites have. Call it at the start, and after each snapshot. */
   async guardLogs(): Promise<Retention> {
-    return guardLogs(this.#nats, this.logs, this.parts, await this.snapshots.list());
+    return guardLogs(this.#nats, this.logs, this.parts, () => this.snapshots.list());
+  }
+
+  /** What was removed from the logs. A store or a snapshot can only continue if its clock covers this. */
+  async trimmed(): Promise<VersionVector> {
+    const firsts = this.logs.map(async ({ site, stream }) => {
+      const { state } = await repeat(() => this.#nats.manager.streams.info(stream));
+      return [site, counterAfter(Math.max(0, state.first_seq - 1))] as const;
+    });
+    return VersionVector.of((await Promise.all(firsts)).filter(([, counter]) => counter > 0));
+  }
+
+  /** The snapshots of the site that writes a log. Requests fail if that site cannot be reached. */
+  async snapshotsOf({ site, stream }: Log): Promise<Pick<Snapshots, "list" | "load">> {
+    const { config } = await this.#nats.manager.streams.info(stream);
+    const nats = await natsAt(this.#nats, config.mirror?.external?.api);
+    return new Snapshots(nats, site, (once) => once());
   }
 
   /** What operators should know of NATS. Resolves within seconds, also if NATS does not answer. */

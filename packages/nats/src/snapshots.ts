@@ -4,9 +4,9 @@
  * Each range of parts has two places. A new copy replaces the older one, so that the newest can be loaded meanwhile.
  */
 import { Readable } from "node:stream";
-import type { NodeId } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
 import { Objm, type ObjectInfo, type ObjectStore } from "@nats-io/obj";
-import { repeat } from "./attempts.js";
+import { type Attempts, repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { SnapshotGoneError } from "./errors.js";
 import { BUCKET, type Range } from "./names.js";
@@ -18,27 +18,40 @@ export interface Snapshot extends Range {
   /** When it was complete, in milliseconds since 1970. */
   readonly savedMs: number;
   readonly bytes: number;
+  /** The store had at least this clock. Logs are not trimmed while a snapshot has none. */
+  readonly clock?: VersionVector | undefined;
+  /** If the store went on without entries that were lost: its clock before that. */
+  readonly skippedFrom?: VersionVector | undefined;
 }
 
 const STREAM = `OBJ_${BUCKET}`;
 /** Pieces of a copy that were never completed are deleted after this time. */
 const ABANDONED_MS = 24 * 60 * 60 * 1000;
-const PLACES = 2;
+export const PLACES = 2;
 /** Pieces of 128 KiB that wait in memory. */
 const PIECES_MAX = 64;
 
 export class Snapshots {
   readonly #nats: Nats;
   readonly #site: NodeId;
+  readonly #attempt: Attempts;
 
   /** @internal */
-  constructor(nats: Nats, site: NodeId) {
+  constructor(nats: Nats, site: NodeId, attempt: Attempts = repeat) {
+    this.#attempt = attempt;
     this.#nats = nats;
     this.#site = site;
   }
 
   /** Saves a copy of a store that has some parts. If it fails, earlier copies are still there. */
-  async save({ first, last }: Range, pieces: AsyncIterable<Uint8Array>): Promise<void> {
+  save({ first, last }: Range, pieces: AsyncIterable<Uint8Array>): Promise<void>;
+  /** The same with its clock, without which the logs are not trimmed. */
+  save(
+    what: Omit<Snapshot, "id" | "savedMs" | "bytes">,
+    pieces: AsyncIterable<Uint8Array>,
+  ): Promise<void>;
+  async save(what: Partial<Snapshot>, pieces: AsyncIterable<Uint8Array>): Promise<void> {
+    const { first, last, clock, skippedFrom } = what;
     const store = await this.#store();
     const saved = await this.#list(store);
     const names = Array.from({ length: PLACES }, (_, at) => `${this.#site}/${first}-${last}/${at}`);
@@ -46,7 +59,10 @@ export class Snapshots {
     const age = (name: string): number => saved.findIndex(({ id }) => id === name);
     const name =
       names.find((each) => age(each) === -1) ?? names.toSorted((a, b) => age(b) - age(a))[0];
-    await store.put({ name: name as string }, Readable.toWeb(Readable.from(pieces)));
+    const description = JSON.stringify(
+      [clock, skippedFrom].map((each) => each && Array.from(each)),
+    );
+    await store.put({ name: name as string, description }, Readable.toWeb(Readable.from(pieces)));
     await this.#clean(store);
   }
 
@@ -62,7 +78,7 @@ export class Snapshots {
    */
   async *load(id: string): AsyncGenerator<Uint8Array, void> {
     const store = await this.#store();
-    const info = await repeat(() => store.info(id));
+    const info = await this.#attempt(() => store.info(id));
     if (info === null || info.deleted) throw new SnapshotGoneError(`there is no snapshot ${id}`);
     const pieces: Uint8Array[] = [];
     let isOver = false;
@@ -100,20 +116,21 @@ export class Snapshots {
   }
 
   #store(): Promise<ObjectStore> {
-    return repeat(() => new Objm(this.#nats.client).open(BUCKET));
+    return this.#attempt(() => new Objm(this.#nats.client).open(BUCKET));
   }
 
   async #list(store: ObjectStore): Promise<Snapshot[]> {
-    const infos = await repeat(() => store.list());
+    const infos = await this.#attempt(() => store.list());
     return infos.flatMap((info) => this.#parse(info)).toSorted((a, b) => b.savedMs - a.savedMs);
   }
 
-  #parse({ name, mtime, size }: ObjectInfo): Snapshot[] {
+  #parse({ name, mtime, size, description }: ObjectInfo): Snapshot[] {
     const [site, range = ""] = name.split("/");
+    if (site !== this.#site) return [];
     const [first = 0, last = 0] = range.split("-").map(Number);
-    return site === this.#site
-      ? [{ id: name, first, last, savedMs: Date.parse(mtime), bytes: size }]
-      : [];
+    const clocks = JSON.parse(description || "[]") as ([NodeId, number][] | null)[];
+    const [clock, skippedFrom] = clocks.map((each) => (each ? VersionVector.of(each) : undefined));
+    return [{ id: name, first, last, savedMs: Date.parse(mtime), bytes: size, clock, skippedFrom }];
   }
 
   /** Deletes copies all of whose parts have newer ones, and pieces that workers have left when they were killed. */

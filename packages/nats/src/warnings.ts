@@ -12,9 +12,9 @@ export interface Warning {
    * - `disconnected`: NATS does not answer.
    * - `log-unavailable`: a log has no leader. If it is the site's own, updates fail; otherwise, those of another site are missing.
    * - `replica-behind`: a server of NATS is down, or lacks entries.
-   * - `copy-behind`: nothing comes from another site.
+   * - `copy-behind`: nothing comes from another site, or it has stopped copying the log of this one.
    * - `copy-incomplete`: the other site removed entries before they were copied.
-   * - `old-snapshots`: a log keeps all entries, because a part has no young snapshot.
+   * - `old-snapshots`: only workers of the first release report it. See `Retention`.
    * - `storage-full`: 80 % of the storage of the account, a server or a stream are used.
    */
   readonly code:

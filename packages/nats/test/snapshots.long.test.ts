@@ -1,5 +1,5 @@
 import { jetstreamManager, type StreamAPI } from "@nats-io/jetstream";
-import { connect, millis, nanos, type NatsConnection } from "@nats-io/transport-node";
+import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { connectSite, initSite, type Site, SnapshotGoneError } from "../src/index.js";
@@ -94,24 +94,5 @@ describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 25 * 60 * 60 * 1000 });
     await save().finally(() => vi.useRealTimers());
     expect(await hasPieces()).toBe(false);
-  });
-
-  it("lets logs remove entries only if the snapshots are young", async () => {
-    const configs = async () => {
-      const infos = await Promise.all(["VC_eu", "VC_eu_us"].map((stream) => streams.info(stream)));
-      return infos.map(({ config }) => config);
-    };
-    const keptMs = async () => (await configs()).map(({ max_age }) => millis(max_age));
-    await expect(site.guardLogs()).resolves.toMatchObject({ isTrimming: true });
-    // Now all snapshots are older than half of the time.
-    await streams.update("VC_eu", { duplicate_window: nanos(100), max_age: nanos(100) });
-    await streams.update("VC_eu_us", { max_age: nanos(100) });
-    await expect.poll(() => site.guardLogs()).toMatchObject({ isTrimming: false });
-    expect(await keptMs()).toEqual([0, 0]);
-    for (const { name, description } of await configs()) {
-      await streams.update(name, { description: description!.replace(":100}", ":600000}") });
-    }
-    await expect(site.guardLogs()).resolves.toMatchObject({ isTrimming: true });
-    expect(await keptMs()).toEqual([600_000, 600_000]);
   });
 });

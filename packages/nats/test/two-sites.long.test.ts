@@ -1,5 +1,7 @@
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nanos } from "@nats-io/transport-node";
+import { VersionVector } from "@vclock/clock";
+import { counterAfter } from "@vclock/replica/site";
 import { natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connectSite, initSite, type Site } from "../src/index.js";
@@ -60,7 +62,7 @@ describe.skipIf(natsVersion === undefined)(`two sites that copy each other${skip
     expect(new Set(entries(atEu))).toEqual(new Set(entries(atUs)));
     expect(await atEu.look(us.id)).toMatchObject({ site: us.id, passed: true });
     await expect.poll(codes).not.toContain("copy-behind");
-  }, 60_000);
+  }, 120_000);
 
   it("copies a log of the same servers, and says which other copies and restarts are needed", async () => {
     const atAsia = { servers: eu!.addresses, site: "asia" };
@@ -79,7 +81,7 @@ describe.skipIf(natsVersion === undefined)(`two sites that copy each other${skip
     await Promise.all([early.close(), asia.close()]);
   }, 60_000);
 
-  it("tells that entries are missing, if a log removed them before they were copied", async () => {
+  it("stops at a gap in the middle of a copy, and tells that entries are missing, if a log removed them before they were copied", async () => {
     const [atEu, atUs] = [await Worker.start(sites.eu), await Worker.start(sites.us)];
     await atEu.write("copied");
     await expect.poll(() => atUs.keys).toContain("copied");
@@ -93,10 +95,22 @@ describe.skipIf(natsVersion === undefined)(`two sites that copy each other${skip
     await connection.close();
     await atEu.write("later");
     link.set("pass");
-    await expect.poll(() => atUs.keys.at(-1)).toBe("later");
-    expect(atUs.keys).not.toContain("lost");
+    await expect.poll(() => atUs.errors).toMatchObject([{ stream: "VC_us_eu" }]);
+    expect(atUs.keys.at(-1)).toBe("copied");
+    await expect.poll(async () => (await sites.us.health()).logs[1]?.copy?.lag).toBe(0);
     const { logs, warnings } = await sites.us.health();
     expect(logs[1]?.copy?.missing).toBeGreaterThan(0);
     expect(warnings.map(({ code }) => code)).toContain("copy-incomplete");
-  }, 60_000);
+    // A worker that starts before the gap reads up to it, and one that starts after it goes on.
+    const before = await Worker.start(sites.us);
+    await expect.poll(() => before.errors).toMatchObject([{ code: "VC_LOG_TRIMMED" }]);
+    expect(before.keys).not.toContain("later");
+    const lost = atEu.all("entry").find(({ id }) => id === "lost")!;
+    const clock = VersionVector.of([[sites.eu.id, counterAfter(lost.sequence)]]);
+    const after = await Worker.start(sites.us, { clock, range: { first: 0, last: 0 } });
+    await atEu.write("other part", 63);
+    await atEu.write("last");
+    await expect.poll(() => after.keys).toContain("last");
+    expect([after.keys.includes("later"), after.errors]).toEqual([true, []]);
+  }, 120_000);
 });

@@ -115,6 +115,8 @@ export interface End {
   readonly reason: string;
   /** With `new-id`: requests that were not processed yet. Step them into the next replica. */
   readonly requests?: readonly RequestInput[] | undefined;
+  /** With `new-life` of a worker: a log has lost entries up to here. The store is intact, so keep it until copies have replaced it. */
+  readonly gap?: VersionVector | undefined;
 }
 
 /** One line for a log. */

@@ -18,6 +18,8 @@ export interface WorkerSite extends Range {
   readonly updates: number;
   /** The site's own log first. */
   readonly logs: readonly WorkerLog[];
+  /** Why the worker has stopped reading copies of other sites' logs. */
+  readonly gaps?: readonly string[];
   readonly retention?: { readonly isTrimming: boolean };
   /** Left out until NATS has answered. A page has it only of its own worker. */
   readonly nats?: NatsHealth;

@@ -74,6 +74,11 @@ export default class Serve extends VcCommand {
       description:
         "serve one of several equal shares of the keys, such as 2/8 for the second of eight [default: all keys]",
     }),
+    "skip-lost-entries": Flags.boolean({
+      helpGroup: "SITE",
+      ...WITH_NATS,
+      description: "continue without updates that neither a log nor a snapshot has",
+    }),
     "serve-parts": Flags.string({
       helpGroup: "SITE",
       helpValue: "FIRST-LAST",

@@ -25,6 +25,7 @@ export interface WorkerFlags extends ServeFlags {
   readonly site?: string | undefined;
   /** `2/8`: the second of eight. */
   readonly worker?: string | undefined;
+  readonly "skip-lost-entries"?: boolean | undefined;
   /** `0-15` */
   readonly "serve-parts"?: string | undefined;
 }
@@ -50,7 +51,14 @@ export function planWorker(
   const server = addressOf(settings, place);
   const alone = { ...settings, data: join(settings.data, site), servers: [server] };
   const files = natsFilesOf(settings.security, server.name);
-  return planServers(alone, flags, { nats: natsServers(nats), name: site, parts, ...files });
+  const skipsLostEntries = flags["skip-lost-entries"];
+  return planServers(alone, flags, {
+    nats: natsServers(nats),
+    name: site,
+    parts,
+    ...files,
+    skipsLostEntries,
+  });
 }
 
 /**

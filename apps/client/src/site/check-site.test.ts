@@ -194,6 +194,14 @@ describe("workers of a site", () => {
     expect(checks).toEqual(["snapshots", "nats"]);
   });
 
+  it("report a worker that has stopped at a gap, and not the silence that follows from it", () => {
+    const gaps = ["VC_eu_us no longer has the entries from 3 to 9"];
+    const logs = [LOG, { name: "us", end: 2, lag: 0 }];
+    expect(complaints(siteOf(0, 63, { gaps, logs }))).toMatchObject([
+      { check: "logs", message: `s1 gets no updates of another site: ${gaps[0]}.` },
+    ]);
+  });
+
   it("have the conflicts of all parts", () => {
     const { state, list } = stateOf([siteOf(0, 15), siteOf(16, 39), siteOf(40, 63)]);
     expect(checkSites(state, list, DEFAULT_CALL)).toContainEqual(

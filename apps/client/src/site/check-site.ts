@@ -119,6 +119,15 @@ function logs(workers: readonly UpServer[]): Finding[] {
   const all = workers.flatMap(({ name, site }) =>
     (site?.logs ?? []).map((log) => ({ name, log, nats: site?.nats })),
   );
+  const gaps = workers.flatMap(({ name, site }) =>
+    (site?.gaps ?? []).map((gap) => {
+      const message = `${name} gets no updates of another site: ${escapeInLine(gap)}.`;
+      const hint =
+        "It continues when that site can be reached and has saved a snapshot. To go on without these updates, start it once with --skip-lost-entries.";
+      return finding.problem("logs", message, hint);
+    }),
+  );
+  if (gaps.length > 0) return gaps;
   const found = all.flatMap(({ name, log, nats }): Finding[] => {
     const { silentMs, lag } = log;
     const site = escapeInLine(log.name);

@@ -171,6 +171,7 @@ const SITE = check.fields({
   credentialsFile: v.optional(path),
   tls: v.optional(check.fields({ ca: pem, cert: pem, key: pem })),
   snapshotMs: v.optional(v.custom<number>(isPositive, "expected a whole number of 1 or more")),
+  skipsLostEntries: v.optional(v.boolean("expected true or false")),
 } satisfies Record<keyof SiteSettings, unknown>);
 
 /** Any value without fields, such as `false`, stands for the defaults. */

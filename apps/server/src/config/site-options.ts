@@ -18,6 +18,8 @@ export interface SiteSettings {
     | undefined;
   /** How old the newest snapshot of the parts may become before this worker saves another, in milliseconds. Default: 6 hours. */
   readonly snapshotMs?: number | undefined;
+  /** Continues with the worker's data if a log has lost entries that it lacks, and no snapshot has them. Their updates are lost. */
+  readonly skipsLostEntries?: boolean | undefined;
 }
 
 /**

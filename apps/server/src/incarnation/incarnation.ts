@@ -1,5 +1,5 @@
 /** The incarnations of a server: the first at its start, and another whenever the replica needs a new id or a new store. */
-import type { NodeId } from "@vclock/clock";
+import type { NodeId, VersionVector } from "@vclock/clock";
 import type { KeyParts } from "@vclock/protocol";
 import { type End, InvalidConfigError, Replica } from "@vclock/replica";
 import type { Admission } from "../clients/admission.js";
@@ -66,7 +66,12 @@ export interface IncarnationsParts {
   readonly settings: Settings;
   readonly edge: Edge;
   readonly loadWorker: () => Promise<
-    (settings: Settings, site: SiteSettings, edge: Edge) => Promise<Incarnation>
+    (
+      settings: Settings,
+      site: SiteSettings,
+      edge: Edge,
+      gap?: VersionVector,
+    ) => Promise<Incarnation>
   >;
   readonly log: Log;
   readonly tracer: EventTracer | undefined;
@@ -99,8 +104,8 @@ export class Incarnations {
   }
 
   /** Opens an incarnation on the data directory. Its loop does not run yet. */
-  async open(): Promise<void> {
-    this.current = await openIncarnation(this.#parts);
+  async open(gap?: VersionVector): Promise<void> {
+    this.current = await openIncarnation(this.#parts, gap);
   }
 
   /** Continues under a new id, with the same store and the same client connections. Peers reconnect. */
@@ -118,8 +123,8 @@ export class Incarnations {
     onStarted(next.node);
   }
 
-  /** Sets the data aside, and starts an incarnation with an empty store. Clients and peers reconnect. */
-  async startOver(reason: string): Promise<void> {
+  /** Sets the data aside, and starts an incarnation with an empty store. After a gap, the worker sees to its data itself. Clients and peers reconnect. */
+  async startOver({ reason, gap }: End): Promise<void> {
     const { settings, log, tracer, disconnectAll, isOver, onStarted } = this.#parts;
     const { node: former } = this.opened;
     const what = "starts a new incarnation";
@@ -127,11 +132,11 @@ export class Incarnations {
     this.#countRestart(reason);
     disconnectAll(`this server ${what}`);
     await this.opened.close();
-    if (settings.dataDir !== undefined) {
+    if (settings.dataDir !== undefined && gap === undefined) {
       const path = await setAside(settings.dataDir, new Date());
       log.warn({ event: "set-aside", path }, `moved the old data to ${path}`);
     }
-    await this.open();
+    await this.open(gap);
     if (isOver()) return;
     const next = this.opened;
     tracer?.record({ kind: "new-life", node: next.node, former, reason });
@@ -159,13 +164,16 @@ export class Incarnations {
  * @throws DataDirectoryError when the store, or what is in it, will not do
  * @throws SiteFailedError when the site of a worker cannot be used
  */
-async function openIncarnation(parts: IncarnationsParts): Promise<Incarnation> {
+async function openIncarnation(
+  parts: IncarnationsParts,
+  gap?: VersionVector,
+): Promise<Incarnation> {
   const { settings, edge, loadWorker } = parts;
   const { dataDir, accessFile, site } = settings;
   if (dataDir !== undefined) checkProtected(dataDir, accessFile);
   if (site !== undefined) {
     const beginWorker = await loadWorker();
-    return beginWorker(settings, site, edge);
+    return beginWorker(settings, site, edge, gap);
   }
   const store = await openStore(dataDir);
   try {

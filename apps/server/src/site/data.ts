@@ -3,28 +3,27 @@
  * then.
  */
 import { rename, rm } from "node:fs/promises";
-import { type Site, type Snapshot, SnapshotGoneError } from "@vclock/nats";
+import { SnapshotGoneError } from "@vclock/nats";
 import type { Batch } from "@vclock/replica";
-import { inspectIdentity } from "@vclock/replica/inspect";
+import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
 import { Filling, storeRecords } from "@vclock/replica/internal";
-import { type PartRange, type SiteConfig, storedParts } from "@vclock/replica/site";
-import { readCopy } from "@vclock/store-lmdb/internal";
+import { type PartRange, storedParts } from "@vclock/replica/site";
+import { SiteFailedError } from "../errors.js";
 import { followLink, openStore, type OpenedStore, setAside } from "../incarnation/data-dir.js";
-import type { LoopOutput } from "../incarnation/loop.js";
 import { has } from "./place.js";
-
-export interface DataParts {
-  readonly site: Site;
-  readonly config: SiteConfig;
-  /** `undefined` for a store in memory. */
-  readonly dataDir: string | undefined;
-  readonly output: Pick<LoopOutput, "note">;
-}
+import {
+  checkSkips,
+  type DataParts,
+  partsOf,
+  skipLost,
+  type Source,
+  sourcesOf,
+} from "./recovery.js";
 
 export interface WorkerData {
   readonly store: OpenedStore;
-  /** Whether the worker had no data before: the store is empty, or was just filled with copies. */
-  readonly isNew: boolean;
+  /** Whether the logs have lost entries that the store needs, and no snapshot has them. */
+  readonly isBehind: boolean;
 }
 
 /** Added to the name of the data directory until the new one is complete. */
@@ -38,13 +37,9 @@ const ATTEMPTS_MAX = 3;
 export async function openData(parts: DataParts): Promise<WorkerData> {
   const store = await openStore(parts.dataDir);
   try {
-    const stored = storedParts(store);
-    const isForeign = stored === undefined && inspectIdentity(store) !== undefined;
-    if (isForeign || isSame(stored, parts.config.parts)) return { store, isNew: false };
     for (let attempt = 1; ; attempt++) {
       try {
-        const filled = await fill(parts, store, stored);
-        return { store: filled ?? store, isNew: stored === undefined };
+        return await prepare(parts, store);
       } catch (error) {
         if (!(error instanceof SnapshotGoneError) || attempt === ATTEMPTS_MAX) throw error;
       }
@@ -55,15 +50,52 @@ export async function openData(parts: DataParts): Promise<WorkerData> {
   }
 }
 
-/** @returns `undefined` if there is nothing to fill the store with: the logs then have all entries from the first on */
+export function tooOld(reason: string, cause?: Error): SiteFailedError {
+  const message = `no snapshot of this worker's parts is new enough: ${reason}`;
+  const hint =
+    "start the worker that has the newest data of these parts: it saves a snapshot. If there is none, start this one once with --skip-lost-entries";
+  return new SiteFailedError(message, { cause, hint });
+}
+
+async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData> {
+  const { site, config, gap } = parts;
+  const stored = storedParts(store);
+  const identity = inspectIdentity(store);
+  const isOurs = identity?.node === site.id && identity.cluster === config.cluster;
+  const isSameShare = isSame(stored, config.parts);
+  // The replica refuses it.
+  if (identity && (!stored || (isSameShare && !isOurs))) return { store, isBehind: false };
+  await checkSkips(parts, store);
+  const trimmed = await site.trimmed();
+  const needed = gap?.merge(trimmed) ?? trimmed;
+  const clock = inspectCut(store)?.clock;
+  const kept = clock?.dominates(needed) ? stored : undefined;
+  if (kept && isSameShare) return { store, isBehind: false };
+  const own = new Set(partsOf(config.parts).filter((part) => kept && has(kept, part)));
+  const copies = await sourcesOf(
+    site,
+    partsOf(config.parts).filter((part) => !own.has(part)),
+    needed,
+  );
+  if (copies === undefined) {
+    if (stored && !isSameShare) throw tooOld("the logs have lost entries of its new share");
+    return { store, isBehind: !(clock && (await skipLost(parts, store, clock, needed))) };
+  }
+  // Without either, the logs have all entries from the first on.
+  if (!stored && copies.size === 0) return { store, isBehind: false };
+  const sources = new Map<Source | typeof OWN, Set<number>>(copies);
+  if (own.size > 0) sources.set(OWN, own);
+  return { store: await fill(parts, store, sources), isBehind: false };
+}
+
+/** Sets the present data aside only when the new store is complete. @param sources with the parts that come from each */
 async function fill(
-  { site, config, dataDir, output }: DataParts,
+  { config, dataDir, output }: DataParts,
   present: OpenedStore,
-  stored: PartRange | undefined,
-): Promise<OpenedStore | undefined> {
+  sources: ReadonlyMap<Source | typeof OWN, Set<number>>,
+): Promise<OpenedStore> {
   const { first, last } = config.parts;
-  const sources = sourcesOf(await site.snapshots.list(), config.parts, stored);
-  if (stored === undefined && sources.size === 0) return undefined;
+  const isEmpty = storedParts(present) === undefined;
   output.note({
     level: "info",
     event: "loading parts",
@@ -80,8 +112,7 @@ async function fill(
     };
     for (const [source, wanted] of sources) {
       await write(filling.begin(wanted));
-      const records =
-        source === OWN ? storeRecords(present) : readCopy(site.snapshots.load(source.id));
+      const records = source === OWN ? storeRecords(present) : source.records();
       for await (const record of records) await write(filling.add(record));
     }
     await write(filling.finish());
@@ -92,24 +123,10 @@ async function fill(
   if (place === undefined) return filled;
   await filled.close();
   await present.close();
-  if (stored === undefined) await rm(place, { recursive: true });
+  if (isEmpty) await rm(place, { recursive: true });
   else await setAside(place, new Date());
   await rename(place + FILLING, place);
   return openStore(dataDir);
-}
-
-/** Which parts come from where: from the worker's own store, or else from the newest copy that has them. @param copies the newest first */
-function sourcesOf(
-  copies: readonly Snapshot[],
-  { first, last }: PartRange,
-  stored: PartRange | undefined,
-): Map<Snapshot | typeof OWN, Set<number>> {
-  const sources = new Map<Snapshot | typeof OWN, Set<number>>();
-  for (let part = first; part <= last; part++) {
-    const source = stored && has(stored, part) ? OWN : copies.find((copy) => has(copy, part));
-    if (source !== undefined) sources.set(source, (sources.get(source) ?? new Set()).add(part));
-  }
-  return sources;
 }
 
 function isSame(a: PartRange | undefined, b: PartRange): boolean {

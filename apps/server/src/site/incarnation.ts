@@ -1,4 +1,5 @@
 /** Begins an incarnation of a worker. */
+import type { VersionVector } from "@vclock/clock";
 import type { Site } from "@vclock/nats";
 import type { PartRange, SiteConfig } from "@vclock/replica/site";
 import { markProtected } from "../incarnation/data-dir.js";
@@ -21,13 +22,21 @@ export async function beginWorker(
   settings: Settings,
   options: SiteSettings,
   edge: Edge,
+  gap?: VersionVector,
 ): Promise<Incarnation> {
   const { name, dataDir, accessFile } = settings;
   const site = await connect(options, name, edge.output);
   let data: WorkerData | undefined;
   try {
     const config = configOf(settings, site, rangeOf(options.parts, site.parts));
-    data = await openData({ site, config, dataDir, output: edge.output });
+    data = await openData({
+      site,
+      config,
+      dataDir,
+      output: edge.output,
+      gap,
+      skipsLostEntries: options.skipsLostEntries,
+    });
     if (dataDir !== undefined && accessFile !== undefined) markProtected(dataDir);
     return new Worker({ settings, edge, site, config, ...data });
   } catch (error) {

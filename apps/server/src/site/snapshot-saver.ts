@@ -1,13 +1,14 @@
 /** Saves snapshots of a worker's store: new workers begin with them, and the logs can then remove old entries. */
 import type { Retention, Site } from "@vclock/nats";
 import { DamagedValueError } from "@vclock/replica";
+import { inspectCut } from "@vclock/replica/inspect";
 import type { PartRange } from "@vclock/replica/site";
 import type { OpenedStore } from "../incarnation/data-dir.js";
 import { messageOf } from "../errors.js";
 import type { LoopOutput } from "../incarnation/loop.js";
 
 export interface SnapshotSaverParts {
-  readonly site: Pick<Site, "snapshots" | "guardLogs">;
+  readonly site: Pick<Site, "snapshots" | "guardLogs" | "trimmed">;
   readonly range: PartRange;
   readonly store: OpenedStore;
   /** How old the newest snapshot may become. */
@@ -36,12 +37,20 @@ export class SnapshotSaver {
     this.#parts = parts;
   }
 
+  /** Saves a snapshot at once if the logs need one, and then from time to time. */
   start(): void {
-    const pauseMs = (this.#parts.everyMs / LOOKS) * (0.5 + Math.random());
-    this.#timer = setTimeout(() => {
-      this.#saving = this.#work();
-    }, pauseMs);
-    this.#timer.unref();
+    this.#saving = this.#work(Number.POSITIVE_INFINITY);
+  }
+
+  /** Trims the logs, and stops NATS from doing so by age. */
+  async guard(): Promise<void> {
+    try {
+      this.retention = await this.#parts.site.guardLogs();
+    } catch (error) {
+      if (this.#untilMs !== Number.POSITIVE_INFINITY) return;
+      const fields = { reason: messageOf(error) };
+      this.#parts.output.note({ level: "warn", event: "trimming failed", fields });
+    }
   }
 
   /** Saves a last snapshot before the worker stops, if there is something to save and the time suffices. */
@@ -55,9 +64,15 @@ export class SnapshotSaver {
     await this.#end(0);
   }
 
-  async #work(): Promise<void> {
-    await this.#look(this.#parts.everyMs);
-    if (this.#untilMs === Number.POSITIVE_INFINITY) this.start();
+  async #work(ageMs: number): Promise<void> {
+    const { everyMs } = this.#parts;
+    await this.#look(ageMs);
+    if (this.#untilMs !== Number.POSITIVE_INFINITY) return;
+    const next = (): void => {
+      if (this.#untilMs === Number.POSITIVE_INFINITY) this.#saving = this.#work(everyMs);
+    };
+    const pauseMs = (everyMs / LOOKS) * (0.5 + Math.random());
+    void this.guard().then(() => (this.#timer = setTimeout(next, pauseMs).unref()));
   }
 
   async #end(graceMs: number): Promise<void> {
@@ -73,14 +88,17 @@ export class SnapshotSaver {
       const all = await site.snapshots.list();
       const newest = all.find(({ first, last }) => first <= range.first && last >= range.last);
       const { savedMs = 0, bytes = 0 } = newest ?? {};
-      const isOld = Date.now() - savedMs >= ageMs;
-      if (store.copy !== undefined && isOld && bytes <= bytesMax) {
+      const trimmed = await site.trimmed();
+      const clock = inspectCut(store)?.clock;
+      const isOld =
+        Date.now() - savedMs >= ageMs || (trimmed.size > 0 && !newest?.clock?.dominates(trimmed));
+      // A snapshot that the logs do not continue must not replace one that they do.
+      if (store.copy !== undefined && clock?.dominates(trimmed) && isOld && bytes <= bytesMax) {
         const beganMs = performance.now();
-        await site.snapshots.save(range, this.#pieces(store.copy()));
+        await site.snapshots.save({ ...range, clock }, this.#pieces(store.copy()));
         const ms = Math.round(performance.now() - beganMs);
         output.note({ level: "info", event: "snapshot saved", fields: { ms } });
       }
-      this.retention = await site.guardLogs();
     } catch (error) {
       if (performance.now() > this.#untilMs) return;
       if (error instanceof DamagedValueError && this.#untilMs === Number.POSITIVE_INFINITY)

@@ -15,6 +15,8 @@ export interface SiteDocument {
   readonly updates: number;
   /** The site's own log, then the copies of others'. */
   readonly logs: readonly LogDocument[];
+  /** Gaps in copies of other sites' logs. The worker has stopped at them, and waits for a snapshot. */
+  readonly gaps?: readonly string[];
   /** Whether the logs remove old entries: only if all parts have recent snapshots. `undefined` until the worker has looked. */
   readonly retention: Retention | undefined;
   /** What NATS said of its health within the last half minute, and how this worker connects to it. */

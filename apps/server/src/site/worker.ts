@@ -1,10 +1,11 @@
 /** One incarnation of a worker: its store, the replica of its parts, and its connection to the site. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { NodeId } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
 import { LogTrimmedError, type Serving, type Site } from "@vclock/nats";
 import { decodeWorkerRequest, encodeWorkerReply } from "@vclock/protocol";
 import { DamagedValueError, type Input } from "@vclock/replica";
 import {
+  counterAfter,
   type PartRange,
   type SiteConfig,
   type SiteInput,
@@ -13,14 +14,14 @@ import {
 } from "@vclock/replica/site";
 import { checkFolder, type OpenedStore } from "../incarnation/data-dir.js";
 import { askingOnce, type AskOnce } from "../clients/local-client.js";
-import { SiteFailedError } from "../errors.js";
 import type { Edge, Incarnation } from "../incarnation/incarnation.js";
 import { Loop, type WallTime } from "../incarnation/loop.js";
 import { pageAddress, type Settings } from "../config/options.js";
 import { siteFailure } from "./connect.js";
-import type { WorkerData } from "./data.js";
+import { tooOld, type WorkerData } from "./data.js";
 import { LoggedReplica } from "./logged-replica.js";
 import { backNote, NatsHealth, withoutPassword } from "./nats-health.js";
+import { partsOf, sourcesOf } from "./recovery.js";
 import { RollCall, type SiteWorkers, type WorkerDocument } from "./roll-call.js";
 import { Router } from "./router.js";
 import { SnapshotSaver } from "./snapshot-saver.js";
@@ -35,6 +36,8 @@ export interface WorkerParts extends WorkerData {
 }
 
 const SNAPSHOT_MS = 6 * 60 * 60 * 1_000;
+/** How often a worker that has stopped at a gap looks for snapshots. */
+const RECOVER_MS = 5_000;
 
 export class Worker implements Incarnation {
   readonly node: NodeId;
@@ -51,6 +54,8 @@ export class Worker implements Incarnation {
   readonly #rollCall: RollCall;
   #serving: Serving | undefined;
   #isOver = false;
+  /** Why copies of other sites' logs cannot be read any further. */
+  readonly #gaps: string[] = [];
   /** The clock of the site's log, less the monotonic one, which continues while the process is paused. */
   #logOffsetMs: number | undefined;
 
@@ -97,6 +102,7 @@ export class Worker implements Incarnation {
       else edge.output.note({ level: "warn", event: "NATS is lost: updates fail", fields: {} });
     };
     void this.#health.watch();
+    void this.#saver.guard();
     const options = {
       range: config.parts,
       clock: this.loop.status().clock,
@@ -107,6 +113,7 @@ export class Worker implements Incarnation {
         else this.#logOffsetMs = input.epochMs + edge.now() - performance.now();
       },
       failed: (error: unknown) => this.#failed(error),
+      stalled: (error: LogTrimmedError) => void this.#stalled(error),
     };
     site.open(options).then((log) => this.#replica.attach(log), options.failed);
   }
@@ -139,6 +146,7 @@ export class Worker implements Incarnation {
     return {
       ...siteDocument(site, this.#replica.replica.siteStatus(edge.now())),
       updates: this.#replica.updates,
+      gaps: this.#gaps,
       retention: this.#saver.retention,
       nats: latest && { ...latest, ...connection },
     };
@@ -198,16 +206,39 @@ export class Worker implements Incarnation {
     return askingOnce(this.#parts.edge.admission, { kind, put }, sent);
   }
 
+  /** The copy of another site's log has a gap. The worker goes on without that log, as in a partition, until snapshots have the entries. */
+  async #stalled(gap: LogTrimmedError): Promise<void> {
+    const { site, edge, config, settings } = this.#parts;
+    const fields = { reason: gap.message };
+    edge.output.note({ level: "warn", event: "waiting for a snapshot", fields });
+    this.#gaps.push(gap.message);
+    const hasSources = async () => {
+      const needed = this.#gapOf(gap).merge(await site.trimmed());
+      return (
+        settings.site?.skipsLostEntries || sourcesOf(site, partsOf(config.parts), needed, true)
+      );
+    };
+    do await sleep(RECOVER_MS, undefined, { ref: false });
+    while (!this.#isOver && !(await hasSources().catch(() => false)));
+    this.#failed(gap, false);
+  }
+
+  #gapOf({ stream, first }: LogTrimmedError): VersionVector {
+    const logs = this.#parts.site.logs.filter((log) => log.stream === stream);
+    return VersionVector.of(logs.map(({ site }) => [site, counterAfter(first - 1)]));
+  }
+
   /** A log cannot be read any further, or the disk not be copied. */
-  #failed(error: unknown): void {
+  #failed(error: unknown, isBehind = this.#parts.isBehind): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    const { edge, isNew } = this.#parts;
+    const { edge } = this.#parts;
     void this.loop.halt();
     const isTrimmed = error instanceof LogTrimmedError;
-    if (isTrimmed && isNew && !this.#replica.isServing) edge.output.failed(tooOld(error));
+    const gap = isTrimmed ? this.#gapOf(error) : undefined;
+    if (isTrimmed && isBehind) edge.output.failed(tooOld(error.message, error));
     else if (isTrimmed || error instanceof DamagedValueError)
-      edge.output.end({ type: "new-life", reason: error.message });
+      edge.output.end({ type: "new-life", reason: error.message, gap });
     else edge.output.failed(siteFailure(error));
   }
 }
@@ -216,10 +247,4 @@ export class Worker implements Incarnation {
 function pageOf({ members: [self], admin, tls }: Settings): string | undefined {
   if (self === undefined || admin === undefined) return undefined;
   return `${tls === undefined ? "http" : "https"}://${pageAddress(self)}/`;
-}
-
-function tooOld(cause: LogTrimmedError): SiteFailedError {
-  const message = `no snapshot of this worker's parts is new enough: ${cause.message}`;
-  const hint = "start a worker that still has the parts on its disk: it saves a new snapshot";
-  return new SiteFailedError(message, { cause, hint });
 }

@@ -6,7 +6,7 @@
  *
  * @see SPEC.md S-3
  */
-import type { NodeId, VersionVector } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
 import { type Applied, applyEntry, type EntryInput } from "./apply-entry.js";
@@ -63,7 +63,8 @@ export class Logs {
     const before = log.lastBefore(first);
     if (before !== undefined) {
       const reason = `the log ${site} begins with entry ${first}, but this worker has only those up to ${before}`;
-      outbox.end = { type: "new-life", reason };
+      const gap = VersionVector.of([[site, counterAfter(first - 1)]]);
+      outbox.end = { type: "new-life", reason, gap };
       return;
     }
     log.looked(last, timeMs, passed, nowMs);

@@ -84,11 +84,6 @@ export class SimulatedLog {
     return this.endAt(site) - before;
   }
 
-  /** Drops the entries before one, as far as all sites have them. */
-  trim(first: number): void {
-    this.first = Math.max(this.first, Math.min(first, ...this.#ends.map((end) => end + 1)));
-  }
-
   /** The next entry for some parts after a sequence, up to another one. */
   nextFor({ first, last }: PartRange, after: number, upTo: number): number | undefined {
     for (let next = after + 1; next <= upTo; next++) {

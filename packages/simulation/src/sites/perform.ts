@@ -76,10 +76,7 @@ const HANDLERS: Handlers = {
   },
   trim: (sites, { log }) => {
     const source = sites.logs[log - 1];
-    const first = source && sites.keptFrom(source);
-    if (source === undefined || first === undefined || first <= source.first) return;
-    source.trim(first);
-    sites.journal.fault("log trimmed", undefined, `${source.site} begins with ${source.first}`);
+    if (source !== undefined) sites.trim(source);
   },
   commit: (sites, _, worker) => void sites.commit(worker),
   refuse: (sites, _, worker) => {

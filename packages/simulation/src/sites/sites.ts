@@ -5,6 +5,7 @@
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ReadRequest } from "@vclock/protocol";
 import { DEFAULT_TUNING, type Tuning } from "@vclock/replica";
+import { removable } from "@vclock/replica/internal";
 import {
   type PartRange,
   partOf,
@@ -167,17 +168,24 @@ export class SimulatedSites {
     if (first !== undefined) this.copies.set(`${label} ${first} to ${last}`, disk.clone());
   }
 
-  /** The first entry of a log that a copy may lack; `undefined` if a part has no copy. */
-  keptFrom({ site }: SimulatedLog): number | undefined {
-    const copies = [...this.copies.values()];
-    for (let part = 0; part < this.parts.count; part++) {
-      const hasPart = (copy: SimulatedDisk): boolean => {
-        const { first = 1, last = 0 } = storedParts(copy) ?? {};
-        return part >= first && part <= last;
-      };
-      if (!copies.some(hasPart)) return undefined;
-    }
-    return Math.min(...copies.map((copy) => sequenceOf(clockOf(copy).get(site)) + 1));
+  /** Removes what may leave a log. @throws Violation if a part or a site still needs it */
+  trim(log: SimulatedLog): void {
+    const snapshots = [...this.copies.values()].map((copy) => {
+      const { first, last } = storedParts(copy) as PartRange;
+      return { first, last, clock: clockOf(copy) };
+    });
+    const copied = this.logs.map(({ number }) => log.endAt(number));
+    const holders = { parts: this.parts.count, snapshots, snapshotsMin: 1, copied };
+    const last = (this.#system.removable ?? removable)(log.site, holders);
+    if (last < log.first) return;
+    log.first = last + 1;
+    this.journal.fault("log trimmed", undefined, `${log.site} begins with ${log.first}`);
+    if (copied.some((end) => end < last))
+      throw new Violation("S-12", `entry ${last} has left ${log.site} before it was copied`);
+    const usable = snapshots.filter(({ clock }) => sequenceOf(clock.get(log.site)) >= last);
+    for (let part = 0; part < this.parts.count; part++)
+      if (!usable.some((each) => part >= each.first && part <= each.last))
+        throw new Violation("S-12", `no copy of part ${part} has entry ${last} of ${log.site}`);
   }
 
   request(worker: Worker, asked: Asked): void {

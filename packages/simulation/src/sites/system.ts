@@ -1,6 +1,7 @@
 /** The worker to simulate: that of `@vclock/replica/site`, or one with the same interface. */
 import type { ReadReply, ReadRequest, ServerStatus } from "@vclock/protocol";
 import type { Batch, Store } from "@vclock/replica";
+import type { removable } from "@vclock/replica/internal";
 import {
   fillBatches,
   type SiteConfig,
@@ -21,6 +22,8 @@ export interface SiteSystem {
   open(config: SiteConfig, store: Store): SiteProcess;
   /** Fills an empty store from copies of others. Each batch is written before the next is asked for. */
   fill(store: Store, copies: readonly Store[], config: SiteConfig): Iterable<Batch>;
+  /** The last entry that may leave a log. By default, the real rule. @internal */
+  readonly removable?: typeof removable;
 }
 
 /** The real worker. */

@@ -60,20 +60,36 @@ export default class SiteInit extends VcCommand {
       description:
         "let workers put several updates into one entry of the log, which is much faster. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
     }),
+    drop: Flags.string({
+      multiple: true,
+      helpGroup: "SITE",
+      helpValue: "SITE",
+      description: "other sites that are gone for good: the log stops keeping entries for them",
+    }),
     "dry-run": Flags.boolean({ description: "show what is missing, and change nothing" }),
     ...jsonFlag,
   };
 
   async run(): Promise<void> {
     const { flags } = await this.parse(SiteInit);
-    const { site, parts, replicas, batches, copy = [] } = flags;
+    const { site, parts, replicas, batches, copy = [], drop } = flags;
     const copies = copy.map((text) => {
       const [name = "", domain] = text.split("@", 2);
       return { site: name, domain };
     });
     const servers = natsServers(flags.nats);
     const { credentialsFile, tls: tlsFiles } = natsFilesOf(this.settings(flags).security);
-    const options = { servers, credentialsFile, tlsFiles, site, parts, replicas, batches, copies };
+    const options = {
+      servers,
+      credentialsFile,
+      tlsFiles,
+      site,
+      parts,
+      replicas,
+      batches,
+      copies,
+      drop,
+    };
     const { ui } = this;
     const plan = await this.ensure({ ...options, isDryRun: true });
     if (flags["dry-run"]) {

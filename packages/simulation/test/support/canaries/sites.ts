@@ -3,6 +3,7 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { type ClientRequest, type LogChange, pack, unpack } from "@vclock/protocol";
 import type { Batch } from "@vclock/replica";
 import { interpret } from "@vclock/replica/inspect";
+import { removable } from "@vclock/replica/internal";
 import {
   counterAfter,
   type LogCommand,
@@ -269,6 +270,31 @@ export const STAMPS_NOT_COPIED: SiteSystem = {
   },
 };
 
+/** Trims a log as far as the newest snapshot, whichever parts that has. */
+export const OLD_SNAPSHOTS_IGNORED: SiteSystem = {
+  ...SITE_REPLICA,
+  removable: (log, holders) =>
+    Math.max(
+      0,
+      ...holders.snapshots.map((one) =>
+        removable(log, { ...holders, snapshots: [one], snapshotsMin: 0 }),
+      ),
+    ),
+};
+
+/** Trims a log as soon as each part has a snapshot beyond an entry, although other sites lack it. */
+export const OTHER_SITES_IGNORED: SiteSystem = {
+  ...SITE_REPLICA,
+  removable: (log, holders) => {
+    const all = holders.snapshots;
+    const lasts = all.map((oldest) => {
+      const snapshots = all.filter(({ clock }) => clock!.get(log) >= oldest.clock!.get(log));
+      return removable(log, { ...holders, snapshots, copied: [] });
+    });
+    return Math.max(0, ...lasts);
+  },
+};
+
 export interface SiteCanary {
   readonly name: string;
   /** The rule of SPEC.md that it breaks. */
@@ -300,4 +326,11 @@ export const SITES: readonly SiteCanary[] = [
   { name: "parts without a fence", breaks: "S-10", system: ONE_PART_FENCED, seed: 6 },
   { name: "skipped entries known by number", breaks: "S-11", system: NUMBERS_TRUSTED, seed: 1 },
   { name: "copies without their stamps", breaks: "S-11", system: STAMPS_NOT_COPIED, seed: 3 },
+  {
+    name: "trimmed before all parts are saved",
+    breaks: "S-12",
+    system: OLD_SNAPSHOTS_IGNORED,
+    seed: 11,
+  },
+  { name: "trimmed before it is copied", breaks: "S-12", system: OTHER_SITES_IGNORED, seed: 4 },
 ];

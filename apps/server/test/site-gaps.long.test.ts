@@ -1,0 +1,111 @@
+/** What workers do if a log has lost entries. */
+import { readdir } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { jetstreamManager } from "@nats-io/jetstream";
+import { connect } from "@nats-io/transport-node";
+import { initSite } from "@vclock/nats";
+import { NatsCluster } from "@vclock/toolkit/nats";
+import { describe, expect, it, onTestFinished } from "vitest";
+import type { RunningServer } from "../src/start-server.js";
+import { startMember } from "./support/cluster.js";
+import { clientOf, hasNats, keys, skipped, TestSite } from "./support/site.js";
+import { waitFor } from "./support/wait-for.js";
+
+async function write(worker: RunningServer, value: string): Promise<void> {
+  const client = await clientOf(worker);
+  for (const key of keys)
+    await waitFor("an update", async () => (await client.update(key, value)).type === "writeReply");
+}
+
+function shows(worker: RunningServer, value: string): Promise<unknown> {
+  return waitFor(`${worker.name} to show ${value}`, async () => {
+    const client = await clientOf(worker);
+    // A worker that starts over hangs up.
+    const texts = await Promise.race([
+      Promise.all(keys.map((key) => client.texts(key))),
+      sleep(5_000),
+    ]);
+    return texts?.every((each) => each.join() === value);
+  });
+}
+
+async function setAside(site: TestSite): Promise<string[]> {
+  return (await readdir(site.dir)).filter((name) => name.includes("set-aside"));
+}
+
+async function streamsOf({ addresses }: NatsCluster) {
+  const connection = await connect({ servers: addresses });
+  onTestFinished(() => connection.close());
+  return (await jetstreamManager(connection, { timeout: 30_000 })).streams;
+}
+
+describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 240_000 }, () => {
+  it("a site that was off starts with the data of its workers", async () => {
+    const site = await TestSite.start();
+    await (await site.worker("w1", "1/2")).stop();
+    const [one, two] = [await site.worker("w1", "1/2"), await site.worker("w2", "2/2")];
+    await write(one, "kept");
+    await Promise.all([one.stop(), two.stop()]);
+    await site.trim();
+    const again = await site.worker("w1", "1/2");
+    await site.worker("w2", "2/2");
+    await shows(again, "kept");
+    await shows(await site.worker("w3"), "kept");
+    expect(await setAside(site)).toEqual([]);
+    const streams = await streamsOf(site.nats);
+    await waitFor("no max_age", async () => (await streams.info("VC_eu")).config.max_age === 0);
+  });
+
+  it("a worker that lacks updates stops and keeps its data, unless it is told to skip them", async () => {
+    const site = await TestSite.start();
+    const [one, away] = [await site.worker("w1"), await site.worker("w2")];
+    await write(away, "old");
+    await away.stop();
+    await write(one, "new");
+    await site.trim();
+    const refused = await startMember("w2", await site.options("w2"));
+    expect(await refused.closed).toMatchObject({ error: { code: "VC_SERVER_SITE" } });
+    await one.stop();
+    // As if it had been killed before it could save one.
+    await (await streamsOf(site.nats)).purge("OBJ_vc-parts");
+    await shows(await site.worker("w2", undefined, { skipsLostEntries: true }), "old");
+    await expect(site.worker("w1")).rejects.toThrow("went on without them");
+    expect(await setAside(site)).toEqual([]);
+  });
+
+  it("a site that was dropped says so, and recovers from the snapshots of the other", async () => {
+    const here = await NatsCluster.start({ domain: "eu" });
+    const eu = await TestSite.on(here);
+    const there = await NatsCluster.start({ domain: "us", leafOf: here });
+    onTestFinished(() => there.stop());
+    const copies = [{ site: "eu", domain: "eu" }];
+    await initSite({ servers: there.addresses, site: "us", parts: keys.length, copies });
+    const writer = await eu.worker("w1", undefined, { snapshotMs: 500 });
+    const reader = await eu.worker("u1", undefined, { nats: there.addresses, name: "us" });
+    await write(writer, "before");
+    await shows(reader, "before");
+    here.leafLink.set("drop");
+    await write(writer, "meanwhile");
+    await initSite({ servers: here.addresses, site: "eu", drop: ["us"] });
+    const streams = await streamsOf(here);
+    await waitFor("a trimmed log", async () => {
+      const { state } = await streams.info("VC_eu");
+      return state.first_seq > 2 * keys.length;
+    });
+    await writer.stop();
+    const calm = await eu.worker("w1");
+    here.leafLink.set("pass");
+    const status = await waitFor(
+      "the gap in the status",
+      async () => {
+        const text = await (await fetch(`http://127.0.0.1:${reader.adminPort}/status`)).text();
+        return text.includes("no longer has") && text;
+      },
+      120_000,
+    );
+    expect(JSON.parse(status).site.gaps).toEqual([expect.stringContaining("VC_us_eu")]);
+    await shows(reader, "meanwhile");
+    await write(calm, "after");
+    await shows(reader, "after");
+  });
+});

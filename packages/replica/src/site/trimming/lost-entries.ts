@@ -1,0 +1,47 @@
+/** How a store continues without entries that have left a log too early. @see SPEC.md S-13 */
+import type { VersionVector } from "@vclock/clock";
+import { inspectCut } from "../../inspect.js";
+import { openCore } from "../../state/core.js";
+import { dotRange, fromUtf8, Table, textOfKey } from "../../state/layout/keyspace.js";
+import type { Batch, Store } from "../../store.js";
+import { clusterOfOne } from "../config.js";
+import type { PartRange, SiteConfig } from "../io.js";
+import { partOf } from "../part-of.js";
+
+/** Advances the clock of a worker's store over entries that it will never get. @throws StoreError */
+export async function skipEntries(
+  store: Store,
+  config: SiteConfig,
+  to: VersionVector,
+): Promise<void> {
+  const { state } = openCore(clusterOfOne(config), store);
+  state.updateCut({ clock: state.open.clock.merge(to) });
+  const batch = state.seal();
+  if (batch !== undefined) await store.write(batch);
+}
+
+/** Whether a store has an update or a delete in some parts that is after one clock, and covered by another. */
+export function hasChangesIn(
+  store: Store,
+  { count, first, last }: PartRange,
+  { from, to }: { readonly from: VersionVector; readonly to: VersionVector },
+): boolean {
+  for (const [log, until] of to.filter((node, counter) => counter > from.get(node)))
+    for (const table of [Table.versions, Table.deletes])
+      for (const [, key] of store.range(dotRange(table, log, from.get(log), until))) {
+        const part = partOf(fromUtf8(key), count);
+        if (part >= first && part <= last) return true;
+      }
+  return false;
+}
+
+/** The clock of the store that a copy was made of. */
+export async function clockOfCopy(
+  records: AsyncIterable<Batch>,
+): Promise<VersionVector | undefined> {
+  const meta = new Map<string, Uint8Array>();
+  for await (const { puts } of records)
+    for (const [key, value] of puts)
+      if (key[0] === Table.meta) meta.set(textOfKey(key), value.slice());
+  return inspectCut({ get: (key) => meta.get(textOfKey(key)) } as Store)?.clock;
+}
