@@ -28,20 +28,20 @@ function formatOfDisk(disk: TestDisk): number {
 }
 
 describe("requests", () => {
-  it("wait while two entries are in flight, until one comes back", () => {
+  it("wait while more are in flight than queued", () => {
     const sites = started();
-    for (let at = 0; at < 5; at++) sites.request("e1", updateOf(`k${at}`, "a"));
-    expect(inFlight(sites)).toEqual([1, 1]);
+    for (let at = 0; at < 7; at++) sites.request("e1", updateOf(`k${at}`, "a"));
+    expect(inFlight(sites)).toEqual([1, 1, 2]);
     sites.publish("e1");
     sites.deliver("e1", "eu");
-    expect(inFlight(sites)).toEqual([1, 3]);
+    expect(inFlight(sites)).toEqual([1, 2, 3]);
   });
 
   it("do not wait long for entries that are lost", () => {
     const sites = started();
-    for (let at = 0; at < 5; at++) sites.request("e1", updateOf(`k${at}`, "a"));
+    for (let at = 0; at < 7; at++) sites.request("e1", updateOf(`k${at}`, "a"));
     sites.pass(50);
-    expect(inFlight(sites)).toEqual([1, 1, 3]);
+    expect(inFlight(sites)).toEqual([1, 1, 2, 3]);
   });
 
   it("are published alone again when batches are switched off", () => {

@@ -1,5 +1,6 @@
 /**
- * Decides which requests go into an entry. While the log is busy with earlier entries, requests wait, and then share one.
+ * Decides which requests go into an entry. Requests wait while more are in flight than queued, and then share one. So entries grow
+ * with the load, and a lone request never waits.
  *
  * @see SPEC.md S-10
  */
@@ -10,9 +11,7 @@ import type { SiteCore } from "../core.js";
 import { InFlight } from "./in-flight.js";
 import { partOf } from "../part-of.js";
 
-/** With this many entries in flight, requests wait. */
-const BUSY_ENTRIES = 2;
-/** They wait no longer than this, so that a lost entry delays only its own requests. */
+/** Requests wait no longer than this, so that a lost entry delays only its own requests. */
 const HOLD_MS = 50;
 /** Logs drop a repeated entry for two minutes. So nothing is repeated for longer than this. */
 const PUBLISH_MS_MAX = 60_000;
@@ -45,6 +44,8 @@ export class Batcher {
   readonly #sent = new Map<string, Sent>();
   /** The ids of those that have not come back. */
   readonly #awaited = new Set<string>();
+  /** How many requests these have. */
+  #awaitedWrites = 0;
   /** The parts whose fences have not come back. */
   readonly #unfenced = new Set<number>();
   /** The same by the ids of the fences that are in flight. */
@@ -74,7 +75,7 @@ export class Batcher {
     this.#sweep();
     const queue = this.#queue;
     if (queue.length === 0) return;
-    const isBusy = this.#awaited.size >= BUSY_ENTRIES;
+    const isBusy = queue.length < this.#awaitedWrites;
     if (this.bytesMax > 0 && (isBusy || queue.length > 1)) this.#fence();
     const bytesMax = this.#unfenced.size === 0 ? this.bytesMax : 0;
     if (bytesMax > 0 && isBusy && this.#core.nowMs < this.wakeAtMs) return;
@@ -103,7 +104,9 @@ export class Batcher {
   #land(id: string): void {
     this.#fences.delete(id);
     if (!this.#awaited.delete(id)) return;
-    for (const { changes } of this.writesOf(id) ?? []) this.inFlight.count(changes, -1);
+    const writes = this.writesOf(id) ?? [];
+    this.#awaitedWrites -= writes.length;
+    for (const { changes } of writes) this.inFlight.count(changes, -1);
   }
 
   /** While the log cannot be read, entries neither come back nor fail. */
@@ -140,6 +143,7 @@ export class Batcher {
     }
     this.#sent.set(id, { writes, untilMs });
     this.#awaited.add(id);
+    this.#awaitedWrites += writes.length;
     this.#sentMs = nowMs;
     const { count, first, last } = site.parts;
     const placed =
