@@ -41,7 +41,7 @@ export class TestSite {
 
   /** Creates the site on these servers, with a replica on each. */
   static async on(nats: NatsCluster, connection: Connection = {}): Promise<TestSite> {
-    onTestFinished(() => nats.stop());
+    const site = await TestSite.found(nats);
     const replicas = nats.servers.length;
     await initSite({
       servers: nats.addresses,
@@ -50,6 +50,12 @@ export class TestSite {
       parts: PARTS,
       replicas,
     });
+    return site;
+  }
+
+  /** Leaves it to the test to create the site. */
+  static async found(nats: NatsCluster): Promise<TestSite> {
+    onTestFinished(() => nats.stop());
     return new TestSite(nats, await freshDir());
   }
 
