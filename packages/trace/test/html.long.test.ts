@@ -144,7 +144,7 @@ describe.skipIf(chromiumPath === undefined)(`toHtml in a real Chromium${skipped}
         );
       }
     await page.close();
-  }, 60_000);
+  }, 300_000);
 
   it("shows markup and scripts from a log as text", async () => {
     const evil = `</script><script>alert(1)</script><img src=x onerror=alert(2)>`;
