@@ -13,7 +13,6 @@ import { batchBytesMax } from "./batches.js";
 import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject } from "./names.js";
-import type { StreamMessage } from "./puller.js";
 import type { Reader } from "./reader.js";
 import type { Log, LogSetup } from "./site-log.js";
 
@@ -26,96 +25,89 @@ const STALL_MS_MAX = 600_000;
 const CLOCK_MS = 60_000;
 const CLOCK_SAMPLES = 3;
 
+export interface LookerSetup extends LogSetup {
+  readonly log: Log;
+  readonly reader: Reader;
+  readonly history: History;
+  /** `undefined` for the copy of another site's log, of which any answer will do. */
+  readonly writer: LogWriter | undefined;
+  readonly isClosed: () => boolean;
+}
+
 export class Looker {
-  readonly #setup: LogSetup;
-  readonly #own: Log;
-  readonly #writer: LogWriter;
-  /** Where the site's own log began when it was last asked. */
+  readonly #setup: LookerSetup;
+  /** Where the log began when it was last asked. */
   #first = 1;
   #clockDueMs = Number.NEGATIVE_INFINITY;
-  /** What to add to our clock for the log's: by the newest mark, and measured several times. */
-  #epochMs = 0;
+  /** What to add to our clock for the log's, measured several times. */
   #epochs: number[] = [];
-  #isClosed = false;
 
-  constructor(setup: LogSetup, writer: LogWriter) {
+  constructor(setup: LookerSetup) {
     this.#setup = setup;
-    this.#own = setup.logs[0] as Log;
-    this.#writer = writer;
   }
 
-  async look(log: Log, reader: Reader, history: History, isRough = false): Promise<void> {
+  async look(isRough = false): Promise<void> {
+    const { log, reader, history, writer, put, isClosed } = this.#setup;
     const { site } = log;
-    const isFresh = log === this.#own && !isRough;
-    for (let stallMs = STALL_MS, isRetry = false; !this.#isClosed; isRetry = true) {
+    const isFresh = writer !== undefined && !isRough;
+    for (let stallMs = STALL_MS, isRetry = false; !isClosed(); isRetry = true) {
       if (isRetry) await delay(RETRY_MS);
-      const isClockDue = log === this.#own && performance.now() >= this.#clockDueMs;
-      const info =
-        isFresh && !isRetry && !isClockDue ? undefined : await this.#ask(log, reader, history);
+      const isClockDue = writer !== undefined && performance.now() >= this.#clockDueMs;
+      const info = isFresh && !isRetry && !isClockDue ? undefined : await this.#ask();
       const mark = isFresh || (isClockDue && hasLeader(info)) ? await this.#mark() : undefined;
       if (isFresh && mark?.isAppended === false && mark.detail !== undefined)
-        return this.#put({ type: "notLooked", site, detail: mark.detail, message: mark.message });
+        return put({ type: "notLooked", site, detail: mark.detail, message: mark.message });
       const last = mark?.isAppended ? mark.sequence : isFresh ? undefined : info?.state.last_seq;
       if (last === undefined) continue;
-      if (!(await reaches(reader, last, stallMs))) {
-        stallMs = Math.min(2 * stallMs, STALL_MS_MAX);
-        continue;
-      }
-      // The answer may be that of a rewound log.
-      if (!history.isChecked) continue;
+      const isReached = await reaches(reader, last, stallMs);
+      if (!isReached) stallMs = Math.min(2 * stallMs, STALL_MS_MAX);
+      // During a check, the answer may be that of a rewound log.
+      if (!isReached || !history.isChecked) continue;
       const isEnd = info?.state.last_seq === last && info.state.messages > 0;
       history.pass(last, isEnd ? Date.parse(info.state.last_ts) : undefined);
-      if (isClockDue) this.#setClock(mark?.isAppended === true, info);
-      const first = info?.state.first_seq ?? this.#first;
       const { sequence, timeMs } = history.newest;
-      return this.#put({ type: "looked", site, last: sequence, timeMs, first, passed: true });
+      if (isClockDue && mark?.isAppended) this.#clockDueMs = performance.now() + CLOCK_MS;
+      // While the log takes no marks, the time of a server's answer has to do.
+      if (isClockDue) this.#setClock(mark?.isAppended ? timeMs : Date.parse(info?.ts ?? ""));
+      return put({
+        type: "looked",
+        site,
+        last: sequence,
+        timeMs,
+        first: this.#first,
+        passed: true,
+      });
     }
   }
 
-  /** A mark of the site's own log has come back. */
-  takeMark({ timeMs }: StreamMessage): void {
-    this.#epochMs = timeMs - this.#setup.now();
-  }
-
-  close(): void {
-    this.#isClosed = true;
-  }
-
   /** @returns `undefined` if no server answers */
-  async #ask(log: Log, reader: Reader, { newest }: History): Promise<StreamInfo | undefined> {
-    const { nats } = this.#setup;
+  async #ask(): Promise<StreamInfo | undefined> {
+    const { nats, log, reader, history, writer, put } = this.#setup;
+    const { sequence } = history.newest;
     const info = await nats.manager.streams.info(log.stream).catch(() => undefined);
-    if (log !== this.#own) return info;
-    // A new consumer makes the reader check the log.
-    if (info !== undefined && info.state.last_seq < newest.sequence) reader.restart();
+    writer?.noteLeaderless(info !== undefined && !hasLeader(info));
     this.#first = info?.state.first_seq ?? this.#first;
-    if (info) this.#put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
-    this.#writer.noteLeaderless(info !== undefined && !hasLeader(info));
+    if (writer === undefined || info === undefined) return info;
+    // A new consumer makes the reader check the log.
+    if (info.state.last_seq < sequence) reader.restart();
+    put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
     return info;
   }
 
-  #mark(): Promise<Outcome> {
-    const { range, parts } = this.#setup;
-    const subject = entrySubject(this.#own.name, range.first, parts, "m");
+  async #mark(): Promise<Outcome | undefined> {
+    const { log, range, parts, writer, isClosed } = this.#setup;
+    const subject = entrySubject(log.name, range.first, parts, "m");
     const untilMs = performance.now() + MARK_MS;
-    const leftMs = (): number => (this.#isClosed ? 0 : untilMs - performance.now());
-    return this.#writer.append({ subject, data: new Uint8Array() }, leftMs);
+    const leftMs = (): number => (isClosed() ? 0 : untilMs - performance.now());
+    return writer?.append({ subject, data: new Uint8Array() }, leftMs);
   }
 
-  /**
-   * The log's time is never ahead of its leader's, because a message takes some time to come back. The fastest was the closest. While
-   * the log takes no marks, the time of a server's answer has to do, which NATS 2.9 leaves out.
-   */
-  #setClock(isMarked: boolean, info: StreamInfo | undefined): void {
-    if (isMarked) this.#clockDueMs = performance.now() + CLOCK_MS;
-    const epochMs = isMarked ? this.#epochMs : Date.parse(info?.ts ?? "") - this.#setup.now();
-    if (Number.isNaN(epochMs)) return;
-    this.#epochs = [...this.#epochs, epochMs].slice(-CLOCK_SAMPLES);
-    this.#put({ type: "epoch", epochMs: Math.floor(Math.max(...this.#epochs)) });
-  }
-
-  #put(input: Parameters<LogSetup["put"]>[0]): void {
-    if (!this.#isClosed) this.#setup.put(input);
+  /** The log's time is never ahead of its leader's, because a message takes some time to come back. The fastest was the closest. */
+  #setClock(timeMs: number | undefined): void {
+    const { now, put } = this.#setup;
+    if (!timeMs) return;
+    this.#epochs = [...this.#epochs, timeMs - now()].slice(-CLOCK_SAMPLES);
+    put({ type: "epoch", epochMs: Math.floor(Math.max(...this.#epochs)) });
   }
 }
 

@@ -59,18 +59,25 @@ export class SiteLog {
   readonly #setup: LogSetup;
   readonly #own: Log;
   readonly #readers = new Map<NodeId, Reader>();
-  readonly #histories: ReadonlyMap<NodeId, History>;
+  readonly #lookers = new Map<NodeId, Looker>();
+  /** That of the site's own log. */
+  readonly #history: History;
   readonly #writer: LogWriter;
-  readonly #looker: Looker;
   #isClosed = false;
 
   private constructor(setup: LogSetup) {
-    this.#setup = setup;
+    this.#setup = {
+      ...setup,
+      put: (input) => (this.#isClosed ? undefined : setup.put(input)),
+      failed: (error) => {
+        if (this.#isClosed) return;
+        this.close();
+        setup.failed(error);
+      },
+    };
     this.#own = setup.logs[0] as Log;
-    const failing: LogSetup = { ...setup, failed: (error) => this.#fail(error) };
-    this.#histories = new Map(setup.logs.map((log) => [log.site, new History(failing, log)]));
-    this.#writer = new LogWriter(setup.nats, this.#historyOf(this.#own));
-    this.#looker = new Looker(setup, this.#writer);
+    this.#history = new History(this.#setup, this.#own);
+    this.#writer = new LogWriter(setup.nats, this.#history);
   }
 
   /**
@@ -93,7 +100,7 @@ export class SiteLog {
   send(commands: readonly LogCommand[]): void {
     for (const command of commands) {
       if (command.type === "publish") void this.#publish(command);
-      else this.#look(command.site, command.isRough);
+      else void this.#lookers.get(command.site)?.look(command.isRough);
     }
   }
 
@@ -119,14 +126,13 @@ export class SiteLog {
 
   close(): void {
     this.#isClosed = true;
-    this.#looker.close();
     for (const reader of this.#readers.values()) reader.close();
   }
 
   async #read(log: Log): Promise<void> {
-    const { nats, range, parts } = this.#setup;
-    const history = this.#historyOf(log);
+    const { nats, range, parts, failed } = this.#setup;
     const isCopy = log !== this.#own;
+    const history = isCopy ? new History(this.#setup, log) : this.#history;
     const stalled = isCopy ? this.#setup.stalled : undefined;
     const reader = await Reader.open({
       nats,
@@ -140,31 +146,32 @@ export class SiteLog {
       },
       log: { subjects: logSubjects(log.name), isCopy },
       failed: (error) =>
-        stalled && error instanceof LogTrimmedError ? stalled(error) : this.#fail(error),
+        stalled && error instanceof LogTrimmedError ? stalled(error) : failed(error),
     }).catch((error: unknown) => {
       if (stalled === undefined || !(error instanceof LogTrimmedError)) throw error;
       stalled(error);
     });
     if (reader === undefined) return;
     this.#readers.set(log.site, reader);
+    const [writer, isClosed] = [isCopy ? undefined : this.#writer, (): boolean => this.#isClosed];
+    this.#lookers.set(
+      log.site,
+      new Looker({ ...this.#setup, log, reader, history, writer, isClosed }),
+    );
     if (this.#isClosed) reader.close();
   }
 
   #take({ site, stream }: Log, message: StreamMessage): void {
-    if (this.#isClosed) return;
     const { subject, sequence, id, data, timeMs } = message;
-    const { range, put } = this.#setup;
+    const { range, put, failed } = this.#setup;
     const { first, last } = rangeOfSubject(subject);
-    if (subject.endsWith(".m")) {
-      if (site === this.#own.site) this.#looker.takeMark(message);
-    } else if (last >= range.first && first <= range.last) {
-      try {
-        put({ type: "entry", site, sequence, timeMs, id, entry: decodeLogEntry(data) });
-      } catch (cause) {
-        const text = `entry ${sequence} of ${stream} cannot be read`;
-        const hint = "check that this worker has the newest version of the site's workers";
-        this.#fail(new LogUnreadableError(text, { cause, hint }));
-      }
+    if (subject.endsWith(".m") || last < range.first || first > range.last) return;
+    try {
+      put({ type: "entry", site, sequence, timeMs, id, entry: decodeLogEntry(data) });
+    } catch (cause) {
+      const text = `entry ${sequence} of ${stream} cannot be read`;
+      const hint = "check that this worker has the newest version of the site's workers";
+      failed(new LogUnreadableError(text, { cause, hint }));
     }
   }
 
@@ -184,25 +191,8 @@ export class SiteLog {
     const outcome = await this.#writer.append(message, () =>
       this.#isClosed ? 0 : untilMs - now(),
     );
-    if (outcome.isAppended || this.#isClosed) return;
+    if (outcome.isAppended) return;
     const { isAppended: _, ...refusal } = outcome;
     put({ type: "notPublished", id, ...refusal });
-  }
-
-  #look(site: NodeId, isRough?: boolean): void {
-    const log = this.#setup.logs.find((each) => each.site === site);
-    const reader = this.#readers.get(site);
-    if (log !== undefined && reader !== undefined)
-      void this.#looker.look(log, reader, this.#historyOf(log), isRough);
-  }
-
-  #historyOf({ site }: Log): History {
-    return this.#histories.get(site) as History;
-  }
-
-  #fail(error: LogTrimmedError | LogRewoundError | LogUnreadableError): void {
-    if (this.#isClosed) return;
-    this.close();
-    this.#setup.failed(error);
   }
 }

@@ -64,7 +64,8 @@ export class Looks {
       if (questions.asked !== undefined || this.#dueMs(questions) > this.#core.nowMs) continue;
       questions.asked = questions.next;
       questions.next = [];
-      const isRough = questions.asked.length === 0;
+      // The first look says what the worker must have before it serves.
+      const isRough = questions.asked.length === 0 && Number.isFinite(questions.answeredMs);
       this.#core.commands.push({ type: "look", site, isRough });
     }
   }

@@ -73,6 +73,19 @@ describe("a read", () => {
     expect(sites.values("e1", k)).toEqual([]);
   });
 
+  it("at one works at a worker that starts while the log is full", () => {
+    const sites = started();
+    sites.restart("e1");
+    const { replica, looks } = sites.worker("e1");
+    const site = looks.shift()!;
+    sites.step("e1", { type: "notLooked", site, detail: "log-full", message: "no room" });
+    const effects = replica?.step(sites.nowMs + 100, [{ type: "tick" }]);
+    expect(effects?.log).toEqual([{ type: "look", site, isRough: true }]);
+    looks.push(site);
+    sites.pass(100);
+    expect(sites.values("e1", k, "one")).toEqual([]);
+  });
+
   it("at quorum fails if the log cannot be reached, and goes on at one", () => {
     const sites = started();
     const client = sites.request("e1", read({ consistency: "quorum", timeoutMs: 100 }));
