@@ -57,12 +57,15 @@ describe.skipIf(!hasNats)(`a full store of NATS${skipped}`, { timeout: 400_000 }
   it.each(LIMITS)("at $name stops only what needs the log", async ({ settings, limit }) => {
     const site = await TestSite.start(settings);
     if (!("accounts" in settings)) await limit(site.nats, 1e6);
+    // A worker saves a snapshot when it stops.
+    await (await site.worker("w")).stop();
     const first = await site.worker("w");
     const writer = await clientOf(first);
     await waitFor(
       "an update",
       async () => (await writer.update("color", "red")).type === "writeReply",
     );
+    while ((await writer.update("large", new Uint8Array(50_000))).type === "writeReply");
     await waitFor("a full log", async () => {
       await fillWithMarks(site.nats);
       const reply = await writer.read("color", { consistency: "quorum", timeoutMs: 1_000 });

@@ -1,6 +1,6 @@
 /** Repeats requests to NATS while its servers are out of reach, start, or elect a leader. */
 import { setTimeout as delay } from "node:timers/promises";
-import { JetStreamApiCodes, JetStreamApiError } from "@nats-io/jetstream";
+import { JetStreamApiCodes, JetStreamApiError, type StreamInfo } from "@nats-io/jetstream";
 import { errors, RequestError } from "@nats-io/transport-node";
 import { LogRewoundError, NatsRefusedError, NatsUnavailableError, SiteError } from "./errors.js";
 
@@ -107,4 +107,9 @@ export function isUnheard(error: unknown): boolean {
 /** Whether a request failed because there is no such stream. */
 export function isNoStream(error: unknown): boolean {
   return error instanceof JetStreamApiError && error.code === JetStreamApiCodes.StreamNotFound;
+}
+
+/** While a stream has no leader, its other servers answer for it. */
+export function hasLeader(info: StreamInfo | undefined): boolean {
+  return info !== undefined && (info.cluster === undefined || Boolean(info.cluster.leader));
 }

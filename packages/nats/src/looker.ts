@@ -9,17 +9,16 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { StreamInfo } from "@nats-io/jetstream";
+import { hasLeader } from "./attempts.js";
 import { batchBytesMax } from "./batches.js";
 import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject } from "./names.js";
-import type { Reader } from "./reader.js";
+import { reaches, type Reader, STALL_MS } from "./reader.js";
 import type { Log, LogSetup } from "./site-log.js";
 
 const RETRY_MS = 100;
 const MARK_MS = 2_000;
-/** How long a look first waits for a reader that gets nothing. */
-const STALL_MS = 2_000;
 const STALL_MS_MAX = 600_000;
 /** How often the log's clock is read. */
 const CLOCK_MS = 60_000;
@@ -109,22 +108,4 @@ export class Looker {
     this.#epochs = [...this.#epochs, timeMs - now()].slice(-CLOCK_SAMPLES);
     put({ type: "epoch", epochMs: Math.floor(Math.max(...this.#epochs)) });
   }
-}
-
-function hasLeader(info: StreamInfo | undefined): boolean {
-  return info !== undefined && (info.cluster === undefined || Boolean(info.cluster.leader));
-}
-
-/** Waits as long as the reader advances. If it does not, its consumer may be on a server that is cut off, and is replaced. */
-async function reaches(reader: Reader, sequence: number, stallMs: number): Promise<boolean> {
-  let { passed } = reader;
-  let timer: NodeJS.Timeout | undefined;
-  await new Promise<void>((resolve) => {
-    const check = (): void => (reader.passed > passed ? void (passed = reader.passed) : resolve());
-    timer = setInterval(check, stallMs).unref();
-    void reader.reach(sequence).then(resolve);
-  });
-  clearInterval(timer);
-  if (reader.passed < sequence) reader.restart();
-  return reader.passed >= sequence;
 }

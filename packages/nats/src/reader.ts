@@ -35,6 +35,8 @@ interface Goal {
 
 /** For how long an entry is certainly in its log. */
 export const ENTRY_STAYS_MS = 2_000;
+/** How long to wait at first for a reader that gets nothing. */
+export const STALL_MS = 2_000;
 const RETRY_MS = 100;
 const HELD_MAX = 1_024;
 
@@ -228,4 +230,18 @@ export class Reader {
 
 function sequenceOf(item: StreamMessage | number): number {
   return typeof item === "number" ? item : item.sequence;
+}
+
+/** Waits as long as the reader advances. If it does not, its consumer may be on a server that is cut off, and is replaced. */
+export async function reaches(reader: Reader, sequence: number, stallMs: number): Promise<boolean> {
+  let { passed } = reader;
+  let timer: NodeJS.Timeout | undefined;
+  await new Promise<void>((resolve) => {
+    const check = (): void => (reader.passed > passed ? void (passed = reader.passed) : resolve());
+    timer = setInterval(check, stallMs).unref();
+    void reader.reach(sequence).then(resolve);
+  });
+  clearInterval(timer);
+  if (reader.passed < sequence) reader.restart();
+  return reader.passed >= sequence;
 }

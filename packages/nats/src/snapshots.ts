@@ -6,11 +6,11 @@
 import { Readable } from "node:stream";
 import { type NodeId, VersionVector } from "@vclock/clock";
 import { Objm, type ObjectInfo, type ObjectStore } from "@nats-io/obj";
-import { type Attempts, repeat } from "./attempts.js";
+import { type Attempts, hasLeader, repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { SnapshotGoneError } from "./errors.js";
 import { BUCKET, type Range } from "./names.js";
-import { Reader } from "./reader.js";
+import { reaches, Reader, STALL_MS } from "./reader.js";
 
 /** A copy of a worker's store. */
 export interface Snapshot extends Range {
@@ -120,8 +120,27 @@ export class Snapshots {
   }
 
   async #list(store: ObjectStore): Promise<Snapshot[]> {
-    const infos = await this.#attempt(() => store.list());
+    const infos = await this.#attempt(async () => {
+      const info = await this.#nats.manager.streams.info(STREAM);
+      return hasLeader(info) ? store.list() : this.#listWithoutLeader(info.state.last_seq);
+    });
     return infos.flatMap((info) => this.#parse(info)).toSorted((a, b) => b.savedMs - a.savedMs);
+  }
+
+  /** Servers that are full elect no leader, and workers must start nevertheless. */
+  async #listWithoutLeader(last: number): Promise<ObjectInfo[]> {
+    const infos = new Map<string, ObjectInfo>();
+    const reader = await Reader.open({
+      nats: this.#nats,
+      stream: STREAM,
+      filters: [`$O.${BUCKET}.M.>`],
+      take: ({ subject, data }) => infos.set(subject, JSON.parse(Buffer.from(data).toString())),
+      failed: () => undefined,
+    });
+    const isComplete = await reaches(reader, last, STALL_MS);
+    reader.close();
+    if (!isComplete) throw new Error(`${STREAM} has no leader`);
+    return [...infos.values()].filter(({ deleted }) => !deleted);
   }
 
   #parse({ name, mtime, size, description }: ObjectInfo): Snapshot[] {
