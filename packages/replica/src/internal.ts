@@ -1,5 +1,6 @@
 /** What our other packages share with this one. Not part of the API. */
 export { Filling, storeRecords } from "./site/fill.js";
+export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/stamps.js";
 export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-entries.js";
 export { removable } from "./site/trimming/removable.js";

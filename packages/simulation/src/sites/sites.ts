@@ -5,7 +5,7 @@
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ReadRequest } from "@vclock/protocol";
 import { DEFAULT_TUNING, type Tuning } from "@vclock/replica";
-import { removable } from "@vclock/replica/internal";
+import { readParts, removable } from "@vclock/replica/internal";
 import {
   type PartRange,
   partOf,
@@ -293,7 +293,9 @@ export class SimulatedSites {
       this.continues(copy),
     );
     worker.disk = new SimulatedDisk();
-    worker.copied = copies.reduce((all, copy) => all.merge(clockOf(copy)), VersionVector.empty);
+    const ahead = copies.flatMap((copy) => readParts(copy)?.ahead ?? []).map(({ clock }) => clock);
+    const clocks = [...copies.map(clockOf), ...ahead];
+    worker.copied = clocks.reduce((all, clock) => all.merge(clock), VersionVector.empty);
     if (copies.length === 0) return;
     this.journal.count("filled from copies");
     for (const batch of this.#system.fill(worker.disk, copies, config)) worker.disk.commit(batch);
