@@ -67,7 +67,7 @@ export interface History {
   /** Whether clients outside the history may have written: clocks count those events, too. */
   readonly others?: boolean | undefined;
   /**
-   * Whether the servers are workers of sites (SPEC.md, S-1 to S-10). A site's workers share one id, and its clock counts the entries of
+   * Whether the servers are workers of sites (SPEC.md, S-1 to S-13). A site's workers share one id, and its clock counts the entries of
    * its log, also those that no client wrote.
    */
   readonly sites?: boolean | undefined;

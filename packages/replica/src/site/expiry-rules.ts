@@ -12,7 +12,7 @@ import { contextOf } from "../requests/stored.js";
 import { NOTICE } from "./apply-entry.js";
 import type { SiteCore } from "./core.js";
 import type { Logs } from "./logs.js";
-import type { SiteWrites } from "./writes.js";
+import type { SiteWrites } from "./writes/writes.js";
 
 /** A site without updates is not away. So its own delete gets this time to arrive. */
 const HEAD_START_MS = 10_000;

@@ -23,7 +23,7 @@ import type { RequestAt } from "./io.js";
 import type { Logs } from "./logs.js";
 import type { Parts } from "./parts.js";
 import { counterAfter } from "./sequence.js";
-import type { SiteWrites } from "./writes.js";
+import type { SiteWrites } from "./writes/writes.js";
 
 export interface SiteRequestsDeps {
   readonly core: SiteCore;

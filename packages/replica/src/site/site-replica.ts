@@ -34,7 +34,7 @@ import { Parts } from "./parts.js";
 import { SiteRequests } from "./requests.js";
 import { encodeStamps, STAMPS_KEY } from "./stamps.js";
 import { describeSite, type SiteStatus } from "./status.js";
-import { SiteWrites } from "./writes.js";
+import { SiteWrites } from "./writes/writes.js";
 
 /** How often the clock is written if nothing else is. A restart then has to pass fewer entries. */
 const CLOCK_MS = 60_000;

@@ -2,9 +2,9 @@
 import { CausalContext } from "@vclock/clock";
 import type { ClientRequest } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
-import { groupOf, updateOf } from "../../test/support/changes.js";
-import { keyIn, Sites } from "../../test/support/sites.js";
-import { inspectContainer } from "../inspect.js";
+import { groupOf, updateOf } from "../../../test/support/changes.js";
+import { keyIn, Sites } from "../../../test/support/sites.js";
+import { inspectContainer } from "../../inspect.js";
 
 function started(): Sites {
   const sites = new Sites({ eu: ["e1", "e2"] }, { e2: [0, 1] });

@@ -1,10 +1,10 @@
 /** SPEC.md S-7: counters whose additions never wait for each other. */
 import { CausalContext } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
-import { additionOf, readOf, updateOf } from "../../test/support/changes.js";
-import { Sites } from "../../test/support/sites.js";
-import { inspectContainer } from "../inspect.js";
-import { interpret } from "../values/stored-value.js";
+import { additionOf, readOf, updateOf } from "../../../test/support/changes.js";
+import { Sites } from "../../../test/support/sites.js";
+import { inspectContainer } from "../../inspect.js";
+import { interpret } from "../../values/stored-value.js";
 
 function started(): Sites {
   const sites = new Sites({ eu: ["e1", "e2"], us: ["u1"] });

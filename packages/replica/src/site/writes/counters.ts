@@ -8,15 +8,15 @@
  */
 import { type Dot, formatDot } from "@vclock/clock";
 import type { LogChange } from "@vclock/protocol";
-import { foldSiblings } from "../requests/fold-siblings.js";
-import type { Excess } from "../requests/outcome.js";
-import { contextOf, type Increment, nextPart } from "../requests/stored.js";
-import type { Container } from "../state/container.js";
-import type { Core } from "../state/core.js";
-import { expiryOfParts, partsOf, type StoredPart } from "../values/counter.js";
-import { type NamesKept, withoutOld } from "../values/kept-names.js";
-import { type Part, partValue } from "../values/stored-value.js";
-import type { SiteCore } from "./core.js";
+import { foldSiblings } from "../../requests/fold-siblings.js";
+import type { Excess } from "../../requests/outcome.js";
+import { contextOf, type Increment, nextPart } from "../../requests/stored.js";
+import type { Container } from "../../state/container.js";
+import type { Core } from "../../state/core.js";
+import { expiryOfParts, partsOf, type StoredPart } from "../../values/counter.js";
+import { type NamesKept, withoutOld } from "../../values/kept-names.js";
+import { type Part, partValue } from "../../values/stored-value.js";
+import type { SiteCore } from "../core.js";
 
 /** With this many versions of the site, a counter is folded. */
 const FOLDED_MIN = 8;
