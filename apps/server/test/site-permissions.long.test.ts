@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { nkeys } from "@nats-io/transport-node";
 import { connectSite, initSite } from "@vclock/nats";
 import { NatsCluster } from "@vclock/toolkit/nats";
+import { freePorts } from "@vclock/toolkit/ports";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { freshDir, localMembers, startMember } from "./support/cluster.js";
+import { freshDir, startMember } from "./support/cluster.js";
 import { clientOf, hasNats, keys, skipped } from "./support/site.js";
 
 const guide = await readFile(join(import.meta.dirname, "../../../docs/guides/sites.md"), "utf8");
@@ -66,7 +67,7 @@ it.skipIf(!hasNats)(
     }, PATIENT);
 
     const start = async (name: string, parts: string) => {
-      const members = (await localMembers(1)).map((member) => ({ ...member, name }));
+      const members = [{ name, host: "127.0.0.1", port: (await freePorts(1))[0] ?? 0 }];
       const site = { nats: to.servers, name: "eu", parts, credentialsFile, snapshotMs: 1_000 };
       const worker = await startMember(name, { members, dataDir: join(dir, name), site });
       await worker.untilServing();
