@@ -2,7 +2,7 @@
 import type { JetStreamManager, StreamConfig } from "@nats-io/jetstream";
 import { type Attempts, isNoStream } from "./attempts.js";
 import { type Nats, natsAt } from "./connection.js";
-import { describe, parseDescription, streamOf, UNLIMITED } from "./names.js";
+import { describe, keepingAll, parseDescription, streamOf } from "./names.js";
 import type { Log } from "./site-log.js";
 import type { Warning } from "./warnings.js";
 
@@ -88,11 +88,15 @@ export async function setCopier(
   name: string,
   change: (was: string | null | undefined) => string | null,
 ): Promise<void> {
-  const found = parseDescription((await streams.info(stream)).config.description);
+  const { config } = await streams.info(stream);
+  const found = parseDescription(config.description);
   const was = found?.copiers?.[name];
   if (found === undefined || was === change(was)) return;
   const copiers = { ...found.copiers, [name]: change(was) };
-  await streams.update(stream, { ...UNLIMITED, description: describe({ ...found, copiers }) });
+  await streams.update(stream, {
+    ...keepingAll(config),
+    description: describe({ ...found, copiers }),
+  });
 }
 
 /** The names of the sites that have a log. */

@@ -20,10 +20,10 @@ import {
   checkParts,
   describe,
   type Description,
+  keepingAll,
   logSubjects,
   parseDescription,
   streamOf,
-  UNLIMITED,
 } from "./names.js";
 import { isLimited, unlimit } from "./retention.js";
 import { askServers } from "./servers.js";
@@ -83,7 +83,7 @@ const CONNECT_MS = 3_000;
 
 /**
  * Creates the log of a site, the copies of other sites' logs, and the object store for snapshots. What exists already is kept, and
- * only its number of replicas and `batches` are changed, and a limit on the age or number of its entries removed.
+ * only its number of replicas and `batches` are changed, and a limit on the age of its entries removed.
  *
  * @throws {NatsUnavailableError}, {NatsRefusedError}
  * @throws {SiteOptionError}
@@ -266,7 +266,7 @@ class Plan {
     const { manager } = this.#nats;
     const create = async (num_replicas: number): Promise<void> => {
       const fixed = { storage: StorageType.File, deny_delete: true };
-      await manager.streams.add({ ...config, ...UNLIMITED, ...fixed, num_replicas });
+      await manager.streams.add({ ...config, ...keepingAll({}), ...fixed, num_replicas });
     };
     const change = info && isLimited(info) ? () => unlimit(manager, info) : undefined;
     await this.#ensure(what, info, config.name, create, change);

@@ -3,6 +3,7 @@
  *
  * A subject spells the part in binary, one token for each bit. So a single wildcard covers an aligned range of parts.
  */
+import type { StreamConfig } from "@nats-io/jetstream";
 import { isNodeId, type NodeId } from "@vclock/clock";
 import { PARTS_MAX } from "@vclock/replica/site";
 import { SiteOptionError } from "./errors.js";
@@ -31,8 +32,13 @@ export interface Description {
   readonly copiers?: Readonly<Record<string, string | null>> | undefined;
 }
 
-/** NATS removes no entry of a log by itself. If its store is full, it refuses new ones. */
-export const UNLIMITED = { max_age: 0, max_msgs: -1, discard: "new" } as const;
+/** The settings with which NATS removes no entry of a log by itself. An operator's limit stays, if the log refuses new entries there. */
+export function keepingAll({
+  discard,
+  max_msgs = -1,
+}: Partial<StreamConfig>): Partial<StreamConfig> {
+  return { max_age: 0, max_msgs: discard === "new" ? max_msgs : -1, discard: "new" };
+}
 
 /** Workers of the first release set `max_age` if their snapshots are younger than half of `keptMs`. By no clock they are. */
 export const KEPT_MS: number = Number.MIN_SAFE_INTEGER;

@@ -9,7 +9,7 @@ import { removable } from "@vclock/replica/internal";
 import { repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { copiersOf, enrol } from "./copies.js";
-import { describe, KEPT_MS, parseDescription, UNLIMITED } from "./names.js";
+import { describe, keepingAll, KEPT_MS, parseDescription } from "./names.js";
 import { ENTRY_STAYS_MS } from "./reader.js";
 import type { Log } from "./site-log.js";
 import { PLACES, type Snapshot } from "./snapshots.js";
@@ -61,7 +61,7 @@ export async function guardLogs(
 /** Whether NATS may remove entries by itself, or a worker of the first release may tell it to. */
 export function isLimited({ config }: StreamInfo): boolean {
   const keptMs = parseDescription(config.description)?.keptMs;
-  return config.max_age !== 0 || config.max_msgs !== -1 || keptMs !== KEPT_MS;
+  return config.max_age !== 0 || config.discard !== DiscardPolicy.New || keptMs !== KEPT_MS;
 }
 
 export async function unlimit(
@@ -69,7 +69,8 @@ export async function unlimit(
   { config }: StreamInfo,
 ): Promise<void> {
   const found = parseDescription(config.description);
-  if (found) await streams.update(config.name, { ...UNLIMITED, description: describe(found) });
+  if (found)
+    await streams.update(config.name, { ...keepingAll(config), description: describe(found) });
 }
 
 /** Removes the entries before one. */
@@ -86,7 +87,7 @@ async function trim(manager: JetStreamManager, { site, stream }: Log, seq: numbe
   try {
     await streams.update(stream, { max_msgs, discard: DiscardPolicy.Old });
   } finally {
-    await repeat(() => streams.update(stream, UNLIMITED));
+    await repeat(() => streams.update(stream, keepingAll(config)));
   }
 }
 

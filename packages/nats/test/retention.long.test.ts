@@ -81,7 +81,8 @@ describe.skipIf(natsVersion === undefined)(`trimming${skipped}`, () => {
     await initSite(optionsOf("b"));
     const { site: id } = JSON.parse((await streams.info("VC_b")).config.description!);
     const description = JSON.stringify({ vclock: 1, site: id, parts: 2 });
-    await streams.update("VC_b", { description, max_age: nanos(7 * DAY_MS), deny_purge: true });
+    const limits = { max_age: nanos(7 * DAY_MS), max_msgs: 50_000 };
+    await streams.update("VC_b", { description, ...limits, deny_purge: true });
     const { steps } = await initSite({ ...optionsOf("b"), isDryRun: true });
     expect(steps[0]?.state).toBe("outdated");
     const site = await connectSite(optionsOf("b"));
@@ -90,7 +91,7 @@ describe.skipIf(natsVersion === undefined)(`trimming${skipped}`, () => {
     await save(site, 0, 1, 10_050);
     await trimsTo(site, 50);
     const { config } = await streams.info("VC_b");
-    expect(config).toMatchObject({ max_age: 0, max_msgs: -1, discard: "new" });
+    expect(config).toMatchObject({ max_age: 0, max_msgs: 50_000, discard: "new" });
     // Its workers set max_age again if a snapshot is younger than half of this, even one from the future.
     expect(JSON.parse(config.description!).keptMs / 2).toBeLessThan(-365 * DAY_MS);
   }, 120_000);

@@ -53,7 +53,7 @@ export async function openData(parts: DataParts): Promise<WorkerData> {
 export function tooOld(reason: string, cause?: Error): SiteFailedError {
   const message = `no snapshot of this worker's parts is new enough: ${reason}`;
   const hint =
-    "start the worker that has the newest data of these parts: it saves a snapshot. If there is none, start this one once with --skip-lost-entries";
+    "start a worker with the newest data of these parts, which may be in a folder that was set aside: it saves a snapshot. If there is none, start this one once with --skip-lost-entries";
   return new SiteFailedError(message, { cause, hint });
 }
 
