@@ -39,7 +39,7 @@ async function streamsOf({ addresses }: NatsCluster) {
   return (await jetstreamManager(connection, { timeout: 30_000 })).streams;
 }
 
-describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 240_000 }, () => {
+describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 300_000 }, () => {
   it("a site that was off starts with the data of its workers", async () => {
     const site = await TestSite.start();
     await (await site.worker("w1", "1/2")).stop();
@@ -76,7 +76,11 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 2
   it("a site that was dropped says so, and recovers from the snapshots of the other", async () => {
     const here = await NatsCluster.start({ domain: "eu" });
     const eu = await TestSite.on(here);
-    const there = await NatsCluster.start({ domain: "us", leafOf: here });
+    // As in the guide.
+    const deny = { deny_imports: "$O.vc-parts.>", deny_exports: "$O.vc-parts.>" };
+    const remotes = [{ url: `nats-leaf://${here.leafLink.address}`, ...deny }];
+    const settings = { leafnodes: { remotes, reconnect: 1 } };
+    const there = await NatsCluster.start({ domain: "us", leafOf: here, settings });
     onTestFinished(() => there.stop());
     const copies = [{ site: "eu", domain: "eu" }];
     await initSite({ servers: there.addresses, site: "us", parts: keys.length, copies });
@@ -84,28 +88,32 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 2
     const reader = await eu.worker("u1", undefined, { nats: there.addresses, name: "us" });
     await write(writer, "before");
     await shows(reader, "before");
-    here.leafLink.set("drop");
-    await write(writer, "meanwhile");
     await initSite({ servers: here.addresses, site: "eu", drop: ["us"] });
     const streams = await streamsOf(here);
-    await waitFor("a trimmed log", async () => {
-      const { state } = await streams.info("VC_eu");
-      return state.first_seq > 2 * keys.length;
-    });
-    await writer.stop();
-    const calm = await eu.worker("w1");
+    const stateOf = async () => (await streams.info("VC_eu")).state;
+    // After a long cut, NATS may take a minute to copy again.
+    here.leafLink.set("drop");
+    await write(writer, "meanwhile");
+    const { last_seq: last } = await stateOf();
+    await waitFor("a trimmed log", async () => (await stateOf()).first_seq >= last);
     here.leafLink.set("pass");
-    const status = await waitFor(
-      "the gap in the status",
-      async () => {
-        const text = await (await fetch(`http://127.0.0.1:${reader.adminPort}/status`)).text();
-        return text.includes("no longer has") && text;
-      },
-      120_000,
-    );
-    expect(JSON.parse(status).site.gaps).toEqual([expect.stringContaining("VC_us_eu")]);
+    const gapsOf = async (): Promise<string[] | false> => {
+      const response = await fetch(`http://127.0.0.1:${reader.adminPort}/status`);
+      const { gaps } = ((await response.json()) as { site: { gaps: string[] } }).site;
+      return gaps.length > 0 && gaps;
+    };
+    const [gaps, calm] = await Promise.all([
+      waitFor("the gap in the status", gapsOf, 180_000),
+      writer.stop().then(() => eu.worker("w1")),
+    ]);
+    expect(gaps).toEqual([expect.stringContaining("VC_us_eu")]);
     await shows(reader, "meanwhile");
     await write(calm, "after");
     await shows(reader, "after");
+    const { state } = await (await streamsOf(there)).info("OBJ_vc-parts", { subjects_filter: ">" });
+    const names = Object.keys(state.subjects ?? {}).map((subject) =>
+      Buffer.from(subject.split(".")[3]!, "base64url").toString(),
+    );
+    expect(names.filter((name) => name.startsWith("eu~"))).toEqual([]);
   });
 });
