@@ -18,15 +18,19 @@ async function write(worker: RunningServer, value: string): Promise<void> {
 }
 
 function shows(worker: RunningServer, value: string): Promise<unknown> {
-  return waitFor(`${worker.name} to show ${value}`, async () => {
-    const client = await clientOf(worker);
-    // A worker that starts over hangs up.
-    const texts = await Promise.race([
-      Promise.all(keys.map((key) => client.texts(key))),
-      sleep(5_000),
-    ]);
-    return texts?.every((each) => each.join() === value);
-  });
+  return waitFor(
+    `${worker.name} to show ${value}`,
+    async () => {
+      const client = await clientOf(worker);
+      // A worker that starts over hangs up.
+      const texts = await Promise.race([
+        Promise.all(keys.map((key) => client.texts(key))),
+        sleep(5_000),
+      ]);
+      return texts?.every((each) => each.join() === value);
+    },
+    180_000,
+  );
 }
 
 async function setAside(site: TestSite): Promise<string[]> {
@@ -93,9 +97,9 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 3
     const stateOf = async () => (await streams.info("VC_eu")).state;
     // After a long cut, NATS may take a minute to copy again.
     here.leafLink.set("drop");
+    const { last_seq: copied } = await stateOf();
     await write(writer, "meanwhile");
-    const { last_seq: last } = await stateOf();
-    await waitFor("a trimmed log", async () => (await stateOf()).first_seq >= last);
+    await waitFor("a trimmed log", async () => (await stateOf()).first_seq > copied + 1, 180_000);
     here.leafLink.set("pass");
     const gapsOf = async (): Promise<string[] | false> => {
       const response = await fetch(`http://127.0.0.1:${reader.adminPort}/status`);
