@@ -58,7 +58,7 @@ export type LogCommand =
 
 /** What a log tells a worker. */
 export type LogInput =
-  /** The next entry of a log. Entries of other parts are left out, but a batch may have keys of any part. */
+  /** The next entry of a log. Entries of other parts are left out. */
   | {
       readonly type: "entry";
       readonly site: NodeId;
@@ -67,6 +67,7 @@ export type LogInput =
       readonly timeMs?: number | undefined;
       /** The id that the entry was published with. */
       readonly id: string | undefined;
+      /** If it is a batch, it may also have keys of other parts. */
       readonly entry: LogEntry;
     }
   | {
