@@ -3,7 +3,7 @@ import type { JetStreamManager, StreamConfig } from "@nats-io/jetstream";
 import { type Attempts, isNoStream } from "./attempts.js";
 import { type Nats, natsAt } from "./connection.js";
 import { describe, keepingAll, parseDescription, streamOf } from "./names.js";
-import type { Log } from "./site-log.js";
+import type { Log } from "./log-options.js";
 import type { Warning } from "./warnings.js";
 
 /** The names of the sites whose logs a site copies. */

@@ -7,7 +7,7 @@ import { type Copier, copiersOf, unreadCopies } from "./copies.js";
 import { LOST_LOG_HINT } from "./errors.js";
 import { BUCKET, parseDescription } from "./names.js";
 import { askServers } from "./servers.js";
-import type { Log } from "./site-log.js";
+import type { Log } from "./log-options.js";
 import { accountStorage, storageWarnings } from "./storage.js";
 import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 

@@ -11,7 +11,7 @@ import { sequenceOf, type Stamp } from "@vclock/replica/site";
 import { LogRewoundError } from "./errors.js";
 import { logSubjects, parseDescription } from "./names.js";
 import { Puller } from "./puller.js";
-import type { Log, LogSetup } from "./site-log.js";
+import type { Log, LogSetup } from "./log-options.js";
 
 /** A leader that was deposed, or was just elected, may lack the newest entries. It does not lead a majority for so long, though. */
 const SHORT_MS = 5_000;

@@ -22,5 +22,6 @@ export type { Answer, RequestOptions, Requests, Serving } from "./requests.js";
 export type { Retention } from "./retention.js";
 export type { Snapshot, Snapshots } from "./snapshots.js";
 export { connectSite, type Site, type SiteOptions } from "./site.js";
-export type { Log, LogOptions, SiteLog } from "./site-log.js";
+export type { Log, LogOptions } from "./log-options.js";
+export type { SiteLog } from "./site-log.js";
 export type { Unchecked, Warning } from "./warnings.js";

@@ -15,7 +15,7 @@ import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject } from "./names.js";
 import { reaches, type Reader, STALL_MS } from "./reader.js";
-import type { Log, LogSetup } from "./site-log.js";
+import type { Log, LogSetup } from "./log-options.js";
 
 const RETRY_MS = 100;
 const MARK_MS = 2_000;

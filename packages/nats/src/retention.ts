@@ -11,7 +11,7 @@ import type { Nats } from "./connection.js";
 import { copiersOf, enrol } from "./copies.js";
 import { describe, keepingAll, KEPT_MS, parseDescription } from "./names.js";
 import { ENTRY_STAYS_MS } from "./reader.js";
-import type { Log } from "./site-log.js";
+import type { Log } from "./log-options.js";
 import { PLACES, type Snapshot } from "./snapshots.js";
 
 /** Whether the snapshots of a site let its logs be trimmed. */
