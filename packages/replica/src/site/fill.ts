@@ -171,15 +171,10 @@ export class Filling {
       each.equals(clock) ? [] : [{ first: parts.first + at, last: parts.first + at, clock: each }],
     );
     state.putRaw(PARTS_RECORD, PARTS_KEY, encodeParts({ range: parts, ahead }));
+    const stamps = used.flatMap(({ store }) => storedStamps(store));
     // A copy of an older release has only its clock.
-    const stamps = used.flatMap(({ store, cut }) => [
-      ...storedStamps(store),
-      ...[...cut.clock].map(([site, at]) => ({
-        site,
-        sequence: sequenceOf(at),
-        timeMs: undefined,
-      })),
-    ]);
+    for (const [site, counter] of used.flatMap(({ cut }) => Array.from(cut.clock)))
+      stamps.push({ site, sequence: sequenceOf(counter), timeMs: undefined });
     state.putRaw("stamps", STAMPS_KEY, encodeStamps(stamps));
     state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, undefined);
     yield* this.#flush();
