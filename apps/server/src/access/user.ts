@@ -32,11 +32,6 @@ export const UNRESTRICTED: User = {
   monitor: true,
 };
 
-/** The prefixes of the keys for which a user has a permission. */
-function prefixesOf(user: User, permission: KeyPermission): readonly string[] {
-  return permission === "read" ? [...user.read, ...user.write] : user[permission];
-}
-
 /**
  * @example
  * const ci = { ...nobody, write: ["flags/"] };
@@ -60,7 +55,8 @@ export function visibleParts(
   permission: KeyPermission,
   prefix: string,
 ): readonly string[] {
-  const parts = prefixesOf(user, permission).flatMap((allowed) => {
+  const prefixes = permission === "read" ? [...user.read, ...user.write] : user[permission];
+  const parts = prefixes.flatMap((allowed) => {
     if (prefix.startsWith(allowed)) return [prefix];
     return allowed.startsWith(prefix) ? [allowed] : [];
   });

@@ -70,7 +70,7 @@ export class Admission {
     });
   }
 
-  /** Requests that wait for their replies, of all users. */
+  /** Requests of this server's own clients that wait for their replies. */
   get waiting(): number {
     return this.#requestPools[0].used;
   }
@@ -312,25 +312,18 @@ export class Admission {
     bytes: number,
   ): void {
     const { session, transport } = client;
-    const isTooLarge = this.#isTooLarge(request, bytes);
-    const shown = session.show(request, isTooLarge ? this.#tooLarge(request, reply) : reply);
-    const sent = transport.send(request, shown);
-    this.#count(
-      client,
-      request,
-      since,
-      sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok",
-    );
+    const allowed = this.#isTooLarge(request, bytes)
+      ? tooLarge(this.#server, request, reply, replyTooLarge(this.#replyBytesMax))
+      : reply;
+    const sent = transport.send(request, session.show(request, allowed));
+    const outcome = sent.type === "errorReply" ? (sent.reason ?? sent.code) : "ok";
+    this.#count(client, request, since, outcome);
     transport.changed?.();
   }
 
   /** One key can always be read, and pages end by themselves. */
   #isTooLarge(request: ClientRequest, bytes: number): boolean {
     return bytes > this.#replyBytesMax && "others" in request && (request.others?.length ?? 0) > 0;
-  }
-
-  #tooLarge(request: ClientRequest, reply: ClientReply): ErrorReply {
-    return tooLarge(this.#server, request, reply, replyTooLarge(this.#replyBytesMax));
   }
 
   #overload({ id }: ClientRequest, why: string): ErrorReply {
@@ -345,10 +338,8 @@ export class Admission {
 
   /** Reserves memory for a reply with values of this size, instead of what was reserved for it. */
   #expect(client: Client, waiting: Waiting, replyBytes: number): void {
-    this.#reserve(
-      client,
-      (replyBytes - waiting.replyBytes) * KINDS[client.transport.kind].replyCopies,
-    );
+    const { replyCopies } = KINDS[client.transport.kind];
+    this.#reserve(client, (replyBytes - waiting.replyBytes) * replyCopies);
     waiting.replyBytes = replyBytes;
   }
 

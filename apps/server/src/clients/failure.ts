@@ -2,15 +2,12 @@
 import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
 import { isWrite } from "@vclock/protocol/internal";
 
+type Failure = Pick<ErrorReply, "id" | "code" | "message"> & Partial<Pick<ErrorReply, "applied">>;
+
 /** The reply to a request that fails at this server before the replica has answered it. */
 export function failure(
   server: string,
-  {
-    id,
-    code,
-    message,
-    applied = "no",
-  }: Pick<ErrorReply, "id" | "code" | "message"> & Partial<Pick<ErrorReply, "applied">>,
+  { id, code, message, applied = "no" }: Failure,
 ): ErrorReply {
   return {
     type: "errorReply",
@@ -37,11 +34,7 @@ export function tooLarge(
   reply: ClientReply,
   message: string,
 ): ErrorReply {
-  const error = failure(server, {
-    id: reply.id,
-    code: "too-large",
-    applied: appliedIfLost(request),
-    message,
-  });
+  const applied = appliedIfLost(request);
+  const error = failure(server, { id: reply.id, code: "too-large", applied, message });
   return { ...error, dot: reply.type === "writeReply" ? reply.dot : undefined };
 }

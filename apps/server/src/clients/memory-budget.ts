@@ -100,6 +100,5 @@ export function clientBytesOf(memoryBytes: number = memoryOfProcess()): number {
 
 function memoryOfProcess(): number {
   // Without a limit, Node gives 0 or a number beyond any machine's memory.
-  const limit = process.constrainedMemory();
-  return limit > 0 ? Math.min(limit, totalmem()) : totalmem();
+  return Math.min(process.constrainedMemory() || Infinity, totalmem());
 }

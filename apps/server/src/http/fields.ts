@@ -123,17 +123,12 @@ interface Sender {
 const BODY_SLACK_BYTES = 65_536;
 const MEGABYTE = 1_048_576;
 
-/** The longest body for a value of this length. */
-function bodyBytesMaxOf(valueBytesMax: number): number {
-  return Math.ceil((valueBytesMax * 4) / 3) + BODY_SLACK_BYTES;
-}
-
 /** Waits for memory, which the body keeps until the response is closed. @throws HttpError when it is too long for such a value */
 export async function readBytes(
   { request, client }: Sender,
   valueBytesMax: number,
 ): Promise<Buffer> {
-  const bytesMax = bodyBytesMaxOf(valueBytesMax);
+  const bytesMax = Math.ceil((valueBytesMax * 4) / 3) + BODY_SLACK_BYTES;
   await client.reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax), bytesMax));
   const chunks: Buffer[] = [];
   let bytes = 0;

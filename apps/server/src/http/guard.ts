@@ -58,7 +58,7 @@ export class Guard {
     }
     const { origin } = headers;
     if (origin === undefined) return;
-    const host = originHost(origin);
+    const host = URL.canParse(origin) ? new URL(origin).host : undefined;
     if (host === headers.host?.toLowerCase()) return;
     // A proxy may have replaced `Host`. The browser still shows that the request goes to the origin of its page: it says so, or it
     // lets the page set our header. The origin then is the name by which this server was called.
@@ -104,12 +104,4 @@ function hostName(host: string): string {
 /** In lower case, and without the dot that may end a full name. */
 function normalised(name: string): string {
   return name.toLowerCase().replace(/\.$/, "");
-}
-
-function originHost(origin: string): string | undefined {
-  try {
-    return new URL(origin).host;
-  } catch {
-    return undefined;
-  }
 }

@@ -1,5 +1,7 @@
 /** A response that goes on until its reader leaves, or is told to. */
+import { once, setMaxListeners } from "node:events";
 import type { ServerResponse } from "node:http";
+import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { Access, Asker } from "../access/access.js";
 import { Pool } from "../clients/pool.js";
@@ -19,7 +21,7 @@ export class Stream {
     private readonly response: ServerResponse,
   ) {
     // Several loops may write here, and each waits by itself while the reader is slow.
-    response.setMaxListeners(0);
+    setMaxListeners(0, response, this.signal);
     if (response.closed) this.#over.abort();
     else response.on("close", () => this.end());
   }
@@ -47,27 +49,12 @@ export class Stream {
   /** Waits while the reader is slower than the news. */
   async write(message: string): Promise<void> {
     if (this.isOver || this.response.write(message)) return;
-    // `close` comes after the end of the stream, on either side.
-    await new Promise<void>((resolve) => {
-      const done = () => {
-        this.response.off("drain", done).off("close", done);
-        resolve();
-      };
-      this.response.once("drain", done).once("close", done);
-    });
+    await once(this.response, "drain", { signal: this.signal }).catch(() => undefined);
   }
 
+  /** Ends early when the stream is over. */
   sleep(ms: number): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = setTimeout(done, ms);
-      const { signal } = this;
-      signal.addEventListener("abort", done, { once: true });
-      function done() {
-        clearTimeout(timer);
-        signal.removeEventListener("abort", done);
-        resolve();
-      }
-    });
+    return delay(ms, undefined, { signal: this.signal }).catch(() => undefined);
   }
 }
 

@@ -82,11 +82,12 @@ export class WallClocks {
 
   /** If most of the clocks are ahead of this server's, the distance to their median. */
   #correctionMs(own: number): number {
-    const skews = [0];
-    for (const each of this.#measured.values()) skews.push(skewMs(each, own));
     // Called for every read, and clocks seldom differ.
-    if (skews.some((ms) => ms !== 0)) skews.sort((a, b) => a - b);
-    return Math.max(0, skews[(skews.length - 1) >> 1] ?? 0);
+    let isBehind = false;
+    for (const each of this.#measured.values()) isBehind ||= skewMs(each, own) > 0;
+    if (!isBehind) return 0;
+    const skews = [0, ...Array.from(this.#measured.values(), (each) => skewMs(each, own))];
+    return Math.max(0, skews.sort((a, b) => a - b)[(skews.length - 1) >> 1] ?? 0);
   }
 
   #tick(peers: readonly PeerStatus[]): void {

@@ -49,6 +49,7 @@ async function beat(stream: NewsStream): Promise<void> {
 }
 
 async function sendCluster(services: Services, stream: NewsStream): Promise<void> {
+  const explain = (error: unknown): unknown => ({ error: { message: messageOf(error) } });
   while (!stream.isOver) {
     await stream.send("cluster", await clusterDocument(services, stream.asker).catch(explain));
     await stream.sleep(CLUSTER_EVERY_MS);
@@ -92,11 +93,8 @@ async function readMember(
   for (const [name, value] of Object.entries(asked))
     if (value !== undefined) query.set(name, String(value));
   const options = { timeoutMs: TRACE_WAIT_MS + 2_000, token: caller.token, signal };
-  const answer = await services.neighbours.ask(
-    neighbour,
-    `/api/trace?${query.toString()}`,
-    options,
-  );
+  const path = `/api/trace?${query.toString()}`;
+  const answer = await services.neighbours.ask(neighbour, path, options);
   return visibleTrace(user, answer as TraceDocument);
 }
 
@@ -111,8 +109,4 @@ class NewsStream extends Stream {
     void this.send("again", {});
     this.end();
   }
-}
-
-function explain(error: unknown): unknown {
-  return { error: { message: messageOf(error) } };
 }

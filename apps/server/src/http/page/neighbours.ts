@@ -6,7 +6,7 @@ import { type IncomingMessage, request as askHttp } from "node:http";
 import { request as askHttps, type RequestOptions } from "node:https";
 import { text as readText } from "node:stream/consumers";
 import { type Member, pageAddress } from "../../config/options.js";
-import { messageOf } from "../../errors.js";
+import { codeOf, messageOf } from "../../errors.js";
 import { PAGE_HEADER } from "../guard.js";
 import { HttpError } from "../http-error.js";
 import type { Trust } from "../../trust/trust.js";
@@ -134,13 +134,5 @@ export interface AskOptions {
 function whyNot(error: unknown, address: string): string {
   if (error instanceof Error && error.name === "TimeoutError") return "does not answer";
   if (codeOf(error) === "ECONNREFUSED") return `does not answer at ${address}`;
-  return `cannot be asked: ${messageOf(causeOf(error))}`;
-}
-
-function codeOf(error: unknown): unknown {
-  return (causeOf(error) as { code?: unknown } | undefined)?.code;
-}
-
-function causeOf(error: unknown): unknown {
-  return error instanceof Error && error.cause !== undefined ? error.cause : error;
+  return `cannot be asked: ${messageOf(error)}`;
 }

@@ -51,15 +51,11 @@ export function parentPlayground(): Playground | undefined {
     action: PlaygroundRequest["action"],
     servers: readonly string[],
   ): Promise<PlaygroundState> => {
-    lastId += 1;
-    const id = lastId;
+    const id = ++lastId;
     const reply = await new Promise<PlaygroundReply>((resolve) => {
       const silent = () => resolve({ type: "playground", id, error: "vc serve does not answer" });
-      const timer = setTimeout(silent, PATIENCE_MS);
-      waiting.set(id, (reply) => {
-        clearTimeout(timer);
-        resolve(reply);
-      });
+      waiting.set(id, resolve);
+      setTimeout(silent, PATIENCE_MS).unref();
       const request: PlaygroundRequest = { type: "playground", id, action, servers };
       if (process.connected) process.send?.(request);
       else silent();
