@@ -2,7 +2,7 @@ import { showControls } from "@vclock/trace";
 import { useEffect, useRef } from "preact/hooks";
 import type { Asking, Session } from "./api/session.js";
 import type { Cluster } from "./api/types.js";
-import { type Live, useLive } from "./api/live.js";
+import { ClusterContext, type Live, NO_CLUSTER, useCluster, useLive } from "./api/live.js";
 import { ClusterView } from "./cluster/cluster-view.js";
 import { ConflictCount } from "./keys/list/conflict-count.js";
 import { KeysView } from "./keys/keys-view.js";
@@ -13,7 +13,7 @@ import { GuideLink } from "./ui/guide-link.js";
 import { serverNames, ShortName } from "./ui/hosts.js";
 import { useRoute, type View } from "./ui/route.js";
 import { useTheme } from "./ui/theme.js";
-import { MeContext, useSession } from "./user/me.js";
+import { EVERYBODY, MeContext, useSession } from "./user/me.js";
 import { SignInCard, SignInDialog } from "./user/sign-in.js";
 import { UserMenu } from "./user/user-menu.js";
 
@@ -54,25 +54,27 @@ function Page({ session }: { session: Session }) {
   const isReady = cluster !== undefined && me !== undefined;
   useTitle(route, cluster);
   return (
-    <>
-      <Top live={live} route={route} session={session} />
-      <main class="page" id="main">
-        {isReady ? (
-          <MeContext.Provider value={me}>
-            <Content live={live} cluster={cluster} route={route} />
-            <Trace live={live} cluster={cluster} route={route} />
-            {asks === undefined ? null : <SignInDialog asks={asks} />}
-          </MeContext.Provider>
-        ) : asks === undefined ? (
-          <p class="faint" role="status">
-            Loading…
-          </p>
-        ) : (
-          <SignInCard asks={asks} />
-        )}
-      </main>
-      {live.isConnected ? null : <Gone cluster={cluster} isSignedIn={token !== undefined} />}
-    </>
+    <ClusterContext.Provider value={cluster ?? NO_CLUSTER}>
+      <MeContext.Provider value={me ?? EVERYBODY}>
+        <Top live={live} route={route} session={session} />
+        <main class="page" id="main">
+          {isReady ? (
+            <>
+              <Content live={live} route={route} />
+              <Trace live={live} route={route} />
+              {asks === undefined ? null : <SignInDialog asks={asks} />}
+            </>
+          ) : asks === undefined ? (
+            <p class="faint" role="status">
+              Loading…
+            </p>
+          ) : (
+            <SignInCard asks={asks} />
+          )}
+        </main>
+        {live.isConnected ? null : <Gone cluster={cluster} isSignedIn={token !== undefined} />}
+      </MeContext.Provider>
+    </ClusterContext.Provider>
   );
 }
 
@@ -113,29 +115,26 @@ function hasPlayground(cluster: Cluster | undefined): boolean {
 
 interface ContentProps {
   readonly live: Live;
-  readonly cluster: Cluster;
   readonly route: Place;
 }
 
 /** Once opened, the diagram stays: a reader may look at a key, and come back to the same events. */
-function Trace({ live, cluster, route: { view, key } }: ContentProps) {
+function Trace({ live, route: { view, key } }: ContentProps) {
   const isOpened = useRef(false);
   const isShown = view === "trace";
   isOpened.current ||= isShown;
   if (!isOpened.current) return null;
-  return (
-    <TraceView cluster={cluster} feed={live.feed} isShown={isShown} about={isShown ? key : ""} />
-  );
+  return <TraceView feed={live.feed} isShown={isShown} about={isShown ? key : ""} />;
 }
 
-function Content({ live, cluster, route }: ContentProps) {
-  if (route.view === "keys") return <KeysView cluster={cluster} chosen={route.key} />;
+function Content({ live, route }: ContentProps) {
+  const { playground } = useCluster();
+  if (route.view === "keys") return <KeysView chosen={route.key} />;
   if (route.view === "trace") return null;
-  const { playground } = cluster;
   if (route.view === "playground" && playground !== null) {
-    return <PlaygroundView cluster={cluster} playground={playground} />;
+    return <PlaygroundView playground={playground} />;
   }
-  return <ClusterView cluster={cluster} rates={live.rates} />;
+  return <ClusterView rates={live.rates} />;
 }
 
 function connectionOf(
@@ -150,15 +149,9 @@ function connectionOf(
   return { text: `live from ${cluster.self}`, short: `live from ${short}`, tone: "good" };
 }
 
-function Top({
-  live: { cluster, isConnected },
-  route,
-  session: { me, token, asks },
-}: {
-  live: Live;
-  route: Place;
-  session: Session;
-}) {
+function Top({ live, route, session }: ContentProps & { session: Session }) {
+  const { cluster, isConnected } = live;
+  const { me, token, asks } = session;
   const [theme, setTheme] = useTheme();
   const views: readonly View[] = hasPlayground(cluster)
     ? ["playground", "cluster", "keys", "trace"]
@@ -182,7 +175,7 @@ function Top({
             >
               {titleOf(view, cluster)}
               {view === "keys" && cluster !== undefined && me !== undefined ? (
-                <ConflictCount cluster={cluster} me={me} />
+                <ConflictCount />
               ) : null}
             </a>
           ))}

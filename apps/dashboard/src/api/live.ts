@@ -1,5 +1,6 @@
 /** How the servers are, and what they do, for as long as the page is open. */
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { createContext } from "preact";
+import { useContext, useEffect, useMemo, useState } from "preact/hooks";
 import { RateMeter } from "../cluster/rates.js";
 import { LiveFeed } from "../trace/feed.js";
 import { listen } from "./listen.js";
@@ -14,6 +15,21 @@ export interface Live {
   readonly isConnected: boolean;
   readonly feed: LiveFeed;
   readonly rates: RateMeter;
+}
+
+/** Until the server has answered. No view is shown then. */
+export const NO_CLUSTER: Cluster = {
+  self: "",
+  cluster: "",
+  atMs: 0,
+  members: [],
+  playground: null,
+};
+
+export const ClusterContext = createContext(NO_CLUSTER);
+
+export function useCluster(): Cluster {
+  return useContext(ClusterContext);
 }
 
 const TICK_MS = 1_000;

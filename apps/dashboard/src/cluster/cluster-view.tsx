@@ -1,6 +1,7 @@
 /** The servers, their clocks side by side, and the connections between them. */
 import { count } from "@vclock/toolkit/text";
-import type { Cluster, Member } from "../api/types.js";
+import { useCluster } from "../api/live.js";
+import type { Clock, Member } from "../api/types.js";
 import {
   hostClass,
   nodeNames,
@@ -16,25 +17,23 @@ import { KeyCounts, ServerCards } from "./server-card.js";
 import { ServerMap } from "./server-map.js";
 import { SiteView } from "./site-view.js";
 
-export function ClusterView({ cluster, rates }: { cluster: Cluster; rates: RateMeter }) {
-  if (isHidden(cluster)) return <Names cluster={cluster} />;
-  if (cluster.site !== undefined) return <SiteView cluster={cluster} rates={rates} />;
+export function ClusterView({ rates }: { rates: RateMeter }) {
+  const cluster = useCluster();
+  if (isHidden(cluster)) return <Names members={cluster.members} />;
+  if (cluster.site !== undefined) return <SiteView rates={rates} />;
   const table = clockTable(cluster);
   return (
     <>
       <h2 class="hidden">Cluster</h2>
-      <ServerCards
-        {...{ cluster, rates }}
-        facts={(member) => <Facts {...{ cluster, member, table }} />}
-      />
+      <ServerCards rates={rates} facts={(member) => <Facts member={member} table={table} />} />
       <div class="two">
         <section class="card">
           <h2>Connections</h2>
-          <Connections cluster={cluster} />
+          <Connections />
         </section>
         <section class="card">
           <h2>Clocks, side by side</h2>
-          <Clocks cluster={cluster} table={table} />
+          <Clocks table={table} />
         </section>
       </div>
     </>
@@ -42,7 +41,7 @@ export function ClusterView({ cluster, rates }: { cluster: Cluster; rates: RateM
 }
 
 /** For a user who may not see more. */
-function Names({ cluster }: { cluster: Cluster }) {
+function Names({ members }: { members: readonly Member[] }) {
   return (
     <section class="card">
       <h2>Servers</h2>
@@ -52,9 +51,9 @@ function Names({ cluster }: { cluster: Cluster }) {
           permission <code>monitor</code>.
         </p>
         <ul class="plain stack">
-          {cluster.members.map(({ name, page }) => (
+          {members.map(({ name, page }) => (
             <li key={name} class="row">
-              <ServerName cluster={cluster} name={name} />
+              <ServerName name={name} />
               {page === undefined ? (
                 <span class="small faint">It serves this page.</span>
               ) : (
@@ -68,13 +67,14 @@ function Names({ cluster }: { cluster: Cluster }) {
   );
 }
 
-function Connections({ cluster }: { cluster: Cluster }) {
+function Connections() {
+  const cluster = useCluster();
   const wires = wiresOf(cluster);
   const { isOld } = cluster;
   const missing = wires.filter(({ isUp }) => !isUp).map(({ a, b }) => `${a} and ${b}`);
   return (
     <div class={isOld === true ? "stack old" : "stack"}>
-      <ServerMap cluster={cluster} wires={wires} />
+      <ServerMap wires={wires} />
       <p class={missing.length === 0 || isOld === true ? "faint small" : "note warn"} role="status">
         {isOld === true
           ? "These are the last known connections."
@@ -86,16 +86,8 @@ function Connections({ cluster }: { cluster: Cluster }) {
   );
 }
 
-function Facts({
-  cluster,
-  member,
-  table,
-}: {
-  cluster: Cluster;
-  member: Member;
-  table: ClockTable;
-}) {
-  const known = knownOf(cluster, member);
+function Facts({ member, table }: { member: Member; table: ClockTable }) {
+  const known = knownOf(useCluster(), member);
   if (known === undefined) {
     return (
       <p class="faint">
@@ -115,7 +107,8 @@ function Facts({
   );
 }
 
-function Clocks({ cluster, table: { nodes, newest } }: { cluster: Cluster; table: ClockTable }) {
+function Clocks({ table: { nodes, newest } }: { table: ClockTable }) {
+  const cluster = useCluster();
   if (nodes.length === 0) {
     return <p class="faint">All clocks are empty: no update has been written yet.</p>;
   }
@@ -142,16 +135,9 @@ function Clocks({ cluster, table: { nodes, newest } }: { cluster: Cluster; table
                     {ids.get(node)}
                   </span>
                 </th>
-                {cluster.members.map((member) => {
-                  const known = knownOf(cluster, member);
-                  return (
-                    <ClockCell
-                      key={member.name}
-                      counter={known && (known.clock[node] ?? 0)}
-                      newest={newest[node] ?? 0}
-                    />
-                  );
-                })}
+                {cluster.members.map((member) => (
+                  <ClockCell key={member.name} {...{ member, node, newest }} />
+                ))}
               </tr>
             ))}
           </tbody>
@@ -165,12 +151,15 @@ function Clocks({ cluster, table: { nodes, newest } }: { cluster: Cluster; table
   );
 }
 
-function ClockCell({ counter, newest }: { counter: number | undefined; newest: number }) {
-  if (counter === undefined) return <td class="number faint">?</td>;
-  if (counter === newest) return <td class="number">{counter.toLocaleString("en")}</td>;
+function ClockCell({ member, node, newest }: { member: Member; node: string; newest: Clock }) {
+  const known = knownOf(useCluster(), member);
+  if (known === undefined) return <td class="number faint">?</td>;
+  const counter = known.clock[node] ?? 0;
+  const lag = (newest[node] ?? 0) - counter;
+  if (lag === 0) return <td class="number">{counter.toLocaleString("en")}</td>;
   return (
     <td class="number behind">
-      {counter.toLocaleString("en")} <span class="small">(−{newest - counter})</span>
+      {counter.toLocaleString("en")} <span class="small">(−{lag})</span>
     </td>
   );
 }

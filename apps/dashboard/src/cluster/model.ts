@@ -6,6 +6,11 @@ export function isHidden({ members }: Cluster): boolean {
   return members.some(({ isHidden }) => isHidden === true);
 }
 
+/** Changes whenever what the servers hold, or whether they can be asked, may have changed. */
+export function pulseOf({ members }: Cluster): string {
+  return JSON.stringify(members.map(({ status }) => [status?.clock, status?.phase]));
+}
+
 /** Two servers, and whether they are connected. */
 export interface Wire {
   readonly a: string;
@@ -73,7 +78,7 @@ export function lagOf(clock: Clock, newest: Clock): number {
 }
 
 /** A state for people, and how it is to be taken. */
-interface State {
+export interface State {
   readonly text: string;
   readonly tone: "good" | "warn" | "bad" | "";
 }

@@ -1,20 +1,20 @@
 /** A card for each server: how it is, and its updates in the last minute. */
 import type { ComponentChildren } from "preact";
-import type { Cluster, Member, ServerStatus } from "../api/types.js";
+import { useCluster } from "../api/live.js";
+import type { Member, ServerStatus } from "../api/types.js";
 import { hostClass, PageLink, ServerName } from "../ui/hosts.js";
-import { knownOf, stateOf } from "./model.js";
+import { knownOf, type State, stateOf } from "./model.js";
 import { RateChart, rateText, topOf } from "./rate-chart.js";
 import type { RateMeter } from "./rates.js";
 
 interface Props {
-  readonly cluster: Cluster;
   readonly rates: RateMeter;
   /** What is known of a server. */
   readonly facts: (member: Member) => ComponentChildren;
 }
 
 export function ServerCards(props: Props) {
-  const { members } = props.cluster;
+  const { members } = useCluster();
   // All charts have the same scale, so that servers can be compared.
   const top = topOf(members.flatMap(({ name }) => props.rates.history(name)));
   return (
@@ -26,24 +26,13 @@ export function ServerCards(props: Props) {
   );
 }
 
-function ServerCard({
-  cluster,
-  rates,
-  facts,
-  member,
-  top,
-}: Props & { member: Member; top: number }) {
+function ServerCard({ rates, facts, member, top }: Props & { member: Member; top: number }) {
+  const cluster = useCluster();
   const { name, status, isSelf, page } = member;
-  const { text, tone } = stateOf(cluster, member);
   const known = knownOf(cluster, member);
   return (
     <section class={`card server-card ${hostClass(cluster, name)}`} aria-label={name}>
-      <header>
-        <h2>
-          <ServerName cluster={cluster} name={name} />
-        </h2>
-        <span class={`badge ${tone}`}>{text}</span>
-      </header>
+      <ServerHeader name={name} state={stateOf(cluster, member)} />
       {facts(member)}
       <dl>
         <dt>updates per second</dt>
@@ -60,6 +49,17 @@ function ServerCard({
         )}
       </p>
     </section>
+  );
+}
+
+export function ServerHeader({ name, state }: { name: string; state: State }) {
+  return (
+    <header>
+      <h2>
+        <ServerName name={name} />
+      </h2>
+      <span class={`badge ${state.tone}`}>{state.text}</span>
+    </header>
   );
 }
 

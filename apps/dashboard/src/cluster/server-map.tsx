@@ -1,6 +1,6 @@
 /** The servers in a circle, and the connections between them. */
 import type { ComponentChild } from "preact";
-import type { Cluster } from "../api/types.js";
+import { useCluster } from "../api/live.js";
 import { hostClass, serverNames } from "../ui/hosts.js";
 import type { Wire } from "./model.js";
 
@@ -17,32 +17,21 @@ const NAME_WIDTH = 108;
 const LETTER_WIDTH = 0.6;
 const FONT = 15;
 
-interface Spot {
-  readonly x: number;
-  readonly y: number;
-}
-
-/** Where `count` servers stand, the first at the top. */
-function spots(count: number): Spot[] {
-  return Array.from({ length: count }, (_, i) => {
-    const angle = (2 * Math.PI * i) / count - Math.PI / 2;
-    return { x: RADIUS * Math.cos(angle), y: RADIUS * Math.sin(angle) };
-  });
-}
-
-export function ServerMap<W extends Wire>({
-  cluster,
-  wires,
-  middle,
-}: {
-  cluster: Cluster;
-  wires: readonly W[];
+interface Props<W> {
+  readonly wires: readonly W[];
   /** What stands in the middle of a connection. */
-  middle?: (wire: W) => ComponentChild;
-}) {
+  readonly middle?: (wire: W) => ComponentChild;
+}
+
+export function ServerMap<W extends Wire>({ wires, middle }: Props<W>) {
+  const cluster = useCluster();
   const { members } = cluster;
-  const at = new Map(spots(members.length).map((spot, i) => [members[i]?.name, spot]));
-  const spot = (name: string) => at.get(name) ?? { x: 0, y: 0 };
+  /** Where a server stands, the first at the top. */
+  const spot = (name: string) => {
+    const at = members.findIndex((member) => member.name === name);
+    const angle = (2 * Math.PI * at) / members.length - Math.PI / 2;
+    return { x: RADIUS * Math.cos(angle), y: RADIUS * Math.sin(angle) };
+  };
   const lowest = Math.max(...members.map(({ name }) => spot(name).y));
   const [top, height] = [-RADIUS - MARGIN, RADIUS + lowest + 2 * MARGIN];
   const names = serverNames(cluster);

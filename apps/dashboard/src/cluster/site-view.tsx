@@ -1,13 +1,15 @@
 /** The workers of a site, its logs, and how NATS serves them. */
 import { type NatsHealth, type Range, rangeText, type WorkerSite } from "@vclock/toolkit/workers";
-import type { Cluster, Member } from "../api/types.js";
+import { useCluster } from "../api/live.js";
+import type { Member } from "../api/types.js";
 import { CopyButton } from "../ui/copy-button.js";
 import { ServerName } from "../ui/hosts.js";
 import type { RateMeter } from "./rates.js";
 import { KeyCounts, ServerCards } from "./server-card.js";
 import { addressFlags, coverIn, endsOf, logState, ownSite, shareFlag } from "./site.js";
 
-export function SiteView({ cluster, rates }: { cluster: Cluster; rates: RateMeter }) {
+export function SiteView({ rates }: { rates: RateMeter }) {
+  const cluster = useCluster();
   const site = ownSite(cluster);
   const isNatsUp = cluster.site?.isNatsUp === true;
   // Without NATS, this worker knows of no other.
@@ -17,15 +19,15 @@ export function SiteView({ cluster, rates }: { cluster: Cluster; rates: RateMete
       <h2 class="hidden">Site</h2>
       {site === undefined
         ? null
-        : gaps.map((gap) => <Missing key={gap.first} {...{ cluster, site, gap }} />)}
+        : gaps.map((gap) => <Missing key={gap.first} {...{ site, gap }} />)}
       <ServerCards
-        {...{ cluster, rates }}
+        rates={rates}
         facts={(member) => <Facts member={member} isNatsUp={isNatsUp} />}
       />
       <div class="two">
         <section class="card">
           <h2>Logs</h2>
-          {site === undefined ? null : <Logs cluster={cluster} site={site} />}
+          {site === undefined ? null : <Logs site={site} />}
         </section>
         <section class="card">
           <h2>NATS</h2>
@@ -37,7 +39,8 @@ export function SiteView({ cluster, rates }: { cluster: Cluster; rates: RateMete
 }
 
 /** Parts that no worker serves. */
-function Missing({ cluster, site, gap }: { cluster: Cluster; site: WorkerSite; gap: Range }) {
+function Missing({ site, gap }: { site: WorkerSite; gap: Range }) {
+  const cluster = useCluster();
   const { name, nats, parts } = site;
   const { first, last } = gap;
   const address = nats?.addresses.join(",") ?? "ADDRESS";
@@ -89,7 +92,8 @@ function Facts({ member: { status }, isNatsUp }: { member: Member; isNatsUp: boo
   );
 }
 
-function Logs({ cluster, site }: { cluster: Cluster; site: WorkerSite }) {
+function Logs({ site }: { site: WorkerSite }) {
+  const cluster = useCluster();
   /** The leader of a log, and the others that have it. */
   const serversOf = (name: string) => {
     const log = site.nats?.logs.find((log) => log.name === name);
@@ -113,7 +117,7 @@ function Logs({ cluster, site }: { cluster: Cluster; site: WorkerSite }) {
           {endsOf(cluster).map(({ name, end }) => (
             <tr key={name}>
               <th scope="row">
-                <ServerName cluster={cluster} name={name} />
+                <ServerName name={name} />
               </th>
               <td class="number">{end.toLocaleString("en")}</td>
               <td class="number">{serversOf(name) ?? "?"}</td>

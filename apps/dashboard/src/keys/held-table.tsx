@@ -1,5 +1,5 @@
 /** Which server has which version of a key. */
-import type { Cluster, Version } from "../api/types.js";
+import type { Version } from "../api/types.js";
 import { ServerName, serverOf } from "../ui/hosts.js";
 import { showShort } from "../values/show.js";
 import { allVersions, type Held, isSplit, type Standing, standingOf } from "./model.js";
@@ -11,7 +11,7 @@ const STANDINGS: Readonly<Record<Standing, string>> = {
   unknown: "?",
 };
 
-export function HeldTable({ cluster, held }: { cluster: Cluster; held: readonly Held[] }) {
+export function HeldTable({ held }: { held: readonly Held[] }) {
   const versions = allVersions(held);
   const isCounter = versions.some(({ countedBy }) => countedBy);
   if (held.length === 0) return <p class="faint">Reading…</p>;
@@ -36,7 +36,7 @@ export function HeldTable({ cluster, held }: { cluster: Cluster; held: readonly 
             {versions
               .filter(({ countedBy }) => countedBy === undefined)
               .map((version) => (
-                <HeldRow key={version.dot} {...{ cluster, version, held }} />
+                <HeldRow key={version.dot} {...{ version, held }} />
               ))}
           </tbody>
         </table>
@@ -71,20 +71,11 @@ function CounterRow({ held }: { held: readonly Held[] }) {
   );
 }
 
-function HeldRow({
-  cluster,
-  version,
-  held,
-}: {
-  cluster: Cluster;
-  version: Version;
-  held: readonly Held[];
-}) {
-  const server = serverOf(version.node);
+function HeldRow({ version, held }: { version: Version; held: readonly Held[] }) {
   return (
     <tr>
       <th scope="row" title={version.dot}>
-        <ServerName cluster={cluster} name={server} />
+        <ServerName name={serverOf(version.node)} />
         <span class="mono">:{version.counter}</span>
       </th>
       <td class="mono">{showShort(version.value, 32)}</td>

@@ -2,7 +2,8 @@
 import { rangeText } from "@vclock/toolkit/workers";
 import { useEffect, useRef } from "preact/hooks";
 import { remove } from "../api/client.js";
-import type { Cluster, Reading } from "../api/types.js";
+import { useCluster } from "../api/live.js";
+import type { Reading } from "../api/types.js";
 import { Button } from "../ui/controls.js";
 import { CopyButton } from "../ui/copy-button.js";
 import { PageLink, ServerName } from "../ui/hosts.js";
@@ -14,10 +15,11 @@ import { Siblings } from "./siblings.js";
 import { type EditedKey, useKey } from "./edit/use-key.js";
 import { useHeld } from "./use-reading.js";
 
-export function KeyDetail({ cluster, name }: { cluster: Cluster; name: string }) {
+export function KeyDetail({ name }: { name: string }) {
+  const cluster = useCluster();
   const { may } = useMe();
-  const [held, refreshHeld] = useHeld(name, cluster);
-  const edited = useKey(name, cluster, refreshHeld);
+  const [held, refreshHeld] = useHeld(name);
+  const edited = useKey(name, refreshHeld);
   const { weakened, error, whyNot } = edited;
   const { reading, news = reading } = edited.editing;
   return (
@@ -55,7 +57,7 @@ export function KeyDetail({ cluster, name }: { cluster: Cluster; name: string })
       {cluster.site === undefined ? (
         <section class="card">
           <h2>What each server holds</h2>
-          <HeldTable cluster={cluster} held={held} />
+          <HeldTable held={held} />
           {may.administer ? (
             <p class="small">
               <a href={traceLink(name)}>How its updates reached the servers</a>
@@ -63,7 +65,7 @@ export function KeyDetail({ cluster, name }: { cluster: Cluster; name: string })
           ) : null}
         </section>
       ) : reading === undefined ? null : (
-        <KeyWorker cluster={cluster} reading={reading} />
+        <KeyWorker reading={reading} />
       )}
     </div>
   );
@@ -76,7 +78,8 @@ function StateBadge({ reading: { versions } }: { reading: Reading }) {
 }
 
 /** Which worker of a site has a key. Each key is in one part, so there are no copies to compare. */
-function KeyWorker({ cluster, reading: { key, server } }: { cluster: Cluster; reading: Reading }) {
+function KeyWorker({ reading: { key, server } }: { reading: Reading }) {
+  const cluster = useCluster();
   const { may } = useMe();
   const { page, status } = cluster.members.find(({ name }) => name === server) ?? {};
   const site = status?.site;
@@ -85,7 +88,7 @@ function KeyWorker({ cluster, reading: { key, server } }: { cluster: Cluster; re
       <h2>Worker</h2>
       <div class="stack">
         <p>
-          <ServerName cluster={cluster} name={server} /> serves this key
+          <ServerName name={server} /> serves this key
           {site === undefined
             ? ""
             : `: it has the parts ${rangeText(site)} of ${site.parts} of site ${site.name}`}

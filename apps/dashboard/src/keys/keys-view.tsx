@@ -1,5 +1,4 @@
 import { useState } from "preact/hooks";
-import type { Cluster } from "../api/types.js";
 import { Button, submitting } from "../ui/controls.js";
 import { keyLink, useRoute } from "../ui/route.js";
 import { mayKey, useMe, whyNotWrite } from "../user/me.js";
@@ -8,7 +7,7 @@ import { KeyDetail } from "./key-detail.js";
 import { KeyList } from "./list/key-list.js";
 import { NewKey } from "./edit/new-key.js";
 
-export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string | undefined }) {
+export function KeysView({ chosen }: { chosen: string | undefined }) {
   const me = useMe();
   const { prefix = "" } = useRoute();
   return (
@@ -16,7 +15,7 @@ export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string
       {me.may.list.length === 0 ? (
         <OpenKey />
       ) : (
-        <KeyList cluster={cluster} chosen={chosen || undefined} prefix={prefix} />
+        <KeyList chosen={chosen || undefined} prefix={prefix} />
       )}
       {chosen === undefined || chosen === "" ? (
         <div class="stack">
@@ -25,7 +24,7 @@ export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string
             {me.may.write.length === 0 ? (
               <p class="note">{whyNotWrite(me, "")}</p>
             ) : (
-              <NewKey cluster={cluster} start={prefix} />
+              <NewKey start={prefix} />
             )}
           </section>
           <ExportKeys key={prefix} prefix={prefix} />
@@ -36,7 +35,7 @@ export function KeysView({ cluster, chosen }: { cluster: Cluster; chosen: string
           <p class="note">You have no permission to read this key.</p>
         </section>
       ) : (
-        <KeyDetail key={chosen} cluster={cluster} name={chosen} />
+        <KeyDetail key={chosen} name={chosen} />
       )}
     </div>
   );

@@ -3,7 +3,8 @@ import { list } from "@vclock/toolkit/text";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { update } from "../api/client.js";
-import type { Cluster, Version } from "../api/types.js";
+import { useCluster } from "../api/live.js";
+import type { Version } from "../api/types.js";
 import { Button } from "../ui/controls.js";
 import { ErrorNote } from "../ui/error-note.js";
 import { hostClass, ServerName, ServerNames, serverOf } from "../ui/hosts.js";
@@ -28,7 +29,7 @@ export function Siblings({
   /** Takes the place of a single value while it is edited. Without one, there are only the ways to resolve a conflict. */
   form?: ComponentChildren;
 }) {
-  const { cluster, editing, task, whyNot, act } = edited;
+  const { editing, task, whyNot, act } = edited;
   const { reading, isSettled, isOpen } = editing;
   const documents = useMemo(
     () => reading && documentsOf(reading.versions.map(({ value }) => value)),
@@ -67,7 +68,7 @@ export function Siblings({
             <SiblingCard
               // The buttons of a single value stay while other clients replace it, so that a click or the focus is not lost.
               key={isConflict ? version.dot : "only"}
-              {...{ cluster, version, merged }}
+              {...{ version, merged }}
               number={isConflict ? i : undefined}
             >
               {isConflict && whyNot === undefined ? (
@@ -116,13 +117,11 @@ function isLong({ value }: Version): boolean {
 }
 
 function SiblingCard({
-  cluster,
   version: { node, counter, dot, value, countedBy, expiresAtMs },
   merged,
   number,
   children,
 }: {
-  cluster: Cluster;
   version: Version;
   /** The dots of the values that it was merged from, if it was. */
   merged: readonly string[] | undefined;
@@ -131,6 +130,7 @@ function SiblingCard({
   /** What can be done with it. */
   children: ComponentChildren;
 }) {
+  const cluster = useCluster();
   const server = serverOf(node);
   const name = merged ? "Merged value" : countedBy ? "Counter" : `Value written at ${server}`;
   const through = cluster.site === undefined ? "through" : "at site";
@@ -149,11 +149,11 @@ function SiblingCard({
           <p class="small">merged from {merged.length} values, which the servers keep</p>
         ) : countedBy ? (
           <p class="small" title={`dot ${dot}`}>
-            counted {through} <ServerNames cluster={cluster} names={countedBy} />
+            counted {through} <ServerNames names={countedBy} />
           </p>
         ) : (
           <p class="small" title={`dot ${dot}`}>
-            written {through} <ServerName cluster={cluster} name={server} />, update{" "}
+            written {through} <ServerName name={server} />, update{" "}
             <span class="mono">
               {server}:{counter}
             </span>

@@ -1,5 +1,6 @@
 /** A cluster to play with: cut connections, pause servers, write on both sides of a partition. */
 import { switchWire } from "../api/client.js";
+import { useCluster } from "../api/live.js";
 import type { Cluster, PlaygroundState } from "../api/types.js";
 import { clockTable, newestOf, wiresOf } from "../cluster/model.js";
 import { ServerMap } from "../cluster/server-map.js";
@@ -12,17 +13,13 @@ import { Side } from "./side.js";
 import { Tour } from "./tour-card.js";
 import { rolesOf, TOUR_KEY } from "./tour.js";
 
-interface Props {
-  readonly cluster: Cluster;
-  readonly playground: PlaygroundState;
-}
-
-export function PlaygroundView({ cluster, playground }: Props) {
-  const [answers, refreshHeld] = useHeld(TOUR_KEY, cluster);
+export function PlaygroundView({ playground }: { playground: PlaygroundState }) {
+  const cluster = useCluster();
+  const [answers, refreshHeld] = useHeld(TOUR_KEY);
   // A server without a page cannot be asked, and takes no part in the tour.
   const silent = new Set(cluster.members.filter((m) => m.isConnected).map(({ name }) => name));
   const held = answers.filter(({ server }) => !silent.has(server));
-  const task = useTask(cluster);
+  const task = useTask();
   const roles = rolesOf(cluster);
   const fresh = withReadings(cluster, held);
   const { nodes, newest } = clockTable(fresh);
@@ -35,19 +32,17 @@ export function PlaygroundView({ cluster, playground }: Props) {
       <h2 class="hidden">Playground</h2>
       <ErrorNote task={task} />
       <div class="play">
-        {roles === undefined ? null : (
-          <Tour {...{ cluster, playground, held, roles, refreshHeld, heal }} />
-        )}
+        {roles === undefined ? null : <Tour {...{ playground, held, roles, refreshHeld, heal }} />}
         <section class="card">
           <h2>Connections</h2>
-          <PlaygroundMap {...{ cluster, playground, task, heal }} />
+          <PlaygroundMap {...{ playground, task, heal }} />
         </section>
       </div>
       <div class="servers">
         {fresh.members.map((member, i) => (
           <Side
             key={member.name}
-            {...{ cluster, member, task, nodes, newest, refreshHeld }}
+            {...{ member, task, nodes, newest, refreshHeld }}
             state={playground.servers.find(({ name }) => name === member.name)?.state}
             latest={held.find(({ server }) => server === member.name)?.reading}
             suggestion={["green", "gold", "red"][i] ?? "violet"}
@@ -69,22 +64,22 @@ function withReadings(cluster: Cluster, held: readonly Held[]): Cluster {
   return { ...cluster, members };
 }
 
-interface MapProps extends Props {
+interface MapProps {
+  readonly playground: PlaygroundState;
   readonly task: Task;
   /** Restores all connections. */
   readonly heal: () => void;
 }
 
 /** The servers and their connections, each with a button that cuts or restores it. */
-function PlaygroundMap({ cluster, playground: { cuts }, task, heal }: MapProps) {
-  const wires = wiresOf(cluster).map(({ a, b, isUp }) => {
+function PlaygroundMap({ playground: { cuts }, task, heal }: MapProps) {
+  const wires = wiresOf(useCluster()).map(({ a, b, isUp }) => {
     const isCut = cuts.some((ends) => ends.includes(a) && ends.includes(b));
     return { a, b, isCut, isUp: isUp && !isCut };
   });
   return (
     <div class="stack">
       <ServerMap
-        cluster={cluster}
         wires={wires}
         middle={({ a, b, isCut }) => (
           <Button

@@ -1,11 +1,13 @@
 /** One server of the playground: what it holds, a way to write there, and switches. */
 import { steer, update } from "../api/client.js";
-import type { Clock, Cluster, Member, Reading, ServerState } from "../api/types.js";
+import { useCluster } from "../api/live.js";
+import type { Clock, Member, Reading, ServerState } from "../api/types.js";
 import { knownOf, stateOf } from "../cluster/model.js";
+import { ServerHeader } from "../cluster/server-card.js";
 import { useEditing } from "../keys/edit/editing.js";
 import { outlookText } from "../keys/edit/outlook.js";
 import { Button, submitting } from "../ui/controls.js";
-import { hostClass, nodeNames, PageLink, ServerName, serverNames, ShortName } from "../ui/hosts.js";
+import { hostClass, nodeNames, PageLink, serverNames, ShortName } from "../ui/hosts.js";
 import type { Task } from "../ui/task.js";
 import { useMe, whyNotWrite } from "../user/me.js";
 import { parseDraft } from "../values/draft.js";
@@ -13,7 +15,6 @@ import { showShort } from "../values/show.js";
 import { TOUR_KEY } from "./tour.js";
 
 interface Props {
-  readonly cluster: Cluster;
   readonly member: Member;
   readonly task: Task;
   readonly state: ServerState | undefined;
@@ -27,7 +28,8 @@ interface Props {
 }
 
 export function Side(props: Props) {
-  const { cluster, member, state, latest, nodes, newest } = props;
+  const cluster = useCluster();
+  const { member, state, latest, nodes, newest } = props;
   const { name } = member;
   const known = knownOf(cluster, member);
   const ids = nodeNames(cluster, nodes);
@@ -37,12 +39,7 @@ export function Side(props: Props) {
       : stateOf(cluster, member);
   return (
     <section class={`card server-card stack ${hostClass(cluster, name)}`} aria-label={name}>
-      <header>
-        <h2>
-          <ServerName cluster={cluster} name={name} />
-        </h2>
-        <span class={`badge ${badge.tone}`}>{badge.text}</span>
-      </header>
+      <ServerHeader name={name} state={badge} />
       <div>
         <p class="small faint">
           <code>{TOUR_KEY}</code> is
@@ -84,7 +81,8 @@ function Holds({ reading: { versions } }: { reading: Reading }) {
   );
 }
 
-function Write({ cluster, member: { name }, task, latest, suggestion, refreshHeld }: Props) {
+function Write({ member: { name }, task, latest, suggestion, refreshHeld }: Props) {
+  const cluster = useCluster();
   const { reading, news, draft, hold, release } = useEditing(`playground/${name}`, latest);
   const isFirst = reading === undefined || reading.versions.length === 0;
   const text = draft?.text ?? (isFirst ? "blue" : suggestion);

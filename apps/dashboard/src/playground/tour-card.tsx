@@ -1,7 +1,8 @@
 /** The guided tour, beside the cluster that it plays in. */
 import { useEffect, useState } from "preact/hooks";
+import { useCluster } from "../api/live.js";
 import { store, storedJson } from "../api/storage.js";
-import type { Cluster, PlaygroundState } from "../api/types.js";
+import type { PlaygroundState } from "../api/types.js";
 import type { Held } from "../keys/model.js";
 import { Siblings } from "../keys/siblings.js";
 import { useKey } from "../keys/edit/use-key.js";
@@ -9,7 +10,6 @@ import { Button } from "../ui/controls.js";
 import { isInConflict, nextStep, type Roles, signatureOf, STEPS, TOUR_KEY } from "./tour.js";
 
 interface Props {
-  readonly cluster: Cluster;
   readonly playground: PlaygroundState;
   readonly held: readonly Held[];
   readonly roles: Roles;
@@ -21,7 +21,8 @@ interface Props {
 /** The step that resolves the conflict. */
 const LAST = STEPS.length - 1;
 
-export function Tour({ cluster, playground, held, roles, refreshHeld, heal }: Props) {
+export function Tour({ playground, held, roles, refreshHeld, heal }: Props) {
+  const cluster = useCluster();
   const [{ at, before }, setProgress] = useProgress();
   const signature = signatureOf(held);
   const isKnown = held.length > 0 && held.every(({ reading }) => reading !== undefined);
@@ -88,16 +89,14 @@ export function Tour({ cluster, playground, held, roles, refreshHeld, heal }: Pr
               : `${TOUR_KEY} is in conflict again. Keep one of its values, or merge them.`}
           </p>
         ) : null}
-        {at === LAST || isUnexpected ? (
-          <Resolve cluster={cluster} refreshHeld={refreshHeld} />
-        ) : null}
+        {at === LAST || isUnexpected ? <Resolve refreshHeld={refreshHeld} /> : null}
       </div>
     </section>
   );
 }
 
-function Resolve({ cluster, refreshHeld }: Pick<Props, "cluster" | "refreshHeld">) {
-  return <Siblings edited={useKey(TOUR_KEY, cluster, refreshHeld)} />;
+function Resolve({ refreshHeld }: Pick<Props, "refreshHeld">) {
+  return <Siblings edited={useKey(TOUR_KEY, refreshHeld)} />;
 }
 
 interface Progress {

@@ -1,10 +1,12 @@
 /** Shown instead of a diagram, or above it, when events are missing. */
 import { type ComponentChildren, Fragment } from "preact";
+import { useCluster } from "../api/live.js";
 import type { Cluster } from "../api/types.js";
 import { useMe } from "../user/me.js";
 
 /** Which events are missing, and where they are, or how to get them; nothing when all are there. */
-export function Untraced({ cluster }: { cluster: Cluster }) {
+export function Untraced() {
+  const cluster = useCluster();
   const { members, site, self } = cluster;
   if (site !== undefined) {
     const others = members.filter(({ isSelf }) => !isSelf);
@@ -32,7 +34,8 @@ export function Untraced({ cluster }: { cluster: Cluster }) {
   );
 }
 
-export function Empty({ cluster, isFiltered }: { cluster: Cluster; isFiltered: boolean }) {
+export function Empty({ isFiltered }: { isFiltered: boolean }) {
+  const cluster = useCluster();
   const { may } = useMe();
   if (isFiltered) return <p class="faint empty">No events match. Try removing a filter.</p>;
   if (!may.administer) {

@@ -2,6 +2,7 @@
 import { count } from "@vclock/toolkit/text";
 import type { TraceEvent } from "@vclock/trace";
 import { useEffect, useState } from "preact/hooks";
+import { useCluster } from "../api/live.js";
 import type { Cluster } from "../api/types.js";
 import { hostClass } from "../ui/hosts.js";
 import { GuideLink } from "../ui/guide-link.js";
@@ -17,7 +18,6 @@ import { type OpenLog, useLog } from "./log/use-log.js";
 import { usePicture } from "./use-picture.js";
 
 interface Props {
-  readonly cluster: Cluster;
   readonly feed: LiveFeed;
   /** False while the reader looks at another view. */
   readonly isShown: boolean;
@@ -25,7 +25,7 @@ interface Props {
   readonly about: string | undefined;
 }
 
-export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
+export function TraceView({ feed, isShown, about = "" }: Props) {
   const [filter, setFilter] = useState<Filter>(SHOW_ALL);
   useEffect(() => {
     if (about !== "") setFilter({ search: about, isBrief: false });
@@ -56,7 +56,7 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
   const chosen = [a, b].filter((event) => event !== undefined);
   const path = a === undefined || b === undefined ? [] : relationOf(picture.execution, a, b).path;
   const cursor = pointed === undefined ? undefined : picture.find(pointed);
-  const colourOf = colours(cluster, isLive, picture.layout.hosts);
+  const colourOf = colours(useCluster(), isLive, picture.layout.hosts);
   const choose = (event: TraceEvent) => {
     const id = idOf(picture.sourceOf(event));
     setPointed(id);
@@ -89,12 +89,12 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
         {failure === undefined ? null : <LogFailure {...{ failure, open }} close={state.close} />}
         {reading === undefined ? null : <LogReading reading={reading} close={state.close} />}
         {log === undefined ? (
-          <Untraced cluster={cluster} />
+          <Untraced />
         ) : (
           <LogNote log={log} choose={state.choose} move={state.move} close={state.close} />
         )}
         {picture.execution.size === 0 ? (
-          <Empty cluster={cluster} isFiltered={picture.hidden > 0 || log !== undefined} />
+          <Empty isFiltered={picture.hidden > 0 || log !== undefined} />
         ) : (
           <Diagram
             key={log === undefined ? "live" : `${log.window.execution} ${log.window.first}`}

@@ -1,23 +1,23 @@
 /** An answer that is kept up to date. It may depend on what the user is allowed to see. */
 import { useEffect, useRef, useState } from "preact/hooks";
+import { useCluster } from "../api/live.js";
+import { isHidden, pulseOf } from "../cluster/model.js";
 import { useMe } from "../user/me.js";
 
 const AGAIN_MS = 2_000;
 
 export interface Question<T> {
-  /** Asks again whenever this changes. */
-  readonly pulse: string;
+  /** Asks again whenever this changes. By default, whenever a server's clock has moved. */
+  readonly pulse?: string;
   readonly ask: () => Promise<T>;
   /** Whether an answer is complete. If not, the question is asked again soon, whatever the pulse does. */
   readonly isWhole: (answer: T) => boolean;
 }
 
 /** @returns the latest answer, and a way to ask again now, which waits for the new one */
-export function useAnswer<T>({
-  pulse,
-  ask,
-  isWhole,
-}: Question<T>): readonly [T | undefined, () => Promise<T>] {
+export function useAnswer<T>(question: Question<T>): readonly [T | undefined, () => Promise<T>] {
+  const cluster = useCluster();
+  const { pulse = pulseOf(cluster), ask, isWhole } = question;
   const [answer, setAnswer] = useState<{ readonly value: T }>();
   /** The number of the last question, and that of the answer that is shown: one that was overtaken is dropped. */
   const asked = useRef(0);
@@ -35,7 +35,8 @@ export function useAnswer<T>({
   const permissions = JSON.stringify(useMe().may);
   useEffect(() => void refresh(), [pulse, permissions]);
   useEffect(() => {
-    if (answer === undefined || isWhole(answer.value)) return undefined;
+    // For a user who may not see the status of the servers, the pulse never changes.
+    if (answer === undefined || (isWhole(answer.value) && !isHidden(cluster))) return undefined;
     const timer = setTimeout(() => void refresh(), AGAIN_MS);
     return () => clearTimeout(timer);
   }, [answer]);

@@ -1,5 +1,6 @@
 /** Servers by colour and name. A server has the same colour in every view. */
 import { Fragment } from "preact";
+import { useCluster } from "../api/live.js";
 import type { Cluster } from "../api/types.js";
 import { useSession } from "../user/me.js";
 import { shortNames } from "./short-names.js";
@@ -7,8 +8,7 @@ import { shortNames } from "./short-names.js";
 const COLOURS = 10;
 
 /** `h0` … `h9`, by the server's place among the members. Sites have colours, too, from the last one on. */
-export function hostClass(cluster: Cluster | undefined, server: string): string {
-  const { members = [] } = cluster ?? {};
+export function hostClass({ members }: Cluster, server: string): string {
   const at = members.findIndex(({ name }) => name === server);
   if (at >= 0) return `h${at % COLOURS}`;
   const sites = members.find(({ isSelf }) => isSelf)?.status?.site?.logs ?? [];
@@ -58,16 +58,16 @@ export function nodeNames(cluster: Cluster, nodes: readonly string[]): ReadonlyM
   );
 }
 
-export function ServerName({ cluster, name }: { cluster: Cluster | undefined; name: string }) {
-  return <span class={`server ${hostClass(cluster, name)}`}>{name}</span>;
+export function ServerName({ name }: { name: string }) {
+  return <span class={`server ${hostClass(useCluster(), name)}`}>{name}</span>;
 }
 
 /** `s1, s2 and s3` */
-export function ServerNames({ cluster, names }: { cluster: Cluster; names: readonly string[] }) {
+export function ServerNames({ names }: { names: readonly string[] }) {
   return names.map((name, i) => (
     <Fragment key={name}>
       {i === 0 ? "" : i === names.length - 1 ? " and " : ", "}
-      <ServerName cluster={cluster} name={name} />
+      <ServerName name={name} />
     </Fragment>
   ));
 }

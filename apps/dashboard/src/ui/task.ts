@@ -1,6 +1,7 @@
 /** Something the reader started that takes a moment: one at a time, and why it failed. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ApiError } from "../api/client.js";
+import { useCluster } from "../api/live.js";
 import type { Cluster } from "../api/types.js";
 
 export interface Task {
@@ -13,11 +14,11 @@ export interface Task {
 }
 
 /** The error goes when the reader does something else, and when the cluster recovers. */
-export function useTask(cluster: Cluster): Task {
+export function useTask(): Task {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<string>();
   const clear = () => setError(undefined);
-  const health = healthOf(cluster);
+  const health = healthOf(useCluster());
   const before = useRef(health);
   useEffect(() => {
     if (health > before.current) clear();

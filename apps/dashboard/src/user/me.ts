@@ -4,7 +4,7 @@ import { useContext, useEffect, useState } from "preact/hooks";
 import { currentSession, onSession, type Session } from "../api/session.js";
 import type { KeyPermission, Me } from "../api/types.js";
 
-const EVERYBODY: Me = {
+export const EVERYBODY: Me = {
   user: "anyone",
   isProtected: false,
   may: { read: [""], write: [""], list: [""], watch: [""], administer: true, monitor: true },

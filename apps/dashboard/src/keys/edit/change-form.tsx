@@ -1,6 +1,7 @@
 /** Changes the value of a key, or writes the first one. */
 import { useMemo, useRef, useState } from "preact/hooks";
 import { NOTHING_SEEN, update } from "../../api/client.js";
+import { useCluster } from "../../api/live.js";
 import { Button, submitting } from "../../ui/controls.js";
 import { DraftError, draftOf, EMPTY, parseDraft } from "../../values/draft.js";
 import { ChangedNote } from "./changed-note.js";
@@ -12,8 +13,8 @@ import { ValueField } from "./value-field.js";
 import { defaultOptions, WriteOptions } from "./write-options.js";
 
 export function ChangeForm({ edited }: { edited: EditedKey }) {
-  const { cluster, editing, task, act, edit } = edited;
-  const [options, setOptions] = useState(() => defaultOptions(cluster));
+  const { editing, task, act, edit } = edited;
+  const [options, setOptions] = useState(defaultOptions(useCluster()));
   const current = editing.reading?.versions[0]?.value;
   const start = useMemo(() => current && draftOf(current), [current]);
   const draft = editing.draft ?? start ?? EMPTY;
@@ -70,7 +71,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         expiresAtMs={editing.expiresAtMs}
         change={(ttl) => edit({ ttl })}
       />
-      <WriteOptions cluster={cluster} options={options} change={setOptions} />
+      <WriteOptions options={options} change={setOptions} />
       <ChangedNote
         edited={edited}
         isBlind={options.isBlind}

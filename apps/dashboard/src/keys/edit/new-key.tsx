@@ -1,7 +1,8 @@
 /** Writes a key that is not there yet. If it is, the reader decides. */
 import { useState } from "preact/hooks";
 import { NOTHING_SEEN, readKey, update } from "../../api/client.js";
-import type { Cluster, Reading } from "../../api/types.js";
+import { useCluster } from "../../api/live.js";
+import type { Reading } from "../../api/types.js";
 import { Button, submitting } from "../../ui/controls.js";
 import { ErrorNote } from "../../ui/error-note.js";
 import { keyLink } from "../../ui/route.js";
@@ -22,7 +23,7 @@ interface NewEntry {
 }
 
 /** @param start of the key, until the reader types another one */
-export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) {
+export function NewKey({ start }: { start: string }) {
   const [typed, changeTyped] = useTyped<NewEntry>("new");
   const { key, draft, ttl } = typed ?? { key: start, draft: EMPTY, ttl: KEPT };
   const change = (change: Partial<NewEntry>) => {
@@ -32,9 +33,9 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
       next.key === start && text === EMPTY.text && type === EMPTY.type && next.ttl === KEPT;
     changeTyped(() => (isEmpty ? undefined : next));
   };
-  const [options, setOptions] = useState(() => defaultOptions(cluster));
+  const [options, setOptions] = useState(defaultOptions(useCluster()));
   const [existing, setExisting] = useState<Reading>();
-  const task = useTask(cluster);
+  const task = useTask();
   const edit = (edited: Partial<NewEntry>) => {
     task.clear();
     change(edited);
@@ -70,7 +71,7 @@ export function NewKey({ cluster, start }: { cluster: Cluster; start: string }) 
       </label>
       <ValueField label="Value" draft={draft} change={(draft) => edit({ draft })} />
       <TtlField choice={ttl} change={(ttl) => edit({ ttl })} />
-      <WriteOptions cluster={cluster} options={options} change={setOptions} />
+      <WriteOptions options={options} change={setOptions} />
       <ErrorNote task={task} />
       {isThere ? <Existing reading={existing} /> : null}
       {whyNot === undefined ? null : (

@@ -1,7 +1,7 @@
 /** A key that the reader looks at and writes: what is shown, what they type, and what came of it. */
 import { useEffect } from "preact/hooks";
 import { add, ApiError, NOTHING_SEEN, update } from "../../api/client.js";
-import type { Cluster, RawValue, Reading, Written } from "../../api/types.js";
+import type { RawValue, Reading, Written } from "../../api/types.js";
 import { type Task, useTask } from "../../ui/task.js";
 import { useMe, whyNotWrite } from "../../user/me.js";
 import { type Draft, parseDraft } from "../../values/draft.js";
@@ -24,7 +24,6 @@ export interface Outcome {
 }
 
 export interface EditedKey {
-  readonly cluster: Cluster;
   readonly editing: Editing;
   readonly task: Task;
   readonly outcome: Outcome | undefined;
@@ -57,15 +56,11 @@ export interface EditedKey {
 }
 
 /** @param refreshOthers shows a write elsewhere as well */
-export function useKey(
-  key: string,
-  cluster: Cluster,
-  refreshOthers: () => Promise<unknown>,
-): EditedKey {
-  const [{ reading, weakened, error }, refresh] = useReading(key, cluster);
+export function useKey(key: string, refreshOthers: () => Promise<unknown>): EditedKey {
+  const [{ reading, weakened, error }, refresh] = useReading(key);
   const me = useMe();
   const editing = useEditing(`keys/${key}`, reading);
-  const task = useTask(cluster);
+  const task = useTask();
   const [last, setLast] = useLastChange(key);
   const settle = async (written?: Draft): Promise<Reading | undefined> => {
     const [after] = await Promise.all([refresh(), refreshOthers()]);
@@ -127,7 +122,6 @@ export function useKey(
     if (last?.text === "" && news !== undefined && hasText(news, draft)) release();
   }, [dotsOf(news)]);
   return {
-    cluster,
     editing,
     task,
     outcome: last && reading && describe(last, reading),

@@ -1,4 +1,5 @@
 /** How a write is made, beyond its value. */
+import { useCluster } from "../../api/live.js";
 import type { Cluster, Consistency } from "../../api/types.js";
 import { Check } from "../../ui/controls.js";
 
@@ -14,18 +15,18 @@ export function defaultOptions({ self }: Cluster): Options {
 }
 
 interface Props {
-  readonly cluster: Cluster;
   readonly options: Options;
   readonly change: (options: Options) => void;
 }
 
-export function WriteOptions({ cluster, options, change }: Props) {
+export function WriteOptions({ options, change }: Props) {
+  const { site } = useCluster();
   return (
     <details>
       <summary>Write options</summary>
       <div class="stack options">
-        {cluster.site === undefined ? (
-          <Route cluster={cluster} options={options} change={change} />
+        {site === undefined ? (
+          <Route options={options} change={change} />
         ) : (
           <p class="small faint">
             Any worker passes the update on to the log of the site, which stores it on a majority of
@@ -41,7 +42,8 @@ export function WriteOptions({ cluster, options, change }: Props) {
 }
 
 /** Which server gets the write, and how many must have it before the answer. */
-function Route({ cluster, options, change }: Props) {
+function Route({ options, change }: Props) {
+  const { members } = useCluster();
   return (
     <div class="fields">
       <label class="field">
@@ -51,7 +53,7 @@ function Route({ cluster, options, change }: Props) {
           value={options.server}
           onChange={(event) => change({ ...options, server: event.currentTarget.value })}
         >
-          {cluster.members.map(({ name, status, isHidden }) => (
+          {members.map(({ name, status, isHidden }) => (
             <option key={name} disabled={status === undefined && isHidden !== true}>
               {name}
             </option>

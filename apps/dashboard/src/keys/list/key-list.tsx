@@ -1,7 +1,6 @@
 /** All keys as a tree, and ways to find some. */
 import { count } from "@vclock/toolkit/text";
 import { useEffect, useState } from "preact/hooks";
-import type { Cluster } from "../../api/types.js";
 import { Check } from "../../ui/controls.js";
 import { branchLink, keyLink } from "../../ui/route.js";
 import { KeySearch } from "./key-search.js";
@@ -14,18 +13,17 @@ import { useLevel } from "./use-level.js";
 const SMALL = 20;
 
 export interface KeyListProps {
-  readonly cluster: Cluster;
   /** The key that the page shows. */
   readonly chosen: string | undefined;
   /** Otherwise, the branch; empty for none. */
   readonly prefix: string;
 }
 
-export function KeyList({ cluster, chosen, prefix }: KeyListProps) {
+export function KeyList({ chosen, prefix }: KeyListProps) {
   const [start, setStart] = useState("");
   const [conflicts, setConflicts] = useState(false);
   const [opened, setOpened] = useState<Opened>([]);
-  const level = useLevel(cluster, start, conflicts);
+  const level = useLevel(start, conflicts);
   const name = chosen ?? prefix;
   useEffect(() => {
     if (name !== "") setOpened((opened) => open(opened, name));
@@ -37,7 +35,7 @@ export function KeyList({ cluster, chosen, prefix }: KeyListProps) {
   const typed = useTypedPlaces();
   const total = found?.total ?? 0;
   const isSmall = total <= SMALL;
-  const parts = { cluster, conflicts, chosen: link, opened, toggle, typed, isSmall };
+  const parts = { conflicts, chosen: link, opened, toggle, typed, isSmall };
   return (
     <section class="card stack" aria-label="All keys">
       <label class="field">

@@ -1,12 +1,10 @@
 /** Keys as a tree. One stop for the Tab key; the arrow keys move within, and open and close branches. */
 import { useEffect, useRef } from "preact/hooks";
-import type { Cluster } from "../../api/types.js";
 import { branchLink, keyLink } from "../../ui/route.js";
 import { isOpen, type Opened, type Row } from "./tree.js";
 import { type Level, useLevel } from "./use-level.js";
 
 export interface TreeParts {
-  readonly cluster: Cluster;
   readonly conflicts: boolean;
   /** The link to the key or the branch that the page shows. */
   readonly chosen: string;
@@ -200,6 +198,5 @@ function Entry({ row, parts, around, depth }: EntryProps) {
 }
 
 function Inner(props: Omit<RowsProps, "level">) {
-  const { cluster, conflicts } = props.parts;
-  return <Rows {...props} level={useLevel(cluster, props.around, conflicts)} />;
+  return <Rows {...props} level={useLevel(props.around, props.parts.conflicts)} />;
 }

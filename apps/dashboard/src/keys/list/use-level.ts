@@ -1,12 +1,12 @@
 /** One level of the tree of keys, kept up to date. */
 import { useEffect, useRef, useState } from "preact/hooks";
 import { readLevel } from "../../api/client.js";
-import type { Branch, Cluster, KeyEntry } from "../../api/types.js";
-import { isHidden } from "../../cluster/model.js";
+import { useCluster } from "../../api/live.js";
+import type { Branch, KeyEntry } from "../../api/types.js";
+import { pulseOf } from "../../cluster/model.js";
 import { useAnswer } from "../../ui/answer.js";
 import { messageOf } from "../../ui/task.js";
 import { type Row, rowsOf, SEPARATORS } from "./tree.js";
-import { pulseOf } from "../use-reading.js";
 
 /** How many rows are added at once. */
 const ROWS = 200;
@@ -33,14 +33,14 @@ export interface Level {
   readonly showMore: () => void;
 }
 
-export function useLevel(cluster: Cluster, prefix: string, conflicts: boolean): Level {
+export function useLevel(prefix: string, conflicts: boolean): Level {
   const place = JSON.stringify([prefix, conflicts]);
   const [shown, setShown] = useState({ place, rows: ROWS });
   const limit = shown.place === place ? shown.rows : ROWS;
   const question = JSON.stringify([place, limit]);
   const last = useRef<Found>(undefined);
   const tookMs = useRef(0);
-  const pulse = usePaced(pulseOf(cluster), tookMs);
+  const pulse = usePaced(pulseOf(useCluster()), tookMs);
   const [found] = useAnswer<Found>({
     pulse: `${question} ${pulse}`,
     ask: async () => {
@@ -53,7 +53,7 @@ export function useLevel(cluster: Cluster, prefix: string, conflicts: boolean): 
       tookMs.current = performance.now() - start;
       return last.current;
     },
-    isWhole: ({ error }) => !isHidden(cluster) && error === undefined,
+    isWhole: ({ error }) => error === undefined,
   });
   return {
     found,
