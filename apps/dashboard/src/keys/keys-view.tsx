@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { Button, submitting } from "../ui/controls.js";
+import { Button, submitting, TextField } from "../ui/controls.js";
 import { keyLink, useRoute } from "../ui/route.js";
 import { mayKey, useMe, whyNotWrite } from "../user/me.js";
 import { ExportKeys } from "./list/export-keys.js";
@@ -54,15 +54,7 @@ function OpenKey() {
         <p class="faint">
           You have no permission to list keys. Enter the name of a key to open it.
         </p>
-        <label class="field">
-          <span>Name of the key</span>
-          <input
-            class="input"
-            required
-            value={key}
-            onInput={(event) => setKey(event.currentTarget.value)}
-          />
-        </label>
+        <TextField label="Name of the key" required value={key} change={setKey} />
         <div class="row">
           <Button type="submit">Open</Button>
           {may.write.length === 0 ? null : (

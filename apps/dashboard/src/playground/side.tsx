@@ -6,7 +6,7 @@ import { knownOf, stateOf } from "../cluster/model.js";
 import { ServerHeader } from "../cluster/server-card.js";
 import { useEditing } from "../keys/edit/editing.js";
 import { outlookText } from "../keys/edit/outlook.js";
-import { Button, submitting } from "../ui/controls.js";
+import { Button, Input, submitting } from "../ui/controls.js";
 import { hostClass, nodeNames, PageLink, serverNames, ShortName } from "../ui/hosts.js";
 import type { Task } from "../ui/task.js";
 import { useMe, whyNotWrite } from "../user/me.js";
@@ -106,12 +106,11 @@ function Write({ member: { name }, task, latest, suggestion, refreshHeld }: Prop
   return (
     <form class="stack" onSubmit={submitting(submit)}>
       <div class="row write">
-        <input
-          class="input"
+        <Input
           disabled={isOff}
           aria-label={`New value at ${name}`}
           value={text}
-          onInput={(event) => hold({ draft: { text: event.currentTarget.value, type: "text" } })}
+          change={(text) => hold({ draft: { text, type: "text" } })}
         />
         <Button type="submit" look="main" disabled={isOff || task.isBusy}>
           Write at <ShortName name={name} short={serverNames(cluster).get(name)} />

@@ -1,6 +1,6 @@
 import { toShiViz, toSvg, type TraceEvent } from "@vclock/trace";
 import { useRef } from "preact/hooks";
-import { Button, Check } from "../ui/controls.js";
+import { Button, Check, Input } from "../ui/controls.js";
 import { download } from "../ui/download.js";
 import { ZOOMS } from "./geometry.js";
 import type { Filter, Picture } from "./model.js";
@@ -36,13 +36,13 @@ export function Toolbar(props: ToolbarProps) {
           +<span class="hidden">Zoom in</span>
         </Button>
       </div>
-      <input
+      <Input
         class="input search"
         type="search"
         aria-label={isLive ? "Show only a key" : "Show only events with this text"}
         placeholder={isLive ? "key" : "text"}
         value={filter.search}
-        onInput={(event) => setFilter({ ...filter, search: event.currentTarget.value })}
+        change={(search) => setFilter({ ...filter, search })}
       />
       {isLive ? (
         <Check checked={filter.isBrief} change={(isBrief) => setFilter({ ...filter, isBrief })}>

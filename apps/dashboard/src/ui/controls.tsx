@@ -1,5 +1,5 @@
 /** The buttons and fields of all views. */
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, ComponentProps } from "preact";
 
 interface ButtonProps {
   /** Classes besides `button`: `main`, `low`, `danger`, `small`. */
@@ -32,6 +32,29 @@ export function Check({ class: look = "check", checked, change, children }: Chec
       {children}
     </label>
   );
+}
+
+type InputProps = ComponentProps<"input"> & { readonly change: (text: string) => void };
+
+export function Input({ change, ...others }: InputProps) {
+  return <input class="input" onInput={(event) => change(event.currentTarget.value)} {...others} />;
+}
+
+export function TextField({ label, ...others }: InputProps & { readonly label: string }) {
+  return (
+    <label class="field">
+      <span>{label}</span>
+      <Input {...others} />
+    </label>
+  );
+}
+
+type SelectProps<T> = ComponentProps<"select"> & { value: T; change: (value: T) => void };
+
+export function Select<T extends string>({ change, ...others }: SelectProps<T>) {
+  const changed = ({ currentTarget }: Event) =>
+    change((currentTarget as HTMLSelectElement).value as T);
+  return <select class="input" onChange={changed} {...others} />;
 }
 
 /** Handles a form in the page, instead of sending it. */

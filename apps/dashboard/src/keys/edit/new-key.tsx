@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { NOTHING_SEEN, readKey, update } from "../../api/client.js";
 import { useCluster } from "../../api/live.js";
 import type { Reading } from "../../api/types.js";
-import { Button, submitting } from "../../ui/controls.js";
+import { Button, submitting, TextField } from "../../ui/controls.js";
 import { ErrorNote } from "../../ui/error-note.js";
 import { keyLink } from "../../ui/route.js";
 import { useTask } from "../../ui/task.js";
@@ -60,15 +60,7 @@ export function NewKey({ start }: { start: string }) {
   };
   return (
     <form class="stack" onSubmit={submitting(submit)}>
-      <label class="field">
-        <span>Key</span>
-        <input
-          class="input"
-          required
-          value={key}
-          onInput={(event) => change({ key: event.currentTarget.value })}
-        />
-      </label>
+      <TextField label="Key" required value={key} change={(key) => change({ key })} />
       <ValueField label="Value" draft={draft} change={(draft) => edit({ draft })} />
       <TtlField choice={ttl} change={(ttl) => edit({ ttl })} />
       <WriteOptions options={options} change={setOptions} />

@@ -1,4 +1,4 @@
-import { Check } from "../../ui/controls.js";
+import { Check, Input, Select } from "../../ui/controls.js";
 import { untilText } from "../../ui/time.js";
 import { type TtlChoice, UNIT_MS } from "./ttl.js";
 
@@ -23,29 +23,23 @@ export function TtlField({ choice, expiresAtMs, change }: Props) {
         <div class="row type">
           <label class="row type">
             <span>TTL</span>
-            <input
-              class="input"
+            <Input
               inputMode="decimal"
               size={6}
               placeholder="none"
               value={amount}
-              onInput={(event) =>
-                change({ unit, isKept: false, amount: event.currentTarget.value })
-              }
+              change={(amount) => change({ unit, isKept: false, amount })}
             />
           </label>
-          <select
-            class="input"
+          <Select
             aria-label="Unit of the TTL"
             value={unit}
-            onChange={(event) =>
-              change({ ...choice, unit: event.currentTarget.value as TtlChoice["unit"] })
-            }
+            change={(unit) => change({ ...choice, unit })}
           >
             {Object.keys(UNIT_MS).map((name) => (
               <option key={name}>{name}</option>
             ))}
-          </select>
+          </Select>
         </div>
       )}
     </>

@@ -1,4 +1,4 @@
-import { Button } from "../../ui/controls.js";
+import { Button, Select } from "../../ui/controls.js";
 import { type Draft, type DraftType, isNumberAsText, retype } from "../../values/draft.js";
 
 const ROWS_MAX = 20;
@@ -40,17 +40,13 @@ export function ValueField({
       </label>
       <label class="row type">
         <span>Type</span>
-        <select
-          class="input"
-          value={type}
-          onChange={(event) => change(retype(draft, event.currentTarget.value as DraftType))}
-        >
+        <Select value={type} change={(type) => change(retype(draft, type))}>
           {Object.entries(TYPES).map(([type, name]) => (
             <option key={type} value={type}>
               {name}
             </option>
           ))}
-        </select>
+        </Select>
       </label>
       {isNumberAsText(draft) ? (
         <p class="row small">

@@ -1,7 +1,7 @@
 /** How a write is made, beyond its value. */
 import { useCluster } from "../../api/live.js";
 import type { Cluster, Consistency } from "../../api/types.js";
-import { Check } from "../../ui/controls.js";
+import { Check, Select } from "../../ui/controls.js";
 
 export interface Options {
   readonly server: string;
@@ -48,31 +48,24 @@ function Route({ options, change }: Props) {
     <div class="fields">
       <label class="field">
         <span>Send to</span>
-        <select
-          class="input"
-          value={options.server}
-          onChange={(event) => change({ ...options, server: event.currentTarget.value })}
-        >
+        <Select value={options.server} change={(server) => change({ ...options, server })}>
           {members.map(({ name, status, isHidden }) => (
             <option key={name} disabled={status === undefined && isHidden !== true}>
               {name}
             </option>
           ))}
-        </select>
+        </Select>
       </label>
       <label class="field">
         <span>Wait for</span>
-        <select
-          class="input"
+        <Select
           value={options.consistency}
-          onChange={(event) =>
-            change({ ...options, consistency: event.currentTarget.value as Consistency })
-          }
+          change={(consistency) => change({ ...options, consistency })}
         >
           <option value="one">one server</option>
           <option value="quorum">a majority</option>
           <option value="all">all servers</option>
-        </select>
+        </Select>
       </label>
     </div>
   );

@@ -1,7 +1,7 @@
 /** All keys as a tree, and ways to find some. */
 import { count } from "@vclock/toolkit/text";
 import { useEffect, useState } from "preact/hooks";
-import { Check } from "../../ui/controls.js";
+import { Check, TextField } from "../../ui/controls.js";
 import { branchLink, keyLink } from "../../ui/route.js";
 import { KeySearch } from "./key-search.js";
 import { KeyTree } from "./key-tree.js";
@@ -38,17 +38,14 @@ export function KeyList({ chosen, prefix }: KeyListProps) {
   const parts = { conflicts, chosen: link, opened, toggle, typed, isSmall };
   return (
     <section class="card stack" aria-label="All keys">
-      <label class="field">
-        <span>Find keys</span>
-        <input
-          class="input"
-          type="search"
-          value={start}
-          placeholder="beginning of a key"
-          onInput={(event) => setStart(event.currentTarget.value)}
-          onKeyDown={enterResults}
-        />
-      </label>
+      <TextField
+        label="Find keys"
+        type="search"
+        value={start}
+        placeholder="beginning of a key"
+        change={setStart}
+        onKeyDown={enterResults}
+      />
       <Check class="check small" checked={conflicts} change={setConflicts}>
         Only conflicts
       </Check>

@@ -1,5 +1,6 @@
 /** Two of the conflicting values side by side, with their differences marked. */
 import { useMemo, useState } from "preact/hooks";
+import { Select } from "../../ui/controls.js";
 import { useScrollable } from "../../ui/scroll.js";
 import { compare, type Piece, type Row } from "../../values/compare.js";
 import type { Documents } from "../../values/documents.js";
@@ -16,11 +17,32 @@ export function Comparison({ documents: { data } }: { documents: Documents }) {
   );
   const scrollable = useScrollable<HTMLOListElement>();
   const isSame = rows.every(({ type }) => type !== "different");
+  const field = (name: string, side: 0 | 1) => (
+    <Select
+      class="input short"
+      aria-label={name}
+      value={String(pair[side])}
+      change={(to) => choose(side === 0 ? [Number(to), pair[1]] : [pair[0], Number(to)])}
+    >
+      {data.map((_, number) => (
+        <option key={number} value={number} disabled={number === pair[1 - side]}>
+          {letterOf(number)}
+        </option>
+      ))}
+    </Select>
+  );
   return (
     <section class="stack" aria-label="Differences">
       <div class="row">
         <h3>Differences</h3>
-        {data.length < 3 ? null : <PairField count={data.length} pair={pair} choose={choose} />}
+        {data.length < 3 ? null : (
+          <>
+            <span>between</span>
+            {field("First value", 0)}
+            <span>and</span>
+            {field("Second value", 1)}
+          </>
+        )}
       </div>
       {isSame ? (
         <p class="note">Both look the same. Only their types or line breaks differ.</p>
@@ -32,41 +54,6 @@ export function Comparison({ documents: { data } }: { documents: Documents }) {
         </ol>
       )}
     </section>
-  );
-}
-
-function PairField({
-  count,
-  pair,
-  choose,
-}: {
-  count: number;
-  pair: Pair;
-  choose: (pair: Pair) => void;
-}) {
-  const numbers = Array.from({ length: count }, (_, i) => i);
-  const [first, second] = pair;
-  const field = (name: string, chosen: number, other: number, change: (to: number) => void) => (
-    <select
-      class="input short"
-      aria-label={name}
-      value={chosen}
-      onChange={(event) => change(Number(event.currentTarget.value))}
-    >
-      {numbers.map((number) => (
-        <option key={number} value={number} disabled={number === other}>
-          {letterOf(number)}
-        </option>
-      ))}
-    </select>
-  );
-  return (
-    <>
-      <span>between</span>
-      {field("First value", first, second, (to) => choose([to, second]))}
-      <span>and</span>
-      {field("Second value", second, first, (to) => choose([first, to]))}
-    </>
   );
 }
 

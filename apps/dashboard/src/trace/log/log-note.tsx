@@ -1,7 +1,7 @@
 /** Above the diagram of a log: its progress, why it could not be read, and what was found in it. */
 import { showControls } from "@vclock/trace";
 import { useState } from "preact/hooks";
-import { Button, submitting } from "../../ui/controls.js";
+import { Button, Select, submitting, TextField } from "../../ui/controls.js";
 import { WINDOW_EVENTS } from "./log-messages.js";
 import type { LogState, OpenLog, Reading } from "./use-log.js";
 
@@ -39,17 +39,13 @@ export function LogFailure({
   return (
     <form class="note bad stack" onSubmit={submitting(() => open(file, pattern))}>
       <p role="alert">{message}</p>
-      <label class="field">
-        <span class="label">
-          A regular expression for one of its events, with the named groups host, clock and event
-        </span>
-        <input
-          class="input mono"
-          value={pattern}
-          spellcheck={false}
-          onInput={(event) => setPattern(event.currentTarget.value)}
-        />
-      </label>
+      <TextField
+        label="A regular expression for one of its events, with the named groups host, clock and event"
+        class="input mono"
+        value={pattern}
+        spellcheck={false}
+        change={setPattern}
+      />
       <div class="row">
         <Button type="submit" look="main">
           Read the log
@@ -73,11 +69,11 @@ export function LogNote({
       <div class="row">
         <strong>{showControls(name)}</strong>
         {executions.length < 2 ? null : (
-          <select
+          <Select
             class="input pick"
             aria-label="Execution"
-            value={window.execution}
-            onChange={(event) => choose(Number(event.currentTarget.value))}
+            value={String(window.execution)}
+            change={(number) => choose(Number(number))}
           >
             {executions.map(({ label, size }, i) => (
               <option key={label} value={i}>
@@ -85,7 +81,7 @@ export function LogNote({
                 {size.toLocaleString("en")} events)
               </option>
             ))}
-          </select>
+          </Select>
         )}
         <span class="grow" />
         <Button onClick={close}>Back to the live diagram</Button>
