@@ -1,5 +1,5 @@
 /** Asks the server that this page comes from. */
-import { bearer, readText } from "./http.js";
+import { bearer, linesOf } from "./http.js";
 import type { Consistency, KeyPage, LevelPage, RawValue, Reading, Written } from "./types.js";
 import { KnownValues } from "./known-values.js";
 import { currentSession, onOtherUser, reject, untilAccepted } from "./session.js";
@@ -30,7 +30,8 @@ interface Problem extends Applied {
 /** Longer than any answer takes: a server that hangs must not hold up the requests after this one. */
 const ANSWER_MS = 15_000;
 
-type Init = Omit<RequestInit, "headers"> & { readonly headers?: Readonly<Record<string, string>> };
+type HeaderMap = Readonly<Record<string, string>>;
+type Init = Omit<RequestInit, "headers"> & { readonly headers?: HeaderMap };
 
 /** If the server rejects the token, asks again once the same user has signed in again. */
 async function ask<T>(path: string, init: Init = {}): Promise<T> {
@@ -81,7 +82,7 @@ async function errorOf(response: Response, isWrite: boolean): Promise<ApiError> 
 /** The lines of a long answer. Rejects if it breaks off. */
 export async function* readLines(
   path: string,
-  headers: Readonly<Record<string, string>>,
+  headers: HeaderMap,
   signal: AbortSignal,
 ): AsyncGenerator<string, void> {
   const response = await fetch(path, {
@@ -89,12 +90,7 @@ export async function* readLines(
     signal,
   });
   if (!response.ok) throw await errorOf(response, false);
-  let rest = "";
-  for await (const piece of readText(response)) {
-    const lines = `${rest}${piece}`.split("\n");
-    rest = lines.pop() ?? "";
-    yield* lines;
-  }
+  yield* linesOf(response);
 }
 
 /** Leaves out the parameters that are empty or false. */
@@ -106,11 +102,7 @@ function get<T>(
   return ask(`${path}?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`);
 }
 
-function post<T>(
-  path: string,
-  body: object | null,
-  headers?: Readonly<Record<string, string>>,
-): Promise<T> {
+function post<T>(path: string, body: object | null, headers?: HeaderMap): Promise<T> {
   return ask(path, {
     method: "POST",
     headers: { "content-type": "application/json", "x-vclock-page": "1", ...headers },
@@ -118,24 +110,21 @@ function post<T>(
   });
 }
 
-export function readKeys(query: {
-  readonly search?: string;
-  readonly conflicts?: boolean;
+type Listing = {
+  readonly conflicts: boolean;
   readonly after?: string | undefined;
   readonly limit: number;
-}): Promise<KeyPage> {
+};
+
+export function readKeys(query: Listing & { readonly search?: string }): Promise<KeyPage> {
   if (!query.search) return get("/v1/keys", query);
   return get("/api/keys", { ...query, conflicts: query.conflicts && "1" });
 }
 
 /** Keys with a prefix; those that continue alike up to one of the delimiters are counted as a branch. */
-export function readLevel(query: {
-  readonly prefix: string;
-  readonly delimiters: string;
-  readonly conflicts: boolean;
-  readonly after: string | undefined;
-  readonly limit: number;
-}): Promise<LevelPage> {
+export function readLevel(
+  query: Listing & { readonly prefix: string; readonly delimiters: string },
+): Promise<LevelPage> {
   return get("/v1/keys", query);
 }
 
@@ -145,20 +134,16 @@ export interface Asking {
   readonly consistency?: Consistency;
 }
 
-export interface AskingToRead extends Asking {
-  /** Whether to read the siblings of a key that a merge rule would merge. */
-  readonly isUnmerged?: boolean;
-}
-
 /** How long a server may take for a read. */
 const READ_MS = "1500";
 
 let known = new KnownValues();
 onOtherUser(() => (known = new KnownValues()));
 
+/** With `isUnmerged`, reads the siblings of a key that a merge rule would merge */
 export async function readKey(
   key: string,
-  { server, consistency, isUnmerged }: AskingToRead = {},
+  { server, consistency, isUnmerged }: Asking & { readonly isUnmerged?: boolean } = {},
 ): Promise<Reading> {
   const unmerged = isUnmerged ? "1" : undefined;
   const query = { key, server, consistency, unmerged, timeoutMs: READ_MS };

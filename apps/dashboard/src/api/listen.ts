@@ -11,12 +11,6 @@ const ANSWER_MS = 5_000;
 /** Whether the worker has turned out to be unable to connect, although the tab can. */
 let isTabBetter = false;
 
-/** While the worker cannot connect. */
-interface Outage {
-  /** Whether the tab has reached the server meanwhile. */
-  isTabConnected: boolean;
-}
-
 /** @param token of the user whose news it is @returns what ends it */
 export function listen(token: string | undefined, hear: (news: News) => void): () => void {
   let leave = () => {};
@@ -38,7 +32,8 @@ export function listen(token: string | undefined, hear: (news: News) => void): (
     take(port1, hear);
     new NewsHub().join(port2);
   };
-  let outage: Outage | undefined;
+  /** While the worker cannot connect: whether the tab has reached the server meanwhile. */
+  let outage: { isTabConnected: boolean } | undefined;
   const hearWorker = (news: News) => {
     hear(news);
     if (news.type !== "unreachable") outage = undefined;

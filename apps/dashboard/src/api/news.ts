@@ -4,8 +4,7 @@
  * Runs in a worker that the tabs share, or in the page where there is none.
  */
 import { feedEvents, type FeedEvent, LiveFeed } from "../trace/feed.js";
-import { EventCutter } from "./event-stream.js";
-import { bearer, readText } from "./http.js";
+import { bearer, eventsOf } from "./http.js";
 import type { Cluster, Me, TraceNews } from "./types.js";
 
 /** What a tab hears. */
@@ -107,12 +106,9 @@ class NewsStream {
     if (response.status === 401) return "rejected";
     if (!response.ok) return "lost";
     let end: "lost" | "again" = "lost";
-    const cutter = new EventCutter();
-    for await (const piece of readText(response)) {
-      for (const { event, data } of cutter.take(piece)) {
-        if (event === "again") end = "again";
-        else this.#hear(event, data);
-      }
+    for await (const { event, data } of eventsOf(response)) {
+      if (event === "again") end = "again";
+      else this.#hear(event, data);
     }
     return end;
   }

@@ -28,13 +28,9 @@ const STORED = "vclock-token";
 const ANONYMOUS = "anonymous";
 const ANSWER_MS = 15_000;
 
-let session: Session = {
-  token: stored(STORED),
-  me: undefined,
-  asks: undefined,
-  logins: 0,
-  users: 0,
-};
+const SIGNED_OUT = { token: undefined, me: undefined, asks: undefined };
+
+let session: Session = { ...SIGNED_OUT, token: stored(STORED), logins: 0, users: 0 };
 const listeners = new Set<(session: Session) => void>();
 
 export function currentSession(): Session {
@@ -119,14 +115,7 @@ export async function signIn(
 
 export function signOut(): void {
   store(STORED, undefined);
-  const { logins, users } = session;
-  change({
-    token: undefined,
-    me: undefined,
-    asks: undefined,
-    logins: logins + 1,
-    users: users + 1,
-  });
+  change({ ...SIGNED_OUT, logins: session.logins + 1, users: session.users + 1 });
 }
 
 /** The user wants to sign in, or has changed their mind. */

@@ -125,15 +125,11 @@ export interface Reading<V = Version> {
   readonly context: string;
   readonly clock: Clock;
   readonly server: string;
-  readonly answered: readonly string[];
-  readonly unreachable: readonly string[];
 }
 
 export interface Written {
   readonly dot: string | null;
   readonly context: string;
-  readonly siblings: number;
-  readonly server: string;
 }
 
 /** An event as a server traced it. */
@@ -149,7 +145,5 @@ export interface TracedEvent {
 export interface TraceNews {
   readonly server: string;
   readonly host: string;
-  readonly next: number;
-  readonly dropped: number;
   readonly events: readonly TracedEvent[];
 }

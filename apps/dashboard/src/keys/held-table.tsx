@@ -80,7 +80,7 @@ function HeldRow({ version, held }: { version: Version; held: readonly Held[] })
       </th>
       <td class="mono">{showShort(version.value, 32)}</td>
       {held.map((each) => {
-        const standing = standingOf(version, each);
+        const standing = standingOf(version, each.reading);
         return (
           <td key={each.server} class={standing === "live" ? "" : "faint"}>
             {STANDINGS[standing]}

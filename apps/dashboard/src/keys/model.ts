@@ -20,7 +20,7 @@ export interface Held {
 
 export function standingOf(
   { node, counter, dot }: Version,
-  { reading }: Pick<Held, "reading">,
+  reading: Reading | undefined,
 ): Standing {
   if (reading === undefined) return "unknown";
   if (reading.versions.some((version) => version.dot === dot)) return "live";
@@ -45,29 +45,22 @@ export function dotsOf(reading: Reading | undefined): string | undefined {
 
 /** Whether a reading knows of a write that another one lacks. One that only lags behind does not count. */
 export function hasChanged(seen: Reading, latest: Reading): boolean {
-  const is = (standing: Standing, reading: Reading) => (version: Version) =>
-    standingOf(version, { reading }) === standing;
   const isOther = ({ dot, value }: Version) =>
     seen.versions.some((before) => before.dot === dot && before.value.base64 !== value.base64);
   return (
-    latest.versions.some((version) => is("missing", seen)(version) || isOther(version)) ||
-    seen.versions.some(is("superseded", latest))
+    latest.versions.some(
+      (version) => standingOf(version, seen) === "missing" || isOther(version),
+    ) || seen.versions.some((version) => standingOf(version, latest) === "superseded")
   );
 }
 
 /** All versions that are live somewhere, each once, in the order of the servers. */
 export function allVersions(held: readonly Held[]): Version[] {
-  const versions = new Map<string, Version>();
-  for (const { reading } of held) {
-    for (const version of reading?.versions ?? []) versions.set(version.dot, version);
-  }
-  return [...versions.values()];
+  const versions = held.flatMap(({ reading }) => reading?.versions ?? []);
+  return [...new Map(versions.map((version) => [version.dot, version])).values()];
 }
 
 /** Whether two servers that answered show the key differently. */
 export function isSplit(held: readonly Held[]): boolean {
-  const shown = held
-    .filter(({ reading }) => reading !== undefined)
-    .map(({ reading }) => dotsOf(reading));
-  return new Set(shown).size > 1;
+  return new Set(held.flatMap(({ reading }) => dotsOf(reading) ?? [])).size > 1;
 }

@@ -90,6 +90,6 @@ describe("standingOf", () => {
     [holds("s2", [], { a: 1 }), "missing"],
     [{ server: "s2", reading: undefined }, "unknown"],
   ])("%j", (held, standing) => {
-    expect(version && standingOf(version, held)).toBe(standing);
+    expect(version && standingOf(version, held.reading)).toBe(standing);
   });
 });

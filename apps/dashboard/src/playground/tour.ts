@@ -2,7 +2,7 @@
  * The guided tour: five steps from a value to a conflict and out of it. A step is done when the cluster shows it, and all steps before it
  * are done.
  */
-import type { Cluster, PlaygroundState } from "../api/types.js";
+import type { Cluster, PlaygroundState, Reading } from "../api/types.js";
 import { allVersions, type Held, isSplit, standingOf } from "../keys/model.js";
 
 /** The key that the tour writes. */
@@ -118,9 +118,8 @@ function isCutOff({ cuts }: PlaygroundState, { members }: Cluster, away: string)
 
 /** Whether each of two servers holds something that has not arrived at the other. */
 function areConcurrent(held: readonly Held[], home: string, away: string): boolean {
-  const [a, b] = [home, away].map((name) => held.find(({ server }) => server === name));
-  if (a?.reading === undefined || b?.reading === undefined) return false;
-  const lacks = (one: Held, other: Held) =>
-    one.reading?.versions.some((version) => standingOf(version, other) === "missing") === true;
+  const [a, b] = [home, away].map((name) => held.find(({ server }) => server === name)?.reading);
+  const lacks = (one?: Reading, other?: Reading) =>
+    one?.versions.some((version) => standingOf(version, other) === "missing") === true;
   return lacks(a, b) && lacks(b, a);
 }

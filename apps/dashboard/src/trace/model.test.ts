@@ -173,7 +173,7 @@ describe("LiveFeed", () => {
         fields: { key: i === 0 ? "stock" : "other" },
         atMs: i,
       }));
-      feed.take(feedEvents({ server, host: `${server}#a`, next: 0, dropped: 0, events }));
+      feed.take(feedEvents({ server, host: `${server}#a`, events }));
     }
     const latest = pictureOf(feed.events(), ALL, FEED_DRAWN_MAX);
     expect(latest.layout.hosts).toEqual(["s1", "s2", "s3"]);

@@ -11,26 +11,11 @@ import { dotsOf, hasChanged } from "../model.js";
 import { KEPT, lastExpiry, type TtlChoice } from "./ttl.js";
 import { useTyped } from "./typed.js";
 
-interface Held {
-  readonly reading: Reading;
-  readonly draft: Draft | undefined;
-  readonly isOpen: boolean;
-  readonly picks: Picks | undefined;
-  readonly isContinued: boolean;
-  readonly merging: Merging | undefined;
-  readonly ttl: TtlChoice;
-}
-
-export interface Editing {
-  /** The state that is shown, and that a write replaces: the latest, or the one from when the reader began. */
-  readonly reading: Reading | undefined;
-  /** The latest state, if the key has changed since the reader began. */
-  readonly news: Reading | undefined;
+/** What the reader has done with a key. */
+interface Edits {
   /** The text that the reader typed, or composed of several values. */
   readonly draft: Draft | undefined;
   readonly ttl: TtlChoice;
-  /** When the key expires, by its latest state that has a value. */
-  readonly expiresAtMs: number | undefined;
   /** Whether the form is open that changes the value, or merges several. */
   readonly isOpen: boolean;
   /** What the reader picked for a merge. */
@@ -39,10 +24,30 @@ export interface Editing {
   readonly merging: Merging | undefined;
   /** Whether the reader began the text before this state was there: then they need to see both. */
   readonly isContinued: boolean;
+}
+
+const NO_EDITS: Edits = {
+  draft: undefined,
+  ttl: KEPT,
+  isOpen: false,
+  picks: undefined,
+  merging: undefined,
+  isContinued: false,
+};
+
+type Held = Edits & { readonly reading: Reading };
+
+export interface Editing extends Edits {
+  /** The state that is shown, and that a write replaces: the latest, or the one from when the reader began. */
+  readonly reading: Reading | undefined;
+  /** The latest state, if the key has changed since the reader began. */
+  readonly news: Reading | undefined;
+  /** When the key expires, by its latest state that has a value. */
+  readonly expiresAtMs: number | undefined;
   /** False for a moment after the display has changed: a click is then still meant for the display before. */
   readonly isSettled: boolean;
   /** Begins to edit, or continues. */
-  readonly hold: (change?: Partial<Pick<Held, "draft" | "isOpen" | "picks" | "ttl">>) => void;
+  readonly hold: (change?: Partial<Edits>) => void;
   /** Continues with the latest state, and merges the typed text with it. @throws DraftError if the text is not valid */
   readonly load: () => void;
   /** Ends: drops the typed text, and shows the latest state. */
@@ -67,25 +72,16 @@ export function useEditing(place: string, latest: Reading | undefined): Editing 
     return () => clearTimeout(timer);
   }, [sight]);
   return {
+    ...(held ?? NO_EDITS),
     reading,
     news: isOvertaken ? latest : undefined,
-    draft: held?.draft,
-    ttl: held?.ttl ?? KEPT,
     expiresAtMs: lastExpiry((latest?.versions.length ? latest : reading)?.versions ?? []),
-    isOpen: held?.isOpen === true,
-    picks: held?.picks,
-    isContinued: held?.isContinued === true,
-    merging: held?.merging,
     isSettled: settled === sight,
     hold(change) {
-      if (reading === undefined) return;
-      const closed = { draft: undefined, isOpen: false, picks: undefined };
-      const begun = { ...closed, isContinued: false, merging: undefined, ttl: KEPT };
-      changeHeld((held) => ({ reading, ...begun, ...held, ...change }));
+      if (reading !== undefined)
+        changeHeld((held) => ({ reading, ...NO_EDITS, ...held, ...change }));
     },
-    load() {
-      changeHeld((held) => continueWith(latest, held));
-    },
+    load: () => changeHeld((held) => continueWith(latest, held)),
     release: () => changeHeld(() => undefined),
     renew(latest, written) {
       changeHeld((held) => {

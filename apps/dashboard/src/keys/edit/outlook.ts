@@ -22,7 +22,7 @@ function outcomeOf(seen: Reading | undefined, { versions, merged }: Reading): st
     return "a part of the counter can stay beside your value, as a conflict";
   }
   const isKept = (version: Version) =>
-    seen === undefined || standingOf(version, { reading: seen }) === "missing";
+    seen === undefined || standingOf(version, seen) === "missing";
   const kept = versions.filter(isKept);
   const replaced = versions.filter((version) => !isKept(version));
   const all = versions.length === 1 ? "it" : "them";

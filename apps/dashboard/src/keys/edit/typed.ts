@@ -2,7 +2,7 @@
  * What the user has typed and not written, by where they typed it. It outlives the form, and lasts until it is written or discarded, another
  * user signs in, or the page is closed.
  */
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { onOtherUser } from "../../api/session.js";
 import type { Draft } from "../../values/draft.js";
 
@@ -44,19 +44,19 @@ function set(place: string, value: Typed | undefined): void {
 
 /** The places with a text that is not written, for as long as the component is there. */
 export function useTypedPlaces(): ReadonlySet<string> {
-  const read = () => [...typed].flatMap(([place, value]) => (textOf(value) ? [place] : []));
+  const read = () =>
+    JSON.stringify([...typed].flatMap(([place, value]) => (textOf(value) ? [place] : [])));
+  // As a string, they stay equal while the reader types, and the component is not drawn again.
   const [places, setPlaces] = useState(read);
-  useEffect(() => {
-    const listener = () =>
-      setPlaces((before) => {
-        const now = read();
-        return now.join("\n") === before.join("\n") ? before : now;
-      });
-    listener();
+  useListener(() => setPlaces(read()));
+  return new Set(JSON.parse(places) as string[]);
+}
+
+function useListener(listener: () => void): void {
+  useLayoutEffect(() => {
     listeners.add(listener);
     return () => listeners.delete(listener);
   }, []);
-  return useMemo(() => new Set(places), [places]);
 }
 
 /** @returns what was typed at a place, and a way to change it */
@@ -65,11 +65,7 @@ export function useTyped<T extends Typed>(
 ): readonly [T | undefined, (change: (now: T | undefined) => T | undefined) => void] {
   const [, redraw] = useState({});
   const now = () => typed.get(place) as T | undefined;
-  useLayoutEffect(() => {
-    const listener = () => redraw({});
-    listeners.add(listener);
-    return () => listeners.delete(listener);
-  }, []);
+  useListener(() => redraw({}));
   useEffect(
     () => () => {
       const left = now();

@@ -55,6 +55,8 @@ export interface EditedKey {
   readonly add: (amount: number) => void;
 }
 
+const NOTHING_TO_UNDO = { written: [], replaced: [], isUndoable: false, isUndo: false };
+
 /** @param refreshOthers shows a write elsewhere as well */
 export function useKey(key: string, refreshOthers: () => Promise<unknown>): EditedKey {
   const [{ reading, weakened, error }, refresh] = useReading(key);
@@ -94,13 +96,8 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
     const { text, replaced, written, isUndo } = last;
     const isOvertaken = last.dots !== dotsOf(reading);
     const isUndoable = !isOvertaken && last.isUndoable && !replaced.some(hasExpired);
-    const gone = written.filter((version) => standingOf(version, { reading }) === "superseded");
-    const lost = isUndoable
-      ? []
-      : missingIn(
-          reading,
-          [...gone.map(former), ...replaced].filter((value) => !hasExpired(value)),
-        );
+    const gone = written.filter((version) => standingOf(version, reading) === "superseded");
+    const lost = isUndoable ? [] : missingIn(reading, [...gone.map(former), ...replaced]);
     if (lost.length === 0 && (isOvertaken || text === "")) return undefined;
     const beside = reading.versions.length === 0 ? "" : " beside the present one, as a conflict";
     const offer = `You can bring it back${beside}.`;
@@ -141,8 +138,8 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
         const replaced = seen.versions.map(former);
         const { context, dot } = await write(seen).catch((error: unknown) => {
           if (error instanceof ApiError && error.applied === "unknown") {
-            const unknown = { text: "", written: [], isUndoable: false, isUndo: false };
-            setLast({ ...unknown, dots: dotsOf(seen), replaced, context: seen.context });
+            const { context } = seen;
+            setLast({ ...NOTHING_TO_UNDO, text: "", dots: dotsOf(seen), replaced, context });
           }
           throw error;
         });
@@ -153,7 +150,7 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
           after !== undefined &&
           !isMore &&
           seen.versions.length > 0 &&
-          seen.versions.every((version) => standingOf(version, { reading: after }) !== "live");
+          seen.versions.every((version) => standingOf(version, after) !== "live");
         setLast({
           text: !isMore
             ? text
@@ -173,9 +170,7 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
       task.run(async () => {
         const { context } = await add(key, amount);
         const text = amount < 0 ? `Subtracted ${-amount}.` : `Added ${amount}.`;
-        const dots = dotsOf(await settle());
-        const nothing = { written: [], replaced: [], isUndoable: false, isUndo: false };
-        setLast({ text, dots, context, ...nothing });
+        setLast({ ...NOTHING_TO_UNDO, text, dots: dotsOf(await settle()), context });
       }),
   };
 }
@@ -193,9 +188,10 @@ function hasText({ versions }: Reading, draft: Draft | undefined): boolean {
   }
 }
 
-/** Those of the values that a key does not have, each once. */
+/** Those of the values that a key does not have and that have not expired, each once. */
 function missingIn({ versions }: Reading, values: readonly Former[]): readonly Former[] {
-  const missing = new Map(values.map((value) => [bytesOf(value), value]));
+  const unexpired = values.filter((value) => !hasExpired(value));
+  const missing = new Map(unexpired.map((value) => [bytesOf(value), value]));
   for (const { value } of versions) missing.delete(bytesOf(value));
   return [...missing.values()].slice(0, LOST_MAX);
 }
