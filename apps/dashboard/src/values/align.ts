@@ -1,30 +1,50 @@
 /** Finds what two lists have in common, in their order. */
 import { diffArrays } from "diff";
 
-/** Neighbouring items that both lists have, or only one of them. */
-export interface Run {
-  readonly of: "both" | "first" | "second";
-  readonly count: number;
+/** Neighbouring items of two lists: equal ones, or those that each list has in place of the other's, if any. */
+export interface Stretch<T> {
+  readonly isSame: boolean;
+  readonly first: readonly T[];
+  readonly second: readonly T[];
 }
 
 /** Beyond this, finding the fewest differences takes too long: then all items in between differ. */
 const EDITS_MAX = 1_000;
 
 /** Takes time in proportion to the items, and to the square of the differences. */
-export function align(first: readonly string[], second: readonly string[]): readonly Run[] {
+export function align<T>(
+  first: readonly T[],
+  second: readonly T[],
+  keyOf: (item: T) => string = String,
+): readonly Stretch<T>[] {
+  const stretches: Stretch<T>[] = [];
+  let [a, b] = [0, 0];
+  for (const { removed, added, count } of changesOf(first.map(keyOf), second.map(keyOf))) {
+    if (count === 0) continue;
+    const replaced = added && stretches.at(-1)?.isSame === false ? stretches.pop() : undefined;
+    stretches.push({
+      isSame: !removed && !added,
+      first: added ? (replaced?.first ?? []) : first.slice(a, a + count),
+      second: removed ? [] : second.slice(b, b + count),
+    });
+    if (!added) a += count;
+    if (!removed) b += count;
+  }
+  return stretches;
+}
+
+/** Where items are both removed and added, the removed ones come first. */
+function changesOf(
+  first: readonly string[],
+  second: readonly string[],
+): readonly { count: number; removed?: boolean; added?: boolean }[] {
   const [start, end] = commonEnds(first, second);
-  const restOfFirst = first.slice(start, first.length - end);
-  const restOfSecond = second.slice(start, second.length - end);
-  const changes = diffArrays(restOfFirst, restOfSecond, { maxEditLength: EDITS_MAX });
-  const middle: readonly Run[] = changes?.map(({ removed, added, count }) => ({
-    of: removed ? "first" : added ? "second" : "both",
-    count,
-  })) ?? [
-    { of: "first", count: restOfFirst.length },
-    { of: "second", count: restOfSecond.length },
+  const [a, b] = [first.slice(start, first.length - end), second.slice(start, second.length - end)];
+  const changes = diffArrays(a, b, { maxEditLength: EDITS_MAX }) ?? [
+    { removed: true, count: a.length },
+    { added: true, count: b.length },
   ];
-  const runs: Run[] = [{ of: "both", count: start }, ...middle, { of: "both", count: end }];
-  return runs.filter(({ count }) => count > 0);
+  return [{ count: start }, ...changes, { count: end }];
 }
 
 /** How many items or characters two lists or texts have in common at the start, and at the end of the rest. */
@@ -53,12 +73,8 @@ export function wordsOf(line: string): readonly string[] {
 /** Whether two lines share half of their letters and digits, in whole words: then one is probably a change of the other. */
 export function areSimilar(first: string, second: string): boolean {
   if (Math.max(first.length, second.length) > SIMILAR_MAX) return false;
-  const words = wordsOf(first);
-  let [common, at] = [0, 0];
-  for (const { of, count } of align(words, wordsOf(second))) {
-    if (of === "both") common += lettersIn(words.slice(at, at + count).join(""));
-    if (of !== "second") at += count;
-  }
+  const same = align(wordsOf(first), wordsOf(second)).filter(({ isSame }) => isSame);
+  const common = lettersIn(same.flatMap((stretch) => stretch.first).join(""));
   return common > 0 && common * 2 >= Math.max(lettersIn(first), lettersIn(second));
 }
 

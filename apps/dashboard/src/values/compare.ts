@@ -10,13 +10,12 @@ export interface Piece {
   readonly isMarked: boolean;
 }
 
+/** A line of one document, and the one that the other has in its place, if any. */
+type Sides = readonly [readonly Piece[] | undefined, readonly Piece[] | undefined];
+
 export type Row =
   | { readonly type: "same"; readonly text: string }
-  /** A line of one document, and the one that the other has in its place, if any. */
-  | {
-      readonly type: "different";
-      readonly sides: readonly [readonly Piece[] | undefined, readonly Piece[] | undefined];
-    }
+  | { readonly type: "different"; readonly sides: Sides }
   /** Lines that are left out, because both documents have them, or because there are too many. */
   | { readonly type: "skipped"; readonly count: number; readonly areSame: boolean };
 
@@ -31,37 +30,24 @@ export function compare(first: Data, second: Data): readonly Row[] {
   const areTexts = typeof first === "string" && typeof second === "string";
   const linesOf = (data: Data) =>
     (areTexts && typeof data === "string" ? data : writeData(data, true)).split(/\r?\n/);
-  const [a, b] = [linesOf(first), linesOf(second)];
   // In JSON, a comma follows every item but the last.
-  const keysOf = (lines: readonly string[]) =>
-    areTexts ? lines : lines.map((line) => line.replace(/,$/, ""));
+  const keyOf = (line: string) => (areTexts ? line : line.replace(/,$/, ""));
+  const lines = linesOf(first);
   const rows: Row[] = [];
-  const [keysOfA, keysOfB] = [keysOf(a), keysOf(b)];
-  let [atA, atB] = [0, 0];
-  let onlyA: readonly string[] = [];
-  const endChange = (onlyB: readonly string[]) => {
-    for (let i = 0; i < Math.max(onlyA.length, onlyB.length); i++) {
-      if (rows.length >= ROWS_MAX) {
-        const count = Math.max(onlyA.length, onlyB.length) - i;
-        rows.push({ type: "skipped", count, areSame: false });
-        break;
-      }
-      rows.push({ type: "different", sides: mark(onlyA[i], onlyB[i]) });
-    }
-    onlyA = [];
-  };
-  for (const { of, count } of align(keysOfA, keysOfB)) {
-    if (of === "first") onlyA = keysOfA.slice(atA, atA + count);
-    else if (of === "second") endChange(keysOfB.slice(atB, atB + count));
-    else {
-      endChange([]);
-      pushSame(rows, a.slice(atA, atA + count), atA === 0, atA + count === a.length);
-    }
-    if (of !== "second") atA += count;
-    if (of !== "first") atB += count;
+  let passed = 0;
+  for (const { isSame, first: a, second: b } of align(lines, linesOf(second), keyOf)) {
+    if (isSame) pushSame(rows, a, passed === 0, passed + a.length === lines.length);
+    else pushDifferent(rows, a.map(keyOf), b.map(keyOf));
+    passed += a.length;
   }
-  endChange([]);
   return limit(rows);
+}
+
+function pushDifferent(rows: Row[], a: readonly string[], b: readonly string[]): void {
+  const count = Math.max(a.length, b.length);
+  const shown = Math.min(count, Math.max(0, ROWS_MAX - rows.length));
+  for (let i = 0; i < shown; i++) rows.push({ type: "different", sides: mark(a[i], b[i]) });
+  if (shown < count) rows.push({ type: "skipped", count: count - shown, areSame: false });
 }
 
 function pushSame(rows: Row[], lines: readonly string[], isStart: boolean, isEnd: boolean): void {
@@ -88,28 +74,16 @@ function limit(rows: readonly Row[]): readonly Row[] {
   ];
 }
 
-function mark(
-  a: string | undefined,
-  b: string | undefined,
-): readonly [readonly Piece[] | undefined, readonly Piece[] | undefined] {
+function mark(a: string | undefined, b: string | undefined): Sides {
   if (a === undefined || b === undefined) return [whole(a), whole(b)];
   if (Math.max(a.length, b.length) > LINE_MAX) return markLong(a, b);
   if (!areSimilar(a, b)) return [whole(a), whole(b)];
-  const [wordsOfA, wordsOfB] = [wordsOf(a), wordsOf(b)];
-  const sides: [Piece[], Piece[]] = [[], []];
-  let [atA, atB] = [0, 0];
-  for (const { of, count } of align(wordsOfA, wordsOfB)) {
-    const isMarked = of !== "both";
-    if (of !== "second") {
-      sides[0].push({ text: wordsOfA.slice(atA, atA + count).join(""), isMarked });
-      atA += count;
-    }
-    if (of !== "first") {
-      sides[1].push({ text: wordsOfB.slice(atB, atB + count).join(""), isMarked });
-      atB += count;
-    }
-  }
-  return sides;
+  const stretches = align(wordsOf(a), wordsOf(b));
+  const pieces = (side: "first" | "second") =>
+    stretches
+      .map((stretch) => ({ text: stretch[side].join(""), isMarked: !stretch.isSame }))
+      .filter(({ text }) => text !== "");
+  return [pieces("first"), pieces("second")];
 }
 
 /** All of a line but its indent. */
@@ -121,7 +95,7 @@ function whole(line: string | undefined): readonly Piece[] | undefined {
 }
 
 /** Only where the lines differ first and last. */
-function markLong(a: string, b: string): readonly [readonly Piece[], readonly Piece[]] {
+function markLong(a: string, b: string): Sides {
   const [start, end] = commonEnds(a, b);
   const pieces = (line: string): readonly Piece[] => {
     const before = line.slice(Math.max(0, start - 40), start);

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { RawValue } from "../api/types.js";
 import { toBase64 } from "./bytes.js";
 import { DraftError, draftOf, isNumberAsText, retype, parseDraft } from "./draft.js";
-import type { Data, Json } from "./msgpack.js";
+import type { Data } from "./msgpack.js";
 import { dataOf } from "./show.js";
 
 function stored(value: unknown): RawValue {
@@ -50,7 +50,7 @@ describe("a value that is edited", () => {
 
   it("is the same when nothing was changed", () => {
     fc.assert(
-      fc.property(fc.jsonValue() as fc.Arbitrary<Json>, (value) => {
+      fc.property(fc.jsonValue() as fc.Arbitrary<Data>, (value) => {
         fc.pre(value !== "" && !JSON.stringify(value).includes("__proto__"));
         const before = stored(value);
         const draft = draftOf(before);

@@ -3,7 +3,7 @@ import { repeatedField, ValueTag } from "@vclock/protocol";
 import { inexactNumber } from "@vclock/protocol/internal";
 import type { RawValue } from "../api/types.js";
 import { fromBase64, fromHex, toBase64, toHex, toPlainText } from "./bytes.js";
-import { type Data, encode, type Json } from "./msgpack.js";
+import { type Data, encode } from "./msgpack.js";
 import { readData, writeData } from "./notation.js";
 import { dataOf } from "./show.js";
 
@@ -51,12 +51,9 @@ export function retype(draft: Draft, type: DraftType): Draft {
   if (draft.type === "json" && type === "text") {
     try {
       const data = parse(draft.text);
-      const text = typeof data === "string" ? data.replaceAll(/\r\n?/g, "\n") : draft.text;
-      return {
-        text,
-        type,
-        lineBreak: text !== data && typeof data === "string" ? "\r\n" : undefined,
-      };
+      if (typeof data !== "string") return { text: draft.text, type, lineBreak: undefined };
+      const text = data.replaceAll(/\r\n?/g, "\n");
+      return { text, type, lineBreak: text === data ? undefined : "\r\n" };
     } catch {
       // It is no JSON yet.
     }
@@ -74,22 +71,19 @@ export function parseDraft({ text, type, lineBreak }: Draft): RawValue {
   if (type === "text" ? text === "" : text.trim() === "") {
     throw new DraftError('Enter a value. For an empty text, choose the type JSON and enter "".');
   }
-  if (type === "text") {
-    return {
-      tag: ValueTag.msgpack,
-      base64: toBase64(encode(text.replaceAll("\n", lineBreak ?? "\n"))),
-    };
+  if (type === "text" || type === "json") {
+    const data = type === "json" ? parse(text) : text.replaceAll("\n", lineBreak ?? "\n");
+    return { tag: ValueTag.msgpack, base64: toBase64(encode(data)) };
   }
-  if (type === "json") return { tag: ValueTag.msgpack, base64: toBase64(encode(parse(text))) };
   const bytes = type === "hex" ? fromHex(text) : new TextEncoder().encode(text);
   if (bytes !== undefined) return { tag: ValueTag.bytes, base64: toBase64(bytes) };
   throw new DraftError("Enter two digits for each byte, from 00 to ff.");
 }
 
 function parse(text: string): Data {
-  let json: Json;
+  let json: unknown;
   try {
-    json = JSON.parse(text) as Json;
+    json = JSON.parse(text);
   } catch (error) {
     throw new DraftError(`This is not valid JSON: ${(error as Error).message}`);
   }

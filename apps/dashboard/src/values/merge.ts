@@ -39,11 +39,7 @@ export interface Merge {
 }
 
 /** The number of the picked option; `undefined` while the choice is open. */
-export function pickOf(
-  { choices }: Pick<Merge, "choices">,
-  at: number,
-  picks: Picks,
-): number | undefined {
+export function pickOf({ choices }: Merge, at: number, picks: Picks): number | undefined {
   return picks.get(at) ?? choices[at]?.usual;
 }
 
@@ -80,7 +76,7 @@ export function mergeOf(values: readonly Data[], base?: Data): Merge {
   return {
     choices,
     compose(picks) {
-      const picked = choices.map((_, at) => pickOf({ choices }, at, picks));
+      const picked = choices.map(({ usual }, at) => picks.get(at) ?? usual);
       if (picked.includes(undefined)) return undefined;
       // With all that one value has, it is this value, to the last line break.
       const same = like().findIndex((like) =>
@@ -102,6 +98,11 @@ interface Item<D = Data> extends Owned<D> {
 
 /** Makes the merged value of the picked options; `undefined` if it is left out. */
 type Build = (pickOf: (at: number) => number) => Data | undefined;
+
+interface Traits extends Partial<Pick<Choice, "isMoved" | "areItems">> {
+  /** Whether the merged value has the same item at another place already. */
+  readonly isRepeated?: boolean;
+}
 
 class Merger {
   readonly choices: Choice[] = [];
@@ -133,27 +134,18 @@ class Merger {
   /** One of them stays. */
   choose(values: readonly Owned[], path: string): Build {
     const live = values.filter(isLive);
-    const at = this.#ask({ path, options: live, show: textOf });
+    const at = this.#ask(path, live, textOf);
     return (pickOf) => live[pickOf(at)]?.data;
   }
 
   /** @returns the number of the new choice */
-  #ask<D>({
-    path,
-    options,
-    show,
-    isMoved = false,
-    isRepeated = false,
-    areItems = false,
-  }: {
-    readonly path: string;
-    readonly options: readonly Owned<D>[];
-    readonly show: (data: D) => string;
-    readonly isMoved?: boolean;
-    /** Whether the merged value has the same item at another place already. */
-    readonly isRepeated?: boolean;
-    readonly areItems?: boolean;
-  }): number {
+  #ask<D>(
+    path: string,
+    options: readonly Owned<D>[],
+    show: (data: D) => string,
+    traits: Traits = {},
+  ): number {
+    const { isMoved = false, isRepeated = false, areItems = false } = traits;
     // What the ancestor has as well was changed or deleted by the others.
     const changed = options.filter(({ owners }) => !owners.includes(BASE));
     const [only] = changed;
@@ -202,7 +194,7 @@ class Merger {
     }
     const owners = ended.flatMap((text) => text.owners);
     const options = [{ data: "(line break at the end)", owners }];
-    const at = this.#ask({ path: "", options, show: (text) => text });
+    const at = this.#ask("", options, String);
     return (pickOf) => pickOf(at) !== LEFT_OUT;
   }
 
@@ -240,7 +232,7 @@ class Merger {
         (twin) => different.indexOf(twin) < i && !twin.owners.includes(BASE),
       );
       const isMoved = twins.length > 0;
-      const at = this.#ask({ path, options, show, isMoved, isRepeated, areItems: isPair });
+      const at = this.#ask(path, options, show, { isMoved, isRepeated, areItems: isPair });
       options.forEach((option, number) => places.set(option, [at, number]));
     });
     return (pickOf) => {
@@ -300,37 +292,14 @@ function distinct(found: readonly Owned[]): readonly Owned[] {
 
 /** The items of both lists. Those that they have in common, in the same order, become one; similar ones become neighbours. */
 function interleave<D>(first: readonly Item<D>[], second: readonly Item<D>[]): readonly Item<D>[] {
-  const keys = (items: readonly Item<D>[]) => items.map(({ key }) => key);
-  const items: Item<D>[] = [];
-  const add = (more: readonly Item<D>[]) => {
-    for (const item of more) items.push(item);
-  };
-  let [atFirst, atSecond] = [0, 0];
-  let onlyFirst: readonly Item<D>[] = [];
-  for (const { of, count } of align(keys(first), keys(second))) {
-    const ofFirst = of === "second" ? [] : first.slice(atFirst, atFirst + count);
-    const ofSecond = of === "first" ? [] : second.slice(atSecond, atSecond + count);
-    atFirst += ofFirst.length;
-    atSecond += ofSecond.length;
-    if (of === "first") {
-      onlyFirst = ofFirst;
-      continue;
-    }
-    if (of === "second") add(zip(onlyFirst, ofSecond));
-    else {
-      add(onlyFirst);
-      add(
-        ofFirst.map(({ data, key, owners }, i) => ({
-          data,
-          key,
-          owners: [...owners, ...(ofSecond[i]?.owners ?? [])],
-        })),
-      );
-    }
-    onlyFirst = [];
-  }
-  add(onlyFirst);
-  return items;
+  return align(first, second, ({ key }) => key).flatMap(({ isSame, first: a, second: b }) => {
+    if (!isSame) return zip(a, b);
+    return a.map(({ data, key, owners }, i) => ({
+      data,
+      key,
+      owners: owners.concat(b[i]?.owners ?? []),
+    }));
+  });
 }
 
 /** Items of two lists that have nothing in common, one list after the other, but for items at the same place that are similar. */
@@ -349,12 +318,12 @@ function zip<D>(first: readonly Item<D>[], second: readonly Item<D>[]): readonly
 
 /** Whether two items seem to be one that was changed on one side, or differently on both. */
 function areVariants(a: Item<unknown>, b: Item<unknown>): boolean {
-  return a.key !== b.key && !a.owners.some(isIn(b.owners)) && areSimilar(a.key, b.key);
+  return a.key !== b.key && !haveCommonOwner(a, b) && areSimilar(a.key, b.key);
 }
 
 /** Whether two items are new, each in other values. */
 function areRivals(a: Item<unknown>, b: Item<unknown>): boolean {
-  return ![...a.owners, ...b.owners].includes(BASE) && !a.owners.some(isIn(b.owners));
+  return ![...a.owners, ...b.owners].includes(BASE) && !haveCommonOwner(a, b);
 }
 
 /**
@@ -362,11 +331,11 @@ function areRivals(a: Item<unknown>, b: Item<unknown>): boolean {
  * around it.
  */
 function isSameElsewhere(a: Item<unknown>, b: Item<unknown>): boolean {
-  return a.key === b.key && /^\S*[\p{L}\p{N}]/u.test(a.key) && !a.owners.some(isIn(b.owners));
+  return a.key === b.key && /^\S*[\p{L}\p{N}]/u.test(a.key) && !haveCommonOwner(a, b);
 }
 
-function isIn(owners: readonly number[]): (owner: number) => boolean {
-  return (owner) => owners.includes(owner);
+function haveCommonOwner(a: Item<unknown>, b: Item<unknown>): boolean {
+  return a.owners.some((owner) => b.owners.includes(owner));
 }
 
 /** Equal data has the same key. */

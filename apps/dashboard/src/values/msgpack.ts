@@ -12,15 +12,6 @@ export type Data =
   | readonly Data[]
   | { readonly [name: string]: Data };
 
-/** Data that JSON can express. */
-export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [name: string]: Json };
-
 /** Encodes data as msgpack. What has a type of its own keeps it: dates, bytes, and integers of 64 bits. */
 export function encode(value: Data): Uint8Array {
   const out: number[] = [];
@@ -80,31 +71,22 @@ function writeDate(date: Date, out: number[]): void {
 function writeNumber(value: number, out: number[]): void {
   const isInt32 =
     Number.isInteger(value) && value >= -(2 ** 31) && value < 2 ** 32 && !Object.is(value, -0);
-  if (!isInt32) {
-    const view = new DataView(new ArrayBuffer(8));
-    view.setFloat64(0, value);
-    out.push(0xcb);
-    for (let i = 0; i < 8; i++) out.push(view.getUint8(i));
-  } else if (value >= 0 && value < 0x80) out.push(value);
-  else if (value < 0 && value >= -0x20) out.push(value + 0x100);
-  else if (value >= 0) {
-    if (value < 0x100) out.push(0xcc, value);
-    else if (value < 0x1_0000) out.push(0xcd, ...bigEndian(value, 2));
-    else out.push(0xce, ...bigEndian(value, 4));
-  } else if (value >= -0x80) out.push(0xd0, value + 0x100);
-  else if (value >= -0x8000) out.push(0xd1, ...bigEndian(value + 0x1_0000, 2));
-  else out.push(0xd2, ...bigEndian(value + 2 ** 32, 4));
+  if (!isInt32) out.push(0xcb, ...bytesOf64(value));
+  else if (value >= 0) writeHead(value, [0, 0x80, 0xcc, 0xcd, 0xce], out);
+  else if (value >= -0x20) out.push(...bigEndian(value, 1));
+  else if (value >= -0x80) out.push(0xd0, ...bigEndian(value, 1));
+  else if (value >= -0x8000) out.push(0xd1, ...bigEndian(value, 2));
+  else out.push(0xd2, ...bigEndian(value, 4));
 }
 
 function bigEndian(value: number, bytes: number): number[] {
-  return Array.from(
-    { length: bytes },
-    (_, i) => Math.floor(value / 2 ** (8 * (bytes - 1 - i))) & 0xff,
-  );
+  return Array.from({ length: bytes }, (_, i) => (value >> (8 * (bytes - 1 - i))) & 0xff);
 }
 
-function bytesOf64(value: bigint): Uint8Array {
+/** A bigint as an integer, a number as a double. */
+function bytesOf64(value: bigint | number): Uint8Array {
   const view = new DataView(new ArrayBuffer(8));
-  view.setBigInt64(0, value);
+  if (typeof value === "bigint") view.setBigInt64(0, value);
+  else view.setFloat64(0, value);
   return new Uint8Array(view.buffer);
 }

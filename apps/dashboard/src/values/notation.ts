@@ -12,7 +12,7 @@ import {
   toJson,
 } from "@vclock/protocol/internal";
 import { fromBase64, toBase64 } from "./bytes.js";
-import type { Data, Json } from "./msgpack.js";
+import type { Data } from "./msgpack.js";
 
 const EXACT: Notation = {
   fields: {
@@ -38,7 +38,7 @@ export function writeData(data: Data, isSorted = false): string {
  *
  * @throws Error if one of the special fields has no valid value
  */
-export function readData(json: Json): Data {
+export function readData(json: unknown): Data {
   return fromJson(json, EXACT) as Data;
 }
 

@@ -3,10 +3,10 @@ import { unpackValue } from "@vclock/protocol";
 import { pack, unpack } from "msgpackr";
 import { describe, expect, it } from "vitest";
 import { toBase64 } from "./bytes.js";
-import { type Data, encode, type Json } from "./msgpack.js";
+import { type Data, encode } from "./msgpack.js";
 import { quote, quoteApart, show, showShort } from "./show.js";
 
-const json = fc.jsonValue({ maxDepth: 4 }) as fc.Arbitrary<Json>;
+const json = fc.jsonValue({ maxDepth: 4 }) as fc.Arbitrary<Data>;
 /** JSON has no negative zero. */
 const same = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
@@ -34,7 +34,7 @@ describe("msgpack", () => {
   });
 
   it("keeps the name __proto__", () => {
-    const value = JSON.parse('{"__proto__": 1}') as Json;
+    const value = JSON.parse('{"__proto__": 1}') as Data;
     expect(Object.entries(unpackValue(encode(value)) as object)).toEqual([["__proto__", 1]]);
   });
 

@@ -14,6 +14,7 @@ import { defaultOptions, WriteOptions } from "./write-options.js";
 
 export function ChangeForm({ edited }: { edited: EditedKey }) {
   const { editing, task, act, edit } = edited;
+  const { ttl: choice, expiresAtMs } = editing;
   const [options, setOptions] = useState(defaultOptions(useCluster()));
   const current = editing.reading?.versions[0]?.value;
   const start = useMemo(() => current && draftOf(current), [current]);
@@ -23,9 +24,8 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
     act(
       ({ key, context, merged }) => {
         const isSame = draft.text === start?.text && draft.type === start.type;
-        const ttl = ttlOf(editing.ttl, editing.expiresAtMs);
-        const isTtlSame =
-          editing.expiresAtMs === undefined ? ttl === undefined : editing.ttl.isKept;
+        const ttl = ttlOf(choice, expiresAtMs);
+        const isTtlSame = expiresAtMs === undefined ? ttl === undefined : choice.isKept;
         // A merged value replaces the values that it was merged from.
         if (isSame && isTtlSame && !isBlind && !isLatest && merged === undefined)
           throw new DraftError("Nothing to write: the value is unchanged.");
@@ -37,9 +37,9 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
       { draft: editing.draft, isLatest },
     );
   };
+  const isBegun = editing.isOpen || editing.draft !== undefined;
   const leave = ({ currentTarget, relatedTarget }: FocusEvent) => {
     const isInside = (currentTarget as Node).contains(relatedTarget as Node | null);
-    const isBegun = editing.isOpen || editing.draft !== undefined;
     if (!isInside && !isBegun && !task.isBusy) editing.release();
   };
   const form = useRef<HTMLFormElement>(null);
@@ -66,11 +66,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         draft={draft}
         change={(draft) => edit({ draft })}
       />
-      <TtlField
-        choice={editing.ttl}
-        expiresAtMs={editing.expiresAtMs}
-        change={(ttl) => edit({ ttl })}
-      />
+      <TtlField choice={choice} expiresAtMs={expiresAtMs} change={(ttl) => edit({ ttl })} />
       <WriteOptions options={options} change={setOptions} />
       <ChangedNote
         edited={edited}
@@ -81,7 +77,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         <Button type="submit" look="main" disabled={task.isBusy}>
           {task.isBusy ? "Writing…" : editing.news === undefined ? "Write" : "Write anyway"}
         </Button>
-        {editing.isOpen || editing.draft !== undefined ? (
+        {isBegun ? (
           <Button onClick={editing.release}>
             {editing.draft === undefined ? "Cancel" : "Discard my text"}
           </Button>

@@ -3,20 +3,16 @@ import { Button } from "../../ui/controls.js";
 import { outlookText, presentText } from "./outlook.js";
 import type { EditedKey } from "./use-key.js";
 
-export function ChangedNote({
-  edited: {
-    task,
-    editing: { reading, news, draft, isOpen, isSettled, load },
-  },
-  isBlind = false,
-  replace,
-}: {
-  edited: EditedKey;
+interface Props {
+  readonly edited: EditedKey;
   /** Whether the write is to replace nothing. */
-  isBlind?: boolean;
+  readonly isBlind?: boolean;
   /** Writes in place of the latest state. */
-  replace?: (() => void) | undefined;
-}) {
+  readonly replace?: (() => void) | undefined;
+}
+
+export function ChangedNote({ edited: { task, editing }, isBlind = false, replace }: Props) {
+  const { reading, news, draft, isOpen, isSettled, load } = editing;
   if (news === undefined) return null;
   const isWriting = isOpen || draft !== undefined;
   return (

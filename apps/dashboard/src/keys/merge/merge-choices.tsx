@@ -83,11 +83,7 @@ interface PickProps {
 function Pick({ choice, names, at, picked, pick }: PickProps) {
   const { path, options, isMoved, areItems } = choice;
   const [only, ...others] = options;
-  const namesOf = (owners: readonly number[]) =>
-    list(
-      owners.map((owner) => names[owner] ?? ""),
-      "",
-    );
+  const namesOf = (owners: readonly number[]) => list(owners.map((owner) => names[owner] ?? ""));
   if (only !== undefined && others.length === 0) {
     return (
       <Check

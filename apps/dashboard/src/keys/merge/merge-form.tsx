@@ -28,7 +28,7 @@ export function MergeForm({
     () => editing.merging ?? (documents && mergingOf(documents)),
     [editing.merging, documents],
   );
-  const { draft: typed, picks = NOTHING_PICKED } = editing;
+  const { draft: typed, picks = NOTHING_PICKED, ttl, expiresAtMs } = editing;
   const composed = useMemo(() => merging && composeDraft(merging, picks), [merging, picks]);
   // The choices return when the reader undoes what they typed.
   const isTyped =
@@ -37,12 +37,7 @@ export function MergeForm({
   const write = (isLatest: boolean) => {
     if (draft === undefined) return;
     const replace = ({ key, context }: Reading) =>
-      update({
-        key,
-        context,
-        value: parseDraft(draft),
-        ttl: ttlOf(editing.ttl, editing.expiresAtMs),
-      });
+      update({ key, context, value: parseDraft(draft), ttl: ttlOf(ttl, expiresAtMs) });
     act(replace, "Merged.", { draft: typed, isLatest });
   };
   const form = useRef<HTMLFormElement>(null);
@@ -69,11 +64,7 @@ export function MergeForm({
       ) : (
         <ValueField label="Merged value" draft={draft} change={(draft) => edit({ draft })} />
       )}
-      <TtlField
-        choice={editing.ttl}
-        expiresAtMs={editing.expiresAtMs}
-        change={(ttl) => edit({ ttl })}
-      />
+      <TtlField choice={ttl} expiresAtMs={expiresAtMs} change={(ttl) => edit({ ttl })} />
       <ChangedNote edited={edited} replace={draft && (() => write(true))} />
       <div class="row">
         <Button type="submit" look="main" disabled={task.isBusy || draft === undefined}>
