@@ -4,9 +4,8 @@
  */
 import { type LayoutItem, showControls, type TraceEvent } from "@vclock/trace";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { timeText } from "../ui/time.js";
-import { Arrows, EventMark, Lane, PathLine } from "./marks.js";
-import { edgesIn, Geometry, itemsIn } from "./geometry.js";
+import { Arrow, EventMark, Lane, PathLine } from "./marks.js";
+import { Geometry } from "./geometry.js";
 import { type Picture, stepFrom, timedEvents } from "./model.js";
 
 export interface DiagramProps {
@@ -22,7 +21,7 @@ export interface DiagramProps {
   /** Whether to stay with the newest events. */
   readonly isFollowing: boolean;
   readonly setFollowing: (isFollowing: boolean) => void;
-  readonly point: (event: TraceEvent | undefined) => void;
+  readonly point: (event: TraceEvent) => void;
   readonly choose: (event: TraceEvent) => void;
   readonly forget: () => void;
 }
@@ -48,7 +47,10 @@ export function Diagram(props: DiagramProps) {
   useSight(box, setSight, setFollowing);
   useAnchor(box, props, height);
   const [from, to] = geometry.rows(sight.top, sight.top + sight.height);
-  const items = itemsIn(layout.items, from, to);
+  const items = layout.items.filter(({ row }) => row >= from && row <= to);
+  const edges = layout.edges.filter((edge) => edge.to.row >= from && edge.from.row <= to);
+  const [top, bottom] = [geometry.y(from) - row, Math.min(height, geometry.y(to) + row)];
+  const way = path.flatMap((event) => layout.itemOf(event) ?? []);
   const onPath = new Set(path);
   const timed = useMemo(() => timedEvents(picture), [picture]);
   const width = Math.max(sight.width, geometry.x(layout.hosts.length));
@@ -85,31 +87,26 @@ export function Diagram(props: DiagramProps) {
         <div style={{ height: `${height}px`, width: `${width}px` }}>
           <svg width={width} height={height} aria-hidden="true">
             {layout.hosts.map((host, column) => (
-              <Lane
-                key={host}
-                x={geometry.x(column)}
-                top={geometry.y(from) - row}
-                bottom={Math.min(height, geometry.y(to) + row)}
-              />
+              <Lane key={host} x={geometry.x(column)} top={top} bottom={bottom} />
             ))}
-            <Arrows
-              geometry={geometry}
-              edges={edgesIn(layout.edges, from, to)}
-              isDim={path.length > 0}
-              colourOf={(column) => colourOf(layout.hosts[column] ?? "")}
-            />
-            <PathLine
-              points={path.flatMap((event) => layout.itemOf(event) ?? [])}
-              geometry={geometry}
-            />
+            <g class={path.length > 0 ? "arrows dim" : "arrows"}>
+              {edges.map((edge) => (
+                <Arrow
+                  key={`${edge.from.column} ${edge.from.row} ${edge.to.column} ${edge.to.row}`}
+                  {...{ edge, geometry }}
+                  colour={colourOf(edge.from.event.host)}
+                />
+              ))}
+            </g>
+            <PathLine items={way} geometry={geometry} />
             {items.map((item) => (
               <EventMark
                 key={`${item.event.host} ${item.event.index}`}
                 item={item}
                 geometry={geometry}
                 colour={colourOf(item.event.host)}
-                mark={markOf(item, chosen)}
-                time={timeOf(timed.get(item.event))}
+                mark={"AB"[chosen.indexOf(item.event)]}
+                atMs={timed.get(item.event)}
                 isCursor={item === at}
                 isDim={onPath.size > 0 && !onPath.has(item.event)}
                 point={props.point}
@@ -128,15 +125,6 @@ export function Diagram(props: DiagramProps) {
       </p>
     </div>
   );
-}
-
-function timeOf(atMs: number | undefined): string | undefined {
-  return atMs === undefined ? undefined : timeText(atMs);
-}
-
-function markOf({ event }: LayoutItem, chosen: readonly TraceEvent[]): string | undefined {
-  const at = chosen.indexOf(event);
-  return at < 0 ? undefined : "AB"[at];
 }
 
 function onKey(

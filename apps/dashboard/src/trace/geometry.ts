@@ -1,8 +1,8 @@
 /** Where things are in the diagram, in pixels. Rows outside what is seen are not drawn. */
-import { type Layout, type LayoutEdge, type LayoutItem, showControls } from "@vclock/trace";
+import { type Layout, showControls } from "@vclock/trace";
 import { shortNames } from "../ui/short-names.js";
 
-export const MARGIN = 26;
+const MARGIN = 26;
 export const ZOOMS = [5, 9, 14, 20, 26, 34, 44] as const;
 export const ZOOM_DEFAULT = 4;
 /** From here on there is room for words. */
@@ -54,25 +54,4 @@ export class Geometry {
   rows(top: number, bottom: number): readonly [from: number, to: number] {
     return [Math.max(1, Math.floor(top / this.row) - 2), Math.ceil(bottom / this.row) + 2];
   }
-}
-
-/** Items of these rows. `items` are in the order of their rows. */
-export function itemsIn(items: readonly LayoutItem[], from: number, to: number): LayoutItem[] {
-  return items.slice(firstFrom(items, from), firstFrom(items, to + 1));
-}
-
-/** Edges that these rows show some of. */
-export function edgesIn(edges: readonly LayoutEdge[], from: number, to: number): LayoutEdge[] {
-  return edges.filter((edge) => edge.to.row >= from && edge.from.row <= to);
-}
-
-function firstFrom(items: readonly LayoutItem[], row: number): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((items[middle]?.row ?? row) < row) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,6 +1,7 @@
 /** What is drawn in the diagram. */
 import type { LayoutEdge, LayoutItem, TraceEvent } from "@vclock/trace";
-import { Component, type ComponentChild, type FunctionComponent } from "preact";
+import { Component } from "preact";
+import { timeText } from "../ui/time.js";
 import type { Geometry } from "./geometry.js";
 import { labelOf } from "./label.js";
 
@@ -8,32 +9,17 @@ export function Lane({ x, top, bottom }: { x: number; top: number; bottom: numbe
   return <line class="lane" x1={x} x2={x} y1={Math.max(0, top)} y2={bottom} />;
 }
 
-export function Arrows({
-  edges,
-  geometry,
-  isDim,
-  colourOf,
-}: {
-  edges: readonly LayoutEdge[];
-  isDim: boolean;
-  geometry: Geometry;
-  colourOf: (column: number) => string;
-}) {
-  return (
-    <g class={isDim ? "arrows dim" : "arrows"}>
-      {edges.map(({ from, to, isDirect }) => {
-        const [x1, y1] = [geometry.x(from.column), geometry.y(from.row)];
-        const [x2, y2] = [geometry.x(to.column), geometry.y(to.row)];
-        return (
-          <path
-            key={`${from.column} ${from.row} ${to.column} ${to.row}`}
-            class={`arrow ${colourOf(from.column)} ${isDirect ? "" : "via"}`}
-            d={`M${x1} ${y1}L${x2} ${y2}${head(x1, y1, x2, y2, geometry.radius)}`}
-          />
-        );
-      })}
-    </g>
-  );
+interface Drawn {
+  readonly geometry: Geometry;
+  readonly colour: string;
+}
+
+export function Arrow({ edge, geometry, colour }: Drawn & { edge: LayoutEdge }) {
+  const { from, to, isDirect } = edge;
+  const [x1, y1] = [geometry.x(from.column), geometry.y(from.row)];
+  const [x2, y2] = [geometry.x(to.column), geometry.y(to.row)];
+  const d = `M${x1} ${y1}L${x2} ${y2}${head(x1, y1, x2, y2, geometry.radius)}`;
+  return <path class={`arrow ${colour} ${isDirect ? "" : "via"}`} d={d} />;
 }
 
 /** The two strokes of an arrow's head, just before the mark that it points at. */
@@ -46,34 +32,34 @@ function head(x1: number, y1: number, x2: number, y2: number, radius: number): s
   return `M${barb(0.5)}L${tip[0].toFixed(1)} ${tip[1].toFixed(1)}L${barb(-0.5)}`;
 }
 
-export function PathLine({
-  points,
-  geometry,
-}: {
-  points: readonly LayoutItem[];
-  geometry: Geometry;
-}) {
-  if (points.length < 2) return null;
-  const d = points.map(({ column, row }) => `${geometry.x(column)} ${geometry.y(row)}`).join("L");
+export function PathLine({ items, geometry }: { items: LayoutItem[]; geometry: Geometry }) {
+  if (items.length < 2) return null;
+  const d = items.map(({ column, row }) => `${geometry.x(column)} ${geometry.y(row)}`).join("L");
   return <path class="way" d={`M${d}`} />;
 }
 
-interface MarkProps {
+interface MarkProps extends Drawn {
   readonly item: LayoutItem;
-  readonly geometry: Geometry;
-  readonly colour: string;
   /** `A` or `B` when it was chosen. */
   readonly mark: string | undefined;
   /** When it happened. It is shown where there is room for it. */
-  readonly time: string | undefined;
+  readonly atMs: number | undefined;
   readonly isCursor: boolean;
   readonly isDim: boolean;
-  readonly point: (event: TraceEvent | undefined) => void;
+  readonly point: (event: TraceEvent) => void;
   readonly choose: (event: TraceEvent) => void;
 }
 
-export const EventMark = memo<MarkProps>(
-  ({ item, geometry, colour, mark, time: at = "", isCursor, isDim, point, choose }) => {
+export class EventMark extends Component<MarkProps> {
+  /** Scrolling changes none of the properties. */
+  override shouldComponentUpdate(next: MarkProps): boolean {
+    return Object.entries(next).some(
+      ([name, value]) => this.props[name as keyof MarkProps] !== value,
+    );
+  }
+
+  override render() {
+    const { item, geometry, colour, mark, atMs, isCursor, isDim, point, choose } = this.props;
     const { event } = item;
     const [x, y] = [geometry.x(item.column), geometry.y(item.row)];
     const { radius: r } = geometry;
@@ -81,7 +67,10 @@ export const EventMark = memo<MarkProps>(
     const name = mark === undefined ? "" : `${mark}  `;
     const isBold = mark !== undefined || kind === "accepted" || kind === "conflict";
     const room = Math.floor(geometry.labelLength * (isBold ? 0.9 : 1)) - name.length;
+    const at = atMs === undefined ? "" : timeText(atMs);
     const { text, time } = labelOf(event, at, geometry.names, room);
+    const length = name.length + text.length + time.length;
+    const plateWidth = Math.min(length * 6.2 + 6, geometry.column - 24);
     return (
       <g
         class={`event ${colour} ${kind} ${isDim ? "dim" : ""} ${mark === undefined ? "" : "chosen"}`}
@@ -97,17 +86,7 @@ export const EventMark = memo<MarkProps>(
           height={geometry.row}
         />
         {geometry.hasLabels ? (
-          <rect
-            class="plate"
-            x={x + 15}
-            y={y - 8}
-            width={Math.min(
-              (name.length + text.length + time.length) * 6.2 + 6,
-              geometry.column - 24,
-            )}
-            height={16}
-            rx={3}
-          />
+          <rect class="plate" x={x + 15} y={y - 8} width={plateWidth} height={16} rx={3} />
         ) : null}
         {isCursor || mark !== undefined ? <circle class="ring" cx={x} cy={y} r={r + 5} /> : null}
         <Shape kind={kind} x={x} y={y} r={r} />
@@ -120,8 +99,8 @@ export const EventMark = memo<MarkProps>(
         ) : null}
       </g>
     );
-  },
-);
+  }
+}
 
 function Shape({ kind, x, y, r }: { kind: string; x: number; y: number; r: number }) {
   const big = r + 1.5;
@@ -133,20 +112,4 @@ function Shape({ kind, x, y, r }: { kind: string; x: number; y: number; r: numbe
     return <path class="dot" d={d} />;
   }
   return <circle class="dot" cx={x} cy={y} r={r} />;
-}
-
-/** A component that is drawn anew only when one of its properties has changed. */
-function memo<P extends object>(draw: (props: P) => ComponentChild): FunctionComponent<P> {
-  class Memo extends Component<P> {
-    override shouldComponentUpdate(next: P): boolean {
-      const [now, then] = [this.props as Record<string, unknown>, next as Record<string, unknown>];
-      const names = new Set([...Object.keys(now), ...Object.keys(then)]);
-      return [...names].some((name) => name !== "children" && now[name] !== then[name]);
-    }
-
-    override render(): ComponentChild {
-      return draw(this.props);
-    }
-  }
-  return Memo as unknown as FunctionComponent<P>;
 }

@@ -71,7 +71,7 @@ describe("pictureOf", () => {
 
   it("draws an execution of a log as it is", () => {
     const { execution } = pictureOf(events, ALL);
-    const copy = pictureOf(sourceEvents(execution), ALL).execution;
+    const copy = pictureOf(sourceEvents(execution, execution.all()), ALL).execution;
     expect([...copy.all()].map(({ host, index, text }) => [host, index, text])).toEqual(
       [...execution.all()].map(({ host, index, text }) => [host, index, text]),
     );

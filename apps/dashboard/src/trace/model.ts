@@ -98,8 +98,7 @@ export function pictureOf(
   const stamped = shown.map((source) => ({ host: source.host, clock: source.clock, source }));
   for (const { clock, source } of windowOf(stamped)) {
     const host = nameOf(source.host);
-    const entries: [string, number][] = [];
-    for (const [of, count] of clock) entries.push([nameOf(of), count]);
+    const entries = Array.from(clock, ([of, count]) => [nameOf(of), count] as const);
     builder.add(host, entries, source.text, source.fields);
     const line = sources.get(host);
     if (line !== undefined) line[clock.get(source.host) ?? 0] = source;
@@ -124,10 +123,7 @@ export function pictureOf(
 }
 
 /** Events of a log's execution, as a source. */
-export function sourceEvents(
-  execution: Execution,
-  events: Iterable<TraceEvent> = execution.all(),
-): SourceEvent[] {
+export function sourceEvents(execution: Execution, events: Iterable<TraceEvent>): SourceEvent[] {
   return Array.from(events, (event) => {
     const { host, index, text, fields } = event;
     const clock = Object.fromEntries(execution.clock(event));
@@ -162,7 +158,7 @@ export interface Relation {
 export function relationOf(execution: Execution, a: TraceEvent, b: TraceEvent): Relation {
   const order = execution.compare(a, b);
   const path = order === "after" ? execution.path(b, a) : execution.path(a, b);
-  return { order, path: order === "concurrent" ? [] : (path ?? []) };
+  return { order, path: path ?? [] };
 }
 
 /** The item in a neighbouring column that is nearest in time, or the next in the same. */
@@ -174,30 +170,19 @@ export function stepFrom(
   const { items } = layout;
   if (key === "Home") return items[0];
   if (key === "End" || from === undefined) return items.at(-1);
+  const itemsOf = (column: number) => items.filter((item) => item.column === column);
   if (key === "ArrowUp" || key === "ArrowDown") {
-    const column = items.filter((item) => item.column === from.column);
+    const column = itemsOf(from.column);
     const at = column.indexOf(from) + (key === "ArrowUp" ? -1 : 1);
     return column[at] ?? from;
   }
   const step = key === "ArrowLeft" ? -1 : 1;
   for (let column = from.column + step; layout.hosts[column] !== undefined; column += step) {
-    const found = nearest(items, column, from.row);
+    const distance = ({ row }: LayoutItem) => Math.abs(row - from.row);
+    const [found] = itemsOf(column).sort((a, b) => distance(a) - distance(b));
     if (found !== undefined) return found;
   }
   return from;
-}
-
-function nearest(
-  items: readonly LayoutItem[],
-  column: number,
-  row: number,
-): LayoutItem | undefined {
-  let best: LayoutItem | undefined;
-  for (const item of items) {
-    if (item.column !== column) continue;
-    if (best === undefined || Math.abs(item.row - row) < Math.abs(best.row - row)) best = item;
-  }
-  return best;
 }
 
 /** By server, the runs of one in the order given. */

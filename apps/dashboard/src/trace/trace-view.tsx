@@ -14,7 +14,7 @@ import { LogFailure, LogNote, LogReading } from "./log/log-note.js";
 import { type Filter, idOf, type Picture, relationOf, SHOW_ALL } from "./model.js";
 import { Panel } from "./panel.js";
 import { Toolbar } from "./toolbar.js";
-import { type OpenLog, useLog } from "./log/use-log.js";
+import { useLog } from "./log/use-log.js";
 import { usePicture } from "./use-picture.js";
 
 interface Props {
@@ -44,7 +44,7 @@ export function TraceView({ feed, isShown, about = "" }: Props) {
     setFilter(SHOW_ALL);
     setFollowing(true);
   });
-  const { log, reading, failure, open } = state;
+  const { log, reading, failure, open, close } = state;
   const isLive = log === undefined;
   const picture = usePicture(feed, {
     log: log?.window.events,
@@ -86,13 +86,9 @@ export function TraceView({ feed, isShown, about = "" }: Props) {
           isPaused={!isFollowing}
           setPaused={(isPaused) => setFollowing(!isPaused)}
         />
-        {failure === undefined ? null : <LogFailure {...{ failure, open }} close={state.close} />}
-        {reading === undefined ? null : <LogReading reading={reading} close={state.close} />}
-        {log === undefined ? (
-          <Untraced />
-        ) : (
-          <LogNote log={log} choose={state.choose} move={state.move} close={state.close} />
-        )}
+        {failure === undefined ? null : <LogFailure {...{ failure, open, close }} />}
+        {reading === undefined ? null : <LogReading reading={reading} close={close} />}
+        {log === undefined ? <Untraced /> : <LogNote {...state} log={log} />}
         {picture.execution.size === 0 ? (
           <Empty isFiltered={picture.hidden > 0 || log !== undefined} />
         ) : (
@@ -102,13 +98,12 @@ export function TraceView({ feed, isShown, about = "" }: Props) {
             isLive={isLive}
             isFollowing={isFollowing && isLive}
             row={ZOOMS[zoom] ?? 26}
-            point={(event) => setPointed(event && idOf(picture.sourceOf(event)))}
+            point={(event) => setPointed(idOf(picture.sourceOf(event)))}
             forget={() => setIds([])}
           />
         )}
         <p class="small faint">
-          <Count picture={picture} log={log} isFollowing={isFollowing} /> Time runs downwards. An
-          arrow is a message.{" "}
+          {countText(picture, isLive && isFollowing)} Time runs downwards. An arrow is a message.{" "}
           {isLive ? "■ an update, ◆ a conflict or its resolution, ● everything else. " : ""}
           Drop a log file here to read it. It stays in your browser.{" "}
           <GuideLink section="trace">How to read this diagram</GuideLink>
@@ -119,23 +114,10 @@ export function TraceView({ feed, isShown, about = "" }: Props) {
   );
 }
 
-function Count({
-  picture: { execution, hidden },
-  log,
-  isFollowing,
-}: {
-  picture: Picture;
-  log: OpenLog | undefined;
-  isFollowing: boolean;
-}) {
-  const isCut = log === undefined && isFollowing && execution.size >= FEED_DRAWN_MAX;
-  return (
-    <>
-      {count(execution.size, "event")} drawn
-      {hidden > 0 ? `, ${hidden.toLocaleString("en")} hidden by the filter` : ""}
-      {isCut ? `; pause to look through the latest ${FEED_EVENTS_MAX.toLocaleString("en")}` : ""}.
-    </>
-  );
+function countText({ execution: { size }, hidden }: Picture, isFollowing: boolean): string {
+  const filtered = hidden > 0 ? `, ${hidden.toLocaleString("en")} hidden by the filter` : "";
+  const more = `; pause to look through the latest ${FEED_EVENTS_MAX.toLocaleString("en")}`;
+  return `${count(size, "event")} drawn${filtered}${isFollowing && size >= FEED_DRAWN_MAX ? more : ""}.`;
 }
 
 /** Our servers have their own colours, the hosts of a log get them in turn. */

@@ -25,8 +25,7 @@ export function usePicture(feed: LiveFeed, { log, filter, isPaused, isShown }: W
     let tookMs = 0;
     const draw = () => {
       timer = undefined;
-      if (!isPaused) frozen.current = undefined;
-      if (isPaused) frozen.current ??= feed.events();
+      frozen.current = isPaused ? (frozen.current ?? feed.events()) : undefined;
       const events = frozen.current ?? feed.events();
       const since = performance.now();
       setPicture(pictureOf(events, filter, isPaused ? FEED_EVENTS_MAX : FEED_DRAWN_MAX));

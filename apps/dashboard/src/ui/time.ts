@@ -2,10 +2,10 @@
 const TIME = new Intl.DateTimeFormat("en", { timeStyle: "medium", hourCycle: "h23" });
 const DATE = new Intl.DateTimeFormat("en", { day: "numeric", month: "short" });
 
-export function timeText(atMs: number, nowMs: number = Date.now()): string {
+export function timeText(atMs: number): string {
   const time = TIME.format(atMs);
   const date = DATE.format(atMs);
-  return date === DATE.format(nowMs) ? time : `${date}, ${time}`;
+  return date === DATE.format(Date.now()) ? time : `${date}, ${time}`;
 }
 
 const LEFT = new Intl.RelativeTimeFormat("en", { numeric: "auto" });
@@ -16,8 +16,8 @@ const UNITS = [
 ] as const;
 
 /** How long it is until a time, such as `in 29 minutes`; `now` if it has passed. */
-export function untilText(atMs: number, nowMs: number = Date.now()): string {
-  const seconds = Math.max(0, Math.floor((atMs - nowMs) / 1_000));
+export function untilText(atMs: number): string {
+  const seconds = Math.max(0, Math.floor((atMs - Date.now()) / 1_000));
   const [unit, size] = UNITS.find(([, size]) => seconds >= 2 * size) ?? ["second", 1];
   return LEFT.format(Math.floor(seconds / size), unit);
 }

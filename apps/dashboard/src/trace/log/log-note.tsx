@@ -3,7 +3,7 @@ import { showControls } from "@vclock/trace";
 import { useState } from "preact/hooks";
 import { Button, Select, submitting, TextField } from "../../ui/controls.js";
 import { WINDOW_EVENTS } from "./log-messages.js";
-import type { LogState, OpenLog, Reading } from "./use-log.js";
+import type { Failure, LogState, OpenLog, Reading } from "./use-log.js";
 
 /** For a log whose lines hold one event each. */
 const PATTERN = String.raw`(?<host>\S+) (?<clock>\{.*?\}) (?<event>.*)`;
@@ -26,15 +26,9 @@ export function LogReading({ reading, close }: { reading: Reading; close: () => 
   );
 }
 
-export function LogFailure({
-  failure: { message, file },
-  open,
-  close,
-}: {
-  failure: NonNullable<LogState["failure"]>;
-  open: LogState["open"];
-  close: () => void;
-}) {
+type FailureProps = Pick<LogState, "open" | "close"> & { failure: Failure };
+
+export function LogFailure({ failure: { message, file }, open, close }: FailureProps) {
   const [pattern, setPattern] = useState(PATTERN);
   return (
     <form class="note bad stack" onSubmit={submitting(() => open(file, pattern))}>
@@ -56,12 +50,7 @@ export function LogFailure({
   );
 }
 
-export function LogNote({
-  log,
-  choose,
-  move,
-  close,
-}: Pick<LogState, "choose" | "move" | "close"> & { log: OpenLog }) {
+export function LogNote({ log, choose, move, close }: LogState & { log: OpenLog }) {
   const { summary, window, isLarge } = log;
   const { name, executions, remarks } = summary;
   return (

@@ -26,8 +26,7 @@ export function summaryOf(name: string, result: ReadResult): LogSummary {
     );
   }
   const wrong = [
-    ...problems.map(({ line, message }) => ({ line, text: `line ${line}: ${message}` })),
-    ...violations.map(({ line = 0, message }) => ({
+    ...[...problems, ...violations].map(({ line = 0, message }) => ({
       line,
       text: line === 0 ? message : `line ${line}: ${message}`,
     })),

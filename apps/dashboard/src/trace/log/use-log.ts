@@ -26,12 +26,14 @@ export interface Reading {
   readonly totalBytes: number;
 }
 
+/** Why the last log could not be read, and the file, for another try. */
+export type Failure = { readonly message: string; readonly file: File };
+
 export interface LogState {
   readonly log: OpenLog | undefined;
   /** While a log is read. */
   readonly reading: Reading | undefined;
-  /** Why the last one could not be read, and the file, for another try. */
-  readonly failure: { readonly message: string; readonly file: File } | undefined;
+  readonly failure: Failure | undefined;
   readonly open: (file: File, pattern?: string) => void;
   /** Another execution, from its beginning. */
   readonly choose: (execution: number) => void;
@@ -45,7 +47,7 @@ export interface LogState {
 export function useLog(filter: Filter, opened: () => void): LogState {
   const [log, setLog] = useState<OpenLog>();
   const [reading, setReading] = useState<Reading>();
-  const [failure, setFailure] = useState<LogState["failure"]>();
+  const [failure, setFailure] = useState<Failure>();
   const worker = useRef<Worker | undefined>(undefined);
   /** The number of the last question; answers to earlier ones are late. */
   const asked = useRef(0);
