@@ -61,11 +61,9 @@ export class Execution {
     const firstRows = new Map<number, number>();
     for (let host = 0; host < index.hostCount; host++) {
       const rows = index.rows.subarray(index.first(host), index.end(host));
-      if (rows.length > 0)
-        firstRows.set(
-          host,
-          rows.reduce((a, b) => Math.min(a, b)),
-        );
+      if (rows.length === 0) continue;
+      const first = rows.reduce((a, b) => Math.min(a, b));
+      firstRows.set(host, first);
     }
     const numbers = [...firstRows].sort(([, a], [, b]) => a - b);
     this.#numbers = new Map(numbers.map(([host]) => [index.table.hosts.name(host), host]));

@@ -7,7 +7,6 @@ import { FileDecoder, type FileEncoding } from "./read/file-decoder.js";
 import { formatSetup } from "./read/formats.js";
 import { LineSplitter } from "./read/line-splitter.js";
 import { delimiterPattern } from "./read/pattern.js";
-import { ReadReport } from "./read/report.js";
 import type { DetectedFormat, LogPattern, ReadOptions, ReadResult } from "./read/result.js";
 
 const VIOLATIONS_MAX = 10_000;
@@ -31,8 +30,7 @@ interface FormatSource {
  */
 export class LogReader {
   readonly #options: ReadOptions;
-  readonly #report = new ReadReport();
-  readonly #executions = new Executions(this.#report);
+  readonly #executions = new Executions();
   /** Of a file that comes as bytes. */
   #decoder: FileDecoder | undefined;
   /** The first encoding other than UTF-8. */
@@ -69,11 +67,8 @@ export class LogReader {
   }
 
   #push(chunk: string): void {
-    if (this.#splitter !== undefined) {
-      this.#splitter.push(chunk);
-      return;
-    }
-    this.#head = this.#head === "" ? chunk : this.#head + chunk;
+    if (this.#splitter !== undefined) return this.#splitter.push(chunk);
+    this.#head += chunk;
     if (this.#head.length >= HEAD_LENGTH) this.#findFormat(false);
   }
 
@@ -149,7 +144,7 @@ export class LogReader {
     const setup = formatSetup(format, this.#executions, between);
     const { name = "pattern", pattern } = setup;
     const hasDelimiters = between !== undefined || name === "jsonl";
-    this.#report.delimiterFound = hasDelimiters
+    this.#executions.report.delimiterFound = hasDelimiters
       ? undefined
       : (label, at) => this.#executions.begin(label, at);
     this.#format = {
@@ -158,10 +153,8 @@ export class LogReader {
       ...(pattern === undefined ? {} : { pattern }),
       ...(between === undefined ? {} : { delimiter: between.source }),
     };
-    this.#splitter = new LineSplitter(this.#executions, {
-      ...setup,
-      first: this.#first + line - 1,
-    });
+    const first = this.#first + line - 1;
+    this.#splitter = new LineSplitter(this.#executions, { ...setup, first });
     return this.#splitter;
   }
 
@@ -179,7 +172,7 @@ export class LogReader {
       totals.leftOut += builder.size - examined.index.size;
       if (examined.index.size > 0) executions.push(Execution.of(builder.label, examined.index));
     }
-    const { skipped, skippedCount, problems, problemCount } = this.#report;
+    const { skipped, skippedCount, problems, problemCount } = this.#executions.report;
     const encoding = this.#encoding;
     return {
       executions,

@@ -10,44 +10,29 @@ export function checkPresence(context: CheckContext): void {
   for (const id of order) {
     if (!kept.has(id)) continue;
     index.table.someEntry(index.row(id), (host, found) => {
-      const expected = last[host] as number;
-      if (found <= expected || hasReceived(context, id, { host, found, expected })) return;
+      if (found <= (last[host] as number) || hasReceived(context, id, host)) return;
       overcounts.add(id, host);
-      report(context, id, { host, found, expected }, names);
+      report(context, id, host, names);
     });
   }
 }
 
-/** An entry that counts more events of a host than the expected ones. */
-interface Overcount {
-  readonly host: number;
-  readonly found: number;
-  readonly expected: number;
-}
-
-/** Whether an event that this one knows, or the one before it on its host, counts too many, too. */
-function hasReceived(
-  { index, kept }: CheckContext,
-  id: number,
-  { host, found, expected }: Overcount,
-): boolean {
+/** Whether an event that this one knows, or the one before it on its host, counts too many events of the host, too. */
+function hasReceived({ index, kept }: CheckContext, id: number, host: number): boolean {
   const counts = (other: number, least: number): boolean =>
     other >= 0 && other !== id && kept.has(other) && index.count(other, host) >= least;
   const own = index.host(id);
-  if (id > index.first(own) && counts(id - 1, expected + 1)) return true;
+  if (id > index.first(own) && counts(id - 1, index.last(host) + 1)) return true;
   return index.table.someEntry(
     index.row(id),
-    (other, count) => other !== own && counts(index.latest(other, count), found),
+    (other, count) => other !== own && counts(index.latest(other, count), index.count(id, host)),
   );
 }
 
-function report(
-  { index, findings }: CheckContext,
-  id: number,
-  { host, found, expected }: Overcount,
-  /** Of the hosts that have events. */
-  names: readonly string[],
-): void {
+/** @param names of the hosts that have events. */
+function report(context: CheckContext, id: number, host: number, names: readonly string[]): void {
+  const { index, findings } = context;
+  const [expected, found] = [index.last(host), index.count(id, host)];
   const at = { row: index.row(id), entry: host, expected, found };
   const name = findings.name(host);
   if (expected > 0) {

@@ -1,7 +1,7 @@
 import { jsonOf } from "../characters/escape.js";
 import type { TraceEvent } from "../event.js";
 import type { Execution } from "../execution.js";
-import type { Layout, LayoutItem } from "../layout/layout.js";
+import type { Layout } from "../layout/layout.js";
 import type { Geometry } from "../svg/geometry.js";
 
 /** The data of the page's script. */
@@ -47,14 +47,17 @@ export function dataOf(execution: Execution, layout: Layout, geometry: Geometry)
     const [parent, child] = [at.get(from), at.get(to)];
     if (parent !== undefined && child !== undefined) parents[child]?.push(parent);
   }
-  const before = layout.hosts.map(() => new Map<number, number>());
+  const before = layout.hosts.map(() => new Map<string, number>());
   const events = layout.items.map((item, i): PageEvent => {
     const { event, last, count, column, row } = item;
-    const changed = changesSince(before[column] ?? new Map(), clockOf(execution, item, numberOf));
+    const known = before[column] ?? new Map<string, number>();
+    const changed = [...execution.clock(last)].filter(([host, n]) => known.get(host) !== n);
+    for (const [host, n] of changed) known.set(host, n);
+    const clock = changed.flatMap(([host, n]) => [numberOf(host), n]);
     const fields = Object.keys(event.fields).length === 0 ? 0 : event.fields;
     const { index, text, line = 0 } = event;
     const place = row - layout.from;
-    return [column, place, index, count, text, changed, parents[i] ?? [], fields, line, last.index];
+    return [column, place, index, count, text, clock, parents[i] ?? [], fields, line, last.index];
   });
   const data: PageData = {
     xs: layout.hosts.map((_, column) => geometry.x(column)),
@@ -63,21 +66,4 @@ export function dataOf(execution: Execution, layout: Layout, geometry: Geometry)
     hosts: [...numbers.keys()],
   };
   return jsonOf(data);
-}
-
-function clockOf(
-  execution: Execution,
-  { last }: LayoutItem,
-  numberOf: (host: string) => number,
-): [number, number][] {
-  return Array.from(execution.clock(last), ([host, count]) => [numberOf(host), count]);
-}
-
-/** The entries that differ from the known ones, which are updated. */
-function changesSince(known: Map<number, number>, clock: readonly [number, number][]): number[] {
-  return clock.flatMap(([host, count]) => {
-    if (known.get(host) === count) return [];
-    known.set(host, count);
-    return [host, count];
-  });
 }

@@ -1,9 +1,9 @@
 import { escapeMarkup } from "../characters/escape.js";
 import type { Execution } from "../execution.js";
 import { type Layout, type LayoutOptions, layOut } from "../layout/layout.js";
-import { drawEdges, drawGround, drawHead, drawItem, labelSides } from "../svg/draw.js";
+import { drawEdges, drawGround, drawHead, itemDrawer } from "../svg/draw.js";
 import { Geometry, ROW } from "../svg/geometry.js";
-import { countsOf, titleOf } from "../svg/svg.js";
+import { countsOf } from "../svg/svg.js";
 import { dataOf } from "./data.js";
 import { PAGE_SCRIPT_HASH, PAGE_STYLE_HASH } from "./hashes.js";
 import { PAGE_SCRIPT } from "./script.js";
@@ -83,16 +83,13 @@ export function toHtml(execution: Execution, options: HtmlOptions = {}): string 
 }
 
 function drawTiles(execution: Execution, layout: Layout, geometry: Geometry): string[] {
-  const sides = labelSides(layout.edges);
+  const draw = itemDrawer(execution, geometry);
   let next = 0;
   return tilesOf(layout).map((part) => {
     const top = geometry.y(part.from) - ROW / 2;
     const height = (part.to - part.from + 1) * ROW;
     const items = part.items.map((item) =>
-      drawItem(geometry, item, titleOf(execution, item), {
-        side: sides.get(item),
-        attributes: ` class="e" id="e${next++}" role="option" aria-selected="false"`,
-      }),
+      draw(item, ` class="e" id="e${next++}" role="option" aria-selected="false"`),
     );
     const size = `width="${geometry.width}" height="${height}" viewBox="0 ${top} ${geometry.width} ${height}"`;
     return `<svg class="vc tile" role="presentation" ${size}>${drawGround(geometry, part)}${drawEdges(geometry, part)}${items.join("")}</svg>`;

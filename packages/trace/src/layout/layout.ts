@@ -62,7 +62,7 @@ export interface Layout {
  * Lays out an execution as a space–time diagram: a column for each host, and a row for each step of logical time. All drawings use it.
  *
  * The row of an event is the length of the longest causal path to it. So causality leads only downwards, and events in one row are concurrent.
- * O(events × hosts).
+ * O(events × (hosts + log events)).
  *
  * @throws {UnknownHostError} when `hosts` names a host without events.
  * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System
@@ -88,14 +88,15 @@ export function layOut(execution: Execution, options: LayoutOptions = {}): Layou
   const last = placed.items.reduce((row, item) => Math.max(row, item.row), 0);
   const from = Math.max(1, Math.floor(options.from ?? 1));
   const to = Math.min(last, Math.floor(options.to ?? last));
-  const items = inRows(placed.items, from, to, ({ row }) => row);
+  const items = placed.items.filter(({ row }) => row >= from && row <= to).sort(byPlace);
   const edges = placed.edges.filter((edge) => edge.to.row >= from && edge.from.row <= to);
+  edges.sort((a, b) => byPlace(a.to, b.to) || a.from.column - b.from.column);
   return {
     hosts,
     from,
     to,
     items,
-    edges: inRows(edges, 1, last, (edge) => edge.to.row),
+    edges,
     eventCount: items.reduce((count, item) => count + item.count, 0),
     itemOf: ({ host, index }) => {
       const event = execution.event(host, index);
@@ -104,12 +105,8 @@ export function layOut(execution: Execution, options: LayoutOptions = {}): Layou
   };
 }
 
-interface Placed {
-  /** By column, then row. */
-  readonly items: readonly LayoutItem[];
-  /** By the columns of both ends. */
-  readonly edges: readonly LayoutEdge[];
-  readonly at: ReadonlyMap<TraceEvent, LayoutItem>;
+function byPlace(a: LayoutItem, b: LayoutItem): number {
+  return a.row - b.row || a.column - b.column;
 }
 
 function place(
@@ -117,39 +114,27 @@ function place(
   incoming: ReadonlyMap<TraceEvent, readonly Cause[]>,
   columns: ReadonlyMap<string, number>,
   runs: ReadonlyMap<TraceEvent, readonly TraceEvent[]>,
-): Placed {
+): { items: LayoutItem[]; edges: LayoutEdge[]; at: ReadonlyMap<TraceEvent, LayoutItem> } {
   const at = new Map<TraceEvent, LayoutItem>();
-  const itemsOf: LayoutItem[][] = Array.from(columns, () => []);
+  const items: LayoutItem[] = [];
+  const lastRows: number[] = [];
   const edges: LayoutEdge[] = [];
   for (const event of order) {
     // The other events of a folded run have the item of the first one.
     if (at.has(event)) continue;
     const column = columns.get(event.host) ?? 0;
-    const items = itemsOf[column] ?? [];
     const arriving = (incoming.get(event) ?? []).flatMap(({ event: cause, isDirect }) => {
       const from = at.get(cause);
       return from === undefined ? [] : [{ from, isDirect }];
     });
-    const above = items.at(-1)?.row ?? 0;
+    const above = lastRows[column] ?? 0;
     const row = 1 + arriving.reduce((last, { from }) => Math.max(last, from.row), above);
     const run = runs.get(event) ?? [event];
     const item = { column, row, event, last: run.at(-1) ?? event, count: run.length };
     items.push(item);
+    lastRows[column] = row;
     for (const folded of run) at.set(folded, item);
     for (const { from, isDirect } of arriving) edges.push({ from, to: item, isDirect });
   }
-  edges.sort((a, b) => a.to.column - b.to.column || a.from.column - b.from.column);
-  return { items: itemsOf.flat(), edges, at };
-}
-
-/** Sorts by row, without changing the order in a row, and leaves out other rows. O(values + rows). */
-function inRows<T>(
-  values: readonly T[],
-  from: number,
-  to: number,
-  rowOf: (value: T) => number,
-): T[] {
-  const rows: T[][] = Array.from({ length: Math.max(0, to - from + 1) }, () => []);
-  for (const value of values) rows[rowOf(value) - from]?.push(value);
-  return rows.flat();
+  return { items, edges, at };
 }

@@ -1,9 +1,7 @@
-import type { EventTable } from "../table/event-table.js";
 import { Executions } from "./executions.js";
 import { formatSetup, PATTERNS } from "./formats.js";
 import { LineSplitter } from "./line-splitter.js";
 import { hasGroup } from "./pattern.js";
-import { ReadReport } from "./report.js";
 import type { FormatName, ReadOptions } from "./result.js";
 
 /** How much of a log is read to detect its format, in characters. */
@@ -109,8 +107,7 @@ export function detectFormat(head: string, isWhole: boolean): Detected {
 }
 
 function tryFormat(format: Format, text: string, isWhole: boolean): Fit {
-  const report = new ReadReport();
-  const executions = new Executions(report);
+  const executions = new Executions();
   const setup = formatSetup(format, executions, DELIMITER);
   const splitter = new LineSplitter(executions, setup);
   splitter.push(text);
@@ -119,10 +116,11 @@ function tryFormat(format: Format, text: string, isWhole: boolean): Fit {
   const timestamp = typeof format === "string" ? TIMESTAMP[format] : undefined;
   let events = 0;
   let first = Infinity;
-  let dropped = report.doubts + report.problemCount;
+  let dropped = executions.report.doubts + executions.report.problemCount;
   for (const { table } of executions.builders) {
-    if (!hasTimestamps(table, timestamp)) return { format, events: 0, first, dropped };
     for (let row = 0; row < table.size; row++) {
+      const lacksTimestamp = timestamp?.test(table.fields(row)["timestamp"] ?? "") === false;
+      if (lacksTimestamp) return { format, events: 0, first, dropped };
       // A clock that does not count its own event is probably other text.
       if (table.count(row, table.host(row)) === 0) dropped++;
       else events++;
@@ -130,13 +128,4 @@ function tryFormat(format: Format, text: string, isWhole: boolean): Fit {
     }
   }
   return { format, events, first, dropped };
-}
-
-/** Whether all events have a timestamp, in formats with timestamps. */
-function hasTimestamps(table: EventTable, timestamp: RegExp | undefined): boolean {
-  if (timestamp === undefined) return true;
-  for (let row = 0; row < table.size; row++) {
-    if (!timestamp.test(table.fields(row)["timestamp"] ?? "")) return false;
-  }
-  return true;
 }

@@ -1,41 +1,37 @@
 import { quote } from "../characters/escape.js";
 import { ExecutionBuilder } from "../execution-builder.js";
 import { ClockReader } from "./clock-reader.js";
-import type { ReadReport } from "./report.js";
+import { ReadReport } from "./report.js";
 
 /** GoVector labels an execution with the time at which the process started, which differs between the files of the processes. */
 const START_TIME = /^Execution #\D/;
 
+type Open = { readonly builder: ExecutionBuilder; readonly clocks: ClockReader };
+
 /** The executions of a log that is being read. Events are added to the current one. */
 export class Executions {
-  readonly report: ReadReport;
+  readonly report: ReadReport = new ReadReport();
   readonly builders: ExecutionBuilder[] = [];
-  readonly #byLabel = new Map<string, { builder: ExecutionBuilder; clocks: ClockReader }>();
+  readonly #byLabel = new Map<string, Open>();
   /** The labels of this file. */
   readonly #begun = new Set<string>();
   /** Labels that are start times: the first one of each file stands for the same execution, and so on. */
   readonly #startTimes: string[] = [];
   #startTimesInFile = 0;
-  #builder: ExecutionBuilder | undefined;
-  #clocks!: ClockReader;
-
-  constructor(report: ReadReport) {
-    this.report = report;
-    this.choose("");
-  }
+  #current = this.#open("");
 
   /** Continues the execution with this label, or begins it. */
   choose(label: string): void {
-    if (this.#builder?.label === label) return;
-    let chosen = this.#byLabel.get(label);
-    if (chosen === undefined) {
-      const builder = new ExecutionBuilder(label);
-      chosen = { builder, clocks: new ClockReader(builder.table, this.report) };
-      this.#byLabel.set(label, chosen);
-      this.builders.push(builder);
-    }
-    this.#builder = chosen.builder;
-    this.#clocks = chosen.clocks;
+    if (this.#current.builder.label === label) return;
+    this.#current = this.#byLabel.get(label) ?? this.#open(label);
+  }
+
+  #open(label: string): Open {
+    const builder = new ExecutionBuilder(label);
+    const open = { builder, clocks: new ClockReader(builder.table, this.report) };
+    this.#byLabel.set(label, open);
+    this.builders.push(builder);
+    return open;
   }
 
   /** Begins another file of the same log. */
@@ -65,12 +61,12 @@ export class Executions {
 
   /** Reads the clock of the next event of the current execution. */
   get clocks(): ClockReader {
-    return this.#clocks;
+    return this.#current.clocks;
   }
 
   /** Adds an event with the clock that was read last. */
   commit(host: string, text: string, fields: readonly string[], line: number): void {
-    const { table } = this.#builder as ExecutionBuilder;
+    const { table } = this.#current.builder;
     if (host === "") {
       table.discard();
       this.report.problem("host-empty", line, `The host of ${quote(text)} has no name.`);

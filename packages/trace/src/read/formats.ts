@@ -47,11 +47,7 @@ export function formatSetup(
       return { name, delimiter, reader: new TextThenClock(executions, name === "tsviz") };
     case "govector":
     case "govector-timestamps":
-      return {
-        name,
-        delimiter,
-        reader: new ClockThenText(executions, name === "govector-timestamps"),
-      };
+      return { name, delimiter, reader: new ClockThenText(executions, name !== "govector") };
     case "jsonl":
       return { name, reader: new JsonLines(executions) };
     case "tla":

@@ -1,5 +1,6 @@
 /** Draws the parts of a layout as SVG elements. */
-import { escapeMarkup, showControls } from "../characters/escape.js";
+import { escapeMarkup, nameOf, showControls } from "../characters/escape.js";
+import type { Execution } from "../execution.js";
 import type { Layout, LayoutEdge, LayoutItem } from "../layout/layout.js";
 import { DOT, type Geometry, MARGIN, ROW, round } from "./geometry.js";
 import { shortenTo } from "./measure.js";
@@ -63,12 +64,12 @@ function arrow(geometry: Geometry, { from, to }: LayoutEdge): { line: string; he
 }
 
 /** The position of an event's text, which avoids the messages to its right. */
-export type LabelSide = "above" | "beside" | "below";
+type LabelSide = "above" | "beside" | "below";
 
 const LABEL_DY: Readonly<Record<LabelSide, number>> = { above: -4, beside: 4, below: 13 };
 
 /** Messages to the right lead downwards, and messages from the right come from above. All other texts are beside their events. */
-export function labelSides(edges: readonly LayoutEdge[]): ReadonlyMap<LayoutItem, LabelSide> {
+function labelSides(edges: readonly LayoutEdge[]): ReadonlyMap<LayoutItem, LabelSide> {
   const sides = new Map<LayoutItem, LabelSide>();
   const avoid = (item: LayoutItem, side: LabelSide): void => {
     sides.set(item, (sides.get(item) ?? side) === side ? side : "beside");
@@ -80,13 +81,29 @@ export function labelSides(edges: readonly LayoutEdge[]): ReadonlyMap<LayoutItem
   return sides;
 }
 
-/** Draws an event with its text. @param title the tooltip, escaped. */
-export function drawItem(
+/** Returns a function that draws an event with its text and tooltip, as a group with the given attributes. */
+export function itemDrawer(
+  execution: Execution,
   geometry: Geometry,
-  item: LayoutItem,
-  title: string,
-  { side = "beside", attributes = "" }: { side?: LabelSide | undefined; attributes?: string },
-): string {
+): (item: LayoutItem, attributes: string) => string {
+  const sides = labelSides(geometry.layout.edges);
+  return (item, attributes) =>
+    `<g${attributes}><title>${titleOf(execution, item)}</title>${drawItem(geometry, item, sides.get(item))}</g>\n`;
+}
+
+/** The tooltip of an event, escaped: its text, host, clock and fields. */
+function titleOf(execution: Execution, { event, last, count }: LayoutItem): string {
+  const name = nameOf(event.host);
+  const clock = [...execution.clock(event)].map(([host, n]) => `${nameOf(host)}: ${n}`).join(", ");
+  const fields = Object.entries(event.fields).map(([field, value]) => `${field}: ${value}`);
+  const lines =
+    count > 1
+      ? [`${count} events`, `${name} ${event.index}–${last.index}`]
+      : [event.text, `${name} ${event.index}  {${clock}}`, ...fields];
+  return lines.map(escapeMarkup).join("\n");
+}
+
+function drawItem(geometry: Geometry, item: LayoutItem, side: LabelSide = "beside"): string {
   const [x, y] = [geometry.x(item.column), geometry.y(item.row)];
   const isFold = item.count > 1;
   const full = isFold ? `… ${item.count} events` : showControls(item.event.text);
@@ -99,7 +116,7 @@ export function drawItem(
     text.trim() === ""
       ? ""
       : `<text class="label${isFold ? " fold" : ""}" x="${round(x + DOT + 7)}" y="${y + LABEL_DY[side]}">${escapeMarkup(text)}</text>`;
-  return `<g${attributes}><title>${title}</title>${mark}${label}</g>\n`;
+  return `${mark}${label}`;
 }
 
 /** Draws a line along a path. */

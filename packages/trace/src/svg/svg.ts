@@ -2,7 +2,7 @@ import { escapeMarkup, nameOf } from "../characters/escape.js";
 import type { TraceEvent } from "../event.js";
 import type { Execution } from "../execution.js";
 import { type Layout, type LayoutItem, type LayoutOptions, layOut } from "../layout/layout.js";
-import { drawEdges, drawGround, drawHead, drawItem, drawPath, labelSides } from "./draw.js";
+import { drawEdges, drawGround, drawHead, drawPath, itemDrawer } from "./draw.js";
 import { Geometry } from "./geometry.js";
 import { styleOf, type Theme } from "./style.js";
 
@@ -35,15 +35,9 @@ export function toSvg(execution: Execution, options: SvgOptions = {}): string {
   const height = Math.ceil(top + geometry.bodyHeight);
   const path = marked.flatMap((event) => layout.itemOf(event) ?? []);
   const isOnPath = new Set(path);
-  const sides = labelSides(layout.edges);
-  const items = layout.items.map((item) => {
-    const isDim = isOnPath.size > 0 && !isOnPath.has(item);
-    const attributes = isDim ? ' class="dim"' : "";
-    return drawItem(geometry, item, titleOf(execution, item), {
-      side: sides.get(item),
-      attributes,
-    });
-  });
+  const draw = itemDrawer(execution, geometry);
+  const isDim = (item: LayoutItem) => isOnPath.size > 0 && !isOnPath.has(item);
+  const items = layout.items.map((item) => draw(item, isDim(item) ? ' class="dim"' : ""));
   const edges = drawEdges(geometry, layout);
   const label = execution.label === "" ? "Space–time diagram" : execution.label;
   const size = `width="${geometry.width}" height="${height}" viewBox="0 0 ${geometry.width} ${height}"`;
@@ -64,18 +58,6 @@ export function toSvg(execution: Execution, options: SvgOptions = {}): string {
     ...items,
     `</svg></svg>\n`,
   ].join("\n");
-}
-
-/** The tooltip of an event, escaped: its text, host, clock and fields. */
-export function titleOf(execution: Execution, { event, last, count }: LayoutItem): string {
-  const name = nameOf(event.host);
-  const clock = [...execution.clock(event)].map(([host, n]) => `${nameOf(host)}: ${n}`).join(", ");
-  const fields = Object.entries(event.fields).map(([field, value]) => `${field}: ${value}`);
-  const lines =
-    count > 1
-      ? [`${count} events`, `${name} ${event.index}–${last.index}`]
-      : [event.text, `${name} ${event.index}  {${clock}}`, ...fields];
-  return lines.map(escapeMarkup).join("\n");
 }
 
 /** `24 events · 3 hosts · 8 messages`. */

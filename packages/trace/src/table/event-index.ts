@@ -122,10 +122,8 @@ export class EventIndex {
 /** The index of all rows that have an entry for their own host. */
 export function indexEvents(table: EventTable): EventIndex {
   const rows = new Uint32Array(table.size).map((_, row) => row);
-  return new EventIndex(
-    table,
-    rows.filter((row) => table.count(row, table.host(row)) > 0),
-  );
+  const counted = rows.filter((row) => table.count(row, table.host(row)) > 0);
+  return new EventIndex(table, counted);
 }
 
 /** All ids, every event after those that happened before it: by `sum`, then by host. Linear where sums are about as many as events. */

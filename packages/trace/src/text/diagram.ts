@@ -82,8 +82,7 @@ function diagramOf(
   const marked = [...highlight];
   const layout = layOut(execution, { ...rest, fold, keep: marked });
   if (layout.items.length === 0) return { heading: [], lines: [] };
-  const pen = new Pen(layout, width, options);
-  for (const event of marked) pen.mark(layout.itemOf(event));
+  const pen = new Pen(layout, width, marked, options);
   return { heading: pen.heading(execution.label), lines: linesOf(layout, pen) };
 }
 
@@ -104,11 +103,13 @@ class Pen {
   readonly #glyphs: Glyphs;
   readonly #isColored: boolean;
   readonly #show: (text: string) => string;
-  readonly #marked = new Set<LayoutItem>();
+  readonly #marked: ReadonlySet<LayoutItem | undefined>;
   /** The last row of each lifeline. */
   readonly #ends: number[] = [];
 
-  constructor(layout: Layout, width: number, { color = false, unicode = true }: TextOptions) {
+  constructor(layout: Layout, width: number, marked: readonly TraceEvent[], options: TextOptions) {
+    const { color = false, unicode = true } = options;
+    this.#marked = new Set(marked.map((event) => layout.itemOf(event)));
     this.#width = width;
     this.#isColored = color;
     this.#glyphs = unicode ? UNICODE : ASCII;
@@ -117,10 +118,6 @@ class Pen {
     const lane = (column: number): number => Math.min(column, this.#lanes.count - 1);
     for (const { column, row } of layout.items) this.#end(lane(column), row);
     for (const { from, to } of layout.edges) this.#end(lane(from.column), to.row);
-  }
-
-  mark(item: LayoutItem | undefined): void {
-    if (item !== undefined) this.#marked.add(item);
   }
 
   heading(label: string): string[] {
