@@ -15,6 +15,7 @@ export interface EntryPoint {
 
 interface Manifest {
   readonly name: string;
+  readonly private?: boolean;
   readonly exports: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
@@ -26,11 +27,7 @@ const SHARED = ["./errors", "./version-vector"];
 
 export function entryPoints(): EntryPoint[] {
   return [...foldersIn("packages"), "apps/server"].flatMap((dir) => {
-    const manifest = JSON.parse(
-      readFileSync(join(root, dir, "package.json"), "utf8"),
-    ) as Manifest & {
-      readonly private?: boolean;
-    };
+    const manifest = JSON.parse(readFileSync(join(root, dir, "package.json"), "utf8")) as Manifest;
     if (manifest.private === true) return [];
     return Object.entries(manifest.exports)
       .flatMap(([path, target]) => {

@@ -75,13 +75,9 @@ app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
   for (const [section, files] of documents) {
     for (const file of files) addDocument(project, section, file, readDocument(file, pages));
     if (section !== "Commands") continue;
-    addDocument(project, section, "apps/client/vc.md", commandReference("vc", "apps/client"));
-    addDocument(
-      project,
-      section,
-      "apps/driver/vc-driver.md",
-      commandReference("vc-driver", "apps/driver"),
-    );
+    for (const [bin, dir] of Object.entries({ vc: "apps/client", "vc-driver": "apps/driver" })) {
+      addDocument(project, section, `${dir}/${bin}.md`, commandReference(bin, dir));
+    }
   }
   addReadme(project, project, "README.md");
 });
@@ -110,12 +106,8 @@ function addDocument(
 ): void {
   const title = /^# (.*)$/m.exec(markdown)?.[1]?.replaceAll("`", "") ?? file;
   const placement = { section, path: file.replace(/\.md$/, "") };
-  const document = new DocumentReflection(
-    title,
-    project,
-    parse(project, file, markdown),
-    placement,
-  );
+  const content = parse(project, file, markdown);
+  const document = new DocumentReflection(title, project, content, placement);
   project.addChild(document);
   project.registerReflection(document, undefined, join(root, file) as NormalizedPath);
 }
