@@ -26,15 +26,15 @@ export function checkReport(source: Source, { out, err }: View): Report {
     ...violations.map(({ line = 0, rule, message, hint = "" }) => ({ line, rule, message, hint })),
   ].sort((a, b) => a.line - b.line);
   const text = lines.map(({ line, rule, message, hint }) => {
-    const where = line === 0 || files === undefined ? name : files.reference(line);
+    const where = line === 0 ? name : files.reference(line);
     const why = hint === "" ? "" : `\n    ${out.dim(hint)}`;
-    return `${where}: ${out.red(rule)}  ${files?.inMessage(message) ?? message}${why}`;
+    return `${where}: ${out.red(rule)}  ${files.inMessage(message)}${why}`;
   });
   if (ok) text.push(`${out.green("ok")}  ${count(events, "event")}, all clocks are consistent`);
   else if (events === 0 && found === 0) text.push(`${out.red("no events")}  in ${name}`);
   const notes = log === undefined ? [...source.remarks] : doubtsOf(log).map(err.yellow);
   for (const skipped of log?.skipped ?? []) {
-    const file = files?.place(skipped.line).file === undefined ? `${name}: ` : "";
+    const file = files.place(skipped.line).file === undefined ? `${name}: ` : "";
     notes.push(err.yellow(`${file}skipped, not part of an event: ${skippedText(skipped, files)}`));
   }
   if (found > lines.length)

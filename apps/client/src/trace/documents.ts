@@ -8,7 +8,7 @@ import type { LogFiles } from "./log-files.js";
 import type { Source } from "./source.js";
 
 /** An event. It has a `line` if it is from a log, and a `file` if the log has several. */
-function eventDocument(execution: Execution, event: TraceEvent, files?: LogFiles): object {
+function eventDocument(execution: Execution, event: TraceEvent, files: LogFiles): object {
   const { host, index, text, fields, line } = event;
   return {
     host,
@@ -16,7 +16,7 @@ function eventDocument(execution: Execution, event: TraceEvent, files?: LogFiles
     clock: Object.fromEntries(execution.clock(event)),
     event: text,
     fields: { ...fields },
-    ...(line === undefined ? {} : (files?.place(line) ?? { line })),
+    ...(line === undefined ? {} : files.place(line)),
   };
 }
 
@@ -25,10 +25,10 @@ export function* traceDocument(
   source: Source,
   executions: readonly Execution[],
 ): IterableIterator<string> {
-  yield `{"source":${JSON.stringify(source.name)},${parts(reading(source))}"executions":[`;
+  yield upToItems({ source: source.name, ...reading(source) }, "executions");
   for (const [i, execution] of executions.entries()) {
     const { label, hosts } = execution;
-    yield `${i > 0 ? "," : ""}{${parts({ label, hosts })}"events":[`;
+    yield `${i > 0 ? "," : ""}${upToItems({ label, hosts }, "events")}`;
     let separator = "";
     for (const event of execution.all()) {
       yield `${separator}${JSON.stringify(eventDocument(execution, event, source.files))}`;
@@ -42,7 +42,7 @@ export function* traceDocument(
 /** `--between` */
 export function betweenDocument(
   { execution, a, b, order, path }: Between,
-  files?: LogFiles,
+  files: LogFiles,
 ): object {
   return {
     a: eventDocument(execution, a, files),
@@ -71,10 +71,10 @@ function reading({ log, files, remarks }: Source): object {
 }
 
 /** Replaces line numbers of the whole log by those of its files. */
-function placedIn(files?: LogFiles): <T extends Placed>(item: T) => T {
+function placedIn(files: LogFiles): <T extends Placed>(item: T) => T {
   return (item) => {
     const { line, lastLine, message } = item;
-    if (files === undefined || line === undefined) return item;
+    if (line === undefined) return item;
     return {
       ...item,
       ...files.place(line),
@@ -90,9 +90,7 @@ interface Placed {
   readonly message?: string;
 }
 
-/** The JSON text of properties, within an object that continues after them. */
-function parts(properties: object): string {
-  return Object.entries(properties)
-    .map(([name, value]) => `${JSON.stringify(name)}:${JSON.stringify(value)},`)
-    .join("");
+/** The JSON text of an object, up to the first item of an array that is its last property. */
+function upToItems(properties: object, name: string): string {
+  return JSON.stringify({ ...properties, [name]: [] }).slice(0, -"]}".length);
 }

@@ -1,12 +1,12 @@
 /**
  * Selects events of an execution. The selected events keep their clocks and their order.
  */
-import { type Execution, ExecutionBuilder, type TraceEvent, windowOf } from "@vclock/trace";
+import { type Execution, type TraceEvent, windowOf } from "@vclock/trace";
 import { closest } from "@vclock/toolkit/similar";
 import { escapeInLine, list } from "@vclock/toolkit/text";
 
 import { UsageError } from "../cli/errors.js";
-import type { Source } from "./source.js";
+import { executionOf, type Source } from "./source.js";
 import { parseDuration, TIME_FIELDS, timeOf } from "./times.js";
 
 /** The flags that select events. An event must match all of them. */
@@ -25,7 +25,7 @@ export function filterSource(source: Source, flags: FilterFlags): readonly Execu
   return source.executions.map((execution) => {
     const hosts = flags.host ?? execution.hosts;
     const events = hosts.flatMap((host) => execution.eventsOf(host).filter(fits));
-    return executionOf(execution, events);
+    return executionOf(withClocks(execution, events), execution.label);
   });
 }
 
@@ -49,7 +49,7 @@ export function filterOf(
 export function onlyEvents(execution: Execution, events: readonly TraceEvent[]): Execution {
   const { hosts } = execution;
   const byHost = events.toSorted((a, b) => hosts.indexOf(a.host) - hosts.indexOf(b.host));
-  return executionOf(execution, byHost);
+  return executionOf(withClocks(execution, byHost), execution.label);
 }
 
 /**
@@ -58,16 +58,7 @@ export function onlyEvents(execution: Execution, events: readonly TraceEvent[]):
  */
 export function renumber(execution: Execution): Execution {
   if (isWhole(execution)) return execution;
-  const builder = new ExecutionBuilder(execution.label);
-  const events = Array.from(execution.all(), (event) => ({
-    event,
-    host: event.host,
-    clock: execution.clock(event),
-  }));
-  for (const { event, clock } of windowOf(events)) {
-    builder.add(event.host, clock, event.text, event.fields, event.line);
-  }
-  return builder.build();
+  return executionOf(windowOf([...withClocks(execution, execution.all())]), execution.label);
 }
 
 /** Whether the execution has every event that its clocks count. */
@@ -86,14 +77,9 @@ function isWhole(execution: Execution): boolean {
   return true;
 }
 
-/** Hosts are in the order of their first events. */
-function executionOf(execution: Execution, events: readonly TraceEvent[]): Execution {
-  const builder = new ExecutionBuilder(execution.label);
-  for (const event of events) {
-    const { host, text, fields, line } = event;
-    builder.add(host, execution.clock(event), text, fields, line);
-  }
-  return builder.build();
+/** One at a time: the clocks of all events may not fit into memory. */
+function* withClocks(execution: Execution, events: Iterable<TraceEvent>) {
+  for (const event of events) yield { ...event, clock: execution.clock(event) };
 }
 
 function mentions({ text, fields }: Pick<TraceEvent, "text" | "fields">, wanted: string): boolean {

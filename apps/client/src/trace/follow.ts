@@ -2,18 +2,12 @@
  * Draws new events of the servers below those that are already drawn.
  */
 import type { Client, VclockError } from "@vclock/sdk";
-import {
-  type Execution,
-  ExecutionBuilder,
-  jsonLines,
-  layOut,
-  textDiagram,
-  type TraceEvent,
-} from "@vclock/trace";
+import { jsonLines, layOut, textDiagram, type TraceEvent } from "@vclock/trace";
 
 import type { Ui } from "../cli/ui.js";
 import type { Drawing } from "./formats.js";
 import { areWorkers, type LiveEvent, LineNames, NO_ORDER } from "./live.js";
+import { executionOf } from "./source.js";
 
 /** Events are drawn in batches, so that both ends of a message are usually in the same one. */
 const GATHER_MS = 300;
@@ -112,10 +106,4 @@ export class GrowingDiagram {
 
 function ownCounter({ host, clock }: LiveEvent): number {
   return clock.find(([name]) => name === host)?.[1] ?? 0;
-}
-
-function executionOf(events: readonly LiveEvent[]): Execution {
-  const builder = new ExecutionBuilder();
-  for (const { host, clock, text, fields } of events) builder.add(host, clock, text, fields);
-  return builder.build();
 }

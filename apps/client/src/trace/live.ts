@@ -3,9 +3,10 @@
  */
 import type { Client, ServerEvent, VclockError } from "@vclock/sdk";
 import { isWorker } from "@vclock/toolkit/workers";
-import { ExecutionBuilder, runNames } from "@vclock/trace";
+import { runNames } from "@vclock/trace";
 
-import type { Source } from "./source.js";
+import { LogFiles } from "./log-files.js";
+import { executionOf, type Source } from "./source.js";
 
 /** An event with host names for people. */
 export interface LiveEvent {
@@ -85,15 +86,11 @@ export async function readServers(
   );
   const isSite = await areWorkers(client, options.signal);
   const names = new LineNames();
-  const builders = new Map<string, ExecutionBuilder>();
-  for (const event of events) {
-    const { host, clock, text, fields } = names.show(event);
-    const part = isSite ? host : "";
-    const builder = builders.get(part) ?? new ExecutionBuilder();
-    builders.set(part, builder);
-    builder.add(host, clock, text, fields);
-  }
-  const executions = [...builders.values()].map((builder) => builder.build());
+  const shown = events.map((event) => names.show(event));
+  const partOf = ({ host }: LiveEvent): string => (isSite ? host : "");
+  const executions = [...new Set(shown.map(partOf))].map((part) =>
+    executionOf(shown.filter((event) => partOf(event) === part)),
+  );
   if (executions.length > 1) remarks.push(NO_ORDER);
-  return { name: "the cluster", executions, nowMs: options.nowMs, remarks };
+  return { name: "the cluster", executions, files: new LogFiles(), nowMs: options.nowMs, remarks };
 }

@@ -19,7 +19,7 @@ export function warningsOf({ log, files, remarks }: Source, style: Style): strin
   if (totals.problems > 0) {
     notes.push(style.yellow(`${count(totals.problems, "problem")}:`));
     notes.push(
-      ...some(problems, totals.problems, (each) => `${placeOf(each, files)}: ${each.message}`),
+      ...some(problems, totals.problems, (each) => `${files.words(each.line)}: ${each.message}`),
     );
   }
   if (totals.leftOut > 0) {
@@ -53,15 +53,8 @@ export function summaryOf(
 }
 
 /** `lines 4–6: what is this?` */
-export function skippedText(skipped: SkippedText, files: LogFiles | undefined): string {
-  return `${placeOf(skipped, files)}: ${shorten(escapeInLine(skipped.text), 80)}`;
-}
-
-function placeOf(
-  { line, lastLine }: { line: number; lastLine?: number },
-  files?: LogFiles,
-): string {
-  return files?.words(line, lastLine) ?? `line ${line}`;
+export function skippedText(skipped: SkippedText, files: LogFiles): string {
+  return `${files.words(skipped.line, skipped.lastLine)}: ${shorten(escapeInLine(skipped.text), 80)}`;
 }
 
 /** Guesses of the reader that may be wrong. */

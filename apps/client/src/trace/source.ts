@@ -1,7 +1,13 @@
 /**
  * What `vc trace` has read: from a log, or from the servers.
  */
-import type { Execution, ReadResult } from "@vclock/trace";
+import {
+  type Execution,
+  ExecutionBuilder,
+  type ReadResult,
+  type StampedEvent,
+  type TraceEvent,
+} from "@vclock/trace";
 
 import type { LogFiles } from "./log-files.js";
 
@@ -11,12 +17,23 @@ export interface Source {
   readonly executions: readonly Execution[];
   /** How the log was read; `undefined` for the cluster. */
   readonly log?: ReadResult;
-  /** `undefined` for the cluster. */
-  readonly files?: LogFiles;
+  /** None for the cluster. */
+  readonly files: LogFiles;
   /** Where `--since` starts to count back; `undefined` for a log, whose newest event counts. */
   readonly nowMs?: number;
   /** Messages about servers that did not answer. */
   readonly remarks: readonly string[];
+}
+
+/** Hosts are in the order of their first events. */
+export function executionOf(
+  events: Iterable<StampedEvent & Omit<TraceEvent, "index">>,
+  label?: string,
+): Execution {
+  const builder = new ExecutionBuilder(label);
+  for (const { host, clock, text, fields, line } of events)
+    builder.add(host, clock, text, fields, line);
+  return builder.build();
 }
 
 export function eventCount(executions: readonly Execution[]): number {
