@@ -2,6 +2,7 @@
 import { count } from "@vclock/toolkit/text";
 import { useCluster } from "../api/live.js";
 import type { Clock, Member } from "../api/types.js";
+import { Head } from "../ui/controls.js";
 import {
   hostClass,
   nodeNames,
@@ -113,20 +114,16 @@ function Clocks({ table: { nodes, newest } }: { table: ClockTable }) {
     return <p class="faint">All clocks are empty: no update has been written yet.</p>;
   }
   const [servers, ids] = [serverNames(cluster), nodeNames(cluster, nodes)];
+  const headings = cluster.members.map(({ name }) => (
+    <>
+      at <ShortName name={name} short={servers.get(name)} />
+    </>
+  ));
   return (
     <div class="stack">
       <div class="scroll-x" tabIndex={0} role="region" aria-label="Clocks of all servers">
         <table class="clocks">
-          <thead>
-            <tr>
-              <th scope="col">updates of</th>
-              {cluster.members.map(({ name }) => (
-                <th scope="col" class="number" key={name}>
-                  at <ShortName name={name} short={servers.get(name)} />
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <Head texts={["updates of"]} numbers={headings} />
           <tbody>
             {nodes.map((node) => (
               <tr key={node}>

@@ -2,6 +2,7 @@
 import { type NatsHealth, type Range, rangeText, type WorkerSite } from "@vclock/toolkit/workers";
 import { useCluster } from "../api/live.js";
 import type { Member } from "../api/types.js";
+import { Head } from "../ui/controls.js";
 import { CopyButton } from "../ui/copy-button.js";
 import { ServerName } from "../ui/hosts.js";
 import type { RateMeter } from "./rates.js";
@@ -102,17 +103,7 @@ function Logs({ site }: { site: WorkerSite }) {
   return (
     <div class="stack">
       <table>
-        <thead>
-          <tr>
-            <th scope="col">site</th>
-            <th scope="col" class="number">
-              entries
-            </th>
-            <th scope="col" class="number">
-              NATS servers
-            </th>
-          </tr>
-        </thead>
+        <Head texts={["site"]} numbers={["entries", "NATS servers"]} />
         <tbody>
           {endsOf(cluster).map(({ name, end }) => (
             <tr key={name}>

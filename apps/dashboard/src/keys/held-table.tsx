@@ -1,5 +1,6 @@
 /** Which server has which version of a key. */
 import type { Version } from "../api/types.js";
+import { Head } from "../ui/controls.js";
 import { ServerName, serverOf } from "../ui/hosts.js";
 import { showShort } from "../values/show.js";
 import { allVersions, type Held, isSplit, type Standing, standingOf } from "./model.js";
@@ -20,17 +21,7 @@ export function HeldTable({ held }: { held: readonly Held[] }) {
     <div class="stack">
       <div class="scroll-x" tabIndex={0} role="region" aria-label="What each server holds">
         <table>
-          <thead>
-            <tr>
-              <th scope="col">update</th>
-              <th scope="col">value</th>
-              {held.map(({ server }) => (
-                <th scope="col" key={server}>
-                  {server}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <Head texts={["update", "value", ...held.map(({ server }) => server)]} />
           <tbody>
             {isCounter ? <CounterRow held={held} /> : null}
             {versions

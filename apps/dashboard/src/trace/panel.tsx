@@ -1,5 +1,6 @@
 /** Details of the event under the pointer, and which of the two chosen events came first. */
 import { isUnseenUpdate, showControls, type TraceEvent, updateDot } from "@vclock/trace";
+import { Head } from "../ui/controls.js";
 import { shortDot } from "../ui/hosts.js";
 import { timeText } from "../ui/time.js";
 import { type Picture, relationOf } from "./model.js";
@@ -147,14 +148,7 @@ function Details({ picture, event, colourOf }: EventProps) {
       </p>
       <table class="small">
         <caption class="hidden">Its clock</caption>
-        <thead>
-          <tr>
-            <th scope="col">knows of</th>
-            <th scope="col" class="number">
-              events
-            </th>
-          </tr>
-        </thead>
+        <Head texts={["knows of"]} numbers={["events"]} />
         <tbody>
           {Object.entries(clock)
             .sort(([a], [b]) => (a < b ? -1 : 1))

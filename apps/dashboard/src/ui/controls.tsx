@@ -1,4 +1,4 @@
-/** The buttons and fields of all views. */
+/** The buttons, fields and table heads of all views. */
 import type { ComponentChildren, ComponentProps } from "preact";
 
 interface ButtonProps {
@@ -55,6 +55,21 @@ export function Select<T extends string>({ change, ...others }: SelectProps<T>) 
   const changed = ({ currentTarget }: Event) =>
     change((currentTarget as HTMLSelectElement).value as T);
   return <select class="input" onChange={changed} {...others} />;
+}
+
+/** The headings of a table's first columns, and of the columns of numbers after them. */
+export function Head({ texts, numbers = [] }: { texts: string[]; numbers?: ComponentChildren[] }) {
+  return (
+    <thead>
+      <tr>
+        {[...texts, ...numbers].map((heading, i) => (
+          <th key={i} scope="col" class={i < texts.length ? undefined : "number"}>
+            {heading}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
 }
 
 /** Handles a form in the page, instead of sending it. */

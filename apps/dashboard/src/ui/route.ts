@@ -1,7 +1,8 @@
 /** Where in the page one is: `#/keys/color`, or `#/keys?prefix=flags%2F`. Links, the back button and bookmarks work. */
 import { useEffect, useState } from "preact/hooks";
 
-export type View = "cluster" | "keys" | "trace" | "playground";
+const VIEWS = ["cluster", "keys", "trace", "playground"] as const;
+export type View = (typeof VIEWS)[number];
 
 export interface Route {
   /** `undefined`: none was asked for. */
@@ -11,8 +12,6 @@ export interface Route {
   /** Of the view *keys*: what all keys of a branch begin with. */
   readonly prefix?: string;
 }
-
-const VIEWS: readonly View[] = ["cluster", "keys", "trace", "playground"];
 
 const BRANCH = "#/keys?prefix=";
 
