@@ -140,7 +140,7 @@ const READ_MS = "1500";
 let known = new KnownValues();
 onOtherUser(() => (known = new KnownValues()));
 
-/** With `isUnmerged`, reads the siblings of a key that a merge rule would merge */
+/** With `isUnmerged`, reads the siblings of a key that a merge rule would merge. */
 export async function readKey(
   key: string,
   { server, consistency, isUnmerged }: Asking & { readonly isUnmerged?: boolean } = {},
