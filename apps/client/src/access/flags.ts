@@ -1,6 +1,4 @@
-import * as Args from "@oclif/core/args";
-
-import { clusterFlags, jsonFlag, protectionFlags } from "../cli/flags.js";
+import { clusterFlags, jsonFlag, protectionFlags, requiredArg } from "../cli/flags.js";
 
 /** The flags of every command for access. */
 export const accessFlags = {
@@ -9,8 +7,4 @@ export const accessFlags = {
   ...jsonFlag,
 };
 
-export const userArg = Args.string({
-  required: true,
-  ignoreStdin: true,
-  description: "the user: 1 to 64 of the characters A-Z a-z 0-9 . _ @ -",
-});
+export const userArg = requiredArg("the user: 1 to 64 of the characters A-Z a-z 0-9 . _ @ -");

@@ -10,7 +10,6 @@ import {
 } from "@vclock/server/access";
 import { columns, count, list, shellWord, type Cell } from "@vclock/toolkit/text";
 
-import { ExitCode } from "../cli/errors.js";
 import type { Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
 
@@ -54,7 +53,6 @@ export function usersReport(document: AccessDocument, { out }: View): Report {
     document: { users: [...users.values()].map((user) => userDocument(document, user)) },
     text: rows.length === 0 ? "" : columns([headings, ...rows]),
     remarks: rows.length === 0 ? ["The access file has no users."] : [],
-    exitCode: ExitCode.done,
   };
 }
 

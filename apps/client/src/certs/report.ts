@@ -7,7 +7,6 @@ import { columns, list, type Cell } from "@vclock/toolkit/text";
 
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
-import { ExitCode } from "../cli/errors.js";
 import type { Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
 import { AFTER_RENEWAL } from "../settings/security-hint.js";
@@ -55,7 +54,6 @@ export function certificatesReport(
       ...(isNewAuthority ? (isInUse ? [] : [addTo(configFile, settings)]) : [AFTER_RENEWAL]),
       "To renew the certificates, or after a change of the servers, run this command again.",
     ],
-    exitCode: ExitCode.done,
   };
 }
 

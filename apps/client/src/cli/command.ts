@@ -19,6 +19,7 @@ import {
   ConfigError,
   elsewhere,
   ExitCode,
+  ignoringErrors,
   INTERRUPTED,
   SERVERS_ELSEWHERE,
   START_SERVERS,
@@ -38,8 +39,6 @@ const READER_GRACE_MS = 2_000;
 export interface RequestScope extends Scope {
   readonly client: Client;
   readonly settings: Settings;
-  /** Fires on Ctrl-C. */
-  readonly signal: AbortSignal;
   /** Removes the progress line. Call it before printing. */
   readonly quiet: () => void;
   /** Changes the text of the progress line. */
@@ -95,6 +94,11 @@ export abstract class VcCommand extends CheckedCommand {
     return this.cachedUi;
   }
 
+  /** Whether a person can answer questions. */
+  protected get canAsk(): boolean {
+    return process.stdin.isTTY && process.stderr.isTTY && !this.ui.json;
+  }
+
   protected settings(flags: ClusterFlags): Settings {
     return resolveSettings(flags, process.env, process.cwd());
   }
@@ -108,33 +112,20 @@ export abstract class VcCommand extends CheckedCommand {
     settings: Settings,
     doing: string,
     work: (scope: RequestScope) => Promise<T>,
-  ): Promise<{ readonly result: T; readonly elapsedMs: number }> {
+  ): Promise<T> {
     this.asked = settings;
     this.ui.view = { ...this.ui.view, mayLackWrite: mayLackWrite(settings.security) };
     const signal = this.interruptSignal();
     const server = settings.server?.name ?? "the cluster";
-    const {
-      stop: quiet,
-      update: progress,
-      asking,
-    } = startProgress(`connecting to ${server}`, process.stderr);
+    const line = startProgress(`connecting to ${server}`, process.stderr);
+    const { stop: quiet, update: progress, asking } = line;
     const startedAt = performance.now();
     let client: Client | undefined;
     try {
       client = await openClient(settings, signal);
       progress(doing);
       const { ui } = this;
-      const result = await work({
-        client,
-        settings,
-        signal,
-        ui,
-        startedAt,
-        quiet,
-        progress,
-        asking,
-      });
-      return { result, elapsedMs: performance.now() - startedAt };
+      return await work({ client, settings, signal, ui, startedAt, quiet, progress, asking });
     } finally {
       quiet();
       await client?.close();
@@ -148,10 +139,10 @@ export abstract class VcCommand extends CheckedCommand {
     doing: string,
     action: (scope: RequestScope) => Promise<Outcome>,
   ): Promise<Report> {
-    const { result } = await this.request(settings, doing, (scope) =>
+    const { report } = await this.request(settings, doing, (scope) =>
       action({ ...scope, failOnConflict }),
     );
-    return result.report;
+    return report;
   }
 
   /** Connects for a whole session, in which Ctrl-C does not end the command. */
@@ -177,7 +168,7 @@ export abstract class VcCommand extends CheckedCommand {
       this.ifOutputFails = `The command was carried out all the same. Its result:  ${text || note}`;
     }
     this.ui.report(report);
-    process.exitCode = report.exitCode;
+    process.exitCode = report.exitCode ?? ExitCode.done;
   }
 
   /** Fires on the first Ctrl-C, and on SIGTERM, which `timeout` and CI systems send. The second one ends the process at once. */
@@ -277,13 +268,8 @@ function endIfUnread(): void {
 function checkArguments(argv: readonly string[]): void {
   // What Node puts in place of invalid bytes. It may also be what the user typed.
   if (!argv.some((word) => word.includes("\uFFFD"))) return;
-  let line: Buffer;
-  try {
-    line = readFileSync("/proc/self/cmdline");
-  } catch {
-    return;
-  }
-  if (isUtf8(line)) return;
+  const line = ignoringErrors(() => readFileSync("/proc/self/cmdline"));
+  if (line === undefined || isUtf8(line)) return;
   throw new UsageError(
     "The arguments are not valid UTF-8.",
     "Keys are UTF-8 text. To write a value of any bytes, use standard input:  vc update KEY - < FILE",

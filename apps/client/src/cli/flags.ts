@@ -97,8 +97,10 @@ export function optionalArg(description: string) {
   return Args.string({ ignoreStdin: true, description });
 }
 
-export function requiredArg(description: string) {
-  return Args.string({ required: true, ignoreStdin: true, description });
+/** @param options the possible values */
+export function requiredArg(description: string, options?: readonly string[]) {
+  const choice = options && { options: [...options] };
+  return Args.string({ required: true, ignoreStdin: true, description, ...choice });
 }
 
 export const keyArg = requiredArg("the key: text of 1 to 1,024 bytes");

@@ -31,7 +31,7 @@ const options = { elapsedMs: 6, failOnConflict: false };
 const conflict = readOf("color", version("blue", S1, 3), version("red", S2, 2));
 
 /** What a person sees, exit code first. */
-function shown({ exitCode, text, notes = [], remarks = [] }: Report): string {
+function shown({ exitCode = 0, text, notes = [], remarks = [] }: Report): string {
   const streams = ["--- stdout", text, "--- stderr", ...notes];
   return [`exit ${exitCode}`, ...streams, "--- on a terminal", ...remarks].join("\n");
 }

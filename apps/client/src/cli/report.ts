@@ -20,7 +20,8 @@ export interface Report {
   readonly notes?: readonly string[];
   /** For standard error if that is a terminal: details, such as the server that answered. */
   readonly remarks?: readonly string[];
-  readonly exitCode: ExitCode;
+  /** By default, success. */
+  readonly exitCode?: ExitCode;
 }
 
 /** What a report needs besides the answer of the cluster. */

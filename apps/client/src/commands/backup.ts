@@ -1,6 +1,5 @@
 import { resolve } from "node:path";
 
-import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import { byteCount, duration } from "@vclock/toolkit/text";
 
@@ -11,9 +10,9 @@ import { howToStart } from "../settings/security-hint.js";
 import { serversToAsk, type Settings } from "../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
+import { RequestFailedError, UsageError } from "../cli/errors.js";
 import { FIND_CAUSE } from "../cli/failure.js";
-import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../cli/flags.js";
+import { clusterFlags, jsonFlag, requestFlags, signInFlags, requiredArg } from "../cli/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import { startProgress } from "../cli/progress.js";
 import { adminPortsOf } from "../serve/plan.js";
@@ -31,11 +30,7 @@ export default class Backup extends VcCommand {
   static override documents = { "--json": '{"server", "path", "bytes"}' };
   static override related = ["restore", "export"];
   static override args = {
-    folder: Args.string({
-      required: true,
-      ignoreStdin: true,
-      description: "the folder for the backup: it must be new, or empty",
-    }),
+    folder: requiredArg("the folder for the backup: it must be new, or empty"),
   };
   static override flags = {
     ...clusterFlags,
@@ -71,7 +66,6 @@ export default class Backup extends VcCommand {
         view.err.dim(`${byteCount(saved.bytes)} · ${took}`),
         `To restore it, stop all servers. Then:  ${restore}`,
       ],
-      exitCode: ExitCode.done,
     });
   }
 

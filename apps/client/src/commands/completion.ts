@@ -1,10 +1,7 @@
-import * as Args from "@oclif/core/args";
-
 import { VcCommand } from "../cli/command.js";
 import { completionScript, SET_UP, SHELLS, type Shell } from "../help/completion/scripts.js";
 import { wordsOf } from "../help/completion/words.js";
-import { ExitCode } from "../cli/errors.js";
-import { jsonFlag } from "../cli/flags.js";
+import { jsonFlag, requiredArg } from "../cli/flags.js";
 
 /** `vc completion` */
 export default class Completion extends VcCommand {
@@ -17,14 +14,7 @@ export default class Completion extends VcCommand {
   }));
   static override documents = { "--json": '{"shell", "script", "setUp"}' };
   static override related = ["shell"];
-  static override args = {
-    shell: Args.string({
-      required: true,
-      ignoreStdin: true,
-      options: [...SHELLS],
-      description: "your shell",
-    }),
-  };
+  static override args = { shell: requiredArg("your shell", SHELLS) };
   static override flags = jsonFlag;
 
   async run(): Promise<void> {
@@ -35,7 +25,6 @@ export default class Completion extends VcCommand {
       document: { shell, script, setUp: SET_UP[shell] },
       text: script.trimEnd(),
       remarks: this.ui.view.terminal ? [`To install this script:  ${SET_UP[shell]}`] : [],
-      exitCode: ExitCode.done,
     });
   }
 }

@@ -76,7 +76,7 @@ export default class Delete extends VcCommand {
         `If it comes from a variable, check that this is set. ${DELETE_ALL}`,
       );
     }
-    const { result } = await this.request(this.settings(flags), "listing keys", async (scope) => {
+    const result = await this.request(this.settings(flags), "listing keys", async (scope) => {
       const { client, signal, asking, progress } = scope;
       const listed = await listToDelete(client, prefix, signal);
       const all = count(listed.keys.length, "key");
@@ -100,12 +100,12 @@ export default class Delete extends VcCommand {
 
   /** @throws CliError unless the user agrees */
   private async confirm(prefix: string, { keys }: KeysToDelete): Promise<void> {
-    const { view, json } = this.ui;
+    const { view } = this.ui;
     const { stdin: input, stderr: output } = process;
     const named = keys.slice(0, KEYS_NAMED).map((key) => showKey(key, view));
     const more = keys.length - named.length;
     const which = list(more === 0 ? named : [...named, `${more.toLocaleString("en-US")} more`]);
-    if (!input.isTTY || !output.isTTY || json) {
+    if (!this.canAsk) {
       const yes = commandLine(view.call, "delete", [], ["--prefix", prefix, "--yes"]);
       throw new UsageError(
         `This deletes ${count(keys.length, "key")}: ${which}. Nothing was deleted yet.`,

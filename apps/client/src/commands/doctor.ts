@@ -155,7 +155,7 @@ export default class Doctor extends VcCommand {
           return { before, after: isBehind ? await delay(CATCH_UP_MS).then(ask) : before };
         },
       );
-      return asked.result;
+      return asked;
     } catch (error) {
       const unchanged =
         isSdkError(error) && error.code === "VC_NOT_ALLOWED"

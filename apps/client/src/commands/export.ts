@@ -7,7 +7,7 @@ import { clientFlags, optionalArg } from "../cli/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import { harmless } from "../cli/ui.js";
 
-const CHUNK_BYTES = 65_536;
+const CHUNK_CHARACTERS = 65_536;
 
 /** `vc export [PREFIX]` */
 export default class Export extends VcCommand {
@@ -34,18 +34,16 @@ export default class Export extends VcCommand {
     const { args, flags } = await this.parse(Export);
     const { ui } = this;
     const { prefix = "" } = args;
-    const { result: header } = await this.request(
-      this.settings(flags),
-      "exporting",
-      async ({ client, signal, quiet, progress }) => {
-        const { withSnapshot } = await import("../export/snapshot.js");
-        const counted = (keys: number): void => progress(`exporting: ${count(keys, "key")}`);
-        return withSnapshot(client, prefix, { signal, progress: counted }, (lines) => {
-          quiet();
-          return this.write(lines, signal);
-        });
-      },
-    );
+    const settings = this.settings(flags);
+    const header = await this.request(settings, "exporting", async (scope) => {
+      const { client, signal, quiet, progress } = scope;
+      const { withSnapshot } = await import("../export/snapshot.js");
+      const counted = (keys: number): void => progress(`exporting: ${count(keys, "key")}`);
+      return withSnapshot(client, prefix, { signal, progress: counted }, (lines) => {
+        quiet();
+        return this.write(lines, signal);
+      });
+    });
     if (ui.outputClosed) return;
     const { call, err } = ui.view;
     // Where a merge rule merges them, several values are no conflict.
@@ -56,21 +54,17 @@ export default class Export extends VcCommand {
     ui.remark(`To see what changes after this export:  ${err.bold(next)}`);
   }
 
-  private async write(lines: Iterable<Buffer>, signal: AbortSignal): Promise<void> {
-    let chunk: Buffer[] = [];
-    let bytes = 0;
-    // Also in a file, which may be printed later.
-    const flush = (): Promise<void> => this.ui.lines(harmless(Buffer.concat(chunk).toString()));
+  private async write(lines: Iterable<string>, signal: AbortSignal): Promise<void> {
+    let chunk = "";
     for (const line of lines) {
-      chunk.push(line);
-      bytes += line.length;
-      if (bytes < CHUNK_BYTES) continue;
-      await flush();
+      // Also in a file, which may be printed later.
+      chunk += harmless(line);
+      if (chunk.length < CHUNK_CHARACTERS) continue;
+      await this.ui.lines(chunk);
       if (signal.aborted) throw interrupted();
       if (this.ui.outputClosed) return;
-      chunk = [];
-      bytes = 0;
+      chunk = "";
     }
-    await flush();
+    await this.ui.lines(chunk);
   }
 }

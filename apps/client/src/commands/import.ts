@@ -63,11 +63,11 @@ export default class Import extends VcCommand {
     const { args, flags } = await this.parse(Import);
     const existing = flags.existing as Existing;
     const source = openSource(args.file);
-    const { result: importer, elapsedMs } = await this.request(
-      this.settings(flags),
-      "importing",
-      (scope) => this.load(source, existing, scope),
+    const startedAt = performance.now();
+    const importer = await this.request(this.settings(flags), "importing", (scope) =>
+      this.load(source, existing, scope),
     );
+    const elapsedMs = performance.now() - startedAt;
     this.print(importReport(importer, { file: args.file, elapsedMs }, this.ui.view));
   }
 

@@ -42,11 +42,9 @@ export default class Keys extends VcCommand {
   async run(): Promise<void> {
     const { args, flags } = await this.parse(Keys);
     const { ui } = this;
-    const { result: listed } = await this.request(
-      this.settings(flags),
-      "listing keys",
-      ({ client, signal, quiet }) =>
-        listKeys(client.keys(args.prefix, { conflictsOnly: flags.conflicts, signal }), ui, quiet),
+    const settings = this.settings(flags);
+    const listed = await this.request(settings, "listing keys", ({ client, signal, quiet }) =>
+      listKeys(client.keys(args.prefix, { conflictsOnly: flags.conflicts, signal }), ui, quiet),
     );
     remarkOn(listed, ui, flags.conflicts ? count(listed.conflicts, "conflict") : undefined);
     process.exitCode = conflictExit(listed.conflicts > 0, flags["fail-on-conflict"]);

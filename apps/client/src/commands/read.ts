@@ -106,11 +106,9 @@ export default class Read extends VcCommand {
   ): Promise<void> {
     const { ui } = this;
     const { printKeys, readKeys, remarkOn } = await import("../keys/list-keys.js");
-    const { result: found } = await this.request(
-      this.settings(flags),
-      "reading keys",
-      ({ client, signal, quiet }) =>
-        printKeys(readKeys(client, prefix, signal), ui, { quiet, silent: flags.quiet }),
+    const settings = this.settings(flags);
+    const found = await this.request(settings, "reading keys", ({ client, signal, quiet }) =>
+      printKeys(readKeys(client, prefix, signal), ui, { quiet, silent: flags.quiet }),
     );
     if (!flags.quiet) remarkOn(found, ui);
     const isError = flags["fail-on-conflict"] || (!ui.view.terminal && !ui.json);

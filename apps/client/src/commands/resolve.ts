@@ -99,8 +99,7 @@ export default class Resolve extends VcCommand {
       return async () => ({ type: "value", value });
     }
     if (flags.delete) return async () => ({ type: "delete" });
-    const { ui } = this;
-    const canAsk = process.stdin.isTTY && process.stderr.isTTY && !ui.json;
+    const { ui, canAsk } = this;
     return async (conflict) => {
       if (conflict.merged !== undefined) return { type: "keep", version: conflict.merged };
       if (!canAsk) throw this.cannotAsk(conflict);

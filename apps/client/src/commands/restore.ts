@@ -1,6 +1,5 @@
 import { join, resolve } from "node:path";
 
-import * as Args from "@oclif/core/args";
 import * as Flags from "@oclif/core/flags";
 import type { RestoreStep } from "@vclock/server/backup";
 import { areOrIs, list } from "@vclock/toolkit/text";
@@ -21,8 +20,8 @@ import { isOnThisMachine } from "../settings/locality.js";
 import type { Settings } from "../settings/settings.js";
 import { examples, EXIT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { ExitCode, UsageError } from "../cli/errors.js";
-import { clusterFlags, jsonFlag } from "../cli/flags.js";
+import { UsageError } from "../cli/errors.js";
+import { clusterFlags, jsonFlag, requiredArg } from "../cli/flags.js";
 import { withProgress } from "../cli/progress.js";
 import { dataOf, lastStartIn } from "../settings/local-servers/former-data.js";
 import { readRecords, writeRecords } from "../settings/local-servers/records.js";
@@ -43,13 +42,7 @@ export default class Restore extends VcCommand {
       '{"server", "path", "moved": [{"from", "to"}], "next": [{"on": server or null, "commands"}]}; next is what to run then, and on which server\'s machine: null is this one',
   };
   static override related = ["backup", "serve"];
-  static override args = {
-    folder: Args.string({
-      required: true,
-      ignoreStdin: true,
-      description: "the folder that vc backup has made",
-    }),
-  };
+  static override args = { folder: requiredArg("the folder that vc backup has made") };
   static override flags = {
     ...clusterFlags,
     data: Flags.string({
@@ -97,7 +90,6 @@ export default class Restore extends VcCommand {
         ...otherMachinesNotes(restored),
         nextText(next, restored),
       ],
-      exitCode: ExitCode.done,
     });
   }
 

@@ -225,8 +225,7 @@ export default class Serve extends VcCommand {
   ): Promise<ChosenData> {
     const settings = this.settings(flags);
     if (flags.memory || flags.nats !== undefined) return { settings };
-    const canAsk = process.stdin.isTTY && process.stderr.isTTY && !this.ui.json;
-    const warn = canAsk ? undefined : presenter.warnOf("starts-empty");
+    const warn = this.canAsk ? undefined : presenter.warnOf("starts-empty");
     return chooseData(settings, flags, { call: this.ui.view.call, argv: this.argv }, warn);
   }
 

@@ -45,7 +45,7 @@ export default class Shell extends VcCommand {
   private async serve(client: Client, settings: Settings): Promise<void> {
     const { stdout, stderr, env } = process;
     const stdin = standardInput();
-    const interactive = stdin.isTTY && stderr.isTTY && !this.ui.json;
+    const interactive = this.canAsk;
     const history = historyPath(env);
     // Without the flags of this call: suggested commands are for the shell, which knows its cluster.
     const ui = interactive ? new Ui(stdout, stderr, env, false) : this.ui;

@@ -43,7 +43,7 @@ export default class Status extends VcCommand {
   private async ask(settings: Settings): Promise<ClusterState> {
     const { cluster, timeoutMs } = settings;
     try {
-      const { result } = await this.request(settings, "asking all servers", ({ client, signal }) =>
+      const result = await this.request(settings, "asking all servers", ({ client, signal }) =>
         clusterState(client, cluster, { timeoutMs, signal }),
       );
       return result;

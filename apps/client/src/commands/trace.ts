@@ -203,7 +203,7 @@ export default class Trace extends VcCommand {
   }
 
   private async servers(flags: ClusterFlags): Promise<Source> {
-    const { result } = await this.request(
+    const result = await this.request(
       this.settings(flags),
       "asking all servers",
       ({ client, signal }) => readServers(client, { signal, nowMs: Date.now() }),

@@ -54,25 +54,22 @@ export default class Watch extends VcCommand {
     const settings = this.settings(flags);
     let changes: Changes | undefined;
     try {
-      const { result: watched } = await this.request(
-        settings,
-        "connecting",
-        ({ client, signal, quiet }) =>
-          whileRead(ui, signal, (whileSignal) => {
-            changes = client.changes(prefix, { since, once, signal: whileSignal });
-            quiet();
-            if (!ui.json) void reportOutages(client, ui, whileSignal);
-            if (!ui.json && !once) {
-              const which =
-                prefix === "" ? "all keys" : `keys that begin with ${escapeInLine(prefix)}`;
-              ui.remark(ui.view.err.dim(`Watching ${which}. Press Ctrl-C to stop.`));
-            }
-            return watchChanges(changes, ui);
-          }),
+      const printed = await this.request(settings, "connecting", ({ client, signal, quiet }) =>
+        whileRead(ui, signal, (whileSignal) => {
+          changes = client.changes(prefix, { since, once, signal: whileSignal });
+          quiet();
+          if (!ui.json) void reportOutages(client, ui, whileSignal);
+          if (!ui.json && !once) {
+            const which =
+              prefix === "" ? "all keys" : `keys that begin with ${escapeInLine(prefix)}`;
+            ui.remark(ui.view.err.dim(`Watching ${which}. Press Ctrl-C to stop.`));
+          }
+          return watchChanges(changes, ui);
+        }),
       );
-      if (watched?.token === undefined) return;
-      if (!ui.json) ui.remark(ui.view.err.dim(count(watched.changes, "change")));
-      this.printToken(prefix, watched.token, process.exitCode !== undefined);
+      if (printed === undefined || changes?.token === undefined) return;
+      if (!ui.json) ui.remark(ui.view.err.dim(count(printed, "change")));
+      this.printToken(prefix, changes.token, process.exitCode !== undefined);
     } catch (error) {
       const { code, exitCode, message } = toCliError(error);
       const token = changes?.token ?? since;

@@ -26,14 +26,14 @@ export interface SnapshotOptions {
 /**
  * Copies a state that has every update acknowledged before this call.
  *
- * @param use gets the lines of the file, as bytes
+ * @param use gets the lines of the file
  * @throws an error of the SDK, or a CliError
  */
 export async function withSnapshot(
   client: Client,
   prefix: string,
   options: SnapshotOptions,
-  use: (lines: Iterable<Buffer>) => Promise<void>,
+  use: (lines: Iterable<string>) => Promise<void>,
 ): Promise<ExportHeader> {
   const { signal } = options;
   const session = client.session(await contextOfAll(client, prefix, "watch", signal));

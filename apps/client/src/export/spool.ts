@@ -59,8 +59,8 @@ export class Spool {
   }
 
   /** The header, and then all lines in the order of their keys. */
-  *lines(header: string): Generator<Buffer, void> {
-    yield Buffer.from(header);
+  *lines(header: string): Generator<string, void> {
+    yield header;
     this.#flush();
     for (const key of [...this.#places.keys()].sort()) {
       const { at, bytes } = this.#places.get(key) as Place;
@@ -68,7 +68,7 @@ export class Spool {
       for (let read = 0; read < bytes;) {
         read += readSync(this.#file, line, read, bytes - read, at + read);
       }
-      yield line;
+      yield line.toString();
     }
   }
 

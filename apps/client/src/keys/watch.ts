@@ -13,21 +13,15 @@ import { showValueInLine, wholeValueInLine } from "../values/value.js";
 /** The width of a terminal that is kept for keys. */
 const KEY_COLUMNS = 24;
 
-export interface Watched {
-  readonly changes: number;
-  /** To continue later; `undefined` if no server has answered. */
-  readonly token: string | undefined;
-}
-
-/** Prints each change on a line, until there are no more or the reader closes the pipe. */
-export async function watchChanges(changes: Changes, ui: Ui): Promise<Watched> {
+/** Prints each change on a line, until there are no more or the reader closes the pipe. @returns how many keys changed */
+export async function watchChanges(changes: Changes, ui: Ui): Promise<number> {
   let count = 0;
   for await (const change of changes) {
     if (change.type === "changed") count += 1;
     await print(change, ui);
     if (ui.outputClosed) break;
   }
-  return { changes: count, token: changes.token };
+  return count;
 }
 
 /** Reports on a terminal that no server can be reached, and when one answers again. Ends with the client, or when the signal fires. */

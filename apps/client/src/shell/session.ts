@@ -117,7 +117,7 @@ export class ShellSession {
   print(report: Report): void {
     this.quiet();
     this.ui.report(report);
-    if (report.exitCode !== ExitCode.done) this.exitCode = report.exitCode;
+    if (report.exitCode) this.exitCode = report.exitCode;
   }
 
   /** Runs an action on one key, remembers what its answer shows, and prints it. */

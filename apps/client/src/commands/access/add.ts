@@ -10,7 +10,7 @@ import { changed, permissionsOf, userDocument, userOf } from "../../access/repor
 import { addUser, type Added } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { ExitCode, OutputError, UsageError } from "../../cli/errors.js";
+import { OutputError, UsageError } from "../../cli/errors.js";
 import { commandLine } from "../../cli/suggestions.js";
 
 const EVERYTHING: UserEntry = {
@@ -127,7 +127,6 @@ export default class AccessAdd extends VcCommand {
     this.print({
       document: { user, isNew, token: token ?? null },
       text: token ?? "",
-      exitCode: ExitCode.done,
     });
     if (token === undefined || (await this.ui.flushed())) return;
     throw new OutputError("The token could not be printed, so nothing was changed.");

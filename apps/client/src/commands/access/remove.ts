@@ -12,7 +12,6 @@ import {
 } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { ExitCode } from "../../cli/errors.js";
 
 function permissionFlag(description: string) {
   return Flags.boolean({
@@ -70,7 +69,6 @@ export default class AccessRemove extends VcCommand {
           ? `removed ${name}`
           : `${name} may ${permissionsOf(user)}, and has ${count(tokensOf(document, user), "token")}`,
       remarks: [changed(path)],
-      exitCode: ExitCode.done,
     });
   }
 }

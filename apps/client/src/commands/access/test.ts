@@ -1,4 +1,3 @@
-import * as Args from "@oclif/core/args";
 import { AccessList, ANONYMOUS, may } from "@vclock/server/access";
 import { escapeInLine, shellWord } from "@vclock/toolkit/text";
 
@@ -9,7 +8,7 @@ import { PERMISSIONS, userNamed, type Permission } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
 import { ExitCode, UsageError } from "../../cli/errors.js";
-import { optionalArg } from "../../cli/flags.js";
+import { optionalArg, requiredArg } from "../../cli/flags.js";
 
 /** `vc access test NAME PERMISSION KEY` */
 export default class AccessTest extends VcCommand {
@@ -25,12 +24,7 @@ export default class AccessTest extends VcCommand {
   static override related = ["access list", "access add"];
   static override args = {
     name: userArg,
-    permission: Args.string({
-      required: true,
-      ignoreStdin: true,
-      options: [...PERMISSIONS],
-      description: "what the user wants to do",
-    }),
+    permission: requiredArg("what the user wants to do", PERMISSIONS),
     key: optionalArg("the key; not for administer and monitor"),
   };
   static override flags = accessFlags;

@@ -106,7 +106,8 @@ export default class SiteMigrate extends VcCommand {
       const at = [serversSource === `--${name}` ? "--hosts" : "--config", ...flags[name]];
       return commandLine(this.ui.view.call, command, [], [...words, ...at]);
     };
-    const { result, elapsedMs } = await this.request(to, "copying", (scope) =>
+    const startedAt = performance.now();
+    const result = await this.request(to, "copying", (scope) =>
       this.migrate(from, flags, scope),
     ).catch((error: unknown) => {
       const checks = [
@@ -117,6 +118,7 @@ export default class SiteMigrate extends VcCommand {
     });
     const conflicts = commandAt("to", "keys", "--conflicts");
     const { migration, site } = result;
+    const elapsedMs = performance.now() - startedAt;
     const options = { site, record: flags.record, conflicts, elapsedMs };
     this.print(migrationReport(migration, options, this.ui.view));
   }

@@ -2,7 +2,6 @@
 import type { CausalContext } from "@vclock/clock";
 import { columns, type Cell } from "@vclock/toolkit/text";
 
-import { ExitCode } from "../../cli/errors.js";
 import { contextDocument } from "./documents.js";
 import { serverOfNode, type Report } from "../../cli/report.js";
 import type { View } from "../../cli/style.js";
@@ -31,6 +30,5 @@ export function contextReport(context: CausalContext, { out }: View): Report {
           "Each server counts its updates and deletes, over all keys.",
           "An update with this context replaces the values that it covers. Other values of the key stay.",
         ],
-    exitCode: ExitCode.done,
   };
 }
