@@ -25,24 +25,21 @@ type Action = "read" | "update" | "delete" | "keys" | "leave";
 class Cancelled extends Error {}
 
 export class Conversation {
-  readonly #client: Client;
-  readonly #settings: Settings;
-  readonly #ui: Ui;
-  readonly #terminal: Terminal;
   #access: Access;
 
-  constructor(client: Client, settings: Settings, ui: Ui, terminal: Terminal) {
-    this.#client = client;
-    this.#settings = settings;
-    this.#ui = ui;
-    this.#terminal = terminal;
+  constructor(
+    private readonly client: Client,
+    private readonly settings: Settings,
+    private readonly ui: Ui,
+    private readonly terminal: Terminal,
+  ) {
     this.#access = client;
   }
 
   /** Asks until the user leaves. */
   async run(): Promise<void> {
     try {
-      if (this.#settings.server === undefined) await this.#chooseServer();
+      if (this.settings.server === undefined) await this.#chooseServer();
       for (;;) {
         const action = await this.#askForAction();
         if (action === "leave") return;
@@ -50,11 +47,10 @@ export class Conversation {
           await this.#do(action);
         } catch (error) {
           if (error instanceof Cancelled) continue;
-          const { code, message, hint } = toCliError(error, {
-            isWrite: action === "update" || action === "delete",
-          });
-          this.#ui.error({ code, message, hint });
-          this.#ui.note("");
+          const isWrite = action === "update" || action === "delete";
+          const { code, message, hint } = toCliError(error, { isWrite });
+          this.ui.error({ code, message, hint });
+          this.ui.note("");
         }
       }
     } catch (error) {
@@ -63,11 +59,11 @@ export class Conversation {
   }
 
   async #chooseServer(): Promise<void> {
-    const { servers } = this.#settings;
+    const { servers } = this.settings;
     if (servers.length < 2) return;
     const name = await answered(
       select<string>({
-        ...this.#terminal,
+        ...this.terminal,
         message: "Which server do you want to use?",
         options: [
           { value: ANY, label: "Any", hint: "the first that answers" },
@@ -80,15 +76,15 @@ export class Conversation {
       }),
     );
     if (name === ANY) return;
-    this.#access = this.#client.at(name);
-    const { view } = this.#ui;
-    this.#ui.view = { ...view, call: withFlag(view.call, "server", name) };
+    this.#access = this.client.at(name);
+    const { view } = this.ui;
+    this.ui.view = { ...view, call: withFlag(view.call, "server", name) };
   }
 
   async #askForAction(): Promise<Action> {
     return answered(
       select<Action>({
-        ...this.#terminal,
+        ...this.terminal,
         message: "What do you want to do?",
         options: [
           { value: "read", label: "Read a key" },
@@ -103,7 +99,7 @@ export class Conversation {
 
   async #do(action: Exclude<Action, "leave">): Promise<void> {
     if (action === "keys") {
-      this.#ui.note(listedText(await listKeys(this.#access.keys(), this.#ui, () => undefined)));
+      this.ui.note(listedText(await listKeys(this.#access.keys(), this.ui, () => undefined)));
       this.#sayCommand("keys", []);
       return;
     }
@@ -111,7 +107,7 @@ export class Conversation {
     if (action === "delete") {
       const scope = this.#scope();
       const { context } = await this.#access.read(key);
-      this.#ui.report((await actions.remove(scope, key, { context })).report);
+      this.ui.report((await actions.remove(scope, key, { context })).report);
       this.#sayCommand("delete", [key]);
       return;
     }
@@ -119,7 +115,7 @@ export class Conversation {
     if (action === "update") await this.#update(read, report);
     else {
       const isConflict = read.versions.length > 1;
-      this.#ui.report(isConflict ? withoutCommand(report) : report);
+      this.ui.report(isConflict ? withoutCommand(report) : report);
       this.#sayCommand("read", [key]);
       if (isConflict) await this.#offerToResolve(key);
     }
@@ -129,7 +125,7 @@ export class Conversation {
   async #update(read: ReadResult, present: Report): Promise<void> {
     const { key, versions, context } = read;
     const readMs = performance.now();
-    if (versions.length > 0) this.#ui.report({ ...present, notes: [], remarks: [] });
+    if (versions.length > 0) this.ui.report({ ...present, notes: [], remarks: [] });
     const isJson = versions.length > 0 && isForJson(versions);
     const parse = (typed: string): Data => (isJson ? typedValue(typed, versions) : typed);
     const typed = await this.#askForText(isJson ? "New value, as JSON:" : "New value:", parse);
@@ -138,7 +134,7 @@ export class Conversation {
       context,
       ttlMs,
     });
-    this.#ui.report(answer.conflict ? withoutCommand(report) : report);
+    this.ui.report(answer.conflict ? withoutCommand(report) : report);
     const flags = [...(isJson ? ["--parse"] : []), ...(ttlMs === undefined ? [] : ["--keep-ttl"])];
     this.#sayCommand("update", [key, typed], flags);
     if (answer.conflict) await this.#offerToResolve(key);
@@ -146,37 +142,30 @@ export class Conversation {
 
   async #offerToResolve(key: string): Promise<void> {
     const message = "Do you want to resolve the conflict?";
-    if (!(await answered(confirm({ ...this.#terminal, message })))) return;
+    if (!(await answered(confirm({ ...this.terminal, message })))) return;
     const { type, report } = await actions.resolve(this.#scope(), key, (conflict) =>
-      askForChoice(conflict, this.#terminal),
+      askForChoice(conflict, this.terminal),
     );
     if (type === "read") return;
-    this.#ui.report(report);
+    this.ui.report(report);
     this.#sayCommand("resolve", [key]);
   }
 
   /** @param check throws if the text cannot be used */
   async #askForText(message: string, check: (typed: string) => unknown): Promise<string> {
     const validate = (typed = ""): string | undefined => problemOf(() => check(typed));
-    return (await answered(text({ ...this.#terminal, message, validate }))) ?? "";
+    return (await answered(text({ ...this.terminal, message, validate }))) ?? "";
   }
 
   #sayCommand(command: string, words: readonly string[], flags: readonly string[] = []): void {
-    const { call, err } = this.#ui.view;
-    this.#ui.note(
-      `The same as a command:  ${err.bold(commandLine(call, command, words, flags))}\n`,
-    );
+    const { call, err } = this.ui.view;
+    this.ui.note(`The same as a command:  ${err.bold(commandLine(call, command, words, flags))}\n`);
   }
 
   #scope(): actions.Scope {
     const { signal } = new AbortController();
-    return {
-      client: this.#access,
-      signal,
-      ui: this.#ui,
-      startedAt: performance.now(),
-      withoutContext: true,
-    };
+    const { ui } = this;
+    return { client: this.#access, signal, ui, startedAt: performance.now(), withoutContext: true };
   }
 }
 

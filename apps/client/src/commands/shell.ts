@@ -12,9 +12,10 @@ import { standardInput } from "../keys/input.js";
 import { formatAddress } from "../settings/address.js";
 import { mayLackWrite } from "../settings/security.js";
 import type { Settings } from "../settings/settings.js";
+import { statePath } from "../settings/state.js";
 import { SHELL_COMMANDS } from "../shell/commands.js";
 import { complete } from "../shell/complete.js";
-import { appendHistory, historyPath, loadHistory } from "../shell/history.js";
+import { appendHistory, loadHistory } from "../shell/history.js";
 import { ShellSession, type Ask } from "../shell/session.js";
 
 /** `vc shell` */
@@ -46,19 +47,14 @@ export default class Shell extends VcCommand {
     const { stdout, stderr, env } = process;
     const stdin = standardInput();
     const interactive = this.canAsk;
-    const history = historyPath(env);
+    const history = statePath(env, "shell_history");
     // Without the flags of this call: suggested commands are for the shell, which knows its cluster.
     const ui = interactive ? new Ui(stdout, stderr, env, false) : this.ui;
     ui.view = { ...ui.view, mayLackWrite: mayLackWrite(settings.security) };
-    const session: ShellSession = new ShellSession({
-      commands: SHELL_COMMANDS,
-      client,
-      settings,
-      ui,
-      outside: await this.startCall(),
-      ask: interactive ? (question) => ask(question) : undefined,
-    });
-    const lines = createInterface({
+    const outside = await this.startCall();
+    const ask: Ask | undefined = interactive ? (question) => askOn(lines, question) : undefined;
+    const session = new ShellSession(SHELL_COMMANDS, client, settings, ui, outside, ask);
+    const lines: Interface = createInterface({
       input: stdin,
       ...(interactive ? { output: stderr, history: loadHistory(history) } : {}),
       terminal: interactive,
@@ -67,7 +63,6 @@ export default class Shell extends VcCommand {
       prompt: session.prompt,
       completer: callbackify((line: string) => complete(session, line)),
     });
-    const ask: Ask = askOn(lines);
     if (interactive) this.greet(session);
     // On a terminal, readline reads Ctrl-C as a key. Elsewhere it arrives as a signal.
     lines.on("SIGINT", () => interrupt(session, lines));
@@ -99,21 +94,20 @@ export default class Shell extends VcCommand {
 }
 
 /** Asks a question in the shell. Ctrl-C and Ctrl-D cancel it. */
-function askOn(lines: Interface): Ask {
-  return (question) =>
-    new Promise((resolve) => {
-      const cancelled = new AbortController();
-      const cancel = (): void => cancelled.abort();
-      const settle = (answer: string | undefined): void => {
-        lines.off("SIGINT", cancel);
-        lines.off("close", cancel);
-        resolve(answer);
-      };
-      cancelled.signal.addEventListener("abort", () => settle(undefined), { once: true });
-      lines.once("SIGINT", cancel);
-      lines.once("close", cancel);
-      lines.question(question, { signal: cancelled.signal }, settle);
-    });
+function askOn(lines: Interface, question: string): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    const cancelled = new AbortController();
+    const cancel = (): void => cancelled.abort();
+    const settle = (answer: string | undefined): void => {
+      lines.off("SIGINT", cancel);
+      lines.off("close", cancel);
+      resolve(answer);
+    };
+    cancelled.signal.addEventListener("abort", () => settle(undefined), { once: true });
+    lines.once("SIGINT", cancel);
+    lines.once("close", cancel);
+    lines.question(question, { signal: cancelled.signal }, settle);
+  });
 }
 
 function interrupt(session: ShellSession, lines: Interface): void {

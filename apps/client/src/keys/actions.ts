@@ -26,17 +26,9 @@ export interface Scope extends Omit<AnswerOptions, "elapsedMs"> {
 }
 
 /** An answer of the cluster, with its report. */
-export type Outcome = ReadOutcome | WriteOutcome;
-
-interface WriteOutcome {
-  readonly type: "write";
-  readonly answer: WriteBase;
-  readonly report: Report;
-}
-
-interface ReadOutcome {
-  readonly type: "read";
-  readonly answer: ReadResult;
+export interface Outcome<Answer = ReadResult | WriteBase> {
+  readonly type: "read" | "write";
+  readonly answer: Answer;
   readonly report: Report;
 }
 
@@ -57,7 +49,7 @@ export async function read(
   scope: Scope,
   key: string,
   { unmerged = false, raw = false } = {},
-): Promise<ReadOutcome> {
+): Promise<Outcome<ReadResult>> {
   const { client, signal, ui } = scope;
   const answer = await client.read(key, { signal, unmerged });
   const about = {
@@ -73,7 +65,7 @@ export async function update(
   key: string,
   value: Data,
   options: ContextOption & TtlOption & { readonly keepTtl?: boolean },
-): Promise<WriteOutcome> {
+): Promise<Outcome<WriteBase>> {
   const { client, signal, ui } = scope;
   const answer = await client.update(key, value, { ...options, returnVersions: true, signal });
   return { type: "write", answer, report: writeReport("updated", answer, timed(scope), ui.view) };
@@ -84,7 +76,7 @@ export async function add(
   key: string,
   amount: number,
   options: TtlOption & { readonly id?: string | undefined },
-): Promise<WriteOutcome> {
+): Promise<Outcome<WriteBase>> {
   const { client, signal, ui } = scope;
   const answer = await client.counter(key).add(amount, { ...options, signal });
   const report = addReport(answer, { ...timed(scope), ttlMs: options.ttlMs }, ui.view);
@@ -95,7 +87,7 @@ export async function remove(
   scope: Scope,
   key: string,
   options: ContextOption,
-): Promise<WriteOutcome> {
+): Promise<Outcome<WriteBase>> {
   const { client, signal, ui } = scope;
   const answer = await client.delete(key, { ...options, returnVersions: true, signal });
   return { type: "write", answer, report: deleteReport(answer, timed(scope), ui.view) };
@@ -118,13 +110,12 @@ export async function resolve(
   };
   const result = await resolveKey(client, key, chooseUntimed, { signal, context });
   const options = timed({ ...scope, startedAt });
-  return result.type === "written"
-    ? { type: "write", answer: result.written, report: resolvedReport(result, options, ui.view) }
-    : {
-        type: "read",
-        answer: result.read,
-        report: unresolvedReport(result.read, options, ui.view),
-      };
+  if (result.type === "unchanged") {
+    const answer = result.read;
+    return { type: "read", answer, report: unresolvedReport(answer, options, ui.view) };
+  }
+  const answer = result.written;
+  return { type: "write", answer, report: resolvedReport(result, options, ui.view) };
 }
 
 function timed(scope: Scope): AnswerOptions {

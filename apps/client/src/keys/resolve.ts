@@ -3,19 +3,12 @@
  * gives. A value that the context does not cover is therefore not lost: it causes the next conflict.
  */
 import type { CausalContext, Dot } from "@vclock/clock";
-import type {
-  Access,
-  Data,
-  DeleteResult,
-  ReadResult,
-  Storable,
-  Version,
-  Written,
-} from "@vclock/sdk";
+import type { Access, Data, DeleteResult, ReadResult, Version, Written } from "@vclock/sdk";
 
-import { UsageError } from "../cli/errors.js";
+import { ignoringErrors, UsageError } from "../cli/errors.js";
 import { advice, vcForKey } from "../cli/hint.js";
 import { dotText } from "../cli/report.js";
+import { storableOf } from "../values/json-value.js";
 import { kindOf, parseJsonValue } from "../values/value.js";
 import { ttlLeft } from "./ttl.js";
 
@@ -93,7 +86,7 @@ export async function resolveKey(
     return { type: "written", written, kept: undefined, replaced: versions };
   }
   const chosen = choice.type === "keep" ? choice.version : undefined;
-  const value = choice.type === "keep" ? await storable(choice.version) : choice.value;
+  const value = choice.type === "keep" ? storableOf(choice.version) : choice.value;
   const ttlMs = ttlLeft(chosen === undefined ? versions : [chosen], readMs);
   const isMerge = chosen !== undefined && chosen === merged;
   // The merged value has only what the first read saw.
@@ -119,13 +112,6 @@ export async function mergedFrom(
   return read.versions.length > 1 ? read : undefined;
 }
 
-/** The value of a version. One that the SDK cannot decode is written back byte for byte. */
-async function storable(version: Version): Promise<Storable> {
-  if (version.type === "value") return version.value;
-  const { raw } = await import("@vclock/sdk");
-  return raw(version.raw.tag, version.raw.bytes);
-}
-
 /**
  * Finds a version by its number, from 1, or by its dot: as text, or as `--json` prints it.
  *
@@ -147,11 +133,7 @@ export function siblingNamed(
 
 function dotNamed(name: string): string {
   if (!name.startsWith("{")) return name;
-  try {
-    return dotText(JSON.parse(name) as Dot);
-  } catch {
-    return name;
-  }
+  return ignoringErrors(() => dotText(JSON.parse(name) as Dot)) ?? name;
 }
 
 /** Whether a new value is JSON: if none of the conflicting values is text or bytes. */

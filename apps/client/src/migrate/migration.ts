@@ -3,7 +3,7 @@
  * deletes. If a key has changed on both sides, both values stay, as a conflict.
  */
 import { CausalContext, type Dot, VersionVector } from "@vclock/clock";
-import { type Access, type Client, raw, type Session, type Version } from "@vclock/sdk";
+import type { Access, Client, Session, Version } from "@vclock/sdk";
 import { forEachParallel } from "@vclock/toolkit/parallel";
 
 import { interrupted } from "../cli/errors.js";
@@ -12,6 +12,7 @@ import { copiesOf } from "../import/copies.js";
 import { CounterCopy } from "./counter-copy.js";
 import { type DottedVersion, difference, unrecorded } from "./difference.js";
 import { timeLeft, toFileVersion } from "../values/file-version.js";
+import { storableOf } from "../values/json-value.js";
 import { KeyQueue } from "../import/key-queue.js";
 import { keysOfBoth } from "./keys-of-both.js";
 import type { MigrationRecord } from "./migration-record.js";
@@ -227,8 +228,7 @@ export class Migration {
 }
 
 function dotted(version: Version): DottedVersion {
-  const stored = version.type === "value" ? version.value : raw(version.raw.tag, version.raw.bytes);
-  return { ...toFileVersion(version), dot: version.dot, stored };
+  return { ...toFileVersion(version), dot: version.dot, stored: storableOf(version) };
 }
 
 function show(keys: string[], key: string): void {

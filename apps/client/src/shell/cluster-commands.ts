@@ -19,7 +19,7 @@ export const use: ShellCommand = {
   usage: "use [N|NAME|any]",
   summary: "use one server only, or any",
   wordsMax: 1,
-  async run(session, [word]) {
+  async run(session, { words: [word] }) {
     if (word === "any") session.server = undefined;
     else if (word !== undefined) {
       session.server = serverNamed(session.settings.servers, word, "use").name;
@@ -37,7 +37,7 @@ export const keys: ShellCommand = {
   flags: ["--conflicts"],
   wordsMax: 1,
   takesKey: true,
-  async run(session, [prefix = ""], signal, flags) {
+  async run(session, { words: [prefix = ""], flags }, signal) {
     const { access, ui } = session;
     const entries = access.keys(prefix, { conflictsOnly: flags.has("--conflicts"), signal });
     remarkOn(await listKeys(entries, ui, () => session.quiet()), ui);
@@ -49,7 +49,7 @@ export const status: ShellCommand = {
   usage: "status",
   summary: "show the state of every server",
   wordsMax: 0,
-  async run(session, _words, signal) {
+  async run(session, _line, signal) {
     const { settings, client } = session;
     const { cluster, timeoutMs, security } = settings;
     const found = await clusterState(client, cluster, { timeoutMs, signal });
@@ -65,7 +65,7 @@ export const context: ShellCommand = {
   summary: "show what you have seen of a key; none: the next write replaces nothing",
   wordsMax: 2,
   takesKey: true,
-  async run(session, [key, what]) {
+  async run(session, { words: [key, what] }) {
     const { contexts, ui } = session;
     if (key === undefined) {
       const known = [...contexts.keys()].map((name) => showKey(name, ui.view));

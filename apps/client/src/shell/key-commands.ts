@@ -47,8 +47,8 @@ export const read: ShellCommand = {
   flags: ["--versions"],
   wordsMax: 1,
   takesKey: true,
-  async run(session, words, signal, flags) {
-    const key = await session.word(words, 0, "key", read);
+  async run(session, { words, flags }, signal) {
+    const key = await session.word(words[0], "key", read);
     const options = { unmerged: flags.has("--versions") };
     await session.act(signal, (scope) => actions.read(scope, key, options));
   },
@@ -62,10 +62,10 @@ export const update: ShellCommand = {
   flags: ["--parse", "--ttl=", "--keep-ttl"],
   takesKey: true,
   isWrite: true,
-  async run(session, words, signal, flags) {
-    const key = await session.word(words, 0, "key", update);
-    const text =
-      words.length > 1 ? words.slice(1).join(" ") : await session.word(words, 1, "value", update);
+  async run(session, { words, flags }, signal) {
+    const key = await session.word(words[0], "key", update);
+    const given = words.length > 1 ? words.slice(1).join(" ") : undefined;
+    const text = await session.word(given, "value", update);
     const data = flags.has("--parse") ? parseJsonValue(text) : text;
     const time = ttlOption(flagValue(flags, "--ttl"));
     const options = { ...seen(session, key), ...time, keepTtl: flags.has("--keep-ttl") };
@@ -83,8 +83,8 @@ export const add: ShellCommand = {
   takesKey: true,
   isWrite: true,
   ifUnknown: MAY_COUNT_TWICE,
-  async run(session, words, signal, flags) {
-    const key = await session.word(words, 0, "key", add);
+  async run(session, { words, flags }, signal) {
+    const key = await session.word(words[0], "key", add);
     const amount = parseAmount(words[1]);
     const time = ttlOption(flagValue(flags, "--ttl"));
     await session.act(signal, (scope) => actions.add(scope, key, amount, time));
@@ -99,8 +99,8 @@ export const remove: ShellCommand = {
   wordsMax: 1,
   takesKey: true,
   isWrite: true,
-  async run(session, words, signal) {
-    const key = await session.word(words, 0, "key", remove);
+  async run(session, { words }, signal) {
+    const key = await session.word(words[0], "key", remove);
     await session.act(signal, (scope) => actions.remove(scope, key, seen(session, key)));
   },
 };
@@ -112,8 +112,8 @@ export const resolve: ShellCommand = {
   wordsMax: 2,
   takesKey: true,
   isWrite: true,
-  async run(session, words, signal) {
-    const key = await session.word(words, 0, "key", resolve);
+  async run(session, { words }, signal) {
+    const key = await session.word(words[0], "key", resolve);
     const [, name] = words;
     // A name stands for a value on the screen, so nothing else may be replaced.
     const seen = name === undefined ? undefined : session.contexts.get(key);
@@ -137,7 +137,7 @@ function contextOfShown({ context, shown }: Remembered): CausalContext | "none" 
 
 async function choice(session: ShellSession, conflict: Conflict): Promise<Choice> {
   const { key, versions } = conflict;
-  if (!session.canAsk) {
+  if (session.ask === undefined) {
     session.contexts.remember("read", conflict);
     throw new UsageError(
       `Choose which value to keep.\n${siblingList(key, versions, PLAIN_VIEW)}`,

@@ -46,7 +46,7 @@ function sessionWith(ask?: Ask, isTTY = true): ShellSession {
   const settings = resolveSettings({}, { VC_SERVERS: "h:1,h:2" }, "/");
   const outside = { ...DEFAULT_CALL, vc: "npx vc" };
   const client = fakeClient();
-  return new ShellSession({ commands: SHELL_COMMANDS, client, settings, ui, outside, ask });
+  return new ShellSession(SHELL_COMMANDS, client, settings, ui, outside, ask);
 }
 
 beforeEach(() => {

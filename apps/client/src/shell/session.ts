@@ -31,47 +31,28 @@ export interface ShellCommand extends Syntax {
   readonly isWrite?: true;
   /** The hint if the outcome of the write is unknown. By default, to read the key. */
   readonly ifUnknown?: Hint;
-  run(
-    session: ShellSession,
-    words: readonly string[],
-    signal: AbortSignal,
-    flags: ReadonlySet<string>,
-  ): Promise<void>;
-}
-
-export interface SessionOptions {
-  readonly commands: readonly ShellCommand[];
-  readonly client: Client;
-  readonly settings: Settings;
-  readonly ui: Ui;
-  /** How to call `vc` outside the shell, to start these servers or to examine them. */
-  readonly outside: Call;
-  /** `undefined` when the input is not a terminal. */
-  readonly ask: Ask | undefined;
+  run(session: ShellSession, line: Arguments, signal: AbortSignal): Promise<void>;
 }
 
 export class ShellSession {
-  readonly commands: readonly ShellCommand[];
-  readonly client: Client;
-  readonly settings: Settings;
-  readonly ui: Ui;
-  readonly outside: Call;
   readonly contexts = new Contexts();
   /** The server to use; `undefined`: any. */
   server: string | undefined;
   /** The exit code of the last command that failed. */
   exitCode: ExitCode = ExitCode.done;
-  private readonly ask: Ask | undefined;
   private running: AbortController | undefined;
   private progress: Progress | undefined;
 
-  constructor({ commands, client, settings, ui, outside, ask }: SessionOptions) {
-    this.commands = commands;
-    this.client = client;
-    this.settings = settings;
-    this.ui = ui;
-    this.outside = outside;
-    this.ask = ask;
+  constructor(
+    readonly commands: readonly ShellCommand[],
+    readonly client: Client,
+    readonly settings: Settings,
+    readonly ui: Ui,
+    /** How to call `vc` outside the shell, to start these servers or to examine them. */
+    readonly outside: Call,
+    /** `undefined` when the input is not a terminal. */
+    readonly ask: Ask | undefined,
+  ) {
     this.server = settings.server?.name;
     if (ask !== undefined) {
       const shellCommands = commands.map(({ name }) => name);
@@ -133,23 +114,14 @@ export class ShellSession {
     this.progress?.stop();
   }
 
-  get canAsk(): boolean {
-    return this.ask !== undefined;
-  }
-
   /** Asks the user a question, without the progress line. */
   async question(text: string): Promise<string | undefined> {
     return this.progress?.asking(async () => this.ask?.(text));
   }
 
   /** An argument of a command. Asks for it if it is missing. @throws UsageError when the user gives none */
-  async word(
-    words: readonly string[],
-    index: number,
-    what: string,
-    { usage }: ShellCommand,
-  ): Promise<string> {
-    const given = words[index] ?? (await this.question(`${what}: `));
+  async word(word: string | undefined, what: string, { usage }: ShellCommand): Promise<string> {
+    const given = word ?? (await this.question(`${what}: `));
     if (given === undefined || (given === "" && what === "key")) {
       throw new UsageError(`Missing ${what}.`, `Usage: ${usage}`);
     }
@@ -171,15 +143,16 @@ export class ShellSession {
     );
   }
 
-  private async run(command: ShellCommand, { words, flags }: Arguments): Promise<void> {
+  private async run(command: ShellCommand, line: Arguments): Promise<void> {
+    const [key] = line.words;
     this.running = new AbortController();
-    const doing = `${command.name} ${escapeInLine(words[0] ?? "")}`.trim();
+    const doing = `${command.name} ${escapeInLine(key ?? "")}`.trim();
     this.progress = startProgress(doing, this.ui.stderr);
     try {
-      await command.run(this, words, this.running.signal, flags);
+      await command.run(this, line, this.running.signal);
     } catch (error) {
       this.quiet();
-      this.fail(error, command, words[0]);
+      this.fail(error, command, key);
     } finally {
       this.quiet();
       this.running = undefined;

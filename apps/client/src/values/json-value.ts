@@ -61,6 +61,11 @@ export function fileValueOf(value: Storable): unknown {
   return value.tag === 0 ? toJson(value.bytes) : rawToJson(value);
 }
 
+/** The value of a version, to write it again. One that the SDK cannot decode is written byte for byte. */
+export function storableOf(version: Version): Storable {
+  return version.type === "value" ? version.value : raw(version.raw.tag, version.raw.bytes);
+}
+
 function rawToJson({ tag, bytes }: Pick<RawValue, "tag" | "bytes">): unknown {
   return { $raw: { tag, bytes: toBase64(bytes) } };
 }
