@@ -9,7 +9,7 @@ import type { Issued, Subject } from "@vclock/toolkit/certificates";
 
 import type { ServerAddress } from "../settings/address.js";
 import { ConfigError } from "../cli/errors.js";
-import { NextFile } from "../files/next-file.js";
+import { NextFile, replaceFiles } from "../files/next-file.js";
 import { AUTHORITY, DAY_MS, hostsOf, pairIn, readAuthority } from "./authority.js";
 
 const AUTHORITY_DAYS = 3_650;
@@ -67,7 +67,7 @@ export async function makeCertificates(
       subjects.map((subject) => issueCertificate(authority, { ...subject, days })),
     );
     if (present === undefined) {
-      await replace([[paths.key, authority.key]]);
+      await replaceFiles([[paths.key, authority.key]]);
       next.write(authority.cert, PUBLIC);
       next.replace();
     }
@@ -77,7 +77,7 @@ export async function makeCertificates(
       const subject = subjects[i] as Named;
       const pair = pairIn(dir, subject.name);
       // The certificate first: a key without one would look like another program's.
-      await replace([
+      await replaceFiles([
         [pair.cert, made.cert, PUBLIC],
         [pair.key, made.key],
       ]);
@@ -110,21 +110,6 @@ function subjectsIn(
     ...servers.map(({ name, host }) => subject(name, "server", [host, ...more(name), ...LOCAL])),
     subject(CLIENT, "client", []),
   ];
-}
-
-/** Replaces the files together: one directly after the other, when all are written. */
-async function replace(files: readonly (readonly [string, string, number?])[]): Promise<void> {
-  const opened: NextFile[] = [];
-  try {
-    for (const [path, text, mode] of files) {
-      const next = await NextFile.open(path);
-      opened.push(next);
-      next.write(text, mode);
-    }
-    for (const next of opened) next.replace();
-  } finally {
-    for (const next of opened) next.discard();
-  }
 }
 
 function createFolder(dir: string): void {

@@ -57,11 +57,7 @@ export function certificatesReport(
   };
 }
 
-interface TlsSettings {
-  readonly tlsCert: string;
-  readonly tlsKey: string;
-  readonly tlsCa: string;
-}
+type TlsSettings = Readonly<Record<"tlsCert" | "tlsKey" | "tlsCa", string>>;
 
 /** Paths relative to the folder of the config file, as it takes them. */
 function settingsFor(dir: string, configFile: string | undefined): TlsSettings {

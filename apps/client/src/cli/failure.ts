@@ -148,11 +148,6 @@ export function securityHint(trouble: Trouble, security: Security): Hint | undef
   return meaningOf(trouble).securityHint?.(security, trouble);
 }
 
-function unavailableHint(consistency: Consistency | undefined): Hint {
-  if (consistency === "one") return WHICH_ARE_UP;
-  return [WHICH_ARE_UP, USE_ONE];
-}
-
 /** Whether the SDK threw the error. Checks its shape, so that the SDK is not loaded for this. */
 export function isSdkError(error: unknown): error is VclockError {
   return (
@@ -236,7 +231,8 @@ function hintOf(
   if (applied === "unknown") return ifUnknown;
   const meaning = meaningOf(error);
   if ("hint" in meaning) return meaning.hint;
-  if (code === "VC_UNAVAILABLE") return unavailableHint(consistency);
+  if (code === "VC_UNAVAILABLE")
+    return consistency === "one" ? WHICH_ARE_UP : [WHICH_ARE_UP, USE_ONE];
   return (security && securityHint(error, security)) ?? HINTS[code] ?? hint;
 }
 
@@ -269,35 +265,24 @@ function noServer(
   const does = isFull ? "accepts the connection" : "answers";
   const doesNot = isFull ? "accept the connection" : "answer";
   const message = `${attempts.length === 1 ? `The server does not ${doesNot}` : `No server ${does}`}.\n  ${each.join("\n  ")}`;
-  if (refused !== undefined) {
-    const { code } = refused.error;
-    return new RequestFailedError(
-      code,
-      ExitCode.notAllowed,
-      message,
-      hintOf(refused.error, { security }),
-      { cause: error },
-    );
-  }
+  const { code } = refused?.error ?? error;
+  const exitCode = refused ? ExitCode.notAllowed : ExitCode.unavailable;
+  const hint = refused ? hintOf(refused.error, { security }) : unreachableHint(attempts, security);
+  return new RequestFailedError(code, exitCode, message, hint, { cause: error });
+}
+
+function unreachableHint(attempts: readonly ServerAttempt[], security?: Security): Hint {
   const protection = attempts
-    .map((attempt) => security && securityHint(attempt.error, security))
+    .map(({ error }) => security && securityHint(error, security))
     .find(Boolean);
-  if (protection !== undefined) {
-    return new RequestFailedError(error.code, ExitCode.unavailable, message, protection, {
-      cause: error,
-    });
-  }
+  if (protection !== undefined) return protection;
   // A server that is only slow would keep its port from a new one.
-  const isSlow = attempts.every((attempt) => attempt.error.detail === "no-answer");
-  const hint = [
-    isSlow ? "" : security === undefined ? START_SERVERS : howToStart(security),
-    FIND_CAUSE,
-    isSlow
-      ? "To wait longer, increase --timeout. Connecting to a server may take only a part of it."
-      : "",
-    SERVERS_ELSEWHERE,
-  ];
-  return new RequestFailedError(error.code, ExitCode.unavailable, message, hint, { cause: error });
+  if (attempts.every(({ error }) => error.detail === "no-answer")) {
+    const wait =
+      "To wait longer, increase --timeout. Connecting to a server may take only a part of it.";
+    return [FIND_CAUSE, wait, SERVERS_ELSEWHERE];
+  }
+  return [security ? howToStart(security) : START_SERVERS, FIND_CAUSE, SERVERS_ELSEWHERE];
 }
 
 /** A message or a hint of another package, which begins with a small letter. */

@@ -93,7 +93,7 @@ export default class Read extends VcCommand {
       actions.read(actions.after(scope, seen), key, options),
     );
     if (output !== undefined && report.bytes !== undefined) {
-      const { saveBytes } = await import("../files/save-bytes.js");
+      const { saveBytes } = await import("../files/next-file.js");
       await saveBytes(output, report.bytes);
       report = { ...report, bytes: undefined, text: "", remarks: [`saved ${output}`] };
     }

@@ -20,7 +20,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { shellWord } from "@vclock/toolkit/text";
 
-import { ConfigError } from "../cli/errors.js";
+import { CliError, ConfigError, FileError } from "../cli/errors.js";
 
 const WAIT_MS = 5_000;
 const RETRY_MS = 20;
@@ -107,6 +107,41 @@ export class NextFile {
   #open(): number {
     if (this.#file === undefined) throw new Error("The file was replaced or discarded.");
     return this.#file;
+  }
+}
+
+/** Replaces the files together: one directly after the other, when all are written. */
+export async function replaceFiles(
+  files: readonly (readonly [path: string, content: string | Uint8Array, mode?: number])[],
+): Promise<void> {
+  const opened: NextFile[] = [];
+  try {
+    for (const [path, content, mode] of files) {
+      const next = await NextFile.open(path);
+      opened.push(next);
+      next.write(content, mode);
+    }
+    for (const next of opened) next.replace();
+  } finally {
+    for (const next of opened) next.discard();
+  }
+}
+
+/**
+ * Saves bytes in a file. If that fails, the file is as it was before. Devices and pipes are written directly.
+ *
+ * @throws FileError
+ */
+export async function saveBytes(path: string, bytes: Uint8Array): Promise<void> {
+  try {
+    const present = statSync(path, { throwIfNoEntry: false });
+    if (present !== undefined && !present.isFile()) writeFileSync(path, bytes);
+    else await replaceFiles([[path, bytes, 0o666 & ~process.umask()]]);
+  } catch (cause) {
+    const { message, path: named } = cause as NodeJS.ErrnoException;
+    const reason =
+      cause instanceof CliError || named === path ? message : `Cannot write ${path}: ${message}`;
+    throw new FileError(reason, undefined, { cause });
   }
 }
 

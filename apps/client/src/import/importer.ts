@@ -16,11 +16,9 @@ import {
   timeLeft,
   toFileVersion,
 } from "../values/file-version.js";
-import { KeyQueue } from "./key-queue.js";
 import { Notes } from "./formats/notes.js";
 import type { FileRecord } from "./formats/record.js";
-import { rejectionOf, repeated } from "./repeated.js";
-import { Writes } from "./writes.js";
+import { KeyQueue, rejectionOf, repeated, Writes } from "./bulk-writes.js";
 
 const AT_ONCE = 128;
 const REJECTED_SHOWN_MAX = 20;

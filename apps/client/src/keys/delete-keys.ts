@@ -8,7 +8,7 @@ import { forEachParallel, untilStopped } from "@vclock/toolkit/parallel";
 import type { RequestScope } from "../cli/command.js";
 import { interrupted, RequestFailedError } from "../cli/errors.js";
 import { sentence, toCliError } from "../cli/failure.js";
-import { Writes } from "../import/writes.js";
+import { Writes } from "../import/bulk-writes.js";
 import { contextOfAll } from "./context-of-all.js";
 
 const AT_ONCE = 64;

@@ -1,6 +1,7 @@
 /**
  * What users give to the commands for keys: values, amounts and context tokens.
  */
+import { isUtf8 } from "node:buffer";
 import { fstatSync } from "node:fs";
 import type { Readable } from "node:stream";
 import { isatty } from "node:tty";
@@ -26,7 +27,8 @@ export async function valueFrom(
 ): Promise<Data> {
   if (argument !== "-") return parse ? parseJsonValue(argument) : argument;
   const bytes = await readAll(stdin());
-  return parse ? parseJsonValue(await textOf(bytes)) : (decodeUtf8(bytes) ?? bytes);
+  if (parse) return parseJsonValue(await textOf(bytes));
+  return isUtf8(bytes) ? Buffer.from(bytes).toString() : bytes;
 }
 
 /** Editors also save JSON with a byte order mark or as UTF-16. */
@@ -54,14 +56,6 @@ async function readAll(stdin: Readable): Promise<Uint8Array> {
     chunks.push(bytes);
   }
   return new Uint8Array(Buffer.concat(chunks));
-}
-
-function decodeUtf8(bytes: Uint8Array): string | undefined {
-  try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    return undefined;
-  }
 }
 
 /** @throws FileError if it is a folder: Node takes that for an empty file, and `vc` would write an empty value */

@@ -18,7 +18,7 @@ import {
 } from "@vclock/clock";
 
 import { FileError, ignoringErrors, UsageError } from "../cli/errors.js";
-import { saveBytes } from "../files/save-bytes.js";
+import { saveBytes } from "../files/next-file.js";
 import { entryOf } from "../site/workers.js";
 import type { CounterRecord, CounterState } from "./counter-copy.js";
 

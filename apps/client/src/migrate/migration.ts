@@ -13,10 +13,9 @@ import { CounterCopy } from "./counter-copy.js";
 import { type DottedVersion, difference, unrecorded } from "./difference.js";
 import { timeLeft, toFileVersion } from "../values/file-version.js";
 import { storableOf } from "../values/json-value.js";
-import { KeyQueue } from "../import/key-queue.js";
 import { keysOfBoth } from "./keys-of-both.js";
 import type { MigrationRecord } from "./migration-record.js";
-import { rejectionOf, repeated } from "../import/repeated.js";
+import { KeyQueue, rejectionOf, repeated } from "../import/bulk-writes.js";
 
 const AT_ONCE = 128;
 /** The cluster may change a key while it is compared. */

@@ -6,7 +6,7 @@ import { accessSync, constants, readFileSync } from "node:fs";
 
 import { decodeFile } from "@vclock/trace";
 
-import { ConfigError } from "../cli/errors.js";
+import { ConfigError, ignoringErrors } from "../cli/errors.js";
 import { advice, vc } from "../cli/hint.js";
 import { mayBeToken, tokenAsPath } from "../keys/tokens.js";
 import { fileOf, type NamedFile, type Security, type TlsSettings } from "./security.js";
@@ -49,11 +49,7 @@ export function latestToken(
   let token = first;
   return () => {
     if (setting?.type !== "file") return token;
-    try {
-      token = checkToken(tokenText(setting), setting.source);
-    } catch (error) {
-      if (!(error instanceof ConfigError)) throw error;
-    }
+    token = ignoringErrors(() => checkToken(tokenText(setting), setting.source)) ?? token;
     return token;
   };
 }

@@ -1,0 +1,71 @@
+/** What the commands share that write many keys: `vc import`, `vc delete --prefix` and `vc site migrate`. */
+import { setTimeout as sleep } from "node:timers/promises";
+
+import { ExitCode, type Applied } from "../cli/errors.js";
+import { isSdkError, toCliError } from "../cli/failure.js";
+
+const ATTEMPTS_MAX = 5;
+const PAUSE_MS = 500;
+
+/** Errors of a single key: the others can be written. */
+const REJECTED: ReadonlySet<string> = new Set([
+  "VC_INVALID_KEY",
+  "VC_INVALID_VALUE",
+  "VC_TOO_LARGE",
+  "VC_TOO_MANY_SIBLINGS",
+]);
+
+/** Repeats work that fails because servers are unavailable. */
+export async function repeated<T>(work: (isRepeated: boolean) => Promise<T>): Promise<T> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await work(attempt > 1);
+    } catch (error) {
+      const isTemporary = toCliError(error).exitCode === ExitCode.unavailable;
+      if (!isTemporary || attempt === ATTEMPTS_MAX) throw error;
+      await sleep(PAUSE_MS * attempt);
+    }
+  }
+}
+
+/** Why a single key cannot be written. `undefined`: the error concerns others, too. */
+export function rejectionOf(error: unknown): string | undefined {
+  return isSdkError(error) && REJECTED.has(error.code) ? error.message : undefined;
+}
+
+/** Lets work on the same key run one after the other. */
+export class KeyQueue {
+  /** The keys that are being worked on. */
+  readonly #busy = new Map<string, Promise<unknown>>();
+
+  async run<T>(key: string, work: () => Promise<T>): Promise<T> {
+    const before = this.#busy.get(key) ?? Promise.resolve();
+    const own = before.then(work);
+    this.#busy.set(key, own);
+    try {
+      return await own;
+    } finally {
+      if (this.#busy.get(key) === own) this.#busy.delete(key);
+    }
+  }
+}
+
+/** The writes of a command that makes many: whether a failure of the command leaves something changed. */
+export class Writes {
+  /** Those that are not known to have changed nothing. */
+  #perhaps = 0;
+
+  get applied(): Applied {
+    return this.#perhaps === 0 ? "no" : "unknown";
+  }
+
+  async run<T>(write: Promise<T>): Promise<T> {
+    this.#perhaps += 1;
+    try {
+      return await write;
+    } catch (error) {
+      if (isSdkError(error) && error.applied === "no") this.#perhaps -= 1;
+      throw error;
+    }
+  }
+}
