@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
 import type { VcCommandClass } from "./cli/command.js";
+import { ignoringErrors } from "./cli/errors.js";
 import { failIfOutputFails } from "./cli/ui.js";
 
 type Load = () => Promise<{ readonly default: VcCommandClass }>;
@@ -57,8 +58,10 @@ export async function start(
   }
   if (way.type === "servers") {
     failIfOutputFails();
-    const { serverNames } = await import("./help/completion/server-names.js");
-    process.stdout.write(serverNames(process.env, process.cwd()));
+    const { resolveSettings } = await import("./settings/settings.js");
+    // An error about invalid settings would disturb the line that the user types.
+    const settings = ignoringErrors(() => resolveSettings({}, process.env, process.cwd()));
+    for (const { name } of settings?.servers ?? []) process.stdout.write(`${name}\n`);
     return;
   }
   const { name, version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {

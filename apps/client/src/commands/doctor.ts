@@ -144,18 +144,13 @@ export default class Doctor extends VcCommand {
   private async look(settings: Settings): Promise<{ before: ClusterState; after: ClusterState }> {
     const { cluster, timeoutMs } = settings;
     try {
-      const asked = await this.request(
-        settings,
-        "asking all servers",
-        async ({ client, signal }) => {
-          const ask = (): Promise<ClusterState> =>
-            clusterState(client, cluster, { timeoutMs, signal });
-          const before = await ask();
-          const isBehind = before.servers.some((server) => server.up && server.lag > 0);
-          return { before, after: isBehind ? await delay(CATCH_UP_MS).then(ask) : before };
-        },
-      );
-      return asked;
+      return await this.request(settings, "asking all servers", async ({ client, signal }) => {
+        const ask = (): Promise<ClusterState> =>
+          clusterState(client, cluster, { timeoutMs, signal });
+        const before = await ask();
+        const isBehind = before.servers.some((server) => server.up && server.lag > 0);
+        return { before, after: isBehind ? await delay(CATCH_UP_MS).then(ask) : before };
+      });
     } catch (error) {
       const unchanged =
         isSdkError(error) && error.code === "VC_NOT_ALLOWED"

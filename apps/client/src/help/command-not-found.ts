@@ -20,7 +20,7 @@ export function reportUnknown(
   argv: readonly string[],
   config: Interfaces.Config,
 ): void {
-  const commands = config.commands.filter((command) => !command.hidden);
+  const { commands } = config;
   // oclif may take further words for parts of the command's name.
   const [first = id, second] = id.split(":");
   const isTopic = commands.some((command) => command.id.startsWith(`${first}:`));
@@ -29,13 +29,8 @@ export function reportUnknown(
     ? `Missing command before ${escapeInLine(word)}.`
     : `Unknown command: ${escapeInLine(word)}`;
   const { stdout, stderr, env } = process;
-  const ui = new Ui(
-    stdout,
-    stderr,
-    env,
-    word === "--json" || argv.includes("--json"),
-    callOf([], env),
-  );
+  const json = word === "--json" || argv.includes("--json");
+  const ui = new Ui(stdout, stderr, env, json, callOf([], env));
   const { code } = new UsageError(message);
   ui.error({ code, message, hint: hintFor(word, commands) });
   process.exitCode = ExitCode.usage;

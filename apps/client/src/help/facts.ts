@@ -2,13 +2,11 @@
  * Variables and files, for the help and the manual page.
  */
 
-interface Entry {
-  readonly name: string;
-  readonly about: string;
-}
+import { VARIABLES } from "../settings/table.js";
 
-/** Variables that are not only for `vc`. */
-export const COMMON_VARIABLES: readonly Entry[] = [
+/** Also the variables that are not only for `vc`. */
+export const ENVIRONMENT: typeof VARIABLES = [
+  ...VARIABLES,
   { name: "NO_COLOR", about: "turns off colour when set" },
   { name: "DEBUG", about: "with DEBUG=vc, errors have a stack trace" },
   {
@@ -18,7 +16,7 @@ export const COMMON_VARIABLES: readonly Entry[] = [
   },
 ];
 
-export const FILES: readonly Entry[] = [
+export const FILES: typeof VARIABLES = [
   {
     name: "vclock.json, .config/vclock.json",
     about:

@@ -5,8 +5,7 @@ import { Help, type Command } from "@oclif/core";
 
 import { reportUnknown } from "./command-not-found.js";
 import { failIfOutputFails } from "../cli/ui.js";
-import { VARIABLES } from "../settings/table.js";
-import { COMMON_VARIABLES, FILES } from "./facts.js";
+import { ENVIRONMENT, FILES } from "./facts.js";
 import { exitTable, JSON_ERROR, type Described } from "./tables.js";
 
 type Rows = [string, string][];
@@ -31,9 +30,8 @@ export default class VcHelp extends Help {
 
   override async showRootHelp(): Promise<void> {
     await super.showRootHelp();
-    const rows = (entries: readonly { readonly name: string; readonly about: string }[]): Rows =>
-      entries.map(({ name, about }) => [name, about]);
-    this.say("ENVIRONMENT", rows([...VARIABLES, ...COMMON_VARIABLES]));
+    const rows = (entries: typeof FILES): Rows => entries.map(({ name, about }) => [name, about]);
+    this.say("ENVIRONMENT", rows(ENVIRONMENT));
     this.say("FILES", rows(FILES));
     this.say(
       "EXIT CODES",

@@ -1,10 +1,9 @@
 /**
  * The manual page vc(1), generated from oclif's manifest and the facts in `facts.ts`.
  */
-import { VARIABLES } from "../settings/table.js";
 import type { Command } from "@oclif/core";
 
-import { COMMON_VARIABLES, FILES } from "./facts.js";
+import { ENVIRONMENT, FILES } from "./facts.js";
 import { example, line, macro, tagged } from "./roff.js";
 import { documentTable, exitTable, JSON_ERROR, nameOf, type Described } from "./tables.js";
 
@@ -15,7 +14,6 @@ export interface Manifest {
 }
 
 interface ManualCommand extends Described, Pick<Command.Cached, "args" | "flags"> {
-  readonly hidden?: boolean;
   readonly summary?: string;
   readonly description?: string;
   readonly examples?: readonly { readonly description: string; readonly command: string }[];
@@ -35,9 +33,7 @@ export function manualPage(
   description: string,
   date: string,
 ): string {
-  const shown = Object.values(commands)
-    .filter(({ hidden }) => hidden !== true)
-    .sort((a, b) => (a.id < b.id ? -1 : 1));
+  const shown = Object.values(commands).sort((a, b) => (a.id < b.id ? -1 : 1));
   const shared = sharedFlags(shown);
   return [
     `.TH VC 1 "${date}" "vc ${version}" "vclock"`,
@@ -69,9 +65,7 @@ export function manualPage(
     ),
     ...tagged("after an error", sentence(JSON_ERROR)),
     macro("SH", "ENVIRONMENT"),
-    ...[...VARIABLES, ...COMMON_VARIABLES].flatMap(({ name, about }) =>
-      tagged(name, sentence(about)),
-    ),
+    ...ENVIRONMENT.flatMap(({ name, about }) => tagged(name, sentence(about))),
     macro("SH", "FILES"),
     ...FILES.flatMap(({ name, about }) => tagged(name, sentence(about))),
     macro("SH", "EXIT STATUS"),
@@ -109,9 +103,7 @@ function commandSection(
 ): readonly string[] {
   const { summary = "", description = "", examples = [], related = [], args, flags } = command;
   const id = nameOf(command.id);
-  const own = Object.values(flags).filter(
-    (flag) => flag.hidden !== true && !shared.has(flagKey(flag)),
-  );
+  const own = Object.values(flags).filter((flag) => !shared.has(flagKey(flag)));
   const codes = exitTable([command]).map(({ code }) => code);
   return [
     macro("SS", `vc ${id}`),
@@ -136,9 +128,7 @@ function synopsis({ id, args, flags }: ManualCommand): string {
   const words = Object.values(args).map(({ name, required }) =>
     required === true ? name.toUpperCase() : `[${name.toUpperCase()}]`,
   );
-  const shown = Object.values(flags)
-    .filter(({ hidden }) => hidden !== true)
-    .map((flag) => `[--${flag.name}${placeholder(flag)}]`);
+  const shown = Object.values(flags).map((flag) => `[--${flag.name}${placeholder(flag)}]`);
   return ["vc", nameOf(id), ...words, ...shown].join(" ");
 }
 

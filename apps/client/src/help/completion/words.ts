@@ -27,9 +27,7 @@ export interface CommandWords {
 }
 
 /** The part of oclif's command table that is used here. */
-type TableCommand = Pick<Command.Cached, "id" | "summary" | "flags" | "args"> & {
-  readonly hidden?: boolean;
-};
+type TableCommand = Pick<Command.Cached, "id" | "summary" | "flags" | "args">;
 
 /** What can follow `vc`: a command, or a topic with commands of its own. */
 export interface FirstWord {
@@ -43,21 +41,19 @@ const HELP = "Show help for vc or for a command.";
 
 const SERVER_FLAGS = new Set(["server", "only"]);
 
-/** Commands and flags, sorted by name, without hidden ones. */
+/** Commands and flags, sorted by name. */
 export function wordsOf({
   commands,
 }: {
   readonly commands: readonly TableCommand[];
 }): CommandWords[] {
-  const shown = commands.filter(({ hidden }) => hidden !== true);
-  const names = [...new Set(shown.map(({ id }) => id.replace(/:.*/, "")))].sort();
-  return shown
+  const names = [...new Set(commands.map(({ id }) => id.replace(/:.*/, "")))].sort();
+  return commands
     .map(({ id, summary, flags, args }) => ({
       name: nameOf(id),
       summary: summary ?? HELP,
       values: id === "help" ? names : Object.values(args).flatMap(({ options = [] }) => options),
       flags: Object.entries(flags)
-        .filter(([, { hidden }]) => hidden !== true)
         .map(([name, flag]) => flagWords(name, flag))
         .sort((a, b) => a.name.localeCompare(b.name)),
     }))
@@ -68,10 +64,7 @@ export function firstWords(commands: readonly CommandWords[]): readonly FirstWor
   const words = new Map<string, FirstWord>();
   for (const { name, summary } of commands) {
     const [word = "", action] = name.split(" ");
-    const actions = [
-      ...(words.get(word)?.actions ?? []),
-      ...(action === undefined ? [] : [action]),
-    ];
+    const actions = (words.get(word)?.actions ?? []).concat(action ?? []);
     words.set(word, {
       word,
       summary: action === undefined ? summary : `Commands: ${actions.join(", ")}.`,
