@@ -1,3 +1,5 @@
+import { once } from "node:events";
+
 import * as Flags from "@oclif/core/flags";
 
 import type { PlaygroundRequest } from "@vclock/server";
@@ -190,9 +192,7 @@ export default class Serve extends VcCommand {
         void playground?.answer(request, supervisor).then((reply) => server.send(reply));
       },
     );
-    const asked = new Promise<void>((resolve) => {
-      stop.addEventListener("abort", () => resolve(), { once: true });
-    });
+    const asked = once(stop, "abort").then(() => undefined);
     const announce = async (): Promise<void> => {
       if (!(await supervisor.listening)) return;
       const call = withPort(callOf(argv, process.env), settings, planned);
@@ -209,7 +209,7 @@ export default class Serve extends VcCommand {
     void announce();
     try {
       await Promise.race([asked, supervisor.gone]);
-      if (!stop.aborted) await supervisor.checkAsked();
+      if (!stop.aborted) throw await supervisor.unexpectedStop();
       const killed = await supervisor.stop(hurry);
       presenter.stopped();
       if (killed.length > 0)

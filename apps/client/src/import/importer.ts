@@ -30,8 +30,7 @@ const LINES_MAX = 1_000_000;
 const FROM_NOW = "The file does not say when its TTLs started, so they count from this import.";
 
 /** What happens to a key that has other values than the file. */
-export const EXISTING = ["keep", "replace", "add"] as const;
-export type Existing = (typeof EXISTING)[number];
+export type Existing = "keep" | "replace" | "add";
 
 /** A value of the file. */
 interface Given extends FileVersion {

@@ -186,13 +186,12 @@ export class Supervisor {
     return killed;
   }
 
-  /** @throws ServeError when the servers stopped by themselves */
-  async checkAsked(): Promise<void> {
-    if (this.isStopping) return;
+  /** The error after the servers have stopped by themselves. */
+  async unexpectedStop(): Promise<ServeError> {
     const plans = this.servers.map(({ plan }) => plan);
     const names = plans.map(({ name }) => name);
     const exits = this.servers.flatMap((server) => server.process.exit ?? []);
-    throw new ServeError(
+    return new ServeError(
       plans.length === 1 ? "The server stopped." : "All servers of this command stopped.",
       this.presenter.afterStop(names, exits, await startedElsewhere(plans)),
     );
