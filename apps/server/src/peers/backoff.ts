@@ -1,32 +1,16 @@
+import type { Limits } from "../config/limits.js";
+
 /**
- * The pauses between attempts. Each is twice the previous one, up to a limit, less a random part so that many clients do not
- * retry in step.
+ * The pause before the next attempt. Each is twice the previous one, up to a limit, less a random part of up to half, so that many
+ * servers do not retry in step.
+ *
+ * @param pauses how many there were since the last success
  */
-export class Backoff {
-  readonly #minMs: number;
-  readonly #maxMs: number;
-  readonly #random: () => number;
-  #attempts = 0;
-
-  constructor(minMs: number, maxMs: number, random: () => number = Math.random) {
-    this.#minMs = minMs;
-    this.#maxMs = maxMs;
-    this.#random = random;
-  }
-
-  /** The number of pauses since the last success. */
-  get attempts(): number {
-    return this.#attempts;
-  }
-
-  /** The next wait: between half of and all of `min(maxMs, minMs · 2^attempts)`. */
-  next(): number {
-    const whole = Math.min(this.#maxMs, this.#minMs * 2 ** Math.min(this.#attempts, 30));
-    this.#attempts += 1;
-    return Math.round(whole * (1 - this.#random() / 2));
-  }
-
-  succeeded(): void {
-    this.#attempts = 0;
-  }
+export function backoffMs(
+  { backoffMinMs, backoffMaxMs }: Pick<Limits, "backoffMinMs" | "backoffMaxMs">,
+  pauses: number,
+  random: number = Math.random(),
+): number {
+  const whole = Math.min(backoffMaxMs, backoffMinMs * 2 ** Math.min(pauses, 30));
+  return Math.round(whole * (1 - random / 2));
 }

@@ -1,46 +1,216 @@
-/** Dials a peer. Where unprotected connections are allowed, it takes as much protection as the other side has. */
-import { Call, type CallOptions, type Dialled, type DialFailure, type Protection } from "./call.js";
+/**
+ * Dials a peer: connects, proves who this server is, sends a hello and waits for the answer. The counterpart is `introduction.ts`.
+ *
+ * Where unprotected connections are allowed, it takes as much protection as the other side has.
+ */
+import { randomBytes } from "node:crypto";
+import { connect, type Socket } from "node:net";
+import { connect as connectTls } from "node:tls";
+import {
+  CREDENTIALS_VERSION,
+  decodeHelloReply,
+  decodeProof,
+  encodeCredentials,
+  encodeHello,
+  type Refusal,
+} from "@vclock/protocol";
+import { LISTING_CREDENTIALS_VERSION, formatAddress } from "@vclock/protocol/internal";
+import { Connection } from "../net/connection.js";
+import { helloOf, judgeAnswer, type PeerIdentity, type Self } from "../net/handshake.js";
+import type { Limits } from "../config/limits.js";
+import type { Member } from "../config/options.js";
+import { plainReason } from "../trust/certificate-fault.js";
+import { NONCE_BYTES, proofOf, type Secret } from "../trust/cluster-secrets.js";
+import { orRefusal } from "../trust/introduction.js";
+import type { Trust, Trusted } from "../trust/trust.js";
 
-export interface DialOptions extends Omit<CallOptions, "protection" | "lists" | "onFailure"> {
+export interface DialFailure {
+  /** What happened, for a log. */
+  readonly reason: string;
+  /** Set when the wrong server answered: waiting does not help, an operator must. */
+  readonly refusal: Refusal | undefined;
+}
+
+export interface DialOptions {
+  readonly self: Self;
+  readonly member: Member;
+  readonly limits: Limits;
+  readonly trust: Trust;
   /** Called once, in the turn in which the answer arrives, unless the call was given up: no frame is missed. */
-  readonly onUp: (dialled: Dialled) => void;
+  readonly onUp: (connection: Connection, peer: PeerIdentity, trusted: Trusted) => void;
   /** Called once, instead. */
   readonly onFailure: (failure: DialFailure) => void;
 }
 
-/**
- * Begins a call.
- *
- * @returns gives the call up; neither callback is called then
- */
+/** What one call asks of the other side. */
+interface Attempt {
+  readonly tls: boolean;
+  readonly proof: boolean;
+  /** Whether to list capabilities. Older servers refuse such a call with `version`. */
+  readonly lists: boolean;
+  /** Why calls with more protection have failed. */
+  readonly lacks: readonly string[];
+}
+
+const NOT_VCLOCK: Refusal = {
+  type: "refusal",
+  code: "unknown-member",
+  message: "This port does not use vclock's protocol. It may be an HTTP port.",
+};
+
+/** @returns gives the call up; neither callback is called then */
 export function dial(options: DialOptions): () => void {
-  const { trust, onUp, onFailure } = options;
-  /** What earlier calls have failed for. */
-  const lacks: string[] = [];
-  const begin = (protection: Protection, lists: boolean): Call =>
-    new Call({
-      ...options,
-      protection,
-      lists,
-      onUp: ({ trusted: { secrets, lack }, ...dialled }) => {
-        const all = [...lacks, ...(lack === undefined ? [] : [lack])];
-        const told = all.length === 0 ? undefined : all.join("; ");
-        onUp({ ...dialled, trusted: { secrets, lack: told } });
+  const { certificates, secrets } = options.trust;
+  let call: Call;
+  const begin = (attempt: Attempt): void => {
+    call = new Call(options, attempt, begin);
+  };
+  begin({ tls: certificates !== undefined, proof: secrets !== undefined, lists: true, lacks: [] });
+  return () => call.close("given up");
+}
+
+class Call {
+  readonly #options: DialOptions;
+  readonly #attempt: Attempt;
+  readonly #retry: (attempt: Attempt) => void;
+  readonly #connection: Connection;
+  /** Empty if this server proves no secret. */
+  readonly #nonce: Uint8Array;
+  #timer: NodeJS.Timeout;
+  #state: "connecting" | "tls-handshake" | "challenge" | "hello" | "over" = "connecting";
+  /** Those that the other side has proved to know. */
+  #secrets: readonly Secret[] = [];
+  /** Set if it has proved none, and that is allowed. */
+  #lack: string | undefined;
+
+  constructor(options: DialOptions, attempt: Attempt, retry: (attempt: Attempt) => void) {
+    this.#options = options;
+    this.#attempt = attempt;
+    this.#retry = retry;
+    this.#nonce = randomBytes(attempt.proof ? NONCE_BYTES : 0);
+    const { member, limits } = options;
+    const socket = open(options, attempt);
+    this.#connection = new Connection({
+      socket,
+      stallMs: limits.stallMs,
+      onFrame: (body) => {
+        if (this.#state === "challenge") this.#hearChallenge(body);
+        else if (this.#state === "hello") this.#hearHello(body);
       },
-      onFailure: (failure, weaker) => {
-        if (lists && failure.refusal?.code === "version") {
-          call = begin(protection, false);
-        } else if (weaker !== undefined && trust.allowsUnprotected) {
-          lacks.push(failure.reason);
-          call = begin(weaker, lists);
-        } else {
-          onFailure({ ...failure, reason: [failure.reason, ...lacks].join("; before that: ") });
-        }
+      onClosed: ({ reason, fault }) => {
+        if (fault === "garbage") this.#fail(reason, NOT_VCLOCK);
+        else if (this.#state !== "tls-handshake") this.#fail(reason);
+        else this.#fail(`no TLS connection: ${plainReason(reason)}`, undefined, { tls: false });
       },
     });
-  let call = begin(
-    { tls: trust.certificates !== undefined, proof: trust.secrets !== undefined },
-    true,
-  );
-  return () => call.giveUp();
+    const at = formatAddress(member);
+    this.#timer = setTimeout(
+      () => this.#fail(`no connection to ${at} in time`),
+      limits.connectTimeoutMs,
+    );
+    socket.once("connect", () => {
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(
+        () => this.#fail(`no hello from ${at} in time`),
+        limits.helloTimeoutMs,
+      );
+      if (attempt.tls) this.#state = "tls-handshake";
+      else this.#begin();
+    });
+    socket.once("secureConnect", () => this.#begin());
+  }
+
+  close(reason: string): void {
+    this.#state = "over";
+    clearTimeout(this.#timer);
+    this.#connection.destroy(reason);
+  }
+
+  #begin(): void {
+    const { self, member } = this.#options;
+    const { proof, lists } = this.#attempt;
+    const credentials = encodeCredentials({
+      type: "credentials",
+      version: lists ? LISTING_CREDENTIALS_VERSION : CREDENTIALS_VERSION,
+      role: "server",
+      name: self.name,
+      dialled: member.name,
+      nonce: this.#nonce,
+    });
+    if (!proof) return this.#sayHello(lists ? credentials : new Uint8Array());
+    this.#state = "challenge";
+    this.#connection.send(credentials);
+  }
+
+  /** @param before goes in the same write: a server that closes with unread bytes resets the connection, and its refusal is lost */
+  #sayHello(before: Uint8Array): void {
+    this.#state = "hello";
+    const hello = helloOf(this.#options.self, this.#attempt.lists);
+    this.#connection.send(Buffer.concat([before, encodeHello(hello)]));
+  }
+
+  /** Checks the other side's proofs, and proves the secrets that both sides know. */
+  #hearChallenge(body: Uint8Array): void {
+    const { self, member, trust } = this.#options;
+    const challenge = decodeProof(body);
+    if (challenge.type === "refusal") {
+      // Servers of the first release have no proofs.
+      const isOld = challenge.code === "version";
+      return this.#fail("refused", challenge, isOld ? { proof: false } : undefined);
+    }
+    if (challenge.type !== "challenge") throw new Error("sent a proof instead of a challenge");
+    const meeting = {
+      cluster: self.cluster,
+      dialler: self.name,
+      dialled: member.name,
+      diallerNonce: this.#nonce,
+      acceptorNonce: challenge.nonce,
+    };
+    this.#secrets = trust.secrets?.provedBy(challenge.proofs, "accepts", meeting) ?? [];
+    if (this.#secrets.length === 0) {
+      this.#lack = `${member.name} has not proved that it knows the cluster's secret`;
+      const refusal = { type: "refusal", code: "unknown-member", detail: "no-secret" } as const;
+      if (!trust.allowsUnprotected)
+        return this.#fail(this.#lack, { ...refusal, message: `${this.#lack}.` });
+    }
+    const proofs = this.#secrets.map((secret) => proofOf(secret, "dials", meeting));
+    this.#sayHello(encodeCredentials({ type: "proof", proofs }));
+  }
+
+  #hearHello(body: Uint8Array): void {
+    const { self, member, onUp } = this.#options;
+    const answer = orRefusal(decodeHelloReply, body);
+    if (answer.type === "refusal") return this.#fail("refused", answer);
+    const verdict = judgeAnswer(self, member.name, answer);
+    if (verdict.type !== "peer")
+      return this.#fail("not a peer", verdict.type === "refuse" ? verdict.refusal : undefined);
+    this.#state = "over";
+    clearTimeout(this.#timer);
+    const lack = this.#attempt.lacks.concat(this.#lack ?? []).join("; ") || undefined;
+    onUp(this.#connection, verdict.peer, { secrets: this.#secrets, lack });
+  }
+
+  /** @param weaker set if the other side may accept a call without this protection */
+  #fail(what: string, refusal?: Refusal, weaker?: { tls: false } | { proof: false }): void {
+    if (this.#state === "over") return;
+    this.close(what);
+    const { trust, onFailure } = this.#options;
+    const { lists, lacks } = this.#attempt;
+    const reason = refusal?.message ?? what;
+    if (lists && refusal?.code === "version") {
+      this.#retry({ ...this.#attempt, lists: false });
+    } else if (weaker !== undefined && trust.allowsUnprotected) {
+      this.#retry({ ...this.#attempt, ...weaker, lacks: [...lacks, reason] });
+    } else {
+      onFailure({ reason: [reason, ...lacks].join("; before that: "), refusal });
+    }
+  }
+}
+
+function open({ member, trust }: DialOptions, { tls }: Attempt): Socket {
+  const { host, port } = member;
+  if (!tls || trust.certificates === undefined) return connect({ host, port, noDelay: true });
+  // With a secret to prove, a certificate for the host is enough.
+  const isHostEnough = trust.secrets !== undefined;
+  return connectTls({ ...trust.certificates.toMember(member, isHostEnough), host, port });
 }

@@ -10,11 +10,10 @@ import {
 } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Envelope, Input } from "@vclock/replica";
-import { Backoff } from "./backoff.js";
+import { backoffMs } from "./backoff.js";
 import type { Complaints } from "../telemetry/complaints.js";
 import type { Closed, Connection, Traffic } from "../net/connection.js";
-import type { DialFailure } from "./call.js";
-import { dial } from "./dial.js";
+import { dial, type DialFailure } from "./dial.js";
 import { messageOf, NameTakenError } from "../errors.js";
 import { dials, explain, type PeerIdentity, type Self } from "../net/handshake.js";
 import type { Limits } from "../config/limits.js";
@@ -52,8 +51,9 @@ export interface PeersParts {
 interface Link {
   readonly member: Member;
   readonly traffic: Traffic;
-  readonly backoff: Backoff;
   readonly dialsIt: boolean;
+  /** How many times this server has paused before a call, since the last connection that lasted. */
+  pauses: number;
   connection?: Connection | undefined;
   /** The node id at the other end. */
   node?: NodeId | undefined;
@@ -91,17 +91,17 @@ export class Peers {
     const names = parts.members.map((member) => member.name);
     for (const member of parts.members) {
       if (member.name === parts.name) continue;
-      const dialsIt = dials({ name: parts.name, members: names }, member.name);
-      const traffic = parts.metrics.traffic(member.name);
-      const backoff = new Backoff(parts.limits.backoffMinMs, parts.limits.backoffMaxMs);
-      const down = {
+      this.#links.set(member.name, {
+        member,
+        traffic: parts.metrics.traffic(member.name),
+        dialsIt: dials({ name: parts.name, members: names }, member.name),
+        pauses: 0,
         secrets: [],
         upSinceMs: 0,
         heardAtMs: 0,
         downSinceMs: parts.now(),
         isOverdue: false,
-      };
-      this.#links.set(member.name, { member, traffic, backoff, dialsIt, ...down });
+      });
     }
   }
 
@@ -133,7 +133,8 @@ export class Peers {
 
   /** Adds a connection. It replaces an earlier one to the same peer. */
   #admit(connection: Connection, peer: PeerIdentity, { secrets, lack }: Trusted): void {
-    const link = this.#links.get(peer.name);
+    const { name, node, run, capabilities } = peer;
+    const link = this.#links.get(name);
     if (link === undefined || this.#stopped) {
       connection.destroy("not wanted");
       return;
@@ -147,7 +148,7 @@ export class Peers {
     link.giveUp = undefined;
     this.#takenSinceMs = undefined;
     link.connection = connection;
-    link.node = peer.node;
+    link.node = node;
     link.secrets = secrets;
     link.heardAtMs = this.#parts.now();
     link.upSinceMs = link.heardAtMs;
@@ -159,27 +160,21 @@ export class Peers {
         link.heardAtMs = this.#parts.now();
         const { message, stamp } = decodePeerFrame(body);
         if (QUESTIONS.has(message.type)) this.#quiet.heard();
-        this.#parts.tracer?.receives(message, stamp, peer.name);
-        this.#parts.put({ type: "message", peer: peer.name, message });
+        this.#parts.tracer?.receives(message, stamp, name);
+        this.#parts.put({ type: "message", peer: name, message });
       },
       onClosed: (closed) => this.#lost(link, connection, closed),
     });
-    this.#parts.tracer?.record({ kind: "member-up", peer: peer.name, node: peer.node });
-    this.#parts.put({
-      type: "peerUp",
-      peer: peer.name,
-      node: peer.node,
-      run: peer.run,
-      capabilities: peer.capabilities,
-    });
+    this.#parts.tracer?.record({ kind: "member-up", peer: name, node });
+    this.#parts.put({ type: "peerUp", peer: name, node, run, capabilities });
     this.#parts.log.info(
-      { event: "peer-connected", peer: peer.name, node: peer.node, remote: connection.remote },
-      `connected to ${peer.name} (${peer.node})`,
+      { event: "peer-connected", peer: name, node, remote: connection.remote },
+      `connected to ${name} (${node})`,
     );
     if (lack !== undefined) {
       this.#parts.log.warn(
-        { event: "peer-unprotected", peer: peer.name, reason: lack },
-        `the connection to ${peer.name} is not protected: ${lack}`,
+        { event: "peer-unprotected", peer: name, reason: lack },
+        `the connection to ${name} is not protected: ${lack}`,
       );
     }
     link.isOverdue = false;
@@ -303,7 +298,7 @@ export class Peers {
       member: link.member,
       limits: this.#parts.limits,
       trust: this.#parts.trust,
-      onUp: ({ connection, peer, trusted }) => {
+      onUp: (connection, peer, trusted) => {
         link.giveUp = undefined;
         this.#admit(connection, peer, trusted);
       },
@@ -320,7 +315,7 @@ export class Peers {
     return dialsIt || this.#parts.now() - downSinceMs >= 2 * this.#parts.limits.backoffMaxMs;
   }
 
-  #callLater(link: Link, pauseMs = link.backoff.next()): void {
+  #callLater(link: Link, pauseMs = backoffMs(this.#parts.limits, link.pauses++)): void {
     link.giveUp = undefined;
     if (!this.#mayCall(link) || this.#stopped) return;
     const timer = setTimeout(() => this.#call(link), pauseMs);
@@ -372,7 +367,7 @@ export class Peers {
     this.#down(link, reason);
     // A connection that breaks at once is not a success: the back-off continues.
     const stoodMs = this.#parts.now() - link.upSinceMs;
-    if (stoodMs >= this.#parts.limits.backoffMaxMs) link.backoff.succeeded();
+    if (stoodMs >= this.#parts.limits.backoffMaxMs) link.pauses = 0;
     this.#callLater(link);
   }
 

@@ -28,12 +28,10 @@ export const NONCE_BYTES = 32;
 const SECRET_CHARS_MIN = 32;
 const SECRETS_MAX = 8;
 
-export class ClusterSecrets {
-  readonly #file: WatchedFiles<readonly Secret[]>;
-
+export class ClusterSecrets extends WatchedFiles<readonly Secret[]> {
   /** @throws InvalidOptionsError if the file is missing or invalid */
   constructor(path: string, log: Log) {
-    this.#file = new WatchedFiles({
+    super({
       what: "the cluster secret",
       paths: [path],
       parse: ([content = Buffer.alloc(0)]) => parseSecrets(decodeFile(content)),
@@ -41,13 +39,9 @@ export class ClusterSecrets {
     });
   }
 
-  get all(): readonly Secret[] {
-    return this.#file.value;
-  }
-
   /** The secrets that another server has proved to know. */
   provedBy(proofs: readonly Uint8Array[], side: Side, meeting: Meeting): readonly Secret[] {
-    return this.all.filter((secret) => {
+    return this.value.filter((secret) => {
       const expected = proofOf(secret, side, meeting);
       return proofs.some(
         (proof) => proof.byteLength === expected.byteLength && timingSafeEqual(proof, expected),
@@ -57,16 +51,7 @@ export class ClusterSecrets {
 
   /** Whether one of these secrets is still valid. */
   hasOneOf(secrets: readonly Secret[]): boolean {
-    return this.all.some((known) => secrets.some((secret) => secret.equals(known)));
-  }
-
-  /** Calls back after each change. */
-  onChange(listener: () => void): void {
-    this.#file.onChange(listener);
-  }
-
-  close(): void {
-    this.#file.close();
+    return this.value.some((known) => secrets.some((secret) => secret.equals(known)));
   }
 }
 

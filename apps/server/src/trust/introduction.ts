@@ -56,7 +56,7 @@ export class Introduction {
       this.#checkProof(body, this.#meeting);
       return undefined;
     }
-    const opening = readOpening(body);
+    const opening = orRefusal(decodeOpening, body);
     if (opening.type === "hello") this.#checkName(opening);
     if (opening.type !== "credentials") return opening;
     if ((this.client ?? this.#server) !== undefined) throw new Error("sent credentials twice");
@@ -83,7 +83,7 @@ export class Introduction {
       diallerNonce: nonce,
       acceptorNonce,
     };
-    const secrets = this.#known?.all ?? [];
+    const secrets = this.#known?.value ?? [];
     const proofs = secrets.map((secret) => proofOf(secret, "accepts", meeting));
     this.#server = credentials;
     this.#meeting = meeting;
@@ -106,9 +106,10 @@ export class Introduction {
   }
 }
 
-function readOpening(body: Uint8Array): ReturnType<typeof decodeOpening> | Refusal {
+/** A hello of another version is as good as a refusal: it may hold nothing else that can be read. */
+export function orRefusal<M>(decode: (body: Uint8Array) => M, body: Uint8Array): M | Refusal {
   try {
-    return decodeOpening(body);
+    return decode(body);
   } catch (error) {
     if (error instanceof UnsupportedVersionError) return error.refusal;
     throw error;

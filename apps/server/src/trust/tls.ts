@@ -23,14 +23,14 @@ import {
 } from "./certificate-fault.js";
 import { WatchedFiles } from "./watched-files.js";
 
-export class Certificates {
-  readonly #files: WatchedFiles<TlsPems>;
+/** `verify` logs why others may reject the certificate, and throws if they certainly do. */
+export class Certificates extends WatchedFiles<TlsPems> {
   /** Parsing takes longer than answering a request. */
   #parsed: { readonly pem: string; readonly own: X509Certificate } | undefined;
 
   /** @throws InvalidOptionsError if a file is missing or invalid */
   constructor({ cert, key, ca }: TlsFiles, log: Log, use: CertificateUse) {
-    this.#files = new WatchedFiles({
+    super({
       what: "the TLS certificates",
       paths: [cert, key, ...(ca === undefined ? [] : [ca])],
       parse: pemsOf,
@@ -45,14 +45,9 @@ export class Certificates {
     });
   }
 
-  /** Logs why others may reject the certificate. @throws InvalidOptionsError if they certainly do */
-  verify(): Promise<void> {
-    return this.#files.verify();
-  }
-
   /** For `tls.createServer`. Clients may show a certificate; see {@link certificateName}. */
   get ofServer(): TlsOptions {
-    return { ...this.#files.value, ...OLDEST, requestCert: true, rejectUnauthorized: false };
+    return { ...this.value, ...OLDEST, requestCert: true, rejectUnauthorized: false };
   }
 
   /**
@@ -64,7 +59,7 @@ export class Certificates {
    */
   toMember({ name, host }: Pick<Member, "name" | "host">, orHost = true): ConnectionOptions {
     return {
-      ...this.#files.value,
+      ...this.value,
       ...OLDEST,
       ...(isIP(host) === 0 ? { servername: host } : {}),
       checkServerIdentity: (_host: string, shown: PeerCertificate) => {
@@ -77,18 +72,9 @@ export class Certificates {
 
   /** Whether this server's certificate is for a host name. */
   isFor(host: string): boolean {
-    const pem = this.#files.value.cert;
+    const pem = this.value.cert;
     if (this.#parsed?.pem !== pem) this.#parsed = { pem, own: new X509Certificate(pem) };
     return this.#parsed.own.checkHost(host) !== undefined;
-  }
-
-  /** Calls back after each change. */
-  onChange(listener: () => void): void {
-    this.#files.onChange(listener);
-  }
-
-  close(): void {
-    this.#files.close();
   }
 }
 
