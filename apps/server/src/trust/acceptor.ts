@@ -3,14 +3,15 @@
  *
  * Connections that have not said who they are yet are limited in time and number, TLS handshakes included.
  */
-import type { Server, Socket } from "node:net";
+import { once } from "node:events";
+import type { AddressInfo, Server, Socket } from "node:net";
 import { createServer, type Server as TlsServer } from "node:tls";
 import { encodeHello } from "@vclock/protocol";
+import { formatAddress } from "@vclock/protocol/internal";
 import { addressOf, UNKNOWN } from "../net/connection.js";
-import { messageOf } from "../errors.js";
+import { codeOf, ListenError, messageOf } from "../errors.js";
 import type { Log } from "../telemetry/log.js";
 import type { Address } from "../config/options.js";
-import { listenAt } from "./listen-at.js";
 import { plainReason } from "./certificate-fault.js";
 import type { Certificates } from "./tls.js";
 import type { Trust } from "./trust.js";
@@ -47,6 +48,13 @@ const REJECTION_PATIENCE_MS = 1_000;
 /** A TLS client cannot read any plain answer, and says at once that the port has no TLS. */
 const NO_TLS = encodeHello({ type: "refusal", code: "role", message: "This port has no TLS." });
 
+const LISTEN_FAULTS: Readonly<Record<string, string>> = {
+  EADDRINUSE: "the address is in use",
+  EACCES: "not allowed to use this port",
+  EADDRNOTAVAIL: "this machine has no such address",
+  ENOTFOUND: "unknown host name",
+};
+
 export class FrontDoor {
   readonly #options: FrontDoorOptions;
   readonly #serve: (socket: Socket) => void;
@@ -74,14 +82,21 @@ export class FrontDoor {
    * @returns the port, which the system chose when `port` is 0
    * @throws ListenError
    */
-  async listen(address: Required<Address>, option: string): Promise<number> {
+  async listen({ host, port }: Required<Address>, option: string): Promise<number> {
     const { server, log } = this.#options;
-    const port = await listenAt(server, address, option);
+    try {
+      await once(server.listen({ host, port, backlog: 511 }), "listening");
+    } catch (cause) {
+      const why = LISTEN_FAULTS[codeOf(cause) ?? ""] ?? messageOf(cause);
+      const hint = `stop what listens there, or choose another ${option}`;
+      const at = formatAddress({ host, port });
+      throw new ListenError(`cannot listen at ${at}: ${why}`, { cause, hint });
+    }
     server.on("error", (error) => {
       const message = `cannot accept connections at the ${option}: ${error.message}`;
       log.warn({ event: "accept-failed", err: error }, message);
     });
-    return port;
+    return (server.address() as AddressInfo).port;
   }
 
   /** The other side has said who it is. */
@@ -137,11 +152,7 @@ export class FrontDoor {
     const server = createServer(certificates.ofServer, (socket) => this.#serve(socket));
     certificates.onChange(() => server.setSecureContext(certificates.ofServer));
     server.on("tlsClientError", (error, socket) => {
-      const stranger = this.#remove(keyOf(socket));
-      if (stranger === undefined) return;
-      const message = `no TLS connection: ${plainReason(messageOf(error))}`;
-      this.#options.onRejected("tls", stranger.remote, message);
-      stranger.socket.destroy();
+      this.#expel(keyOf(socket), "tls", `no TLS connection: ${plainReason(messageOf(error))}`);
     });
     return server;
   }
