@@ -68,10 +68,9 @@ export class AccessList {
   effective(user: User): User {
     const { anonymous } = this;
     if (anonymous === undefined || user === anonymous) return user;
-    const [read = [], write = [], list = [], watch = []] = KEY_PERMISSIONS.map((one) => [
-      ...user[one],
-      ...anonymous[one].filter((prefix) => !may(user, one, prefix)),
-    ]);
+    const [read = [], write = [], list = [], watch = []] = KEY_PERMISSIONS.map((one) =>
+      user[one].concat(anonymous[one].filter((prefix) => !may(user, one, prefix))),
+    );
     const administer = user.administer || anonymous.administer;
     const monitor = user.monitor || anonymous.monitor;
     return { ...user, read, write, list, watch, administer, monitor };
@@ -223,17 +222,8 @@ function parseJson(text: string): unknown {
 }
 
 function userOf(name: string, entry: UserEntry): User {
-  const { administer = false, monitor = false, requestsPerSecond, connections } = entry;
-  const [read = [], write = [], list = [], watch = []] = KEY_PERMISSIONS.map((one) => entry[one]);
-  return {
-    name,
-    read,
-    write,
-    list,
-    watch,
-    administer,
-    monitor: monitor || administer,
-    requestsPerSecond,
-    connections,
-  };
+  const { read = [], write = [], list = [], watch = [], requestsPerSecond, connections } = entry;
+  const administer = entry.administer === true;
+  const monitor = entry.monitor === true || administer;
+  return { name, read, write, list, watch, administer, monitor, requestsPerSecond, connections };
 }

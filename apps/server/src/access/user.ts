@@ -62,9 +62,14 @@ export function visibleParts(
   });
   const outermost: string[] = [];
   // In this order, a prefix comes right before the longer ones within it.
-  for (const part of parts.toSorted((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)))) {
+  for (const part of parts.toSorted(compareKeys)) {
     const last = outermost.at(-1);
     if (last === undefined || !part.startsWith(last)) outermost.push(part);
   }
   return outermost;
+}
+
+/** In the order of listings: by their UTF-8 bytes. */
+export function compareKeys(a: string, b: string): number {
+  return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

@@ -17,7 +17,7 @@ import {
   type UpdateRequest,
 } from "@vclock/protocol";
 import { isAllowed, type Need, REQUEST_NEEDS } from "./rules.js";
-import { may, type User, visibleParts } from "./user.js";
+import { compareKeys, may, type User, visibleParts } from "./user.js";
 
 const ACTIONS: Readonly<Record<Need, string>> = {
   nothing: "connect",
@@ -105,8 +105,7 @@ function visiblePage(user: User, request: KeysRequest, reply: KeysReply): KeysRe
 /** The parts that a listing has not finished: at least the last one. */
 function partsLeft(user: User, { prefix, after }: KeysRequest): readonly [string, ...string[]] {
   const parts = visibleParts(user, "list", prefix);
-  const isLeft = (part: string) =>
-    after === undefined || Buffer.compare(Buffer.from(after), Buffer.from(lastKey(part))) < 0;
+  const isLeft = (part: string) => after === undefined || compareKeys(after, lastKey(part)) < 0;
   const [first = parts.at(-1) ?? prefix, ...others] = parts.filter(isLeft);
   return [first, ...others];
 }

@@ -1,6 +1,6 @@
 /** The routes under `/api/`, for the dashboard only. With the field `server`, a request about keys is forwarded to that member. */
 import { formatDot } from "@vclock/clock";
-import type { KeyEntry, Value, Version, WriteReply } from "@vclock/protocol";
+import type { KeyEntry, Value, Version } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
 import { type CounterVersion, mergeSiblings, nameOfNode } from "@vclock/replica";
 import type { Need } from "../../access/rules.js";
@@ -17,7 +17,8 @@ import {
   route,
   type RouteName,
 } from "../router.js";
-import { participation, sessionToken } from "../v1/documents.js";
+import { base64, fromBase64 } from "../v1/content.js";
+import { participation, sessionToken, writeDocument } from "../v1/documents.js";
 import { openEvents } from "./events.js";
 import { PAGE_HEADERS } from "./files.js";
 import { clusterDocument, selfDocument, userDocument } from "./members.js";
@@ -114,13 +115,8 @@ function unknownPath(path: string): HttpError {
 /** Handles a request here, or forwards it to the member that the field `server` names. */
 function forwardable(handle: Handler): Handler {
   return async (call, { server, ...given }) => {
-    const {
-      services: { settings, neighbours },
-      asker,
-      client,
-      method,
-      path,
-    } = call;
+    const { services, asker, client, method, path } = call;
+    const { settings, neighbours } = services;
     const name = OPTIONAL_STRING.parse(server, "server") ?? settings.name;
     if (name === settings.name) return handle(call, given);
     const neighbour = neighbours.of(name);
@@ -218,12 +214,12 @@ async function updateKey({ client }: Call, body: Given): Promise<unknown> {
   const { key, ...terms } = parseWrite(body);
   const ttlMs = TTL.parse(content["ttlMs"], "ttlMs");
   const sent = content["keepTtl"] === true ? keepingTtl(value) : value;
-  return writeDocument(await client.keys.update(key, sent, { ...terms, ttlMs }));
+  return writeDocument(undefined, await client.keys.update(key, sent, { ...terms, ttlMs }));
 }
 
 async function deleteKey({ client }: Call, body: Given): Promise<unknown> {
   const { key, ...terms } = parseWrite(body);
-  return writeDocument(await client.keys.delete(key, terms));
+  return writeDocument(undefined, await client.keys.delete(key, terms));
 }
 
 /** An update that needs the context of a read: it replaces the siblings of that read. */
@@ -239,12 +235,10 @@ function parseWrite(body: Given) {
 
 /** `{ tag, base64 }`: servers never look into values. */
 function parseValue(given: unknown): Value {
-  const { tag, base64 } = (given ?? {}) as Given;
+  const { tag, base64: text } = (given ?? {}) as Given;
   const isTag = typeof tag === "number" && Number.isInteger(tag) && tag >= 0 && tag <= 255;
-  if (!isTag || typeof base64 !== "string") throw HttpError.badRequest("value is missing");
-  const bytes = Buffer.from(base64, "base64");
-  if (bytes.toString("base64") !== base64) throw HttpError.badRequest("value is not base64");
-  return { tag, bytes: new Uint8Array(bytes) };
+  if (!isTag || typeof text !== "string") throw HttpError.badRequest("value is missing");
+  return { tag, bytes: new Uint8Array(fromBase64(text)) };
 }
 
 function trace({ client }: Call, given: Given): Promise<unknown> {
@@ -280,17 +274,5 @@ function versionDocument(
   const countedBy = nodes && [...new Set(nodes.map(nameOfNode))];
   const document = { dot: formatDot(dot), node, counter, ttlMs, countedBy };
   if (known.has(document.dot) && value.bytes.length > COUNTER_BYTES_MAX) return document;
-  const { buffer, byteOffset, byteLength } = value.bytes;
-  const base64 = Buffer.from(buffer, byteOffset, byteLength).toString("base64");
-  return { ...document, value: { tag: value.tag, base64 } };
-}
-
-function writeDocument(reply: WriteReply): unknown {
-  const { dot, context, siblings } = reply;
-  return {
-    dot: dot === undefined ? null : formatDot(dot),
-    context: context.toToken(),
-    siblings,
-    ...participation(reply),
-  };
+  return { ...document, value: { tag: value.tag, base64: base64(value.bytes) } };
 }

@@ -1,6 +1,6 @@
 /** `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless they are to be atomic. */
 import { VersionVector } from "@vclock/clock";
-import type { ReadReply, WriteReply } from "@vclock/protocol";
+import type { KeyChange, ReadReply, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
 import type { Operations, Terms } from "../../clients/operations.js";
 import { described, type Field, type Given, KEY, orBadRequest } from "../fields.js";
@@ -8,15 +8,19 @@ import { parseFields, readBytes, type Schema, TOKEN, TTL } from "../fields.js";
 import { HttpError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
 import { Stream } from "../stream.js";
-import { type Operation, readResult, runGroup } from "./atomic-batch.js";
 import { extract, JSON_TYPE } from "./content.js";
-import { sessionToken, writeDocument } from "./documents.js";
+import { readDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
 import { parseJson, writeJson } from "./json.js";
 import { deleteKey, readKey, updateKey } from "./keys.js";
 import { flag, TERMS } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, problemOf } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
+
+/** One operation of a batch. Only a PUT has a value. */
+interface Operation extends KeyChange {
+  readonly method: keyof typeof ROUTES;
+}
 
 /** An operation needs the permission of its own route. */
 const ROUTES = { GET: readKey, PUT: updateKey, DELETE: deleteKey };
@@ -101,8 +105,7 @@ async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
   access.limits.requested(asker.user, operations.length - 1);
   if (atomic) {
     for (const { method, key } of operations) gate.checkKey(asker, ROUTES[method], key);
-    const { documents, clock } = await runGroup(client.keys, operations, terms);
-    return jsonReply({ results: documents, session: sessionToken(clock) });
+    return runAtomically(client.keys, operations, terms);
   }
   let seen = terms.session ?? VersionVector.empty;
   const stream = new Stream(asker, response);
@@ -142,14 +145,41 @@ type Result = { readonly key: string } & (
 
 function carryOut(
   keys: Operations,
-  operation: Operation,
+  { method, key, value, context, ttlMs }: Operation,
   terms: Terms,
 ): Promise<ReadReply | WriteReply> {
-  const { key } = operation;
-  if (operation.method === "GET") return keys.read(key, terms);
-  const write = { ...terms, context: operation.context };
-  if (operation.method === "DELETE") return keys.delete(key, write);
-  return keys.update(key, operation.value, { ...write, ttlMs: operation.ttlMs });
+  if (method === "GET") return keys.read(key, terms);
+  if (value === undefined) return keys.delete(key, { ...terms, context });
+  return keys.update(key, value, { ...terms, context, ttlMs });
+}
+
+/**
+ * Updates and deletes that happen together, or reads of one moment.
+ *
+ * @throws HttpError if one of them fails: then nothing was changed, or the error says that it is unknown
+ */
+async function runAtomically(
+  keys: Operations,
+  operations: readonly Operation[],
+  terms: Terms,
+): Promise<Reply> {
+  const [first, ...others] = operations as readonly [Operation, ...Operation[]];
+  const isRead = first.method === "GET";
+  if (others.some(({ method }) => (method === "GET") !== isRead)) {
+    throw HttpError.badRequest(
+      "An atomic batch has either only reads, or only updates and deletes",
+    );
+  }
+  const reply = isRead
+    ? await keys.read(first.key, { ...terms, others: others.map(({ key }) => key) })
+    : await keys.changeMany(first, others, terms);
+  // The reply is that for the first key. It lists what differs for the others, in their order.
+  const differences = [{}, ...(reply.others ?? [])];
+  const results = operations.map(({ key }, at) => {
+    const own = { ...reply, ...differences[at] };
+    return resultDocument({ key, reply: own });
+  });
+  return jsonReply({ results, session: sessionToken(reply.clock) });
 }
 
 function resultDocument(result: Result): object {
@@ -159,9 +189,9 @@ function resultDocument(result: Result): object {
     return { key, ...problemOf(result.error, result.isWrite) };
   }
   const { reply } = result;
-  return reply.type === "readReply"
-    ? readResult(key, reply)
-    : { status: 200, ...writeDocument(key, reply) };
+  if (reply.type === "writeReply") return { status: 200, ...writeDocument(key, reply) };
+  const isOne = reply.versions.length === 1;
+  return isOne ? { status: 200, ...readDocument(key, reply) } : readProblem(key, reply);
 }
 
 /** @throws HttpError for a member that is not known */
@@ -197,15 +227,13 @@ function parseOperation(given: Given): Operation {
   const ofPut = ["ttlMs", "keepTtl"].find((name) => given[name] !== undefined);
   if (method !== "PUT" && ofPut !== undefined)
     throw HttpError.badRequest(`only a PUT can have ${ofPut}`);
-  if (method === "GET") return { method, key };
+  const plain = { key, value: undefined, context: undefined, ttlMs };
+  if (method === "GET") return { ...plain, method };
   const context = TOKEN.parse(given["context"], "context");
-  if (method === "DELETE") return { method, key, context };
-  if (method === "PUT") {
-    const extracted = extract(type, value);
-    const text = typeof value === "string" ? value : writeJson(value);
-    if (isProblem(Buffer.from(text))) throw HttpError.badRequest(NOT_A_VALUE);
-    const sent = keepTtl ? keepingTtl(extracted) : extracted;
-    return { method, key, context, value: sent, ttlMs };
-  }
-  throw HttpError.badRequest("method is not GET, PUT or DELETE");
+  if (method === "DELETE") return { ...plain, method, context };
+  if (method !== "PUT") throw HttpError.badRequest("method is not GET, PUT or DELETE");
+  const extracted = extract(type, value);
+  const text = typeof value === "string" ? value : writeJson(value);
+  if (isProblem(Buffer.from(text))) throw HttpError.badRequest(NOT_A_VALUE);
+  return { ...plain, method, context, value: keepTtl ? keepingTtl(extracted) : extracted };
 }

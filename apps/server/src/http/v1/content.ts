@@ -90,9 +90,7 @@ export function extract(type: unknown, value: unknown): Value {
   if (name === JSON_TYPE) return msgpack(value);
   if (typeof value !== "string") throw HttpError.badRequest(`A value of ${name} must be a text`);
   if (isText(name)) return msgpack(value);
-  const bytes = Buffer.from(value, "base64");
-  if (base64(bytes) !== value) throw HttpError.badRequest("value is not base64");
-  return parseValue(type, bytes);
+  return parseValue(type, fromBase64(value));
 }
 
 function msgpack(value: unknown): Value {
@@ -154,8 +152,15 @@ function plain(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, plain(part)]));
 }
 
-function base64({ buffer, byteOffset, byteLength }: Uint8Array): string {
+export function base64({ buffer, byteOffset, byteLength }: Uint8Array): string {
   return Buffer.from(buffer, byteOffset, byteLength).toString("base64");
+}
+
+/** @throws HttpError */
+export function fromBase64(text: string): Uint8Array {
+  const bytes = Buffer.from(text, "base64");
+  if (base64(bytes) !== text) throw HttpError.badRequest("value is not base64");
+  return bytes;
 }
 
 function mediaType(header: string): MediaType {

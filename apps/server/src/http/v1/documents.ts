@@ -39,23 +39,18 @@ export function readProblem(key: string, reply: ReadReply): Problem {
   return problem(300, "conflict", message, document);
 }
 
-export function writeDocument(key: string, reply: WriteReply): object {
-  const { dot, siblings, context } = reply;
-  return {
-    key,
-    dot: dot === undefined ? null : formatDot(dot),
-    siblings,
-    context: context.toToken(),
-    ...participation(reply),
-  };
+/** @param key `undefined` leaves it out */
+export function writeDocument(key: string | undefined, reply: WriteReply): object {
+  const dot = reply.dot === undefined ? null : formatDot(reply.dot);
+  const { siblings, context } = reply;
+  return { key, dot, siblings, context: context.toToken(), ...participation(reply) };
 }
 
 /** With the sum, and the time that the counter stays. If it existed already, that of the request was ignored. */
 export function additionDocument(key: string, reply: WriteReply): object {
   const versions = (reply.versions ?? []).map(versionDocument);
   const { value, ttlMs } = versions.find((version) => typeof version.value === "number") ?? {};
-  const document = { ...writeDocument(key, reply), value };
-  return ttlMs === undefined ? document : { ...document, ttlMs };
+  return { ...writeDocument(key, reply), value, ttlMs };
 }
 
 export function participation({ server, answered, unreachable }: Participation): Participation {

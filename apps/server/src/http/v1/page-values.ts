@@ -1,7 +1,7 @@
 /** Reads a page of keys with their values, so that it never shows a part of an atomic update. */
 import type { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, KeyEntry, KeysReply, KeysRequest } from "@vclock/protocol";
-import { may, type User } from "../../access/user.js";
+import { compareKeys, may, type User } from "../../access/user.js";
 import { narrow, visible, whyDenied } from "../../access/visible.js";
 import { HttpError } from "../http-error.js";
 import type { HttpClient } from "../http-client.js";
@@ -73,7 +73,7 @@ export async function readAndCorrect(
   const { keys, after } = await readEach({ ...request, session: since }, listed);
   const found = new Map(keys.map((each) => [each.key, each]));
   const isInRange = (key: string): boolean =>
-    compare(key, asked.after ?? "") > 0 && compare(key, after ?? key) <= 0;
+    compareKeys(key, asked.after ?? "") > 0 && compareKeys(key, after ?? key) <= 0;
   const isInPage = ({ key }: ChangedKey): boolean =>
     listLevel === undefined ? isInRange(key) && may(user, "list", key) : found.has(key);
   let session = keys.reduce((all, { context }) => all.merge(context.cut), since);
@@ -84,7 +84,7 @@ export async function readAndCorrect(
     for (const each of withContexts(changes.filter(isInPage), clock)) found.set(each.key, each);
     if (next.dominates(clock)) {
       const all = [...found.values()];
-      if (listLevel === undefined) all.sort((a, b) => compare(a.key, b.key));
+      if (listLevel === undefined) all.sort((a, b) => compareKeys(a.key, b.key));
       return pageOf(asked, all, after);
     }
     [since, session] = [next, clock];
@@ -150,9 +150,4 @@ function pageOf(
 ): Page<KeyValues> {
   const keys = all.filter(({ versions }) => versions.length > (conflictsOnly ? 1 : 0));
   return { keys: keys.slice(0, limit), after: keys.length > limit ? keys[limit - 1]?.key : after };
-}
-
-/** In the order of listings. */
-function compare(a: string, b: string): number {
-  return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }
