@@ -100,10 +100,9 @@ export function registerGauges(
   add("connections", "Clients connected.", [], (gauge) => gauge.set(clients()));
   const delayHelp = "Delay of the event loop since the last reading.";
   add("event_loop_delay_seconds", delayHelp, ["quantile"], (gauge) => {
-    for (const percent of [50, 99]) {
+    for (const percent of [50, 99, 100]) {
       gauge.set({ quantile: String(percent / 100) }, loopDelay.percentile(percent));
     }
-    gauge.set({ quantile: "1" }, loopDelay.percentile(100));
     loopDelay.reset();
   });
 }

@@ -11,16 +11,11 @@ const EVENTS_MAX = 1_000;
 /** How long to collect further events after the first before answering. */
 const GATHER_MS = 20;
 
-interface Waiting {
-  readonly request: TraceRequest;
-  readonly answer: (reply: TraceReply) => void;
-  readonly timer: NodeJS.Timeout;
-}
-
 export class TraceAnswers {
   readonly #server: string;
   readonly #tracer: EventTracer | undefined;
-  readonly #waiting = new Set<Waiting>();
+  /** Each sends the answer to one request. */
+  readonly #waiting = new Set<() => void>();
   #gathering: NodeJS.Timeout | undefined;
   #stopped = false;
 
@@ -53,36 +48,33 @@ export class TraceAnswers {
       answer(this.#reply(request, tracer));
       return undefined;
     }
-    const timer = setTimeout(() => this.#settle(waiting, tracer), request.waitMs);
-    const waiting: Waiting = { request, answer, timer };
-    this.#waiting.add(waiting);
+    const drop = (): void => {
+      clearTimeout(timer);
+      this.#waiting.delete(settle);
+    };
+    const settle = (): void => {
+      drop();
+      answer(this.#reply(request, tracer));
+    };
+    const timer = setTimeout(settle, request.waitMs);
+    this.#waiting.add(settle);
     tracer.onNext(() => {
       if (this.#waiting.size > 0)
-        this.#gathering ??= setTimeout(() => this.#answerAll(tracer), GATHER_MS);
+        this.#gathering ??= setTimeout(() => this.#answerAll(), GATHER_MS);
     });
-    return () => this.#drop(waiting);
+    return drop;
   }
 
   /** From now on nobody is kept waiting. */
   stop(): void {
     this.#stopped = true;
-    if (this.#tracer !== undefined) this.#answerAll(this.#tracer);
+    this.#answerAll();
   }
 
-  #answerAll(tracer: EventTracer): void {
+  #answerAll(): void {
     clearTimeout(this.#gathering);
     this.#gathering = undefined;
-    for (const waiting of this.#waiting) this.#settle(waiting, tracer);
-  }
-
-  #settle(waiting: Waiting, tracer: EventTracer): void {
-    this.#drop(waiting);
-    waiting.answer(this.#reply(waiting.request, tracer));
-  }
-
-  #drop(waiting: Waiting): void {
-    clearTimeout(waiting.timer);
-    this.#waiting.delete(waiting);
+    for (const settle of this.#waiting) settle();
   }
 
   #reply(request: TraceRequest, tracer: EventTracer): TraceReply {
