@@ -7,12 +7,12 @@ import type {
   ServerCredentials,
 } from "../messages/credentials.js";
 import { binary, integer, list, optional, text } from "./kind.js";
-import { NAME_BYTES_MAX, TOKEN_BYTES_MAX } from "../limits.js";
-import { messageSet, MessageSet, type MessageEntry } from "./message-set.js";
-import { fieldList, type MessageSpec } from "./record.js";
+import { TOKEN_BYTES_MAX } from "../limits.js";
+import { entryOf, messageSet, MessageSet } from "./message-set.js";
+import type { MessageSpec } from "./record.js";
+import { name } from "./shared.js";
 
 const version = integer(0);
-const name = text(1, NAME_BYTES_MAX);
 
 const client: MessageSpec<Omit<ClientCredentials, "type" | "role">> = {
   code: 1,
@@ -27,7 +27,10 @@ const server: MessageSpec<Omit<ServerCredentials, "type" | "role">> = {
 /** What may come before the hello of a caller. */
 export const CREDENTIALS: MessageSet<Credentials> = new MessageSet<Credentials>(
   "credentials",
-  [entry("client", client), entry("server", server)],
+  [
+    entryOf("clientCredentials", { type: "credentials", role: "client" }, client),
+    entryOf("serverCredentials", { type: "credentials", role: "server" }, server),
+  ],
   ({ role }) => `${role}Credentials`,
 );
 
@@ -36,8 +39,3 @@ export const PROOFS: MessageSet<Challenge | Proof> = messageSet<Challenge | Proo
   challenge: { code: 4, fields: { nonce: binary, proofs: list(binary) } },
   proof: { code: 5, fields: { proofs: list(binary) } },
 });
-
-function entry<T>(role: Credentials["role"], { code, fields }: MessageSpec<T>): MessageEntry {
-  const constants = { type: "credentials", role };
-  return { name: `${role}Credentials`, code, fields: fieldList(fields), constants };
-}

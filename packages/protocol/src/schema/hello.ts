@@ -2,17 +2,16 @@
 import type { ClientHello, Hello, KeyParts, Refusal, ServerHello } from "../messages/hello.js";
 import { integer, oneOf, prose, text, type Kind } from "./kind.js";
 import { node } from "./kind-causal.js";
-import { NAME_BYTES_MAX, PROSE_BYTES_MAX, RUN_BYTES_MAX } from "../limits.js";
-import { MessageSet, type MessageEntry } from "./message-set.js";
-import { fieldList, record, type MessageSpec } from "./record.js";
-import { count, detail } from "./shared.js";
+import { PROSE_BYTES_MAX, RUN_BYTES_MAX } from "../limits.js";
+import { entryOf, MessageSet } from "./message-set.js";
+import { record, type MessageSpec } from "./record.js";
+import { count, detail, name } from "./shared.js";
 
 /** The version follows the code. */
 export const HELLO_VERSION_INDEX = 1;
 export const REFUSAL_CODE = 3;
 
 const version = integer(0);
-const name = text(1, NAME_BYTES_MAX);
 
 const words = text(0, PROSE_BYTES_MAX);
 const capabilities: Kind<readonly string[]> = {
@@ -54,10 +53,10 @@ const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {
   optional: { detail, user: name },
 };
 
-const client = entry("clientHello", { type: "hello", role: "client" }, clientHello);
-const server = entry("serverHello", { type: "hello", role: "server" }, serverHello);
-const worker = entry("workerHello", { type: "hello", role: "server" }, workerHello);
-const refused = entry("refusal", { type: "refusal" }, refusal);
+const client = entryOf("clientHello", { type: "hello", role: "client" }, clientHello);
+const server = entryOf("serverHello", { type: "hello", role: "server" }, serverHello);
+const worker = entryOf("workerHello", { type: "hello", role: "server" }, workerHello);
+const refused = entryOf("refusal", { type: "refusal" }, refusal);
 
 /** The first message on an accepted connection. */
 export const HELLOS: MessageSet<Hello> = new MessageSet<Hello>("hello", [client, server], nameOf);
@@ -73,14 +72,6 @@ export const GREETINGS: MessageSet<Hello | Refusal> = new MessageSet<Hello | Ref
   [client, server, worker, refused],
   nameOf,
 );
-
-function entry<T>(
-  name: string,
-  constants: MessageEntry["constants"],
-  { code, fields, optional = {} }: MessageSpec<T>,
-): MessageEntry {
-  return { name, code, fields: fieldList(fields), optional: fieldList(optional), constants };
-}
 
 function nameOf(message: Hello | Refusal): string {
   if (message.type === "refusal") return "refusal";

@@ -11,6 +11,7 @@ import {
   orElse,
   type Direct,
   type Field,
+  type MessageSpec,
   type MessageTable,
 } from "./record.js";
 import { messageShape, type ArrayShape } from "./shape.js";
@@ -140,20 +141,17 @@ export function entriesOf(
   table: object,
   typeOf: (name: string) => string = (name) => name,
 ): MessageEntry[] {
-  const specs = Object.entries<{
-    readonly code: number;
-    readonly fields: object;
-    readonly optional?: object;
-    readonly direct?: unknown;
-  }>(table as Record<string, never>);
-  return specs.map(([name, { code, fields, optional = {}, direct }]) => ({
-    name,
-    code,
-    fields: fieldList(fields),
-    optional: fieldList(optional),
-    constants: { type: typeOf(name) },
-    direct: direct as Direct<never> | undefined,
-  }));
+  const specs = Object.entries(table as Record<string, MessageSpec<never>>);
+  return specs.map(([name, spec]) => entryOf(name, { type: typeOf(name) }, spec));
+}
+
+export function entryOf<T>(
+  name: string,
+  constants: MessageEntry["constants"],
+  { code, fields, optional = {}, direct }: MessageSpec<T>,
+): MessageEntry {
+  const rows = { fields: fieldList(fields), optional: fieldList(optional) };
+  return { name, code, ...rows, constants, direct: direct as Direct<never> | undefined };
 }
 
 /** A message of a set as a field of another message. */
