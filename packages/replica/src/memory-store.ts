@@ -43,20 +43,14 @@ export class MemoryStore implements Store {
 
   get(key: Uint8Array): Uint8Array | undefined {
     this.#assertReadable();
-    const chunk = this.#chunks[this.#chunkFor(key)];
-    if (chunk === undefined) return undefined;
-    const at = lowerBound(chunk.keys, key);
-    const found = chunk.keys[at];
-    return found !== undefined && compareBytes(found, key) === 0
-      ? chunk.values[at]?.slice()
-      : undefined;
+    const { chunk, at, isThere } = this.#seek(key);
+    return isThere ? chunk?.values[at]?.slice() : undefined;
   }
 
   *range({ from, to }: Range): Generator<readonly [key: Uint8Array, value: Uint8Array], void> {
     this.#assertReadable();
     const generation = this.#generation;
-    let chunkAt = Math.max(0, this.#chunkFor(from));
-    let at = lowerBound(this.#chunks[chunkAt]?.keys ?? [], from);
+    let { chunkAt, at } = this.#seek(from);
     for (let chunk = this.#chunks[chunkAt]; chunk !== undefined; chunk = this.#chunks[++chunkAt]) {
       for (; at < chunk.keys.length; at++) {
         const key = chunk.keys[at] as Uint8Array;
@@ -92,16 +86,13 @@ export class MemoryStore implements Store {
   }
 
   #put(key: Uint8Array, value: Uint8Array): void {
-    const chunkAt = Math.max(0, this.#chunkFor(key));
-    const chunk = this.#chunks[chunkAt];
+    const { chunk, chunkAt, at, isThere } = this.#seek(key);
     if (chunk === undefined) {
       this.#chunks.push({ keys: [key], values: [value] });
       this.#size++;
       return;
     }
-    const at = lowerBound(chunk.keys, key);
-    const found = chunk.keys[at];
-    if (found !== undefined && compareBytes(found, key) === 0) {
+    if (isThere) {
       chunk.values[at] = value;
       return;
     }
@@ -122,16 +113,21 @@ export class MemoryStore implements Store {
   }
 
   #delete(key: Uint8Array): void {
-    const chunkAt = this.#chunkFor(key);
-    const chunk = this.#chunks[chunkAt];
-    if (chunk === undefined) return;
-    const at = lowerBound(chunk.keys, key);
-    const found = chunk.keys[at];
-    if (found === undefined || compareBytes(found, key) !== 0) return;
+    const { chunk, chunkAt, at, isThere } = this.#seek(key);
+    if (chunk === undefined || !isThere) return;
     chunk.keys.splice(at, 1);
     chunk.values.splice(at, 1);
     this.#size--;
     if (chunk.keys.length === 0) this.#chunks.splice(chunkAt, 1);
+  }
+
+  /** Where a key is, or would be inserted. There is no chunk in an empty store. */
+  #seek(key: Uint8Array) {
+    const chunkAt = Math.max(0, this.#chunkFor(key));
+    const chunk = this.#chunks[chunkAt];
+    const at = lowerBound(chunk?.keys ?? [], key);
+    const found = chunk?.keys[at];
+    return { chunk, chunkAt, at, isThere: found !== undefined && compareBytes(found, key) === 0 };
   }
 
   /** The only chunk that can have the key: the last whose first key is not above it. -1 if there is none. */

@@ -111,7 +111,7 @@ export class Replica {
       members: this.#members,
       transfer: this.#transfer.status,
       waitingOperations: this.#operations.held,
-      waitingRequests: this.#requests.count,
+      waitingRequests: this.#requests.table.size,
       storeFull: this.#fullDisk.isFull,
       visible: this.#finalisedIds.visible,
     });
@@ -180,8 +180,8 @@ export class Replica {
 
   readonly #inputs: Handlers<Input> = {
     request: ({ client, request }) => this.#requests.accept({ type: "client", client }, request),
-    clientGone: ({ client }) => this.#requests.clientGone(client),
-    cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
+    clientGone: ({ client }) => this.#requests.table.clientGone(client),
+    cancel: ({ client, ids }) => this.#requests.table.cancel(client, ids),
     peerUp: ({ peer, node, run, capabilities = [] }) => {
       this.#peerGone(peer);
       this.#operations.dropNode(node);

@@ -10,7 +10,6 @@ import type {
   ServerStatus,
 } from "@vclock/protocol";
 import { StoreError } from "../errors.js";
-import type { ClientHandle } from "../io.js";
 import type { Core } from "../state/core.js";
 import type { FullDisk } from "../state/full-disk.js";
 import { Changes } from "./changes.js";
@@ -25,7 +24,7 @@ const DEADLINE_GRAIN_MS = 5;
 
 export abstract class RequestFlow {
   protected readonly core: Core;
-  protected readonly table: RequestTable;
+  readonly table: RequestTable;
   /** Requests that walk the store for their reply, and so wait for a moment when no batch is out. */
   readonly #walks: { readonly waiting: WaitingRequest; readonly reply: () => ClientReply }[] = [];
   readonly #changes: Changes;
@@ -36,11 +35,6 @@ export abstract class RequestFlow {
     this.table = table;
     this.#changes = new Changes(core, table);
     this.#status = status;
-  }
-
-  /** How many requests are not answered yet. */
-  get count(): number {
-    return this.table.size;
   }
 
   /** Whether clients follow the changes here. */
@@ -89,14 +83,6 @@ export abstract class RequestFlow {
       if (error instanceof StoreError || error instanceof ReplyTooLargeError) return undefined;
       throw error;
     }
-  }
-
-  clientGone(client: ClientHandle): void {
-    this.table.clientGone(client);
-  }
-
-  cancel(client: ClientHandle, ids: readonly number[]): void {
-    this.table.cancel(client, new Set(ids));
   }
 
   /** Tries the parked requests again: what they wait for may have happened. */

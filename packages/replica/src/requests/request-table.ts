@@ -7,7 +7,7 @@ import { StoreError } from "../errors.js";
 import type { ClientHandle } from "../io.js";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
-import { timedOut } from "./replies/failures.js";
+import { timedOut, unapplied } from "./replies/failures.js";
 import { ReplyTooLargeError } from "./replies/read-reply.js";
 import type { Failure } from "./outcome.js";
 import { RequestList } from "./request-list.js";
@@ -67,17 +67,11 @@ export class RequestTable {
       this.finish(waiting, { type: "statusReply", id: request.id, status: status() });
     } else if (request.type === "trace") {
       // A replica has no events. A server answers this for its own clients.
-      this.fail(waiting, {
-        code: "bad-request",
-        message: `${config.name} cannot answer a forwarded request for events: ask each server for its own`,
-        applied: "no",
-      });
+      const message = `${config.name} cannot answer a forwarded request for events: ask each server for its own`;
+      this.fail(waiting, unapplied("bad-request", message));
     } else if (this.isFullFor(request, changes)) {
-      this.fail(waiting, {
-        code: "overloaded",
-        message: `${config.name} is overloaded: ${this.size} requests are waiting`,
-        applied: "no",
-      });
+      const message = `${config.name} is overloaded: ${this.size} requests are waiting`;
+      this.fail(waiting, unapplied("overloaded", message));
     } else return waiting;
     return undefined;
   }
@@ -100,12 +94,12 @@ export class RequestTable {
   }
 
   /** Fails those of these requests that have had no effect yet. */
-  cancel(client: ClientHandle, ids: ReadonlySet<number>): void {
+  cancel(client: ClientHandle, ids: readonly number[]): void {
+    const cancelled = new Set(ids);
     for (const waiting of this.#of(client)) {
-      if (!ids.has(waiting.request.id)) continue;
+      if (!cancelled.has(waiting.request.id)) continue;
       const { applied } = timedOut(waiting, this.#core.config.name, this.#members);
-      if (applied === "no")
-        this.fail(waiting, { code: "stopped", message: "the request was cancelled", applied });
+      if (applied === "no") this.fail(waiting, unapplied("stopped", "the request was cancelled"));
     }
   }
 
@@ -189,17 +183,14 @@ export class RequestTable {
       act();
     } catch (error) {
       if (error instanceof ReplyTooLargeError) {
-        this.fail(waiting, { code: "too-large", message: error.message, applied: "no" });
+        this.fail(waiting, unapplied("too-large", error.message));
         return;
       }
       if (!(error instanceof StoreError)) throw error;
       const { config, outbox } = this.#core;
       outbox.note("warn", "store failed", { error });
-      this.fail(waiting, {
-        code: "store-failed",
-        message: `${config.name} could not read its disk: ${error.message}`,
-        applied: "no",
-      });
+      const message = `${config.name} could not read its disk: ${error.message}`;
+      this.fail(waiting, unapplied("store-failed", message));
     }
   }
 

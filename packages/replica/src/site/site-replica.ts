@@ -105,7 +105,7 @@ export class SiteReplica {
       members: this.#members,
       transfer: undefined,
       waitingOperations: this.#logs.all.reduce((sum, { waiting }) => sum + waiting, 0),
-      waitingRequests: this.#requests.count,
+      waitingRequests: this.#requests.table.size,
       storeFull: this.#fullDisk.isFull,
       visible: (clock) => clock,
     });
@@ -169,8 +169,8 @@ export class SiteReplica {
 
   readonly #inputs: Handlers<SiteInput> = {
     request: (input) => this.#requests.acceptAt(input),
-    clientGone: ({ client }) => this.#requests.clientGone(client),
-    cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
+    clientGone: ({ client }) => this.#requests.table.clientGone(client),
+    cancel: ({ client, ids }) => this.#requests.table.cancel(client, ids),
     entry: (input) => this.#logs.entry(input),
     looked: (input) => this.#logs.looked(input),
     notPublished: (input) => this.#writes.notPublished(input),

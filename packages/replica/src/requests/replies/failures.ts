@@ -2,30 +2,30 @@
  * What a client is told when its request fails: what failed and why. `applied` says whether anything was changed.
  */
 import type { Dot } from "@vclock/clock";
+import type { ErrorCode } from "@vclock/protocol";
 import { isWrite } from "@vclock/protocol/internal";
 import type { Members } from "../../members/members.js";
 import type { Failure } from "../outcome.js";
 import type { WaitingRequest } from "../waiting-request.js";
 
+/** A failure that has changed nothing. */
+export function unapplied(code: ErrorCode, message: string): Failure {
+  return { code, message, applied: "no" };
+}
+
 export function lost(node: string): Failure {
-  return {
-    code: "lost",
-    message: `the context names an update of ${node} that was lost with its disk: read the key again for a new context`,
-    applied: "no",
-  };
+  const message = `the context names an update of ${node} that was lost with its disk: read the key again for a new context`;
+  return unapplied("lost", message);
 }
 
 export function storeFull(server: string): Failure {
-  return { code: "store-full", message: `the disk of ${server} is full`, applied: "no" };
+  return unapplied("store-full", `the disk of ${server} is full`);
 }
 
 /** For what needs the updates of other servers. Without it, the client would wait for its timeout before it asks one of them. */
 export function stuck(server: string): Failure {
-  return {
-    code: "unavailable",
-    message: `the disk of ${server} is full, so it lacks updates that other servers have`,
-    applied: "no",
-  };
+  const message = `the disk of ${server} is full, so it lacks updates that other servers have`;
+  return unapplied("unavailable", message);
 }
 
 /** @param server the name of this server */
@@ -39,34 +39,26 @@ export function timedOut(waiting: WaitingRequest, server: string, members: Membe
     case "start":
     case "change":
     case "idleStore":
-      return {
-        code: "unavailable",
-        message: `${server} could not process the request in time`,
-        applied: "no",
-      };
+      return unapplied("unavailable", `${server} could not process the request in time`);
     case "serving":
-      return {
-        code: "catching-up",
-        message:
-          `${server} started without data and is catching up: it needs ${members.toConsult} other servers for that, ` +
+      return unapplied(
+        "catching-up",
+        `${server} started without data and is catching up: it needs ${members.toConsult} other servers for that, ` +
           `and ${members.count - 1 - members.unreachable().length} can be reached`,
-        applied: "no",
-      };
+      );
     case "clock":
-      return {
-        code: "behind",
-        message: `${server} has not received all that the client has seen: it waits for ${wait.needed.toString()}`,
-        applied: "no",
-      };
+      return unapplied(
+        "behind",
+        `${server} has not received all that the client has seen: it waits for ${wait.needed.toString()}`,
+      );
     case "confirmation":
-      return {
-        code: "unavailable",
-        message: `${server} has restarted and accepts no writes before ${list(wait.missing())} confirmed its earlier updates`,
-        applied: "no",
-      };
+      return unapplied(
+        "unavailable",
+        `${server} has restarted and accepts no writes before ${list(wait.missing())} confirmed its earlier updates`,
+      );
     case "peers": {
       const names = members.serving().map(({ name }) => name);
-      return { code: "unavailable", message: tooFew(names, "can take part"), applied: "no" };
+      return unapplied("unavailable", tooFew(names, "can take part"));
     }
     case "round": {
       const answered = wait.answered();
