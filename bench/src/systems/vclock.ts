@@ -3,13 +3,7 @@
  */
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import {
-  connect,
-  type Client,
-  type ConnectOptions,
-  type Consistency,
-  type ReadResult,
-} from "@vclock/sdk";
+import { connect, type ConnectOptions, type Consistency, type ReadResult } from "@vclock/sdk";
 import type { ServerOptions } from "@vclock/server";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, type Listening, type ServerProcess } from "@vclock/toolkit/server-process";
@@ -60,10 +54,10 @@ export class Cluster {
   readonly addresses: readonly string[];
   /** The same of their HTTP APIs, once all have started. */
   readonly httpAddresses: string[] = [];
+  readonly processes: ServerProcess[] = [];
   readonly #workspace: Workspace;
   readonly #options: readonly ServerOptions[];
   readonly #credentials: Credentials;
-  readonly #processes: ServerProcess[] = [];
 
   private constructor(
     workspace: Workspace,
@@ -108,12 +102,8 @@ export class Cluster {
     return cluster;
   }
 
-  get processes(): readonly ServerProcess[] {
-    return this.#processes;
-  }
-
   get pids(): number[] {
-    return this.#processes.map(({ pid = 0 }) => pid);
+    return this.processes.map(({ pid = 0 }) => pid);
   }
 
   /** Starts a server that was not started, or was stopped. Resolves when it listens. */
@@ -121,7 +111,7 @@ export class Cluster {
     const options = this.#options[at] as ServerOptions;
     const [program, ...args] = serverCommand(SERVER_MAIN, options, this.#workspace.nodeOptions);
     const server = this.#workspace.start(options.name, program, args);
-    this.#processes[at] = server;
+    this.processes[at] = server;
     const listening = await server.started;
     this.httpAddresses[at] = `${LOOPBACK}:${listening.adminPort}`;
     return listening;
@@ -148,8 +138,8 @@ export class Cluster {
   }
 
   /** Connections spread over the servers, for a load with this level of reads and updates. */
-  connect(reads: Consistency, updates: Consistency = reads): Connect {
-    return connectTo(this.addresses, reads, updates, { credentials: this.#credentials });
+  connect(level: Consistency): Connect {
+    return connectTo(this.addresses, level, level, { credentials: this.#credentials });
   }
 
   /** Writes records, and waits until all servers have them. */
@@ -160,7 +150,7 @@ export class Cluster {
   }
 
   async stop(): Promise<void> {
-    await Promise.all(this.#processes.map((server) => server.stop()));
+    await Promise.all(this.processes.map((server) => server.stop()));
   }
 }
 
@@ -182,38 +172,19 @@ export function connectTo(
     const agent = "vclock-bench";
     const client = await connect({ servers, timeoutMs: TIMEOUT_MS, agent, ...credentials });
     if (connectsToAll) await client.statusAll();
-    return new VclockClient(client, reads, updates);
+    const [read, update] = [{ consistency: reads }, { consistency: updates }];
+    return {
+      read: async (key) => {
+        const result = await client.read(key, read);
+        return result.type === "absent" ? undefined : result;
+      },
+      write: (key, value) => client.update(key, value, update),
+      // Always succeeds: a concurrent update is kept beside this one.
+      replace: async (key, value, seen) => {
+        await client.update(key, value, seen ? { ...update, context: seen.context } : update);
+        return true;
+      },
+      close: () => client.close(),
+    } satisfies StoreClient<ReadResult>;
   };
-}
-
-class VclockClient implements StoreClient<ReadResult> {
-  readonly #client: Client;
-  readonly #read: { readonly consistency: Consistency };
-  readonly #update: { readonly consistency: Consistency };
-
-  constructor(client: Client, reads: Consistency, updates: Consistency) {
-    this.#client = client;
-    this.#read = { consistency: reads };
-    this.#update = { consistency: updates };
-  }
-
-  async read(key: string): Promise<ReadResult | undefined> {
-    const result = await this.#client.read(key, this.#read);
-    return result.type === "absent" ? undefined : result;
-  }
-
-  write(key: string, value: Uint8Array): Promise<unknown> {
-    return this.#client.update(key, value, this.#update);
-  }
-
-  /** Always succeeds: a concurrent update is kept beside this one. */
-  async replace(key: string, value: Uint8Array, seen: ReadResult | undefined): Promise<true> {
-    const { context } = seen ?? {};
-    await this.#client.update(key, value, context ? { ...this.#update, context } : this.#update);
-    return true;
-  }
-
-  close(): Promise<void> {
-    return this.#client.close();
-  }
 }

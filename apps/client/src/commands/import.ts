@@ -1,6 +1,7 @@
 import { createReadStream, statSync } from "node:fs";
 
 import * as Flags from "@oclif/core/flags";
+import { untilStopped } from "@vclock/toolkit/parallel";
 import { count } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
@@ -12,7 +13,6 @@ import { linesOf } from "../cli/hint.js";
 import { standardInput } from "../keys/input.js";
 import { importReport } from "../import/report.js";
 import type { Existing, Importer } from "../import/importer.js";
-import { untilStopped } from "../import/parallel.js";
 
 const CHUNK_BYTES = 1 << 18;
 const AGAIN = "To continue, run the same command again: it writes only what is missing.";
@@ -63,11 +63,11 @@ export default class Import extends VcCommand {
     const { args, flags } = await this.parse(Import);
     const existing = flags.existing as Existing;
     const source = openSource(args.file);
-    const { result: importer, elapsedMs } = await this.request(
-      this.settings(flags),
-      "importing",
-      (scope) => this.load(source, existing, scope),
+    const startedAt = performance.now();
+    const importer = await this.request(this.settings(flags), "importing", (scope) =>
+      this.load(source, existing, scope),
     );
+    const elapsedMs = performance.now() - startedAt;
     this.print(importReport(importer, { file: args.file, elapsedMs }, this.ui.view));
   }
 

@@ -93,7 +93,7 @@ export default class Read extends VcCommand {
       actions.read(actions.after(scope, seen), key, options),
     );
     if (output !== undefined && report.bytes !== undefined) {
-      const { saveBytes } = await import("../files/save-bytes.js");
+      const { saveBytes } = await import("../files/next-file.js");
       await saveBytes(output, report.bytes);
       report = { ...report, bytes: undefined, text: "", remarks: [`saved ${output}`] };
     }
@@ -106,11 +106,9 @@ export default class Read extends VcCommand {
   ): Promise<void> {
     const { ui } = this;
     const { printKeys, readKeys, remarkOn } = await import("../keys/list-keys.js");
-    const { result: found } = await this.request(
-      this.settings(flags),
-      "reading keys",
-      ({ client, signal, quiet }) =>
-        printKeys(readKeys(client, prefix, signal), ui, { quiet, silent: flags.quiet }),
+    const settings = this.settings(flags);
+    const found = await this.request(settings, "reading keys", ({ client, signal, quiet }) =>
+      printKeys(readKeys(client, prefix, signal), ui, { quiet, silent: flags.quiet }),
     );
     if (!flags.quiet) remarkOn(found, ui);
     const isError = flags["fail-on-conflict"] || (!ui.view.terminal && !ui.json);

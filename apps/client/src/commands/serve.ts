@@ -1,3 +1,5 @@
+import { once } from "node:events";
+
 import * as Flags from "@oclif/core/flags";
 
 import type { PlaygroundRequest } from "@vclock/server";
@@ -195,9 +197,7 @@ export default class Serve extends VcCommand {
         void playground?.answer(request, supervisor).then((reply) => server.send(reply));
       },
     );
-    const asked = new Promise<void>((resolve) => {
-      stop.addEventListener("abort", () => resolve(), { once: true });
-    });
+    const asked = once(stop, "abort").then(() => undefined);
     const announce = async (): Promise<void> => {
       if (!(await supervisor.listening)) return;
       const call = withPort(callOf(argv, process.env), settings, planned);
@@ -214,7 +214,7 @@ export default class Serve extends VcCommand {
     void announce();
     try {
       await Promise.race([asked, supervisor.gone]);
-      if (!stop.aborted) await supervisor.checkAsked();
+      if (!stop.aborted) throw await supervisor.unexpectedStop();
       const killed = await supervisor.stop(hurry);
       presenter.stopped();
       if (killed.length > 0)
@@ -230,8 +230,7 @@ export default class Serve extends VcCommand {
   ): Promise<ChosenData> {
     const settings = this.settings(flags);
     if (flags.memory || flags.nats !== undefined) return { settings };
-    const canAsk = process.stdin.isTTY && process.stderr.isTTY && !this.ui.json;
-    const warn = canAsk ? undefined : presenter.warnOf("starts-empty");
+    const warn = this.canAsk ? undefined : presenter.warnOf("starts-empty");
     return chooseData(settings, flags, { call: this.ui.view.call, argv: this.argv }, warn);
   }
 

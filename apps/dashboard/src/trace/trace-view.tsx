@@ -2,6 +2,7 @@
 import { count } from "@vclock/toolkit/text";
 import type { TraceEvent } from "@vclock/trace";
 import { useEffect, useState } from "preact/hooks";
+import { useCluster } from "../api/live.js";
 import type { Cluster } from "../api/types.js";
 import { hostClass } from "../ui/hosts.js";
 import { GuideLink } from "../ui/guide-link.js";
@@ -13,11 +14,10 @@ import { LogFailure, LogNote, LogReading } from "./log/log-note.js";
 import { type Filter, idOf, type Picture, relationOf, SHOW_ALL } from "./model.js";
 import { Panel } from "./panel.js";
 import { Toolbar } from "./toolbar.js";
-import { type OpenLog, useLog } from "./log/use-log.js";
+import { useLog } from "./log/use-log.js";
 import { usePicture } from "./use-picture.js";
 
 interface Props {
-  readonly cluster: Cluster;
   readonly feed: LiveFeed;
   /** False while the reader looks at another view. */
   readonly isShown: boolean;
@@ -25,7 +25,7 @@ interface Props {
   readonly about: string | undefined;
 }
 
-export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
+export function TraceView({ feed, isShown, about = "" }: Props) {
   const [filter, setFilter] = useState<Filter>(SHOW_ALL);
   useEffect(() => {
     if (about !== "") setFilter({ search: about, isBrief: false });
@@ -44,7 +44,7 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
     setFilter(SHOW_ALL);
     setFollowing(true);
   });
-  const { log, reading, failure, open } = state;
+  const { log, reading, failure, open, close } = state;
   const isLive = log === undefined;
   const picture = usePicture(feed, {
     log: log?.window.events,
@@ -56,7 +56,7 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
   const chosen = [a, b].filter((event) => event !== undefined);
   const path = a === undefined || b === undefined ? [] : relationOf(picture.execution, a, b).path;
   const cursor = pointed === undefined ? undefined : picture.find(pointed);
-  const colourOf = colours(cluster, isLive, picture.layout.hosts);
+  const colourOf = colours(useCluster(), isLive, picture.layout.hosts);
   const choose = (event: TraceEvent) => {
     const id = idOf(picture.sourceOf(event));
     setPointed(id);
@@ -86,15 +86,11 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
           isPaused={!isFollowing}
           setPaused={(isPaused) => setFollowing(!isPaused)}
         />
-        {failure === undefined ? null : <LogFailure {...{ failure, open }} close={state.close} />}
-        {reading === undefined ? null : <LogReading reading={reading} close={state.close} />}
-        {log === undefined ? (
-          <Untraced cluster={cluster} />
-        ) : (
-          <LogNote log={log} choose={state.choose} move={state.move} close={state.close} />
-        )}
+        {failure === undefined ? null : <LogFailure {...{ failure, open, close }} />}
+        {reading === undefined ? null : <LogReading reading={reading} close={close} />}
+        {log === undefined ? <Untraced /> : <LogNote {...state} log={log} />}
         {picture.execution.size === 0 ? (
-          <Empty cluster={cluster} isFiltered={picture.hidden > 0 || log !== undefined} />
+          <Empty isFiltered={picture.hidden > 0 || log !== undefined} />
         ) : (
           <Diagram
             key={log === undefined ? "live" : `${log.window.execution} ${log.window.first}`}
@@ -102,13 +98,12 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
             isLive={isLive}
             isFollowing={isFollowing && isLive}
             row={ZOOMS[zoom] ?? 26}
-            point={(event) => setPointed(event && idOf(picture.sourceOf(event)))}
+            point={(event) => setPointed(idOf(picture.sourceOf(event)))}
             forget={() => setIds([])}
           />
         )}
         <p class="small faint">
-          <Count picture={picture} log={log} isFollowing={isFollowing} /> Time runs downwards. An
-          arrow is a message.{" "}
+          {countText(picture, isLive && isFollowing)} Time runs downwards. An arrow is a message.{" "}
           {isLive ? "■ an update, ◆ a conflict or its resolution, ● everything else. " : ""}
           Drop a log file here to read it. It stays in your browser.{" "}
           <GuideLink section="trace">How to read this diagram</GuideLink>
@@ -119,23 +114,10 @@ export function TraceView({ cluster, feed, isShown, about = "" }: Props) {
   );
 }
 
-function Count({
-  picture: { execution, hidden },
-  log,
-  isFollowing,
-}: {
-  picture: Picture;
-  log: OpenLog | undefined;
-  isFollowing: boolean;
-}) {
-  const isCut = log === undefined && isFollowing && execution.size >= FEED_DRAWN_MAX;
-  return (
-    <>
-      {count(execution.size, "event")} drawn
-      {hidden > 0 ? `, ${hidden.toLocaleString("en")} hidden by the filter` : ""}
-      {isCut ? `; pause to look through the latest ${FEED_EVENTS_MAX.toLocaleString("en")}` : ""}.
-    </>
-  );
+function countText({ execution: { size }, hidden }: Picture, isFollowing: boolean): string {
+  const filtered = hidden > 0 ? `, ${hidden.toLocaleString("en")} hidden by the filter` : "";
+  const more = `; pause to look through the latest ${FEED_EVENTS_MAX.toLocaleString("en")}`;
+  return `${count(size, "event")} drawn${filtered}${isFollowing && size >= FEED_DRAWN_MAX ? more : ""}.`;
 }
 
 /** Our servers have their own colours, the hosts of a log get them in turn. */

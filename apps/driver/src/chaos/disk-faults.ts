@@ -7,12 +7,11 @@ import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { nodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/sdk";
-import { type Look, until } from "../cluster/poll.js";
+import { until } from "../cluster/poll.js";
 import { DeadlineError } from "../errors.js";
 import { type Position, serverName } from "../scenario/types.js";
 import { alone, type ChaosContext, type FaultHandler } from "./context.js";
 import { recovered } from "./recovery.js";
-import type { LoseDiskFault, RestoreDiskFault } from "./schedule.js";
 
 /** How long to wait until all servers have recovered. Other faults continue meanwhile. */
 const RECOVERY_MS = 10_000;
@@ -22,32 +21,32 @@ const RECHECK_MS = 1_000;
 const NOTICE_MS = 60_000;
 
 /** `lose-disk` kills the server before its disk is emptied, `join` stops it. */
-export const emptyDisk: FaultHandler<LoseDiskFault> = (fault, context) => {
+export const emptyDisk: FaultHandler<"lose-disk" | "join"> = (fault, context) => {
   const { kind, server, downMs, againMs } = fault;
   const { servers } = context;
   return whenRecovered(server, context, async () => {
-    await (kind === "lose-disk" ? servers.kill(server) : servers.stop(server));
+    await servers.end(server, kind === "lose-disk" ? "kill" : "stop");
     context.diskLost();
     servers.cluster.loseDisk(server);
     await context.sleep(downMs);
     await servers.start(server);
     if (againMs === undefined) return;
     await context.sleep(againMs);
-    await servers.kill(server);
+    await servers.end(server, "kill");
     await servers.start(server);
   });
 };
 
-export const restoreDisk: FaultHandler<RestoreDiskFault> = async (fault, context) => {
+export const restoreDisk: FaultHandler<"restore-disk"> = async (fault, context) => {
   const { atMs, server, copyAfter, ageMs } = fault;
   const { servers } = context;
   const { cluster } = servers;
   const copy = join(context.copiesDir, serverName(server));
   let copied: ServerStatus | string = "";
   const skipped = await alone([server], context, async () => {
-    await (copyAfter === "kill" ? servers.kill(server) : servers.stop(server));
+    await servers.end(server, copyAfter);
     rmSync(copy, { recursive: true, force: true });
-    cpSync(cluster.dataDir(server), copy, { recursive: true });
+    cpSync(cluster.member(server).dataDir, copy, { recursive: true });
     // Until clients connect, the server's status is that of the copy.
     servers.close(server);
     await cluster.start(server);
@@ -71,9 +70,9 @@ async function restore(
   const skipped = await whenRecovered(server, context, async () => {
     const why = await whyUnnoticeable(server, copied, context);
     if (why !== undefined) return why;
-    await servers.kill(server);
+    await servers.end(server, "kill");
     context.diskLost();
-    const dataDir = servers.cluster.dataDir(server);
+    const dataDir = servers.cluster.member(server).dataDir;
     rmSync(dataDir, { recursive: true, force: true });
     cpSync(copy, dataDir, { recursive: true });
     // Before it has met another server, it cannot know that its data is old, and would give out the same dots again.
@@ -86,19 +85,19 @@ async function restore(
 }
 
 /** Waits until the server has noticed that its data is an old copy. */
-function untilNoticed(server: Position, node: string, context: ChaosContext): Promise<void> {
+function untilNoticed(server: Position, node: string, context: ChaosContext): Promise<string> {
   const { servers, ending, signal, note } = context;
   const name = serverName(server);
   const expected = `${name} to notice that its data is an old copy`;
-  return until(expected, NOTICE_MS, signal, async (): Promise<Look<void>> => {
+  return until(expected, NOTICE_MS, signal, async () => {
     const status = await servers.cluster.status(server);
     // When the run ends first, the servers' final state shows whether it noticed.
-    if (ending.aborted) return { holds: true, value: undefined };
-    if (typeof status === "string") return { holds: false, got: status };
-    if (status.node === node) return { holds: false, got: `its id is still ${node}` };
+    if (ending.aborted) return [true, "the run has ended"];
+    if (typeof status === "string") return [false, status];
+    if (status.node === node) return [false, `its id is still ${node}`];
     servers.unbar(server);
     note("old copy noticed", { server: name, node: status.node });
-    return { holds: true, value: undefined };
+    return [true, `its id is ${status.node}`];
   });
 }
 

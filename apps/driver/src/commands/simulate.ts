@@ -1,14 +1,11 @@
 import { availableParallelism } from "node:os";
-import { type Command, Flags } from "@oclif/core";
+import { Flags } from "@oclif/core";
+import { writeReport } from "../files.js";
+import { historyText, traceText } from "../simulate/evidence.js";
+import { examine } from "../simulate/examine.js";
 import { firstSeed, milliseconds, replayFlags, replaySource } from "../simulate/flags.js";
 import { SeedProgress } from "../simulate/progress.js";
-import {
-  replayHistory,
-  replayJson,
-  replayOne,
-  replayReport,
-  replayTrace,
-} from "../simulate/replay.js";
+import { replayJson, replayReport } from "../simulate/replay.js";
 import {
   failedSeedReport,
   simulationJson,
@@ -17,8 +14,7 @@ import {
 } from "../simulate/report.js";
 import { runSeeds } from "../simulate/seeds.js";
 import { simulationOptions, systemUrl } from "../simulate/system.js";
-import { writeReport } from "../report/write.js";
-import { DriverCommand, reportFlags } from "./base.js";
+import { DriverCommand, examples, reportFlags } from "./base.js";
 import { interruptible } from "./interrupt.js";
 import { ExitCode } from "./report-error.js";
 
@@ -39,18 +35,13 @@ the reduced run, and the command that repeats it.
 
 Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
   static override usage = "simulate [FLAGS]";
-  static override examples: Command.Example[] = [
-    { description: `Run ${SEEDS} clusters`, command: "<%= config.bin %> simulate" },
-    {
-      description: "Run clusters with new seeds for ten minutes",
-      command: "<%= config.bin %> simulate --from random --minutes 10",
-    },
-    { description: "Show what a seed does", command: "<%= config.bin %> simulate --replay 42" },
-    {
-      description: "Run the reduced schedule of a failing seed",
-      command: "<%= config.bin %> simulate --replay vc-simulation-42/shrunk.schedule",
-    },
-  ];
+  static override examples = examples({
+    [`Run ${SEEDS} clusters`]: "simulate",
+    "Run clusters with new seeds for ten minutes": "simulate --from random --minutes 10",
+    "Show what a seed does": "simulate --replay 42",
+    "Run the reduced schedule of a failing seed":
+      "simulate --replay vc-simulation-42/shrunk.schedule",
+  });
   static override flags = {
     seeds: Flags.integer({
       summary: `How many seeds to run. [default: ${SEEDS}]`,
@@ -127,9 +118,11 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
     if (replay !== undefined) {
       const source = replaySource(replay);
       const name = typeof source === "bigint" ? `seed ${source}` : replay;
-      const replayed = replayOne(source, name, options);
-      if (trace !== undefined) writeReport("trace", trace, replayTrace(replayed));
-      if (history !== undefined) writeReport("history", history, replayHistory(replayed));
+      const replayed = { name, ...examine(source, { ...options, trace: true }) };
+      const result = replayed.run?.result;
+      const recorded = result?.history ?? { servers: undefined, operations: [] };
+      if (trace !== undefined) writeReport("trace", trace, traceText(result?.trace ?? []));
+      if (history !== undefined) writeReport("history", history, historyText(recorded));
       this.report(flags, {
         hasFailed: replayed.failure !== undefined,
         json: () => replayJson(replayed),
@@ -141,12 +134,12 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
     const forMs = milliseconds(minutes);
     const status = this.status(flags);
     const goal = { seeds: forMs === undefined ? seeds : Number.MAX_SAFE_INTEGER, forMs };
-    const progress = status && new SeedProgress(status, goal);
+    const progress = new SeedProgress(status, goal);
     const again = replayFlags({ ...settings, system: flags.system });
     const outcome = await interruptible((signal) => {
-      status?.line(`From seed ${first}.`);
+      status.line(`From seed ${first}.`);
       return runSeeds({
-        ...settings,
+        settings,
         from: first,
         seeds: goal.seeds,
         untilMs: forMs === undefined ? undefined : performance.now() + forMs,
@@ -155,27 +148,21 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
         folder: flags.folder,
         signal,
         flags: again,
-        listener: {
-          ran: (tally, failures) => progress?.ran(tally, failures),
-          failed: (seed, failure) => progress?.failed(seed, failure),
-          shrinking: (seed, attempts, left) => progress?.shrinking(seed, attempts, left),
-          told: (failed) => {
-            status?.clear();
-            if (!json) this.log(failedSeedReport(failed, again, this.paint));
-          },
+        progress,
+        onFailed: (failed) => {
+          status.clear();
+          if (!json) this.log(failedSeedReport(failed, again, this.paint));
         },
       });
-    }).finally(() => status?.clear());
+    }).finally(() => status.clear());
     const hasFailed = outcome.failures.length > 0;
-    this.report(
-      { ...flags, quiet: false },
-      {
-        hasFailed,
-        json: () => simulationJson(outcome),
-        junit: () => simulationJunit(outcome, again),
-        text: (paint) => simulationSummary(outcome, paint),
-      },
-    );
+    this.report(flags, {
+      hasFailed,
+      isAlwaysShown: true,
+      json: () => simulationJson(outcome),
+      junit: () => simulationJunit(outcome, again),
+      text: (paint) => simulationSummary(outcome, paint),
+    });
     if (outcome.endedBy === "interrupt" && !hasFailed) process.exitCode = ExitCode.interrupted;
   }
 }

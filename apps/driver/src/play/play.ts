@@ -2,22 +2,34 @@
 import { setMaxListeners } from "node:events";
 import { count } from "@vclock/toolkit/text";
 import type { Cluster } from "../cluster/cluster.js";
-import { reason } from "../errors.js";
+import { DeadlineError, DriverError, ExpectationError, reason } from "../errors.js";
 import { describeExpectation, describeStep } from "../scenario/story.js";
 import type { Scenario, Step } from "../scenario/types.js";
 import { burst, checkBurst } from "./burst.js";
 import { wait, waitFor } from "./conditions.js";
-import { faultHandlers } from "./faults.js";
+import { actOnAll, fault, heal, partition } from "./faults.js";
 import { parallel, repeat } from "./flow.js";
-import type { StepOutcome } from "./outcome.js";
-import { requestHandlers } from "./requests.js";
+import type { FailureReport, StepOutcome } from "./outcome.js";
+import { keys, read, remove, resolve, status, update } from "./requests.js";
 import type { Handler, ScenarioState } from "./state.js";
 
 const READY_MS = 60_000;
 
 const handlers: { readonly [T in Step["type"]]: Handler<Extract<Step, { type: T }>> } = {
-  ...requestHandlers,
-  ...faultHandlers,
+  update,
+  delete: remove,
+  read,
+  resolve,
+  keys,
+  status,
+  pause: fault,
+  resume: fault,
+  kill: fault,
+  stop: fault,
+  restart: fault,
+  "lose-disk": fault,
+  partition,
+  heal,
   wait,
   parallel,
   repeat,
@@ -38,13 +50,7 @@ export interface Played {
   readonly failure: Failure | undefined;
 }
 
-export interface Failure {
-  readonly error: unknown;
-  /** The step that failed; `undefined` when the servers did not start. */
-  readonly step: Step | undefined;
-  /** The current number of each `repeat` around it, such as `i = 3`. */
-  readonly turns: string;
-}
+type Failure = Omit<FailureReport, "logs" | "kept" | "again">;
 
 /** Starts the servers, waits until all of them serve, and plays the steps in order. Never rejects. */
 export async function play(
@@ -77,7 +83,7 @@ export async function play(
   } catch (error) {
     // When a server died, or on Ctrl-C, the error of the step is only a consequence.
     const cause: unknown = state.signal.aborted ? state.signal.reason : error;
-    failure = { error: cause, step: recorder.failed?.step, turns: recorder.failed?.turns ?? "" };
+    failure = { ...recorder.failed, ...describeError(cause) };
   }
   return { steps: recorder.outcomes, failure };
 }
@@ -85,26 +91,35 @@ export async function play(
 async function startAll(state: ScenarioState): Promise<string> {
   const { cluster } = state;
   const servers = cluster.all;
-  // Waits for each of them even when one fails, so that none starts while the cluster is closed.
-  const started = await Promise.allSettled(servers.map((position) => cluster.start(position)));
-  const failed = started.find((each) => each.status === "rejected");
-  if (failed !== undefined) throw failed.reason;
+  await actOnAll(servers, (position) => cluster.start(position));
   await waitFor({ type: "serving" }, servers, READY_MS, state);
   await waitFor({ type: "connected" }, servers, READY_MS, state);
   return "all serve and are connected";
+}
+
+function describeError(error: unknown): Omit<Failure, "step" | "line"> {
+  const isCompared = error instanceof ExpectationError || error instanceof DeadlineError;
+  const within = error instanceof DeadlineError ? ` within ${error.withinMs} ms` : "";
+  return {
+    code: error instanceof DriverError ? error.code : "VC_DRIVER_UNEXPECTED",
+    message: reason(error),
+    expected: isCompared ? `${error.expected}${within}` : undefined,
+    got: isCompared ? error.got : undefined,
+  };
 }
 
 type About = Pick<StepOutcome, "line" | "depth" | "say" | "text" | "expected">;
 
 class Recorder {
   /** The first step that failed, within the steps that consist of others. */
-  failed: { readonly step: Step; readonly turns: string } | undefined;
-  readonly #slots: { outcome: StepOutcome | undefined }[] = [];
+  failed: Pick<Failure, "step" | "line"> = { step: undefined, line: undefined };
+  /** In the order in which the steps began; `undefined` until a step has ended. */
+  readonly #outcomes: (StepOutcome | undefined)[] = [];
 
   constructor(readonly progress: Progress) {}
 
   get outcomes(): readonly StepOutcome[] {
-    return this.#slots.flatMap(({ outcome }) => outcome ?? []);
+    return this.#outcomes.filter((outcome) => outcome !== undefined);
   }
 
   async play(steps: readonly Step[], state: ScenarioState): Promise<void> {
@@ -118,11 +133,11 @@ class Recorder {
 
   async record(about: About, act: () => Promise<string>): Promise<void> {
     const startMs = performance.now();
-    const slot: { outcome: StepOutcome | undefined } = { outcome: undefined };
-    this.#slots.push(slot);
+    const index = this.#outcomes.push(undefined) - 1;
     const ended = (outcome: "passed" | "failed", did: string): void => {
-      slot.outcome = { ...about, outcome, did, elapsedMs: Math.round(performance.now() - startMs) };
-      this.progress.ended(slot.outcome);
+      const step = { ...about, outcome, did, elapsedMs: Math.round(performance.now() - startMs) };
+      this.#outcomes[index] = step;
+      this.progress.ended(step);
     };
     this.progress.begins(about.text);
     try {
@@ -136,7 +151,7 @@ class Recorder {
   async #report(step: Step, state: ScenarioState): Promise<void> {
     const { line, say } = step;
     const text = describeStep(step);
-    const expected = describeExpectation("expect" in step ? step.expect : undefined);
+    const expected = describeExpectation(step);
     const about = { line, depth: state.depth, say, text, expected };
     await this.record(about, () => this.#perform(step, state));
   }
@@ -146,7 +161,8 @@ class Recorder {
       return await (handlers[step.type] as Handler)(step, state);
     } catch (error) {
       const turns = [...state.turns].map(([name, turn]) => `${name} = ${turn}`).join(", ");
-      this.failed ??= { step, turns };
+      const text = `${describeStep(step)}${turns === "" ? "" : ` (${turns})`}`;
+      if (this.failed.step === undefined) this.failed = { step: text, line: step.line };
       throw error;
     }
   }

@@ -1,9 +1,9 @@
 /** Above the diagram of a log: its progress, why it could not be read, and what was found in it. */
 import { showControls } from "@vclock/trace";
 import { useState } from "preact/hooks";
-import { Button, submitting } from "../../ui/controls.js";
+import { Button, Select, submitting, TextField } from "../../ui/controls.js";
 import { WINDOW_EVENTS } from "./log-messages.js";
-import type { LogState, OpenLog, Reading } from "./use-log.js";
+import type { Failure, LogState, OpenLog, Reading } from "./use-log.js";
 
 /** For a log whose lines hold one event each. */
 const PATTERN = String.raw`(?<host>\S+) (?<clock>\{.*?\}) (?<event>.*)`;
@@ -26,30 +26,20 @@ export function LogReading({ reading, close }: { reading: Reading; close: () => 
   );
 }
 
-export function LogFailure({
-  failure: { message, file },
-  open,
-  close,
-}: {
-  failure: NonNullable<LogState["failure"]>;
-  open: LogState["open"];
-  close: () => void;
-}) {
+type FailureProps = Pick<LogState, "open" | "close"> & { failure: Failure };
+
+export function LogFailure({ failure: { message, file }, open, close }: FailureProps) {
   const [pattern, setPattern] = useState(PATTERN);
   return (
     <form class="note bad stack" onSubmit={submitting(() => open(file, pattern))}>
       <p role="alert">{message}</p>
-      <label class="field">
-        <span class="label">
-          A regular expression for one of its events, with the named groups host, clock and event
-        </span>
-        <input
-          class="input mono"
-          value={pattern}
-          spellcheck={false}
-          onInput={(event) => setPattern(event.currentTarget.value)}
-        />
-      </label>
+      <TextField
+        label="A regular expression for one of its events, with the named groups host, clock and event"
+        class="input mono"
+        value={pattern}
+        spellcheck={false}
+        change={setPattern}
+      />
       <div class="row">
         <Button type="submit" look="main">
           Read the log
@@ -60,12 +50,7 @@ export function LogFailure({
   );
 }
 
-export function LogNote({
-  log,
-  choose,
-  move,
-  close,
-}: Pick<LogState, "choose" | "move" | "close"> & { log: OpenLog }) {
+export function LogNote({ log, choose, move, close }: LogState & { log: OpenLog }) {
   const { summary, window, isLarge } = log;
   const { name, executions, remarks } = summary;
   return (
@@ -73,11 +58,11 @@ export function LogNote({
       <div class="row">
         <strong>{showControls(name)}</strong>
         {executions.length < 2 ? null : (
-          <select
+          <Select
             class="input pick"
             aria-label="Execution"
-            value={window.execution}
-            onChange={(event) => choose(Number(event.currentTarget.value))}
+            value={String(window.execution)}
+            change={(number) => choose(Number(number))}
           >
             {executions.map(({ label, size }, i) => (
               <option key={label} value={i}>
@@ -85,7 +70,7 @@ export function LogNote({
                 {size.toLocaleString("en")} events)
               </option>
             ))}
-          </select>
+          </Select>
         )}
         <span class="grow" />
         <Button onClick={close}>Back to the live diagram</Button>
