@@ -111,7 +111,10 @@ const HANDLERS: Handlers = {
     if (first > last || last >= count || leavesPart(sites, worker, { count, first, last })) return;
     sites.journal.fault("parts changed", worker, `${first} to ${last}`);
     sites.crash(worker);
+    const { clock } = worker;
     sites.start(worker, { count, first, last });
+    // Parts from older copies can wait for another site's log. As after a lost disk, the worker then serves with less than before.
+    if (sites.logs.length > 1 && !worker.clock.dominates(clock)) sites.disksLost++;
   },
 };
 
