@@ -127,6 +127,7 @@ export class Server {
       server: name,
       access,
       valueBytesMax: tuning.valueBytesMax,
+      site,
       admission,
     });
     this.#wallClocks = new WallClocks(settings, trust, log);
@@ -350,7 +351,7 @@ export class Server {
     const { type, reason } = end;
     try {
       if (type === "new-id") this.#incarnations.renew(end);
-      else if (type === "new-life") await (this.#changing = this.#incarnations.startOver(reason));
+      else if (type === "new-life") await (this.#changing = this.#incarnations.startOver(end));
       else await this.#endAsDuplicate(reason);
     } catch (error) {
       this.#fail(error);

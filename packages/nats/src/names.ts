@@ -1,9 +1,9 @@
 /**
  * The names that a site has in NATS: of its streams, and of its subjects.
  *
- * A subject spells the part in binary, one token for each bit. So a single wildcard covers an aligned range of parts, which is all
- * that a consumer of NATS 2.9 can filter by.
+ * A subject spells the part in binary, one token for each bit. So a single wildcard covers an aligned range of parts.
  */
+import type { StreamConfig } from "@nats-io/jetstream";
 import { isNodeId, type NodeId } from "@vclock/clock";
 import { PARTS_MAX } from "@vclock/replica/site";
 import { SiteOptionError } from "./errors.js";
@@ -22,9 +22,26 @@ export interface Description {
   /** The site's name and random bits: a new log is a new site. */
   readonly site: NodeId;
   readonly parts: number;
-  /** How long entries are kept, in milliseconds, while none are removed. */
+  /** For how long workers of the first release let NATS keep entries, in milliseconds. If it is negative, they set no limit. */
   readonly keptMs?: number | undefined;
+  /**
+   * The sites that copy the log, each with the prefix of its JetStream API; `null` for one that was dropped.
+   *
+   * @internal
+   */
+  readonly copiers?: Readonly<Record<string, string | null>> | undefined;
 }
+
+/** The settings with which NATS removes no entry of a log by itself. An operator's limit stays, if the log refuses new entries there. */
+export function keepingAll({
+  discard,
+  max_msgs = -1,
+}: Partial<StreamConfig>): Partial<StreamConfig> {
+  return { max_age: 0, max_msgs: discard === "new" ? max_msgs : -1, discard: "new" };
+}
+
+/** Workers of the first release set `max_age` if their snapshots are younger than half of `keptMs`. By no clock they are. */
+export const KEPT_MS: number = Number.MIN_SAFE_INTEGER;
 
 /** @throws {SiteOptionError} */
 export function checkName(name: string): string {
@@ -47,16 +64,17 @@ export function streamOf(name: string, copiedBy?: string): string {
   return copiedBy === undefined ? `VC_${name}` : `VC_${copiedBy}_${name}`;
 }
 
-export function describe({ site, parts, keptMs }: Description): string {
-  return JSON.stringify({ vclock: 1, site, parts, keptMs });
+export function describe({ site, parts, copiers }: Description): string {
+  return JSON.stringify({ vclock: 1, site, parts, keptMs: KEPT_MS, copiers });
 }
 
 /** @returns `undefined` if no site made the stream */
 export function parseDescription(text: string | undefined): Description | undefined {
   try {
-    const { vclock, site, parts, keptMs } = JSON.parse(text ?? "") as Record<string, unknown>;
+    const fields = JSON.parse(text ?? "") as Record<string, unknown> & Pick<Description, "copiers">;
+    const { vclock, site, parts, keptMs, copiers } = fields;
     return vclock === 1 && isNodeId(site) && typeof parts === "number"
-      ? { site, parts, keptMs: typeof keptMs === "number" ? keptMs : undefined }
+      ? { site, parts, keptMs: typeof keptMs === "number" ? keptMs : undefined, copiers }
       : undefined;
   } catch {
     return undefined;
@@ -80,20 +98,35 @@ export function entrySubject(name: string, part: number, parts: number, kind: "k
 }
 
 /**
- * The filter for the smallest aligned range around some parts. It may let in entries of others.
+ * Where a batch goes: below the smallest aligned range around its parts.
  *
  * @example
- * filterOf("eu", { first: 1, last: 3 }, 8) //=> "vc.op.eu.0.>"
+ * batchSubject("eu", { first: 1, last: 3 }, 8) //=> "vc.op.eu.0.b.1-3"
  */
-export function filterOf(name: string, { first, last }: Range, parts: number): string {
-  const [from, to] = [bitsOf(first, parts), bitsOf(last, parts)];
-  const differ = from.findIndex((bit, at) => bit !== to[at]);
-  return ["vc.op", name, ...from.slice(0, differ === -1 ? from.length : differ), ">"].join(".");
+export function batchSubject(name: string, range: Range, parts: number): string {
+  return ["vc.op", name, ...commonBits(range, parts), "b", `${range.first}-${range.last}`].join(
+    ".",
+  );
 }
 
-/** The part of an entry, by its subject. */
-export function partOfSubject(subject: string): number {
-  return Number.parseInt(`0${subject.split(".").slice(3, -1).join("")}`, 2);
+/**
+ * The filters for the smallest aligned range around some parts, and for the batches of wider ones. They may let in entries of others.
+ *
+ * @example
+ * filtersOf("eu", { first: 1, last: 3 }, 8) //=> ["vc.op.eu.0.>", "vc.op.eu.b.>"]
+ */
+export function filtersOf(name: string, range: Range, parts: number): string[] {
+  const bits = commonBits(range, parts);
+  const tails = [bits, ...bits.map((_, at) => bits.slice(0, at).concat("b"))];
+  return tails.map((tail) => ["vc.op", name, ...tail, ">"].join("."));
+}
+
+/** The parts that an entry may change, by its subject. */
+export function rangeOfSubject(subject: string): Range {
+  const [, first, last] = /\.b\.(\d+)-(\d+)$/.exec(subject) ?? [];
+  if (first !== undefined) return { first: Number(first), last: Number(last) };
+  const part = Number.parseInt(`0${subject.split(".").slice(3, -1).join("")}`, 2);
+  return { first: part, last: part };
 }
 
 /** Where requests for a part go. */
@@ -122,6 +155,12 @@ export function requestFilters(name: string, { first, last }: Range, parts: numb
 /** Where a worker asks all others how they are. */
 export function rollCallSubject(name: string): string {
   return `vc.all.${name}`;
+}
+
+function commonBits({ first, last }: Range, parts: number): string[] {
+  const [from, to] = [bitsOf(first, parts), bitsOf(last, parts)];
+  const differ = from.findIndex((bit, at) => bit !== to[at]);
+  return differ === -1 ? from : from.slice(0, differ);
 }
 
 function bitsOf(part: number, parts: number): string[] {

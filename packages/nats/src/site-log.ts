@@ -1,74 +1,44 @@
 /** The logs of a site, as one worker uses them. */
-import { setTimeout as delay } from "node:timers/promises";
-import type { NodeId, VersionVector } from "@vclock/clock";
+import type { NodeId } from "@vclock/clock";
 import { decodeLogEntry, encodeLogEntry } from "@vclock/protocol";
-import { type LogCommand, type LogInput, sequenceOf } from "@vclock/replica/site";
-import { nuid } from "@nats-io/transport-node";
-import { repeat } from "./attempts.js";
-import type { Nats } from "./connection.js";
-import { LogRewoundError, type LogTrimmedError, LogUnreadableError } from "./errors.js";
-import { LeaderWatch } from "./leader-watch.js";
-import { append, type Message } from "./log-writer.js";
-import { entrySubject, filterOf, parseDescription, partOfSubject, type Range } from "./names.js";
+import type { LogCommand } from "@vclock/replica/site";
+import { LogTrimmedError, LogUnreadableError } from "./errors.js";
+import { History } from "./history.js";
+import type { Log, LogSetup } from "./log-options.js";
+import { LogWriter } from "./log-writer.js";
+import { Looker } from "./looker.js";
+import { batchSubject, entrySubject, filtersOf, logSubjects, rangeOfSubject } from "./names.js";
 import type { StreamMessage } from "./puller.js";
 import { Reader } from "./reader.js";
-
-/** A log that the workers of a site read: the site's own, or the copy of another site's. */
-export interface Log {
-  readonly site: NodeId;
-  /** The name of that site. */
-  readonly name: string;
-  readonly stream: string;
-}
-
-/** What a worker needs of its logs. */
-export interface LogOptions {
-  /** The parts that the worker serves. */
-  readonly range: Range;
-  /** What the worker has on disk. The logs are read from there on. */
-  readonly clock: VersionVector;
-  /** The clock of the replica's steps, in milliseconds. */
-  readonly now: () => number;
-  /** Takes the inputs of the replica. `epoch` makes its wall clock that of the site's log. */
-  readonly put: (input: LogInput | { readonly type: "epoch"; readonly epochMs: number }) => void;
-  /** A log cannot be read any further. Stop the worker; the error's `hint` says what to do. */
-  readonly failed: (error: LogTrimmedError | LogRewoundError | LogUnreadableError) => void;
-}
-
-/**
- * The first log is the site's own.
- *
- * @internal
- */
-export interface LogSetup extends LogOptions {
-  readonly nats: Nats;
-  readonly logs: readonly Log[];
-  readonly parts: number;
-}
-
-const RETRY_MS = 100;
-/** How often the log's clock is read. */
-const CLOCK_MS = 60_000;
-const CLOCK_SAMPLES = 3;
 
 export class SiteLog {
   readonly #setup: LogSetup;
   readonly #own: Log;
   readonly #readers = new Map<NodeId, Reader>();
-  readonly #leader = new LeaderWatch();
-  #markId = "";
-  #markedMs = Number.NEGATIVE_INFINITY;
-  /** What to add to our clock for the log's, measured several times. */
-  #epochs: number[] = [];
+  readonly #lookers = new Map<NodeId, Looker>();
+  /** That of the site's own log. */
+  readonly #history: History;
+  readonly #writer: LogWriter;
   #isClosed = false;
 
   private constructor(setup: LogSetup) {
-    this.#setup = setup;
+    this.#setup = {
+      ...setup,
+      put: (input) => (this.#isClosed ? undefined : setup.put(input)),
+      failed: (error) => {
+        if (this.#isClosed) return;
+        this.close();
+        setup.failed(error);
+      },
+    };
     this.#own = setup.logs[0] as Log;
+    this.#history = new History(this.#setup, this.#own);
+    this.#writer = new LogWriter(setup.nats, this.#history);
   }
 
   /**
    * @throws {LogTrimmedError} if a log no longer has what the worker needs next
+   * @throws {LogRewoundError}
    * @internal
    */
   static async open(setup: LogSetup): Promise<SiteLog> {
@@ -86,7 +56,7 @@ export class SiteLog {
   send(commands: readonly LogCommand[]): void {
     for (const command of commands) {
       if (command.type === "publish") void this.#publish(command);
-      else void this.#look(command.site, command.isRough);
+      else void this.#lookers.get(command.site)?.look(command.isRough);
     }
   }
 
@@ -100,6 +70,11 @@ export class SiteLog {
     return new Map([...this.#readers].map(([site, { passed }]) => [site, passed]));
   }
 
+  /** @internal */
+  get whyFull(): string | undefined {
+    return this.#writer.whyFull;
+  }
+
   /** Reads on with new consumers, because the connection was interrupted. */
   restart(): void {
     for (const reader of this.#readers.values()) reader.restart();
@@ -111,124 +86,69 @@ export class SiteLog {
   }
 
   async #read(log: Log): Promise<void> {
-    const { nats, range, parts, clock } = this.#setup;
+    const { nats, range, parts, failed } = this.#setup;
+    const isCopy = log !== this.#own;
+    const history = isCopy ? new History(this.#setup, log) : this.#history;
+    const stalled = isCopy ? this.#setup.stalled : undefined;
     const reader = await Reader.open({
       nats,
       stream: log.stream,
-      filter: filterOf(log.name, range, parts),
-      after: sequenceOf(clock.get(log.site)),
-      take: (message) => this.#take(log, message),
-      failed: (error) => this.#fail(error),
+      filters: filtersOf(log.name, range, parts),
+      after: history.newest.sequence,
+      resume: () => history.check(),
+      take: (message) => {
+        history.pass(message.sequence, message.timeMs);
+        this.#take(log, message);
+      },
+      log: { subjects: logSubjects(log.name), isCopy },
+      failed: (error) =>
+        stalled && error instanceof LogTrimmedError ? stalled(error) : failed(error),
+    }).catch((error: unknown) => {
+      if (stalled === undefined || !(error instanceof LogTrimmedError)) throw error;
+      stalled(error);
     });
+    if (reader === undefined) return;
     this.#readers.set(log.site, reader);
+    const [writer, isClosed] = [isCopy ? undefined : this.#writer, (): boolean => this.#isClosed];
+    this.#lookers.set(
+      log.site,
+      new Looker({ ...this.#setup, log, reader, history, writer, isClosed }),
+    );
     if (this.#isClosed) reader.close();
   }
 
-  #take({ site, stream }: Log, { subject, sequence, id, data, timeMs }: StreamMessage): void {
-    if (this.#isClosed) return;
-    const { range, put } = this.#setup;
-    const part = partOfSubject(subject);
-    if (subject.endsWith(".m")) {
-      if (id === this.#markId) this.#setClock(timeMs);
-    } else if (part >= range.first && part <= range.last) {
-      try {
-        put({ type: "entry", site, sequence, id, entry: decodeLogEntry(data) });
-      } catch (cause) {
-        const message = `entry ${sequence} of ${stream} cannot be read`;
-        const hint = "check that this worker has the newest version of the site's workers";
-        this.#fail(new LogUnreadableError(message, { cause, hint }));
-      }
+  #take({ site, stream }: Log, message: StreamMessage): void {
+    const { subject, sequence, id, data, timeMs } = message;
+    const { range, put, failed } = this.#setup;
+    const { first, last } = rangeOfSubject(subject);
+    if (subject.endsWith(".m") || last < range.first || first > range.last) return;
+    try {
+      put({ type: "entry", site, sequence, timeMs, id, entry: decodeLogEntry(data) });
+    } catch (cause) {
+      const text = `entry ${sequence} of ${stream} cannot be read`;
+      const hint = "check that this worker has the newest version of the site's workers";
+      failed(new LogUnreadableError(text, { cause, hint }));
     }
   }
 
   async #publish({
     id,
     part,
+    lastPart,
     entry,
     untilMs,
   }: Extract<LogCommand, { type: "publish" }>): Promise<void> {
     const { now, parts, put } = this.#setup;
-    const subject = entrySubject(this.#own.name, part, parts, "k");
+    const subject =
+      lastPart === undefined
+        ? entrySubject(this.#own.name, part, parts, "k")
+        : batchSubject(this.#own.name, { first: part, last: lastPart }, parts);
     const message = { subject, id, data: encodeLogEntry(entry) };
-    const outcome = await this.#append(message, () => untilMs - now());
-    if (typeof outcome !== "number" && !this.#isClosed)
-      put({ type: "notPublished", id, ...outcome });
-  }
-
-  /**
-   * Finds out where a log ends, and reports it when the worker has read that far.
-   *
-   * `passed` is true then, and this proves it: the consumer that feeds this worker says that it has looked at everything up to some
-   * sequence, and how many messages it has sent until then. If we have them all, nothing up to that sequence is missing. The order of
-   * the answers does not matter, nor which server gives them. That the log ends at `last`, on the other hand, must be asked after the
-   * look began, and of a leader that knows (see `LeaderWatch`). For the copy of another site's log, any answer will do.
-   */
-  async #look(site: NodeId, isRough = false): Promise<void> {
-    const log = this.#setup.logs.find((each) => each.site === site);
-    const reader = this.#readers.get(site);
-    if (log === undefined || reader === undefined) return;
-    try {
-      const askedMs = performance.now();
-      const { manager } = this.#setup.nats;
-      const { state, cluster, config } = await repeat(() => manager.streams.info(log.stream));
-      let last = state.last_seq;
-      // The log was created again, and may be longer than the one before.
-      if (parseDescription(config.description)?.site !== site)
-        return this.#fail(new LogRewoundError(log.stream, reader.passed, last));
-      if (log === this.#own) {
-        const isSteady = isRough || this.#leader.isSteady(cluster, askedMs);
-        if (!isSteady || askedMs - this.#markedMs > CLOCK_MS) last = await this.#mark();
-      }
-      await reader.reach(last);
-      if (this.#isClosed) return;
-      const { passed } = reader;
-      this.#setup.put({ type: "looked", site, last: passed, first: state.first_seq, passed: true });
-    } catch {
-      await delay(RETRY_MS);
-      if (!this.#isClosed) await this.#look(site, isRough);
-    }
-  }
-
-  /** Appends a message that changes nothing. Its way back to this worker shows the time of the log. @returns its sequence */
-  async #mark(): Promise<number> {
-    const { range, parts } = this.#setup;
-    const subject = entrySubject(this.#own.name, range.first, parts, "m");
-    this.#markId = `mark ${nuid.next()}`;
-    this.#markedMs = performance.now();
-    for (;;) {
-      const message = { subject, id: this.#markId, data: new Uint8Array() };
-      const outcome = await this.#append(message, () =>
-        this.#isClosed ? 0 : Number.POSITIVE_INFINITY,
-      );
-      if (typeof outcome === "number") return outcome;
-      if (this.#isClosed) throw new Error(outcome.message);
-      await delay(RETRY_MS);
-    }
-  }
-
-  async #append(message: Message, leftMs: () => number) {
-    const known = this.#readers.get(this.#own.site)?.passed ?? 0;
-    const outcome = await append(this.#setup.nats, message, leftMs);
-    if (!outcome.isAppended) {
-      const { applied, message: reason, code } = outcome;
-      return { applied, message: reason, code };
-    }
-    const { sequence, isNew } = outcome;
-    if (isNew && sequence <= known)
-      this.#fail(new LogRewoundError(this.#own.stream, known, sequence));
-    return sequence;
-  }
-
-  /** The log's time is never ahead of its leader's, because a message takes some time to come back. The fastest was the closest. */
-  #setClock(timeMs: number): void {
-    const { now, put } = this.#setup;
-    this.#epochs = [...this.#epochs, timeMs - now()].slice(-CLOCK_SAMPLES);
-    put({ type: "epoch", epochMs: Math.floor(Math.max(...this.#epochs)) });
-  }
-
-  #fail(error: LogTrimmedError | LogRewoundError | LogUnreadableError): void {
-    if (this.#isClosed) return;
-    this.close();
-    this.#setup.failed(error);
+    const outcome = await this.#writer.append(message, () =>
+      this.#isClosed ? 0 : untilMs - now(),
+    );
+    if (outcome.isAppended) return;
+    const { isAppended: _, ...refusal } = outcome;
+    put({ type: "notPublished", id, ...refusal });
   }
 }

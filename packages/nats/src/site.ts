@@ -1,16 +1,20 @@
 /** A site, as a program sees it that is connected to it. */
-import type { NodeId } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
+import { counterAfter } from "@vclock/replica/site";
 import { createInbox } from "@nats-io/transport-node";
-import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
-import { type Nats, type NatsOptions, openNats } from "./connection.js";
+import { type Attempts, attemptsWithin, isNoStream, repeat } from "./attempts.js";
+import { type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, sitesIn } from "./copies.js";
 import { NatsRefusedError, type NatsUnavailableError, SiteMissingError } from "./errors.js";
 import { healthOf, type SiteHealth } from "./health.js";
 import { checkName, parseDescription, rollCallSubject, streamOf } from "./names.js";
 import { Requests } from "./requests.js";
 import { guardLogs, type Retention } from "./retention.js";
-import { type Log, type LogOptions, SiteLog } from "./site-log.js";
+import type { Log, LogOptions } from "./log-options.js";
+import { SiteLog } from "./site-log.js";
 import { Snapshots } from "./snapshots.js";
+import { refusing } from "./storage.js";
+import type { Warning } from "./warnings.js";
 
 export interface SiteOptions extends NatsOptions {
   /** The name of the site. */
@@ -100,6 +104,7 @@ export class Site {
    * Starts to read the logs for a worker.
    *
    * @throws {LogTrimmedError} if a log no longer has what the worker needs next. Start it from a newer snapshot
+   * @throws {LogRewoundError} if a log has lost entries that the worker has
    */
   async open(options: LogOptions): Promise<SiteLog> {
     const log = await SiteLog.open({
@@ -112,17 +117,36 @@ export class Site {
     return log;
   }
 
-  /**
-   * Lets the logs remove old entries, or not, depending on the age of the snapshots. Call it after each snapshot, and at least once
-   * a day.
-   */
+  /** Removes the entries that all snapshots and all other sites have. Call it at the start, and after each snapshot. */
   async guardLogs(): Promise<Retention> {
-    return guardLogs(this.#nats, this.logs, this.parts, await this.snapshots.list());
+    return guardLogs(this.#nats, this.logs, this.parts, () => this.snapshots.list());
+  }
+
+  /** What was removed from the logs. A store or a snapshot can only continue if its clock covers this. */
+  async trimmed(): Promise<VersionVector> {
+    const firsts = this.logs.map(async ({ site, stream }) => {
+      const { state } = await repeat(() => this.#nats.manager.streams.info(stream));
+      return [site, counterAfter(Math.max(0, state.first_seq - 1))] as const;
+    });
+    return VersionVector.of((await Promise.all(firsts)).filter(([, counter]) => counter > 0));
+  }
+
+  /** The snapshots of the site that writes a log. Requests fail if that site cannot be reached. */
+  async snapshotsOf({ site, stream }: Log): Promise<Pick<Snapshots, "list" | "load">> {
+    const { config } = await this.#nats.manager.streams.info(stream);
+    const nats = await natsAt(this.#nats, config.mirror?.external?.api);
+    return new Snapshots(nats, site, (once) => once());
   }
 
   /** What operators should know of NATS. Resolves within seconds, also if NATS does not answer. */
   health(): Promise<SiteHealth> {
     return healthOf(this.#nats, this.logs);
+  }
+
+  /** The warning that NATS has no room for the entries of this process, as of now. `health` knows only the limits that NATS shows. */
+  get refusal(): Warning | undefined {
+    const why = [...this.#open].find((log) => log.whyFull)?.whyFull;
+    return why !== undefined && this.#isConnected ? refusing(why) : undefined;
   }
 
   /**

@@ -52,6 +52,9 @@ export const signInFlags = { ...tlsFlags, ...flagsOf("tokenFile") };
 /** The files that protect servers. */
 export const protectionFlags = flagsOf("accessFile", "clusterSecretFile");
 
+/** The files for the connection to NATS. */
+export const natsFlags = flagsOf("natsCreds", "natsCa", "natsCert", "natsKey");
+
 export const jsonFlag = {
   json: Flags.boolean({
     helpGroup: "OUTPUT",
@@ -97,8 +100,10 @@ export function optionalArg(description: string) {
   return Args.string({ ignoreStdin: true, description });
 }
 
-export function requiredArg(description: string) {
-  return Args.string({ required: true, ignoreStdin: true, description });
+/** @param options the possible values */
+export function requiredArg(description: string, options?: readonly string[]) {
+  const choice = options && { options: [...options] };
+  return Args.string({ required: true, ignoreStdin: true, description, ...choice });
 }
 
 export const keyArg = requiredArg("the key: text of 1 to 1,024 bytes");

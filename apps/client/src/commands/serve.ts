@@ -1,3 +1,5 @@
+import { once } from "node:events";
+
 import * as Flags from "@oclif/core/flags";
 
 import type { PlaygroundRequest } from "@vclock/server";
@@ -6,7 +8,7 @@ import { list } from "@vclock/toolkit/text";
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ServeError } from "../cli/errors.js";
-import { clusterFlags, jsonFlag, protectionFlags, tlsFlags } from "../cli/flags.js";
+import { clusterFlags, jsonFlag, natsFlags, protectionFlags, tlsFlags } from "../cli/flags.js";
 import { callOf, inAnyFolder, variablesElsewhere } from "../cli/suggestions.js";
 import { checkNotRunning } from "../serve/already-running.js";
 import { chooseData, rememberStart, type ChosenData } from "../serve/choose-data.js";
@@ -22,7 +24,7 @@ import { checkSite, planWorker, withPort, type WorkerFlags } from "../serve/work
 import { findConfigFile } from "../settings/config-file.js";
 import { namedConfigFile } from "../settings/layers.js";
 import type { ClusterFlags } from "../settings/settings.js";
-import { NATS, NATS_CREDS, SITE, WITH_NATS } from "../site/flags.js";
+import { NATS, SITE, WITH_NATS } from "../site/flags.js";
 
 /** `vc serve` */
 export default class Serve extends VcCommand {
@@ -65,7 +67,7 @@ export default class Serve extends VcCommand {
     }),
     nats: Flags.string({ ...NATS, dependsOn: ["site"], exclusive: ["only", "playground"] }),
     site: Flags.string({ ...SITE, dependsOn: ["nats"] }),
-    "nats-creds": Flags.string({ ...NATS_CREDS, ...WITH_NATS }),
+    ...natsFlags,
     worker: Flags.string({
       helpGroup: "SITE",
       helpValue: "N/COUNT",
@@ -73,6 +75,11 @@ export default class Serve extends VcCommand {
       exclusive: ["serve-parts"],
       description:
         "serve one of several equal shares of the keys, such as 2/8 for the second of eight [default: all keys]",
+    }),
+    "skip-lost-entries": Flags.boolean({
+      helpGroup: "SITE",
+      ...WITH_NATS,
+      description: "continue without updates that neither a log nor a snapshot has",
     }),
     "serve-parts": Flags.string({
       helpGroup: "SITE",
@@ -190,9 +197,7 @@ export default class Serve extends VcCommand {
         void playground?.answer(request, supervisor).then((reply) => server.send(reply));
       },
     );
-    const asked = new Promise<void>((resolve) => {
-      stop.addEventListener("abort", () => resolve(), { once: true });
-    });
+    const asked = once(stop, "abort").then(() => undefined);
     const announce = async (): Promise<void> => {
       if (!(await supervisor.listening)) return;
       const call = withPort(callOf(argv, process.env), settings, planned);
@@ -209,7 +214,7 @@ export default class Serve extends VcCommand {
     void announce();
     try {
       await Promise.race([asked, supervisor.gone]);
-      if (!stop.aborted) await supervisor.checkAsked();
+      if (!stop.aborted) throw await supervisor.unexpectedStop();
       const killed = await supervisor.stop(hurry);
       presenter.stopped();
       if (killed.length > 0)
@@ -225,8 +230,7 @@ export default class Serve extends VcCommand {
   ): Promise<ChosenData> {
     const settings = this.settings(flags);
     if (flags.memory || flags.nats !== undefined) return { settings };
-    const canAsk = process.stdin.isTTY && process.stderr.isTTY && !this.ui.json;
-    const warn = canAsk ? undefined : presenter.warnOf("starts-empty");
+    const warn = this.canAsk ? undefined : presenter.warnOf("starts-empty");
     return chooseData(settings, flags, { call: this.ui.view.call, argv: this.argv }, warn);
   }
 

@@ -2,13 +2,11 @@
  * Variables and files, for the help and the manual page.
  */
 
-interface Entry {
-  readonly name: string;
-  readonly about: string;
-}
+import { VARIABLES } from "../settings/table.js";
 
-/** Variables that are not only for `vc`. */
-export const COMMON_VARIABLES: readonly Entry[] = [
+/** Also the variables that are not only for `vc`. */
+export const ENVIRONMENT: typeof VARIABLES = [
+  ...VARIABLES,
   { name: "NO_COLOR", about: "turns off colour when set" },
   { name: "DEBUG", about: "with DEBUG=vc, errors have a stack trace" },
   {
@@ -18,11 +16,11 @@ export const COMMON_VARIABLES: readonly Entry[] = [
   },
 ];
 
-export const FILES: readonly Entry[] = [
+export const FILES: typeof VARIABLES = [
   {
     name: "vclock.json, .config/vclock.json",
     about:
-      'the config file, in the current folder or the nearest one above that has either. It is a JSON object with the optional fields cluster, servers, server, consistency, timeoutMs, data, tlsCert, tlsKey, tlsCa, clusterSecretFile, accessFile, allowUnprotected, allowedHosts, tokenFile and token. servers is a list of "host:port", "name=host:port" or {"name", "host", "port"}. data is the folder for vc serve. Paths are relative to the file. A flag overrides a variable, and a variable overrides the file. vc doctor shows which file is used',
+      'the config file, in the current folder or the nearest one above that has either. It is a JSON object with the optional fields cluster, servers, server, consistency, timeoutMs, data, tlsCert, tlsKey, tlsCa, clusterSecretFile, accessFile, allowUnprotected, allowedHosts, natsCreds, natsCa, natsCert, natsKey, tokenFile and token. servers is a list of "host:port", "name=host:port" or {"name", "host", "port"}. data is the folder for vc serve. Paths are relative to the file. A flag overrides a variable, and a variable overrides the file. vc doctor shows which file is used',
   },
   {
     name: ".vclock/NAME",

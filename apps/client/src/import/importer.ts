@@ -16,11 +16,9 @@ import {
   timeLeft,
   toFileVersion,
 } from "../values/file-version.js";
-import { KeyQueue } from "./key-queue.js";
 import { Notes } from "./formats/notes.js";
 import type { FileRecord } from "./formats/record.js";
-import { rejectionOf, repeated } from "./repeated.js";
-import { Writes } from "./writes.js";
+import { KeyQueue, rejectionOf, repeated, Writes } from "./bulk-writes.js";
 
 const AT_ONCE = 128;
 const REJECTED_SHOWN_MAX = 20;
@@ -32,8 +30,7 @@ const LINES_MAX = 1_000_000;
 const FROM_NOW = "The file does not say when its TTLs started, so they count from this import.";
 
 /** What happens to a key that has other values than the file. */
-export const EXISTING = ["keep", "replace", "add"] as const;
-export type Existing = (typeof EXISTING)[number];
+export type Existing = "keep" | "replace" | "add";
 
 /** A value of the file. */
 interface Given extends FileVersion {

@@ -71,7 +71,7 @@ describe("pictureOf", () => {
 
   it("draws an execution of a log as it is", () => {
     const { execution } = pictureOf(events, ALL);
-    const copy = pictureOf(sourceEvents(execution), ALL).execution;
+    const copy = pictureOf(sourceEvents(execution, execution.all()), ALL).execution;
     expect([...copy.all()].map(({ host, index, text }) => [host, index, text])).toEqual(
       [...execution.all()].map(({ host, index, text }) => [host, index, text]),
     );
@@ -173,7 +173,7 @@ describe("LiveFeed", () => {
         fields: { key: i === 0 ? "stock" : "other" },
         atMs: i,
       }));
-      feed.take(feedEvents({ server, host: `${server}#a`, next: 0, dropped: 0, events }));
+      feed.take(feedEvents({ server, host: `${server}#a`, events }));
     }
     const latest = pictureOf(feed.events(), ALL, FEED_DRAWN_MAX);
     expect(latest.layout.hosts).toEqual(["s1", "s2", "s3"]);

@@ -1,5 +1,5 @@
-/** The buttons and fields of all views. */
-import type { ComponentChildren } from "preact";
+/** The buttons, fields and table heads of all views. */
+import type { ComponentChildren, ComponentProps } from "preact";
 
 interface ButtonProps {
   /** Classes besides `button`: `main`, `low`, `danger`, `small`. */
@@ -31,6 +31,44 @@ export function Check({ class: look = "check", checked, change, children }: Chec
       />
       {children}
     </label>
+  );
+}
+
+type InputProps = ComponentProps<"input"> & { readonly change: (text: string) => void };
+
+export function Input({ change, ...others }: InputProps) {
+  return <input class="input" onInput={(event) => change(event.currentTarget.value)} {...others} />;
+}
+
+export function TextField({ label, ...others }: InputProps & { readonly label: string }) {
+  return (
+    <label class="field">
+      <span>{label}</span>
+      <Input {...others} />
+    </label>
+  );
+}
+
+type SelectProps<T> = ComponentProps<"select"> & { value: T; change: (value: T) => void };
+
+export function Select<T extends string>({ change, ...others }: SelectProps<T>) {
+  const changed = ({ currentTarget }: Event) =>
+    change((currentTarget as HTMLSelectElement).value as T);
+  return <select class="input" onChange={changed} {...others} />;
+}
+
+/** The headings of a table's first columns, and of the columns of numbers after them. */
+export function Head({ texts, numbers = [] }: { texts: string[]; numbers?: ComponentChildren[] }) {
+  return (
+    <thead>
+      <tr>
+        {[...texts, ...numbers].map((heading, i) => (
+          <th key={i} scope="col" class={i < texts.length ? undefined : "number"}>
+            {heading}
+          </th>
+        ))}
+      </tr>
+    </thead>
   );
 }
 

@@ -32,11 +32,6 @@ export const UNRESTRICTED: User = {
   monitor: true,
 };
 
-/** The prefixes of the keys for which a user has a permission. */
-function prefixesOf(user: User, permission: KeyPermission): readonly string[] {
-  return permission === "read" ? [...user.read, ...user.write] : user[permission];
-}
-
 /**
  * @example
  * const ci = { ...nobody, write: ["flags/"] };
@@ -60,15 +55,21 @@ export function visibleParts(
   permission: KeyPermission,
   prefix: string,
 ): readonly string[] {
-  const parts = prefixesOf(user, permission).flatMap((allowed) => {
+  const prefixes = permission === "read" ? [...user.read, ...user.write] : user[permission];
+  const parts = prefixes.flatMap((allowed) => {
     if (prefix.startsWith(allowed)) return [prefix];
     return allowed.startsWith(prefix) ? [allowed] : [];
   });
   const outermost: string[] = [];
   // In this order, a prefix comes right before the longer ones within it.
-  for (const part of parts.toSorted((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)))) {
+  for (const part of parts.toSorted(compareKeys)) {
     const last = outermost.at(-1);
     if (last === undefined || !part.startsWith(last)) outermost.push(part);
   }
   return outermost;
+}
+
+/** In the order of listings: by their UTF-8 bytes. */
+export function compareKeys(a: string, b: string): number {
+  return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

@@ -2,35 +2,34 @@
  * Opens the data of a worker. The parts that it lacks come from copies that other workers have saved, and the logs have everything since
  * then.
  */
-import { mkdir, rename, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { type Site, type Snapshot, SnapshotGoneError } from "@vclock/nats";
-import type { Store } from "@vclock/replica";
-import { inspectIdentity } from "@vclock/replica/inspect";
-import { fillStore, type PartRange, type SiteConfig, storedParts } from "@vclock/replica/site";
-import { loadCopy } from "@vclock/store-lmdb";
+import { rename, rm } from "node:fs/promises";
+import { SnapshotGoneError } from "@vclock/nats";
+import type { Batch } from "@vclock/replica";
+import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
+import { Filling, storeRecords } from "@vclock/replica/internal";
+import { type PartRange, storedParts } from "@vclock/replica/site";
+import { SiteFailedError } from "../errors.js";
 import { followLink, openStore, type OpenedStore, setAside } from "../incarnation/data-dir.js";
-import type { LoopOutput } from "../incarnation/loop.js";
 import { has } from "./place.js";
-
-export interface DataParts {
-  readonly site: Site;
-  readonly config: SiteConfig;
-  /** `undefined` for a store in memory. */
-  readonly dataDir: string | undefined;
-  readonly output: Pick<LoopOutput, "note">;
-}
+import {
+  checkSkips,
+  type DataParts,
+  partsOf,
+  skipLost,
+  type Source,
+  sourcesOf,
+} from "./recovery.js";
 
 export interface WorkerData {
   readonly store: OpenedStore;
-  /** Whether the worker had no data before: the store is empty, or was just filled with copies. */
-  readonly isNew: boolean;
+  /** Whether the logs have lost entries that the store needs, and no snapshot has them. */
+  readonly isBehind: boolean;
 }
 
 /** Added to the name of the data directory until the new one is complete. */
 const FILLING = ".filling";
-const COPIES = ".copies";
+/** The worker's own store, as a source of parts. */
+const OWN = "own";
 /** How often to begin again because a newer copy has replaced one that was being loaded. */
 const ATTEMPTS_MAX = 3;
 
@@ -38,13 +37,9 @@ const ATTEMPTS_MAX = 3;
 export async function openData(parts: DataParts): Promise<WorkerData> {
   const store = await openStore(parts.dataDir);
   try {
-    const stored = storedParts(store);
-    const isForeign = stored === undefined && inspectIdentity(store) !== undefined;
-    if (isForeign || isSame(stored, parts.config.parts)) return { store, isNew: false };
     for (let attempt = 1; ; attempt++) {
       try {
-        const filled = await fill(parts, store, stored);
-        return { store: filled ?? store, isNew: stored === undefined };
+        return await prepare(parts, store);
       } catch (error) {
         if (!(error instanceof SnapshotGoneError) || attempt === ATTEMPTS_MAX) throw error;
       }
@@ -55,64 +50,83 @@ export async function openData(parts: DataParts): Promise<WorkerData> {
   }
 }
 
-/** @returns `undefined` if there is nothing to fill the store with: the logs then have all entries from the first on */
+export function tooOld(reason: string, cause?: Error): SiteFailedError {
+  const message = `no snapshot of this worker's parts is new enough: ${reason}`;
+  const hint =
+    "start a worker with the newest data of these parts, which may be in a folder that was set aside: it saves a snapshot. If there is none, start this one once with --skip-lost-entries";
+  return new SiteFailedError(message, { cause, hint });
+}
+
+async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData> {
+  const { site, config, gap } = parts;
+  const stored = storedParts(store);
+  const identity = inspectIdentity(store);
+  const isOurs = identity?.node === site.id && identity.cluster === config.cluster;
+  const isSameShare = isSame(stored, config.parts);
+  // The replica refuses it.
+  if (identity && (!stored || (isSameShare && !isOurs))) return { store, isBehind: false };
+  await checkSkips(parts, store);
+  const trimmed = await site.trimmed();
+  const needed = gap?.merge(trimmed) ?? trimmed;
+  const clock = inspectCut(store)?.clock;
+  const kept = clock?.dominates(needed) ? stored : undefined;
+  if (kept && isSameShare) return { store, isBehind: false };
+  const own = new Set(partsOf(config.parts).filter((part) => kept && has(kept, part)));
+  const copies = await sourcesOf(
+    site,
+    partsOf(config.parts).filter((part) => !own.has(part)),
+    needed,
+  );
+  if (copies === undefined) {
+    if (stored && !isSameShare) throw tooOld("the logs have lost entries of its new share");
+    return { store, isBehind: !(clock && (await skipLost(parts, store, clock, needed))) };
+  }
+  // Without either, the logs have all entries from the first on.
+  if (!stored && copies.size === 0) return { store, isBehind: false };
+  const sources = new Map<Source | typeof OWN, Set<number>>(copies);
+  if (own.size > 0) sources.set(OWN, own);
+  return { store: await fill(parts, store, sources), isBehind: false };
+}
+
+/** Sets the present data aside only when the new store is complete. @param sources with the parts that come from each */
 async function fill(
-  { site, config, dataDir, output }: DataParts,
+  { config, dataDir, output }: DataParts,
   present: OpenedStore,
-  stored: PartRange | undefined,
-): Promise<OpenedStore | undefined> {
+  sources: ReadonlyMap<Source | typeof OWN, Set<number>>,
+): Promise<OpenedStore> {
   const { first, last } = config.parts;
-  const copies = newestWith(await site.snapshots.list(), config.parts, stored);
-  if (stored === undefined && copies.length === 0) return undefined;
+  const isEmpty = storedParts(present) === undefined;
   output.note({
     level: "info",
     event: "loading parts",
-    fields: { first, last, copies: copies.length },
+    fields: { first, last, copies: sources.size - Number(sources.has(OWN)) },
   });
   const place = dataDir && followLink(dataDir);
-  const folder = place === undefined ? join(tmpdir(), `vclock-${config.run}`) : place + COPIES;
   const target = place && place + FILLING;
-  const opened: OpenedStore[] = [];
-  const open = async (directory: string | undefined): Promise<OpenedStore> => {
-    const store = await openStore(directory);
-    opened.push(store);
-    return store;
-  };
+  if (target) await rm(target, { recursive: true, force: true });
+  const filled = await openStore(target);
   try {
-    for (const path of [folder, target]) if (path) await rm(path, { recursive: true, force: true });
-    await mkdir(folder, { recursive: true });
-    const sources: Store[] = stored === undefined ? [] : [present];
-    for (const copy of copies) {
-      const directory = join(folder, `${copy.first}-${copy.last}`);
-      await loadCopy(directory, site.snapshots.load(copy.id));
-      sources.push(await open(directory));
+    const filling = new Filling(filled, config);
+    const write = async (batches: Iterable<Batch>): Promise<void> => {
+      for (const batch of batches) await filled.write(batch);
+    };
+    for (const [source, wanted] of sources) {
+      await write(filling.begin(wanted));
+      const records = source === OWN ? storeRecords(present) : source.records();
+      for await (const record of records) await write(filling.add(record));
     }
-    const filled = await open(target);
-    await fillStore(filled, sources, config);
-    if (place === undefined) return opened.pop();
-  } finally {
-    for (const store of opened) await store.close();
-    await rm(folder, { recursive: true, force: true });
+    await write(filling.finish());
+  } catch (error) {
+    await filled.close();
+    throw error;
   }
+  if (place === undefined) return filled;
+  await filled.close();
   await present.close();
-  if (stored === undefined) await rm(place, { recursive: true });
+  if (isEmpty) await rm(place, { recursive: true });
   else await setAside(place, new Date());
   await rename(place + FILLING, place);
   return openStore(dataDir);
-}
-
-/** For each part that a worker is to have and has not, the newest copy that has it. @param copies the newest first */
-function newestWith(
-  copies: readonly Snapshot[],
-  { first, last }: PartRange,
-  stored: PartRange | undefined,
-): Snapshot[] {
-  const found = new Set<Snapshot>();
-  for (let part = first; part <= last; part++) {
-    const newest = copies.find((copy) => has(copy, part));
-    if (newest !== undefined && !(stored && has(stored, part))) found.add(newest);
-  }
-  return [...found];
 }
 
 function isSame(a: PartRange | undefined, b: PartRange): boolean {

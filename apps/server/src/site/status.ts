@@ -15,6 +15,8 @@ export interface SiteDocument {
   readonly updates: number;
   /** The site's own log, then the copies of others'. */
   readonly logs: readonly LogDocument[];
+  /** Gaps in copies of other sites' logs. The worker has stopped at them, and waits for a snapshot. */
+  readonly gaps?: readonly string[];
   /** Whether the logs remove old entries: only if all parts have recent snapshots. `undefined` until the worker has looked. */
   readonly retention: Retention | undefined;
   /** What NATS said of its health within the last half minute, and how this worker connects to it. */
@@ -25,6 +27,8 @@ interface NatsConnection {
   readonly addresses: readonly string[];
   /** Whether it uses a file with credentials. */
   readonly hasCredentials: boolean;
+  /** Which files it has for TLS: `ca`, `cert`, `key`. */
+  readonly tlsFiles?: readonly string[];
 }
 
 /** How far this worker has come in a log. Positions are sequence numbers of NATS. */

@@ -42,11 +42,13 @@ export type LogCommand =
       readonly type: "publish";
       readonly id: string;
       readonly part: number;
+      /** For a batch: its keys are in the parts from `part` to this one. */
+      readonly lastPart?: number;
       readonly entry: LogEntry;
       /** By the `nowMs` of the steps. */
       readonly untilMs: number;
     }
-  /** Ask where the log ends. Answer with `looked`, however long that takes. */
+  /** Ask where the log ends. Answer with `looked`, however long that takes, or with `notLooked`. */
   | {
       readonly type: "look";
       readonly site: NodeId;
@@ -61,8 +63,11 @@ export type LogInput =
       readonly type: "entry";
       readonly site: NodeId;
       readonly sequence: number;
+      /** When the log took it: see `Stamp`. */
+      readonly timeMs?: number | undefined;
       /** The id that the entry was published with. */
       readonly id: string | undefined;
+      /** If it is a batch, it may also have keys of other parts. */
       readonly entry: LogEntry;
     }
   | {
@@ -70,11 +75,22 @@ export type LogInput =
       readonly site: NodeId;
       /** The newest sequence of the log at some time after the look; 0 for none. */
       readonly last: number;
+      /** When the log took that entry. */
+      readonly timeMs?: number | undefined;
       /** The oldest sequence that is left. */
       readonly first: number;
       /** Whether every entry up to `last` that concerns this worker was given in before this input. */
       readonly passed: boolean;
     }
+  /** The log cannot answer a look that is not rough, and will not soon. */
+  | {
+      readonly type: "notLooked";
+      readonly site: NodeId;
+      readonly detail: "log-full";
+      readonly message: string;
+    }
+  /** The site's log takes batches of up to so many bytes from now on. With 0, as at the start, it takes none. */
+  | { readonly type: "batches"; readonly bytesMax: number }
   /** An entry was not published. If it was, nothing tells so but the entry itself. */
   | {
       readonly type: "notPublished";
@@ -84,6 +100,7 @@ export type LogInput =
       readonly message: string;
       /** `too-large`: the log never takes an entry of this size. By default, `unavailable`. */
       readonly code?: "too-large" | undefined;
+      readonly detail?: "log-full" | undefined;
     };
 
 /** A request that may be one of several to different workers, whose answers are to be one cut. */

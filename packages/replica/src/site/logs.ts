@@ -6,7 +6,7 @@
  *
  * @see SPEC.md S-3
  */
-import type { NodeId, VersionVector } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
 import { assert } from "../assert.js";
 import { nameOfNode } from "../config.js";
 import { type Applied, applyEntry, type EntryInput } from "./apply-entry.js";
@@ -16,6 +16,7 @@ import { Log } from "./log.js";
 import { Looks } from "./looks.js";
 import type { Parts } from "./parts.js";
 import { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";
+import { storedStamps } from "./stamps.js";
 
 /** Gets back what this worker has published. */
 export interface Publisher {
@@ -36,7 +37,9 @@ export class Logs {
     this.#parts = parts;
     this.#publisher = publisher;
     const { state, site, nowMs } = core;
-    const newLog = (id: NodeId): Log => new Log(id, sequenceOf(state.open.clock.get(id)), nowMs);
+    const stamps = storedStamps(core.store);
+    const newLog = (id: NodeId): Log =>
+      new Log(id, sequenceOf(state.open.clock.get(id)), nowMs, stamps);
     this.#logs = new Map(site.logs.map((id) => [id, newLog(id)]));
     this.looks = new Looks(core, site.logs);
   }
@@ -53,16 +56,18 @@ export class Logs {
     this.#known(input.site).push(input, this.#core.nowMs);
   }
 
-  looked({ site, last, first, passed }: Extract<LogInput, { readonly type: "looked" }>): void {
+  looked(input: Extract<LogInput, { readonly type: "looked" }>): void {
+    const { site, last, timeMs, first, passed } = input;
     const { outbox, nowMs } = this.#core;
     const log = this.#known(site);
     const before = log.lastBefore(first);
     if (before !== undefined) {
       const reason = `the log ${site} begins with entry ${first}, but this worker has only those up to ${before}`;
-      outbox.end = { type: "new-life", reason };
+      const gap = VersionVector.of([[site, counterAfter(first - 1)]]);
+      outbox.end = { type: "new-life", reason, gap };
       return;
     }
-    log.looked(last, passed, nowMs);
+    log.looked(last, timeMs, passed, nowMs);
     this.looks.answered(site, last);
   }
 
@@ -144,19 +149,15 @@ export class Logs {
         return;
       }
       this.#apply(next);
+      this.#skipTo(log.site, next.sequence);
       log.applied();
     }
     this.#skipTo(log.site, log.passed);
   }
 
   #apply(input: EntryInput): void {
-    const { site, sequence } = input;
     const isOwn = this.#publisher.arrived(input);
-    if (this.#parts.has(input)) {
-      this.#skipTo(site, sequence);
-      return;
-    }
-    const outcome = applyEntry(this.#core, input, isOwn);
+    const outcome = applyEntry(this.#core, this.#parts, input, isOwn);
     if (isOwn) this.#publisher.applied(input, outcome);
   }
 
@@ -170,7 +171,7 @@ export class Logs {
     if (log.heldAt === sequence) return;
     log.heldAt = sequence;
     const [change] = entry.changes;
-    assert(change !== undefined, () => `entry ${sequence} of ${log.site} has no changes`);
+    if (change === undefined) return;
     const dot = dotOfChange(log.site, sequence, 0);
     this.#core.outbox.event({ type: "held", key: change.key, dot, lacks });
   }

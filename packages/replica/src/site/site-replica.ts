@@ -32,8 +32,9 @@ import type { SiteConfig, SiteEffects, SiteInput } from "./io.js";
 import { Logs } from "./logs.js";
 import { Parts } from "./parts.js";
 import { SiteRequests } from "./requests.js";
+import { encodeStamps, STAMPS_KEY } from "./stamps.js";
 import { describeSite, type SiteStatus } from "./status.js";
-import { SiteWrites } from "./writes.js";
+import { SiteWrites } from "./writes/writes.js";
 
 /** How often the clock is written if nothing else is. A restart then has to pass fewer entries. */
 const CLOCK_MS = 60_000;
@@ -105,7 +106,7 @@ export class SiteReplica {
       members: this.#members,
       transfer: undefined,
       waitingOperations: this.#logs.all.reduce((sum, { waiting }) => sum + waiting, 0),
-      waitingRequests: this.#requests.count,
+      waitingRequests: this.#requests.table.size,
       storeFull: this.#fullDisk.isFull,
       visible: (clock) => clock,
     });
@@ -157,6 +158,7 @@ export class SiteReplica {
     this.#requests.retry();
     this.#requests.expire();
     this.#requests.progressed();
+    this.#writes.batcher.flush();
     const batch = state.batchIsOut ? undefined : this.#onStoreIdle();
     if (state.damaged.size > 0) {
       outbox.end = { type: "new-life", reason: "a value on the disk is damaged" };
@@ -169,10 +171,15 @@ export class SiteReplica {
 
   readonly #inputs: Handlers<SiteInput> = {
     request: (input) => this.#requests.acceptAt(input),
-    clientGone: ({ client }) => this.#requests.clientGone(client),
-    cancel: ({ client, ids }) => this.#requests.cancel(client, ids),
+    clientGone: ({ client }) => this.#requests.table.clientGone(client),
+    cancel: ({ client, ids }) => this.#requests.table.cancel(client, ids),
     entry: (input) => this.#logs.entry(input),
     looked: (input) => this.#logs.looked(input),
+    notLooked: ({ site, detail, message }) =>
+      this.#logs.looks.answered(site, { code: "unavailable", detail, message, applied: "no" }),
+    batches: ({ bytesMax }) => {
+      this.#writes.batcher.bytesMax = bytesMax;
+    },
     notPublished: (input) => this.#writes.notPublished(input),
     durable: () => {
       this.#core.state.settle();
@@ -207,8 +214,10 @@ export class SiteReplica {
       this.#expiries.onStoreIdle();
       this.#writeClock();
     });
-    if (batch !== undefined) this.#writtenClock = this.#core.state.open.clock;
-    return batch;
+    if (batch === undefined) return undefined;
+    this.#writtenClock = this.#core.state.open.clock;
+    const stamps = encodeStamps(this.#logs.all.flatMap((log) => log.stamps));
+    return { ...batch, puts: [...batch.puts, [STAMPS_KEY, stamps]] };
   }
 
   /** Nothing else writes what the clock skips. */
@@ -221,7 +230,7 @@ export class SiteReplica {
 
   #wakeAtMs(): number {
     const requestsAtMs = this.#requests.wakeAtMs(this.#expiries, this.#fullDisk);
-    return Math.min(this.#logs.looks.wakeAtMs(), requestsAtMs);
+    return Math.min(this.#logs.looks.wakeAtMs(), this.#writes.batcher.wakeAtMs, requestsAtMs);
   }
 
   #ended(): SiteEffects {

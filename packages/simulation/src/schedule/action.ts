@@ -132,7 +132,7 @@ export type SiteAction =
     }
   /** A worker's link connects again, and repeats the last entries. */
   | { readonly type: "repeat"; readonly server: string; readonly log: number }
-  /** A log tells a worker where it ends. With `late`, the answer is on its way until the next one. */
+  /** A log tells a worker where it ends. With `late`, the answer is on its way until the next one, and a deposed leader gives it if it can. */
   | { readonly type: "look"; readonly server: string; readonly late: boolean }
   /** The next entries of the log of one worker's site reach the site of another. */
   | {
@@ -168,6 +168,8 @@ export interface Setup {
   readonly sites?: number;
   /** The number of parts of each site, a power of two. */
   readonly parts?: number;
+  /** The largest batch that the logs of sites take, in bytes. Without it, each entry has one request. */
+  readonly batchBytes?: number;
   /** Differences from the replica's defaults. */
   readonly tuning: Partial<Tuning>;
 }

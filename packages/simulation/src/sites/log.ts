@@ -1,19 +1,25 @@
 /** The simulated log of a site: what a JetStream stream with its mirrors can do, as far as workers can tell. */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { LogEntry } from "@vclock/protocol";
-import type { LogCommand, PartRange } from "@vclock/replica/site";
+import { type LogCommand, partOf, type PartRange } from "@vclock/replica/site";
 
 export type Publish = Extract<LogCommand, { readonly type: "publish" }>;
 
 export interface StoredEntry {
   readonly id: string;
   readonly part: number;
+  readonly lastPart: number;
   readonly entry: LogEntry;
   readonly atMs: number;
 }
 
 /** How long a log remembers ids. Longer than an entry is published, as with NATS, but not longer than different workers publish the same. */
 const DUPLICATE_WINDOW_MS = 15_000;
+
+/** The newest entries that a deposed leader does not know. */
+const DEPOSED_LACKS = 3;
+
+const RESTORE_MS = 1_000;
 
 /** The wall clocks of workers are at most so much behind that of the log. */
 export const LAG_MS = 2;
@@ -39,9 +45,10 @@ export class SimulatedLog {
     return this.#entries.length;
   }
 
-  /** The newest sequence that workers of a site can read. */
-  endAt(site: number): number {
-    return this.#ends[site] ?? 0;
+  /** The newest sequence that workers of a site can read. @param isDeposed as a leader says that others have replaced */
+  endAt(site: number, isDeposed = false): number {
+    const end = this.#ends[site] ?? 0;
+    return isDeposed ? Math.max(this.first - 1, end - DEPOSED_LACKS) : end;
   }
 
   entry(sequence: number): StoredEntry | undefined {
@@ -49,14 +56,25 @@ export class SimulatedLog {
   }
 
   /** @returns the sequence; `undefined` for a duplicate, which is dropped */
-  append({ id, part, entry }: Publish, nowMs: number): number | undefined {
+  append({ id, part, lastPart = part, entry }: Publish, nowMs: number): number | undefined {
     const isKnown = this.#entries.some(
       (other) => other.id === id && other.atMs + DUPLICATE_WINDOW_MS > nowMs,
     );
     if (isKnown) return undefined;
-    this.#entries.push({ id, part, entry, atMs: nowMs });
+    this.#entries.push({ id, part, lastPart, entry, atMs: nowMs });
     this.#ends[this.number] = this.end;
     return this.end;
+  }
+
+  /** When it took an entry, as workers learn it; `undefined` if it does not have the entry. */
+  timeOf(sequence: number): number | undefined {
+    return sequence < this.first ? undefined : this.entry(sequence)?.atMs;
+  }
+
+  /** This log, restored from a copy that ended with one entry, after it has grown to another. */
+  rewound(kept: number, end: number): Pick<SimulatedLog, "end" | "timeOf"> {
+    const restoredMs = (this.entry(this.end)?.atMs ?? 0) + RESTORE_MS;
+    return { end, timeOf: (sequence) => (sequence > kept ? restoredMs : this.timeOf(sequence)) };
   }
 
   /** Up to so many further entries arrive at another site. @returns how many */
@@ -66,17 +84,21 @@ export class SimulatedLog {
     return this.endAt(site) - before;
   }
 
-  /** Drops the entries before one, as far as all sites have them. */
-  trim(first: number): void {
-    this.first = Math.max(this.first, Math.min(first, ...this.#ends.map((end) => end + 1)));
-  }
-
   /** The next entry for some parts after a sequence, up to another one. */
   nextFor({ first, last }: PartRange, after: number, upTo: number): number | undefined {
     for (let next = after + 1; next <= upTo; next++) {
-      const part = this.entry(next)?.part ?? -1;
-      if (part >= first && part <= last) return next;
+      const { part = -1, lastPart = -1 } = this.entry(next) ?? {};
+      if (lastPart >= first && part <= last) return next;
     }
     return undefined;
+  }
+
+  /** The same without batches that only have keys of other parts. */
+  nextChanging(parts: PartRange, after: number, upTo: number): number | undefined {
+    const next = this.nextFor(parts, after, upTo);
+    if (next === undefined) return undefined;
+    const changed = this.entry(next)?.entry.changes.map(({ key }) => partOf(key, parts.count));
+    const isChanging = changed?.some((part) => part >= parts.first && part <= parts.last);
+    return isChanging === true ? next : this.nextChanging(parts, next, upTo);
   }
 }

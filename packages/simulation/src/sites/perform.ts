@@ -58,7 +58,7 @@ const HANDLERS: Handlers = {
     const [look] = worker.looks;
     if (!late) sites.answer(worker);
     else if (look !== undefined)
-      look.seen ??= { last: look.log.endAt(worker.site), first: look.log.first };
+      look.seen ??= { last: look.log.endAt(worker.site, look.isRough), first: look.log.first };
   },
   mirror: ({ logs, workers, cut }, { from, to, count }) => {
     const [one, other] = [workers.get(from)?.site, workers.get(to)?.site];
@@ -76,10 +76,7 @@ const HANDLERS: Handlers = {
   },
   trim: (sites, { log }) => {
     const source = sites.logs[log - 1];
-    const first = source && sites.keptFrom(source);
-    if (source === undefined || first === undefined || first <= source.first) return;
-    source.trim(first);
-    sites.journal.fault("log trimmed", undefined, `${source.site} begins with ${source.first}`);
+    if (source !== undefined) sites.trim(source);
   },
   commit: (sites, _, worker) => void sites.commit(worker),
   refuse: (sites, _, worker) => {
@@ -114,7 +111,10 @@ const HANDLERS: Handlers = {
     if (first > last || last >= count || leavesPart(sites, worker, { count, first, last })) return;
     sites.journal.fault("parts changed", worker, `${first} to ${last}`);
     sites.crash(worker);
+    const { clock } = worker;
     sites.start(worker, { count, first, last });
+    // Parts from older copies can wait for another site's log. As after a lost disk, the worker then serves with less than before.
+    if (sites.logs.length > 1 && !worker.clock.dominates(clock)) sites.disksLost++;
   },
 };
 

@@ -5,6 +5,7 @@
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ReadRequest } from "@vclock/protocol";
 import { DEFAULT_TUNING, type Tuning } from "@vclock/replica";
+import { readParts, removable } from "@vclock/replica/internal";
 import {
   type PartRange,
   partOf,
@@ -24,6 +25,7 @@ import type { Setup } from "../schedule/action.js";
 import { keysOf, serversOf } from "../schedule/names.js";
 import { guard, Violation } from "../violation.js";
 import { LAG_MS, SimulatedLog, type StoredEntry } from "./log.js";
+import { checkRewinds } from "./rewinds.js";
 import type { SiteSystem } from "./system.js";
 import { clockOf, Worker } from "./worker.js";
 
@@ -135,6 +137,7 @@ export class SimulatedSites {
       this.#prepareDisk(worker, config);
       worker.process = this.#system.open(config, worker.disk);
     });
+    checkRewinds(worker, this.#logOf(worker));
     const { clock } = worker;
     worker.run = run;
     worker.closed = VersionVector.empty;
@@ -165,17 +168,24 @@ export class SimulatedSites {
     if (first !== undefined) this.copies.set(`${label} ${first} to ${last}`, disk.clone());
   }
 
-  /** The first entry of a log that a copy may lack; `undefined` if a part has no copy. */
-  keptFrom({ site }: SimulatedLog): number | undefined {
-    const copies = [...this.copies.values()];
-    for (let part = 0; part < this.parts.count; part++) {
-      const hasPart = (copy: SimulatedDisk): boolean => {
-        const { first = 1, last = 0 } = storedParts(copy) ?? {};
-        return part >= first && part <= last;
-      };
-      if (!copies.some(hasPart)) return undefined;
-    }
-    return Math.min(...copies.map((copy) => sequenceOf(clockOf(copy).get(site)) + 1));
+  /** Removes what may leave a log. @throws Violation if a part or a site still needs it */
+  trim(log: SimulatedLog): void {
+    const snapshots = [...this.copies.values()].map((copy) => {
+      const { first, last } = storedParts(copy) as PartRange;
+      return { first, last, clock: clockOf(copy) };
+    });
+    const copied = this.logs.map(({ number }) => log.endAt(number));
+    const holders = { parts: this.parts.count, snapshots, snapshotsMin: 1, copied };
+    const last = (this.#system.removable ?? removable)(log.site, holders);
+    if (last < log.first) return;
+    log.first = last + 1;
+    this.journal.fault("log trimmed", undefined, `${log.site} begins with ${log.first}`);
+    if (copied.some((end) => end < last))
+      throw new Violation("S-12", `entry ${last} has left ${log.site} before it was copied`);
+    const usable = snapshots.filter(({ clock }) => sequenceOf(clock.get(log.site)) >= last);
+    for (let part = 0; part < this.parts.count; part++)
+      if (!usable.some((each) => part >= each.first && part <= each.last))
+        throw new Violation("S-12", `no copy of part ${part} has entry ${last} of ${log.site}`);
   }
 
   request(worker: Worker, asked: Asked): void {
@@ -217,8 +227,8 @@ export class SimulatedSites {
         return true;
       }
       worker.given[log.number] = sequence;
-      const { id, entry } = stored;
-      this.input(worker, { type: "entry", site: log.site, sequence, id, entry });
+      const { id, entry, atMs } = stored;
+      this.input(worker, { type: "entry", site: log.site, sequence, timeMs: atMs, id, entry });
     }
     return true;
   }
@@ -231,6 +241,7 @@ export class SimulatedSites {
     const stored = sequence && log.entry(sequence);
     if (!sequence || !stored) return;
     this.#messages++;
+    if (sent.publish.lastPart !== undefined) this.journal.count("batch");
     this.#note("note", worker, () => `entry ${sequence} of ${log.site}: ${stored.id}`);
     this.#watch?.appended(log, sequence, stored);
   }
@@ -240,6 +251,7 @@ export class SimulatedSites {
     if (batch === undefined) return false;
     worker.disk.commit(batch);
     worker.batch = undefined;
+    checkRewinds(worker, this.#logOf(worker));
     this.#note("durable", worker, () => `${batch.puts.length + batch.deletes.length} pairs`);
     this.input(worker, { type: "durable" });
     return true;
@@ -250,12 +262,15 @@ export class SimulatedSites {
     const look = worker.looks.shift();
     if (look === undefined) return false;
     const { log } = look;
+    const bytesMax = this.setup.batchBytes;
     const { last, first } = look.seen ?? { last: log.endAt(worker.site), first: log.first };
     const next = worker.nextOf(log);
     const passed = next === undefined || next > last;
     if (log === this.#logOf(worker))
       this.input(worker, { type: "epoch", epochMs: EPOCH_MS - (this.#inputs % (LAG_MS + 1)) });
-    this.input(worker, { type: "looked", site: log.site, last, first, passed });
+    if (bytesMax !== undefined) this.input(worker, { type: "batches", bytesMax });
+    const timeMs = log.timeOf(last);
+    this.input(worker, { type: "looked", site: log.site, last, timeMs, first, passed });
     return true;
   }
 
@@ -278,7 +293,9 @@ export class SimulatedSites {
       this.continues(copy),
     );
     worker.disk = new SimulatedDisk();
-    worker.copied = copies.reduce((all, copy) => all.merge(clockOf(copy)), VersionVector.empty);
+    const ahead = copies.flatMap((copy) => readParts(copy)?.ahead ?? []).map(({ clock }) => clock);
+    const clocks = [...copies.map(clockOf), ...ahead];
+    worker.copied = clocks.reduce((all, clock) => all.merge(clock), VersionVector.empty);
     if (copies.length === 0) return;
     this.journal.count("filled from copies");
     for (const batch of this.#system.fill(worker.disk, copies, config)) worker.disk.commit(batch);
@@ -301,7 +318,8 @@ export class SimulatedSites {
       if (command.type === "publish") worker.sent.push({ publish: command, run, isUnsure: false });
       else
         for (const log of this.logs)
-          if (log.site === command.site) worker.looks.push({ log, seen: undefined });
+          if (log.site === command.site)
+            worker.looks.push({ log, isRough: command.isRough === true, seen: undefined });
     }
     const paused = this.logs.filter(({ site }) => effects.paused.includes(site));
     worker.paused = new Set(paused.map(({ number }) => number));

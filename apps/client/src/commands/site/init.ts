@@ -3,9 +3,10 @@ import type { InitOptions, InitReport, InitStep } from "@vclock/nats";
 
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { jsonFlag } from "../../cli/flags.js";
+import { clusterFlags, jsonFlag, natsFlags } from "../../cli/flags.js";
 import { withProgress } from "../../cli/progress.js";
-import { NATS, NATS_CREDS, natsServers, SITE } from "../../site/flags.js";
+import { natsFilesOf } from "../../settings/security.js";
+import { NATS, natsServers, SITE } from "../../site/flags.js";
 import { initReport, planText } from "../../site/init-report.js";
 
 /** `vc site init` */
@@ -27,13 +28,14 @@ export default class SiteInit extends VcCommand {
   ];
   static override documents = {
     "--json":
-      '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
+      '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "unchecked"?: {"message", "hint"}, "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
   };
   static override related = ["serve", "doctor", "site migrate"];
   static override flags = {
     nats: Flags.string({ ...NATS, required: true }),
     site: Flags.string({ ...SITE, required: true }),
-    "nats-creds": Flags.string(NATS_CREDS),
+    ...natsFlags,
+    config: clusterFlags.config,
     parts: Flags.integer({
       helpGroup: "SITE",
       helpValue: "N",
@@ -52,19 +54,42 @@ export default class SiteInit extends VcCommand {
       description:
         "other sites whose updates arrive here; with the JetStream domain of their NATS servers, if it is another one",
     }),
+    batches: Flags.boolean({
+      allowNo: true,
+      helpGroup: "SITE",
+      description:
+        "let workers put several updates into one entry of the log, which is much faster. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
+    }),
+    drop: Flags.string({
+      multiple: true,
+      helpGroup: "SITE",
+      helpValue: "SITE",
+      description: "other sites that are gone for good: the log stops keeping entries for them",
+    }),
     "dry-run": Flags.boolean({ description: "show what is missing, and change nothing" }),
     ...jsonFlag,
   };
 
   async run(): Promise<void> {
     const { flags } = await this.parse(SiteInit);
-    const { site, parts, replicas, copy = [] } = flags;
+    const { site, parts, replicas, batches, copy = [], drop } = flags;
     const copies = copy.map((text) => {
       const [name = "", domain] = text.split("@", 2);
       return { site: name, domain };
     });
-    const [servers, credentialsFile] = [natsServers(flags.nats), flags["nats-creds"]];
-    const options = { servers, credentialsFile, site, parts, replicas, copies };
+    const servers = natsServers(flags.nats);
+    const { credentialsFile, tls: tlsFiles } = natsFilesOf(this.settings(flags).security);
+    const options = {
+      servers,
+      credentialsFile,
+      tlsFiles,
+      site,
+      parts,
+      replicas,
+      batches,
+      copies,
+      drop,
+    };
     const { ui } = this;
     const plan = await this.ensure({ ...options, isDryRun: true });
     if (flags["dry-run"]) {

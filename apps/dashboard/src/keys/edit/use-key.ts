@@ -1,7 +1,7 @@
 /** A key that the reader looks at and writes: what is shown, what they type, and what came of it. */
 import { useEffect } from "preact/hooks";
 import { add, ApiError, NOTHING_SEEN, update } from "../../api/client.js";
-import type { Cluster, RawValue, Reading, Written } from "../../api/types.js";
+import type { RawValue, Reading, Written } from "../../api/types.js";
 import { type Task, useTask } from "../../ui/task.js";
 import { useMe, whyNotWrite } from "../../user/me.js";
 import { type Draft, parseDraft } from "../../values/draft.js";
@@ -24,7 +24,6 @@ export interface Outcome {
 }
 
 export interface EditedKey {
-  readonly cluster: Cluster;
   readonly editing: Editing;
   readonly task: Task;
   readonly outcome: Outcome | undefined;
@@ -56,16 +55,14 @@ export interface EditedKey {
   readonly add: (amount: number) => void;
 }
 
+const NOTHING_TO_UNDO = { written: [], replaced: [], isUndoable: false, isUndo: false };
+
 /** @param refreshOthers shows a write elsewhere as well */
-export function useKey(
-  key: string,
-  cluster: Cluster,
-  refreshOthers: () => Promise<unknown>,
-): EditedKey {
-  const [{ reading, weakened, error }, refresh] = useReading(key, cluster);
+export function useKey(key: string, refreshOthers: () => Promise<unknown>): EditedKey {
+  const [{ reading, weakened, error }, refresh] = useReading(key);
   const me = useMe();
   const editing = useEditing(`keys/${key}`, reading);
-  const task = useTask(cluster);
+  const task = useTask();
   const [last, setLast] = useLastChange(key);
   const settle = async (written?: Draft): Promise<Reading | undefined> => {
     const [after] = await Promise.all([refresh(), refreshOthers()]);
@@ -99,13 +96,8 @@ export function useKey(
     const { text, replaced, written, isUndo } = last;
     const isOvertaken = last.dots !== dotsOf(reading);
     const isUndoable = !isOvertaken && last.isUndoable && !replaced.some(hasExpired);
-    const gone = written.filter((version) => standingOf(version, { reading }) === "superseded");
-    const lost = isUndoable
-      ? []
-      : missingIn(
-          reading,
-          [...gone.map(former), ...replaced].filter((value) => !hasExpired(value)),
-        );
+    const gone = written.filter((version) => standingOf(version, reading) === "superseded");
+    const lost = isUndoable ? [] : missingIn(reading, [...gone.map(former), ...replaced]);
     if (lost.length === 0 && (isOvertaken || text === "")) return undefined;
     const beside = reading.versions.length === 0 ? "" : " beside the present one, as a conflict";
     const offer = `You can bring it back${beside}.`;
@@ -127,7 +119,6 @@ export function useKey(
     if (last?.text === "" && news !== undefined && hasText(news, draft)) release();
   }, [dotsOf(news)]);
   return {
-    cluster,
     editing,
     task,
     outcome: last && reading && describe(last, reading),
@@ -147,8 +138,8 @@ export function useKey(
         const replaced = seen.versions.map(former);
         const { context, dot } = await write(seen).catch((error: unknown) => {
           if (error instanceof ApiError && error.applied === "unknown") {
-            const unknown = { text: "", written: [], isUndoable: false, isUndo: false };
-            setLast({ ...unknown, dots: dotsOf(seen), replaced, context: seen.context });
+            const { context } = seen;
+            setLast({ ...NOTHING_TO_UNDO, text: "", dots: dotsOf(seen), replaced, context });
           }
           throw error;
         });
@@ -159,7 +150,7 @@ export function useKey(
           after !== undefined &&
           !isMore &&
           seen.versions.length > 0 &&
-          seen.versions.every((version) => standingOf(version, { reading: after }) !== "live");
+          seen.versions.every((version) => standingOf(version, after) !== "live");
         setLast({
           text: !isMore
             ? text
@@ -179,9 +170,7 @@ export function useKey(
       task.run(async () => {
         const { context } = await add(key, amount);
         const text = amount < 0 ? `Subtracted ${-amount}.` : `Added ${amount}.`;
-        const dots = dotsOf(await settle());
-        const nothing = { written: [], replaced: [], isUndoable: false, isUndo: false };
-        setLast({ text, dots, context, ...nothing });
+        setLast({ ...NOTHING_TO_UNDO, text, dots: dotsOf(await settle()), context });
       }),
   };
 }
@@ -199,9 +188,10 @@ function hasText({ versions }: Reading, draft: Draft | undefined): boolean {
   }
 }
 
-/** Those of the values that a key does not have, each once. */
+/** Those of the values that a key does not have and that have not expired, each once. */
 function missingIn({ versions }: Reading, values: readonly Former[]): readonly Former[] {
-  const missing = new Map(values.map((value) => [bytesOf(value), value]));
+  const unexpired = values.filter((value) => !hasExpired(value));
+  const missing = new Map(unexpired.map((value) => [bytesOf(value), value]));
   for (const { value } of versions) missing.delete(bytesOf(value));
   return [...missing.values()].slice(0, LOST_MAX);
 }

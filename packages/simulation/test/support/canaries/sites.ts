@@ -3,7 +3,14 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { type ClientRequest, type LogChange, pack, unpack } from "@vclock/protocol";
 import type { Batch } from "@vclock/replica";
 import { interpret } from "@vclock/replica/inspect";
-import type { LogCommand, SiteEffects, SiteInput } from "@vclock/replica/site";
+import { removable } from "@vclock/replica/internal";
+import {
+  counterAfter,
+  type LogCommand,
+  sequenceOf,
+  type SiteEffects,
+  type SiteInput,
+} from "@vclock/replica/site";
 import { SITE_REPLICA, type SiteProcess, type SiteSystem } from "../../../src/sites/system.js";
 
 type Publish = Extract<LogCommand, { type: "publish" }>;
@@ -138,6 +145,14 @@ export const READS_NOT_FRESH: SiteSystem = requests((request) =>
   request.type === "read" ? { ...request, consistency: "one" } : request,
 );
 
+/** Asks the leader where the log ends, without an append. */
+export const LEADER_TRUSTED: SiteSystem = brokenSite({
+  effects: (effects) => ({
+    ...effects,
+    log: effects.log.map((each) => (each.type === "look" ? { ...each, isRough: true } : each)),
+  }),
+});
+
 export const END_NOT_AWAITED: SiteSystem = brokenSite({
   input: (input) => (input.type === "looked" ? { ...input, passed: true } : input),
 });
@@ -205,6 +220,81 @@ export const CHANGES_IGNORED: SiteSystem = {
   },
 };
 
+/** The context of a reply covers its whole entry, and so the other requests of a batch. */
+export const CONTEXTS_COVER_BATCH: SiteSystem = brokenSite({
+  effects: (effects) => ({
+    ...effects,
+    replies: effects.replies.map(({ client, reply }) => {
+      if (reply.type !== "writeReply" || reply.dot === undefined) return { client, reply };
+      const { dot, context } = reply;
+      if (!context.cut.covers(dot)) return { client, reply };
+      const cut = context.cut.with(dot.node, counterAfter(sequenceOf(dot.counter)));
+      return { client, reply: { ...reply, context: CausalContext.of(cut, context.dots) } };
+    }),
+  }),
+});
+
+function batches(change: (publish: Publish) => Publish): SiteSystem {
+  return brokenSite({
+    publish: (publish) => (publish.lastPart === undefined ? publish : change(publish)),
+  });
+}
+
+export const BATCHES_FOR_ONE_PART: SiteSystem = batches((publish) => ({
+  ...publish,
+  lastPart: publish.part,
+}));
+
+export const BATCHES_REVERSED: SiteSystem = batches(({ entry, ...publish }) => ({
+  ...publish,
+  entry: { ...entry, changes: entry.changes.toReversed() },
+}));
+
+export const ONE_PART_FENCED: SiteSystem = brokenSite({
+  publish: (publish) => (publish.entry.changes.length === 0 ? { ...publish, part: 0 } : publish),
+});
+
+/** Knows entries only by their numbers. */
+export const NUMBERS_TRUSTED: SiteSystem = brokenSite({
+  input: (input) => (input.type === "looked" ? { ...input, timeMs: undefined } : input),
+});
+
+/** Takes the clocks of copies without their stamps. */
+export const STAMPS_NOT_COPIED: SiteSystem = {
+  ...SITE_REPLICA,
+  *fill(store, copies, config) {
+    for (const batch of SITE_REPLICA.fill(store, copies, config)) {
+      const puts = batch.puts.filter(([key]) => !String.fromCharCode(...key).endsWith("stamps"));
+      yield { ...batch, puts };
+    }
+  },
+};
+
+/** Trims a log as far as the newest snapshot, whichever parts that has. */
+export const OLD_SNAPSHOTS_IGNORED: SiteSystem = {
+  ...SITE_REPLICA,
+  removable: (log, holders) =>
+    Math.max(
+      0,
+      ...holders.snapshots.map((one) =>
+        removable(log, { ...holders, snapshots: [one], snapshotsMin: 0 }),
+      ),
+    ),
+};
+
+/** Trims a log as soon as each part has a snapshot beyond an entry, although other sites lack it. */
+export const OTHER_SITES_IGNORED: SiteSystem = {
+  ...SITE_REPLICA,
+  removable: (log, holders) => {
+    const all = holders.snapshots;
+    const lasts = all.map((oldest) => {
+      const snapshots = all.filter(({ clock }) => clock!.get(log) >= oldest.clock!.get(log));
+      return removable(log, { ...holders, snapshots, copied: [] });
+    });
+    return Math.max(0, ...lasts);
+  },
+};
+
 export interface SiteCanary {
   readonly name: string;
   /** The rule of SPEC.md that it breaks. */
@@ -223,10 +313,24 @@ export const SITES: readonly SiteCanary[] = [
   { name: "sessions ignored", breaks: "S-5", system: SESSIONS_IGNORED, seed: 1 },
   { name: "changes ignored", breaks: "S-5", system: CHANGES_IGNORED, seed: 1 },
   { name: "reads that are not fresh", breaks: "S-6", system: READS_NOT_FRESH, seed: 1 },
+  { name: "a deposed leader trusted", breaks: "S-6", system: LEADER_TRUSTED, seed: 63 },
   { name: "the end of a log not awaited", breaks: "S-6", system: END_NOT_AWAITED, seed: 1 },
-  { name: "folds that replace all", breaks: "S-7", system: FOLDS_REPLACE_ALL, seed: 67 },
+  { name: "folds that replace all", breaks: "S-7", system: FOLDS_REPLACE_ALL, seed: 93 },
   { name: "folds without names", breaks: "S-7", system: FOLDS_WITHOUT_NAMES, seed: 3 },
   { name: "nothing expires", breaks: "S-8", system: NOTHING_EXPIRES, seed: 1 },
   { name: "a clock ahead of the log's", breaks: "S-8", system: CLOCK_AHEAD, seed: 1 },
-  { name: "copies applied again", breaks: "S-9", system: COPIES_APPLIED_AGAIN, seed: 106 },
+  { name: "copies applied again", breaks: "S-9", system: COPIES_APPLIED_AGAIN, seed: 118 },
+  { name: "contexts that cover a batch", breaks: "S-10", system: CONTEXTS_COVER_BATCH, seed: 2 },
+  { name: "batches for one part", breaks: "S-10", system: BATCHES_FOR_ONE_PART, seed: 30 },
+  { name: "replies to the wrong requests", breaks: "S-10", system: BATCHES_REVERSED, seed: 2 },
+  { name: "parts without a fence", breaks: "S-10", system: ONE_PART_FENCED, seed: 6 },
+  { name: "skipped entries known by number", breaks: "S-11", system: NUMBERS_TRUSTED, seed: 1 },
+  { name: "copies without their stamps", breaks: "S-11", system: STAMPS_NOT_COPIED, seed: 3 },
+  {
+    name: "trimmed before all parts are saved",
+    breaks: "S-12",
+    system: OLD_SNAPSHOTS_IGNORED,
+    seed: 11,
+  },
+  { name: "trimmed before it is copied", breaks: "S-12", system: OTHER_SITES_IGNORED, seed: 4 },
 ];

@@ -1,0 +1,111 @@
+/**
+ * Answers a worker's looks: finds out where a log ends, and reports it when the worker has read that far.
+ *
+ * A server that says where the log ends may have been replaced as its leader without knowing it. So a look that must not miss anything
+ * appends a mark, a message that changes nothing: a majority acknowledges it, behind all that was acknowledged before. A mark has no id,
+ * because the acknowledgement of a duplicate proves nothing.
+ *
+ * @see SPEC.md S-6
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { StreamInfo } from "@nats-io/jetstream";
+import { hasLeader } from "./attempts.js";
+import { batchBytesMax } from "./batches.js";
+import type { History } from "./history.js";
+import type { LogWriter, Outcome } from "./log-writer.js";
+import { entrySubject } from "./names.js";
+import { reaches, type Reader, STALL_MS } from "./reader.js";
+import type { Log, LogSetup } from "./log-options.js";
+
+const RETRY_MS = 100;
+const MARK_MS = 2_000;
+const STALL_MS_MAX = 600_000;
+/** How often the log's clock is read. */
+const CLOCK_MS = 60_000;
+const CLOCK_SAMPLES = 3;
+
+export interface LookerSetup extends LogSetup {
+  readonly log: Log;
+  readonly reader: Reader;
+  readonly history: History;
+  /** `undefined` for the copy of another site's log, of which any answer will do. */
+  readonly writer: LogWriter | undefined;
+  readonly isClosed: () => boolean;
+}
+
+export class Looker {
+  readonly #setup: LookerSetup;
+  /** Where the log began when it was last asked. */
+  #first = 1;
+  #clockDueMs = Number.NEGATIVE_INFINITY;
+  /** What to add to our clock for the log's, measured several times. */
+  #epochs: number[] = [];
+
+  constructor(setup: LookerSetup) {
+    this.#setup = setup;
+  }
+
+  async look(isRough = false): Promise<void> {
+    const { log, reader, history, writer, put, isClosed } = this.#setup;
+    const { site } = log;
+    const isFresh = writer !== undefined && !isRough;
+    for (let stallMs = STALL_MS, isRetry = false; !isClosed(); isRetry = true) {
+      if (isRetry) await delay(RETRY_MS);
+      const isClockDue = writer !== undefined && performance.now() >= this.#clockDueMs;
+      const info = isFresh && !isRetry && !isClockDue ? undefined : await this.#ask();
+      const mark = isFresh || (isClockDue && hasLeader(info)) ? await this.#mark() : undefined;
+      if (isFresh && mark?.isAppended === false && mark.detail !== undefined)
+        return put({ type: "notLooked", site, detail: mark.detail, message: mark.message });
+      const last = mark?.isAppended ? mark.sequence : isFresh ? undefined : info?.state.last_seq;
+      if (last === undefined) continue;
+      const isReached = await reaches(reader, last, stallMs);
+      if (!isReached) stallMs = Math.min(2 * stallMs, STALL_MS_MAX);
+      // During a check, the answer may be that of a rewound log.
+      if (!isReached || !history.isChecked) continue;
+      const isEnd = info?.state.last_seq === last && info.state.messages > 0;
+      history.pass(last, isEnd ? Date.parse(info.state.last_ts) : undefined);
+      const { sequence, timeMs } = history.newest;
+      if (isClockDue && mark?.isAppended) this.#clockDueMs = performance.now() + CLOCK_MS;
+      // While the log takes no marks, the time of a server's answer has to do.
+      if (isClockDue) this.#setClock(mark?.isAppended ? timeMs : Date.parse(info?.ts ?? ""));
+      return put({
+        type: "looked",
+        site,
+        last: sequence,
+        timeMs,
+        first: this.#first,
+        passed: true,
+      });
+    }
+  }
+
+  /** @returns `undefined` if no server answers */
+  async #ask(): Promise<StreamInfo | undefined> {
+    const { nats, log, reader, history, writer, put } = this.#setup;
+    const { sequence } = history.newest;
+    const info = await nats.manager.streams.info(log.stream).catch(() => undefined);
+    writer?.noteLeaderless(info !== undefined && !hasLeader(info));
+    this.#first = info?.state.first_seq ?? this.#first;
+    if (writer === undefined || info === undefined) return info;
+    // A new consumer makes the reader check the log.
+    if (info.state.last_seq < sequence) reader.restart();
+    put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
+    return info;
+  }
+
+  async #mark(): Promise<Outcome | undefined> {
+    const { log, range, parts, writer, isClosed } = this.#setup;
+    const subject = entrySubject(log.name, range.first, parts, "m");
+    const untilMs = performance.now() + MARK_MS;
+    const leftMs = (): number => (isClosed() ? 0 : untilMs - performance.now());
+    return writer?.append({ subject, data: new Uint8Array() }, leftMs);
+  }
+
+  /** The log's time is never ahead of its leader's, because a message takes some time to come back. The fastest was the closest. */
+  #setClock(timeMs: number | undefined): void {
+    const { now, put } = this.#setup;
+    if (!timeMs) return;
+    this.#epochs = [...this.#epochs, timeMs - now()].slice(-CLOCK_SAMPLES);
+    put({ type: "epoch", epochMs: Math.floor(Math.max(...this.#epochs)) });
+  }
+}
