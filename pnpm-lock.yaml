@@ -75,6 +75,9 @@ catalogs:
     fast-check:
       specifier: 4.10.2
       version: 4.10.2
+    jose:
+      specifier: 6.3.1
+      version: 6.3.1
     keyv:
       specifier: 5.6.0
       version: 5.6.0
@@ -384,6 +387,9 @@ importers:
       '@vclock/trace':
         specifier: workspace:^
         version: link:../../packages/trace
+      jose:
+        specifier: 'catalog:'
+        version: 6.3.1
       pino:
         specifier: 'catalog:'
         version: 10.4.0
@@ -3556,6 +3562,9 @@ packages:
 
   jju@1.4.0:
     resolution: {integrity: sha512-8wb9Yw966OSxApiCt0K3yNJL8pnNeIv+OEq2YMidz4FKP6nonSRoOXc80iXY4JaN2FC11B9qsNmDsm+ZOfMROA==}
+
+  jose@6.3.1:
+    resolution: {integrity: sha512-mk93iX+xGxYGLrE4ClUZQ7ejfBIr6BO8ZZJ0/sFHlMAA1lJJRkVTN1eOOf+OWHvX6d0yEAixxyPOE7P6oZhOEg==}
 
   joycon@3.1.1:
     resolution: {integrity: sha512-34wB/Y7MW7bzjKRjUKTa46I2Z7eV62Rkhva+KkopW7Qvv/OSWBqvkSY7vusOPrNuZcUG3tApvdVgNB8POj3SPw==}
@@ -7717,6 +7726,8 @@ snapshots:
   jiti@2.7.0: {}
 
   jju@1.4.0: {}
+
+  jose@6.3.1: {}
 
   joycon@3.1.1: {}
 

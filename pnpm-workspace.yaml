@@ -28,6 +28,7 @@ catalog:
   dockerfile-utils: 0.16.3
   express-session: 1.19.0
   fast-check: 4.10.2
+  jose: 6.3.1
   knip: 6.44.2
   koffi: 3.3.4
   keyv: 5.6.0

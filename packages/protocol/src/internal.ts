@@ -11,3 +11,4 @@ export { checkPacked, fits64Bits, forEachItem, VALUE_DEPTH_MAX } from "./values/
 export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
 export * from "./websocket.js";
+export { JWT_BYTES_MAX } from "./limits.js";

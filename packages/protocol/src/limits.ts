@@ -30,8 +30,11 @@ export const NAME_BYTES_MAX = 255;
 /** The longest boot id, in bytes of UTF-8. */
 export const RUN_BYTES_MAX = 255;
 
-/** The longest token of a user, in bytes of UTF-8. */
+/** The longest token of a user that servers of all releases accept, in bytes of UTF-8. */
 export const TOKEN_BYTES_MAX = 1024;
+
+/** The longest token of a user. The JWTs of identity providers need this much. */
+export const JWT_BYTES_MAX: number = 8 * KIB;
 
 /** The longest id of an addition to a counter, in bytes of UTF-8. */
 export const ADDITION_ID_BYTES_MAX = 64;

@@ -8,7 +8,7 @@ import { pause } from "./time/on-abort.js";
 import { Pool } from "./routing/pool.js";
 import type { Data } from "./keys/read-result.js";
 import { AnyServer } from "./routing/route.js";
-import { settingsOf, type Settings } from "./options/settings.js";
+import { type Given, settingsOf, type Settings } from "./options/settings.js";
 import { mayBeStarting } from "./routing/server-error.js";
 import type { ServerInfo, TraceAllOptions, TraceItem } from "./routing/server-info.js";
 import { deadlineIn, steadyNow } from "./time/steady-time.js";
@@ -33,10 +33,16 @@ const BACKOFF = { firstMs: 50, maxMs: 1000 };
 export function connect<T = Data>(options?: ClientOptions<T>): Promise<Client>;
 /** Connects to these servers: `connect("localhost:9990")` is the same as `connect({ servers: "localhost:9990" })`. */
 export function connect(servers: string | readonly string[]): Promise<Client>;
+/** With a function as `token`, each new connection calls it, and an open one is renewed before its JWT expires. */
+export function connect<T = Data>(
+  options: Omit<ClientOptions<T>, "token"> & {
+    readonly token?: string | (() => string | undefined | Promise<string | undefined>) | undefined;
+  },
+): Promise<Client>;
 /** The first form again. It comes last because `Parameters<typeof connect>` is that of the last signature. */
 export function connect<T = Data>(options: ConnectOptions<T>): Promise<Client>;
 export async function connect<T = Data>(
-  given: ClientOptions<T> | string | readonly string[] = {},
+  given: Given<T> | string | readonly string[] = {},
 ): Promise<Client> {
   const options = isOptions(given) ? given : { servers: given };
   checkConnectOptions(options);
@@ -52,9 +58,7 @@ export async function connect<T = Data>(
 }
 
 /** Anything else stands for the servers. Ignored, it would lead to the servers of the environment. */
-function isOptions<T>(
-  given: ClientOptions<T> | string | readonly string[],
-): given is ClientOptions<T> {
+function isOptions<T>(given: Given<T> | string | readonly string[]): given is Given<T> {
   return typeof given === "object" && given !== null && !Array.isArray(given);
 }
 

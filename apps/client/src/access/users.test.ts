@@ -71,3 +71,11 @@ it("removes permissions, and whole users", () => {
   expect(removeUser(less, "ci")).toEqual(EMPTY);
   expect(() => removeUser(less, "cy")).toThrow('There is no user "cy".');
 });
+
+it("keeps the issuers in all changes", () => {
+  const issuers = { app: { issuer: "id", audience: "todo", keyFile: "id.pem" } };
+  const present = parseAccess(JSON.stringify({ users: {}, issuers }));
+  const { document } = addUser(present, "ci", { write: [""] }, false);
+  const less = removeOtherTokens(removePermissions(document, "ci", ["write"]), "ci");
+  expect(removeUser(less, "ci")).toEqual({ users: {}, issuers });
+});

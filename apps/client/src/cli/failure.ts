@@ -117,6 +117,8 @@ const MEANINGS: Readonly<Partial<Record<ErrorDetailCode, Meaning>>> = {
     ],
   },
   "not-signed-in": { securityHint: ({ token }) => signInHint(token) },
+  "token-expired": { securityHint: () => "Get a new token from its issuer." },
+  "issuer-unavailable": { securityHint: () => "Try again later. The server's log has the cause." },
   "no-permission": {
     securityHint: () =>
       advice`To see what each user may do, run this on a machine with the access file:  ${vc("access list")}`,

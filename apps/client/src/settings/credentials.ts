@@ -59,7 +59,7 @@ function tokenText(token: NonNullable<Security["token"]>): string {
 }
 
 function checkToken(token: string, source: string): string {
-  if (/^[!-~]{1,1024}$/.test(token)) return token;
+  if (/^[!-~]{1,8192}$/.test(token)) return token;
   throw ConfigError.of(
     source,
     token === "" ? "the token is empty" : "this is not a token",

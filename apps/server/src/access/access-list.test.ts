@@ -24,7 +24,10 @@ describe("parseAccess", () => {
   it.each([
     ["[]", "the file must be an object: {…}"],
     ["{}", "users must be an object: {…}"],
-    ['{"users": {}, "groups": {}}', 'the file has an unknown field "groups". Allowed: users'],
+    [
+      '{"users": {}, "groups": {}}',
+      'the file has an unknown field "groups". Allowed: users, issuers',
+    ],
     [users({ ci: null }), "users.ci must be an object: {…}"],
     [
       users({ ci: { writes: [""] } }),
@@ -118,4 +121,44 @@ it("a token takes no permission of anonymous away", () => {
     connections: undefined,
   });
   expect(list.users.get("ci")).toMatchObject({ read: ["public/a/"], monitor: false });
+});
+
+describe("issuers", () => {
+  const app = { issuer: "https://id.example/", audience: "todo", jwks: "https://id.example/jwks" };
+  const parse = (entry: object, more: object = {}) =>
+    parseAccess(JSON.stringify({ users: {}, issuers: { app: { ...app, ...entry }, ...more } }));
+
+  it("are part of the digest", () => {
+    const write = ["users/{sub}/", "users/{sub}:a", "{{sub}}/", "shared/"];
+    const documents = [parse({ write }), parse({}), { users: {} }];
+    expect(new Set(documents.map((each) => new AccessList(each).digest)).size).toBe(3);
+  });
+
+  it.each([
+    [{ audience: undefined }, "issuers.app.audience must be a string"],
+    [{ issuer: "" }, "issuers.app.issuer must be a string"],
+    [{ jwks: undefined }, "either jwks or keyFile"],
+    [{ keyFile: "key.pem" }, "either jwks or keyFile"],
+    [{ jwks: "http://id.example/jwks" }, "issuers.app.jwks must be an https://"],
+    [{ jwks: "http://localhost.example/" }, "issuers.app.jwks must be an https://"],
+    [{ jwks: "https://a:b@id.example/" }, "issuers.app.jwks must be an https://"],
+    [{ administer: true }, 'unknown field "administer"'],
+    [{ write: ["users/{sub}"] }, "issuers.app.write must be"],
+    [{ write: ["users/{sub}x/"] }, "issuers.app.write must be"],
+    [{ write: ["{sub}/"] }, "issuers.app.write must be"],
+    [{ write: ["a/{sub}/{sub}/"] }, "issuers.app.write must be"],
+    [{ write: ["users/{email}/"] }, "issuers.app.write must be"],
+    [{ write: [`${"x".repeat(900)}{sub}/`] }, "issuers.app.write must be"],
+    [{ write: ["u/{sub}/"], read: ["u/inbox/{sub}/"] }, "two end users could get the same keys"],
+  ])("cannot have %j", (entry, message) => {
+    expect(() => parse(entry)).toThrow(message);
+  });
+
+  it("cannot share their identifier, or the prefixes of their users", () => {
+    const write = ["users/{sub}/"];
+    expect(() => parse({}, { other: app })).toThrow("must differ");
+    expect(() => parse({ write }, { other: { ...app, issuer: "other", write } })).toThrow(
+      "issuers.app: two end users could get the same keys",
+    );
+  });
 });

@@ -1,5 +1,5 @@
 /**
- * The access file: users, the hashes of their tokens, and what they may do.
+ * The access file: users, the hashes of their tokens, and what they may do; and the issuers of JWTs for end users.
  *
  * @example
  * { "users": { "ci": { "tokens": ["sha256:…"], "write": ["flags/"] }, "anonymous": { "read": ["public/"] } } }
@@ -7,6 +7,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { KEY_BYTES_MAX } from "@vclock/protocol";
 import { decodeFile } from "@vclock/trace";
+import { isTemplate, LONGEST_SUBJECT, overlaps, withSubject } from "./subject.js";
 import { KEY_PERMISSIONS, may, type User } from "./user.js";
 
 /** The user of a client without a token. */
@@ -25,9 +26,22 @@ export interface UserEntry {
   readonly connections?: number;
 }
 
+/** An identity provider in the access file. Permissions and limits apply to each of its end users; `{sub}` in a prefix is the user's subject. */
+export interface IssuerEntry extends Omit<UserEntry, "tokens" | "administer" | "monitor"> {
+  /** The claim `iss` of its tokens. */
+  readonly issuer: string;
+  /** What the claim `aud` must contain. */
+  readonly audience: string;
+  /** The address of its public keys. */
+  readonly jwks?: string;
+  /** Instead of `jwks`: a file with a JWKS, or a public key as PEM. Relative to the access file. */
+  readonly keyFile?: string;
+}
+
 /** The content of an access file. */
 export interface AccessDocument {
   readonly users: Readonly<Record<string, UserEntry>>;
+  readonly issuers?: Readonly<Record<string, IssuerEntry>>;
 }
 
 /** The access file is not valid. The message names the field. */
@@ -42,10 +56,15 @@ export class AccessList {
   readonly users: ReadonlyMap<string, User>;
   /** The same for the same content, so that the files of several servers can be compared. */
   readonly digest: string;
+  /** @internal */
+  readonly issuers: ReadonlyMap<string, IssuerEntry>;
   readonly #byToken = new Map<string, User>();
 
-  constructor({ users }: AccessDocument) {
-    this.digest = createHash("sha256").update(JSON.stringify(users)).digest("hex").slice(0, 12);
+  constructor({ users }: AccessDocument);
+  constructor({ users, issuers }: AccessDocument) {
+    const content = JSON.stringify(issuers === undefined ? users : [users, issuers]);
+    this.digest = createHash("sha256").update(content).digest("hex").slice(0, 12);
+    this.issuers = new Map(Object.entries(issuers ?? {}));
     this.users = new Map(
       Object.entries(users).map(([name, entry]) => {
         const user = userOf(name, entry);
@@ -91,6 +110,7 @@ export function hashOf(token: string): string {
 interface Rule {
   readonly allowed: string;
   readonly isValid: (value: unknown) => boolean;
+  readonly isRequired?: true;
 }
 
 const PREFIXES: Rule = {
@@ -109,8 +129,7 @@ const LIMIT: Rule = {
 const RULES: Readonly<Record<keyof UserEntry, Rule>> = {
   tokens: {
     allowed: 'a list of hashes, such as ["sha256:…"]. To create a token, run vc access add',
-    isValid: (value) =>
-      isListOf(value, (item) => typeof item === "string" && /^sha256:[\w-]{43}$/.test(item)),
+    isValid: (value) => isListOf(value, (item) => matches(item, /^sha256:[\w-]{43}$/)),
   },
   read: PREFIXES,
   write: PREFIXES,
@@ -118,6 +137,31 @@ const RULES: Readonly<Record<keyof UserEntry, Rule>> = {
   watch: PREFIXES,
   administer: SWITCH,
   monitor: SWITCH,
+  requestsPerSecond: LIMIT,
+  connections: LIMIT,
+};
+
+const TEXT: Rule = {
+  allowed: "a string that is not empty",
+  isValid: (value) => matches(value, /./),
+};
+const TEMPLATES: Rule = {
+  allowed:
+    'a list of prefixes, such as ["users/{sub}/"]: at most one {sub}, between text and / : }',
+  isValid: (value) => isListOf(value, isPrefix) && (value as string[]).every(fitsSubjects),
+};
+const OVERLAP = "two end users could get the same keys. Put other text before {sub}";
+/** Keys that can be changed on their way would let an attacker sign in as any end user. */
+const SAFE_URL = /^(?:https:\/\/[\w.:[\]-]+|http:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?)\//;
+const ISSUER_RULES: Readonly<Record<keyof IssuerEntry, Rule>> = {
+  issuer: { ...TEXT, isRequired: true },
+  audience: { ...TEXT, isRequired: true },
+  jwks: { allowed: "an https:// or loopback URL", isValid: (value) => matches(value, SAFE_URL) },
+  keyFile: TEXT,
+  read: TEMPLATES,
+  write: TEMPLATES,
+  list: TEMPLATES,
+  watch: TEMPLATES,
   requestsPerSecond: LIMIT,
   connections: LIMIT,
 };
@@ -130,11 +174,12 @@ const RULES: Readonly<Record<keyof UserEntry, Rule>> = {
  */
 export function parseAccess(content: Uint8Array | string): AccessDocument {
   const document = parseJson(typeof content === "string" ? content : decode(content));
-  const { users } = checkFields(document, "the file", ["users"]);
+  const { users, issuers = {} } = checkFields(document, "the file", ["users", "issuers"]);
   for (const [name, entry] of Object.entries(checkFields(users, "users"))) {
     checkUserName(name);
-    checkEntry(name, entry);
+    checkEntry(`users.${name}`, entry, RULES);
   }
+  checkIssuers(Object.entries(checkFields(issuers, "issuers")) as [string, IssuerEntry][]);
   checkTokens(users as AccessDocument["users"]);
   return document as AccessDocument;
 }
@@ -147,12 +192,27 @@ export function checkUserName(name: string): void {
   );
 }
 
-function checkEntry(name: string, entry: unknown): void {
-  const fields = checkFields(entry, `users.${name}`, Object.keys(RULES));
-  for (const [field, { allowed, isValid }] of Object.entries(RULES)) {
+function checkEntry(what: string, entry: unknown, rules: Readonly<Record<string, Rule>>): void {
+  const fields = checkFields(entry, what, Object.keys(rules));
+  for (const [field, { allowed, isValid, isRequired }] of Object.entries(rules)) {
     const value = fields[field];
-    if (value === undefined || isValid(value)) continue;
-    throw new AccessFileError(`users.${name}.${field} must be ${allowed}`);
+    if (value === undefined ? !isRequired : isValid(value)) continue;
+    throw new AccessFileError(`${what}.${field} must be ${allowed}`);
+  }
+}
+
+function checkIssuers(issuers: readonly [string, IssuerEntry][]): void {
+  for (const [name, entry] of issuers) {
+    checkUserName(name);
+    checkEntry(`issuers.${name}`, entry, ISSUER_RULES);
+    if ((entry.jwks === undefined) === (entry.keyFile === undefined))
+      throw new AccessFileError(`issuers.${name} must have either jwks or keyFile`);
+  }
+  for (const [name, a] of issuers) {
+    if (issuers.some(([, b]) => a !== b && a.issuer === b.issuer))
+      throw new AccessFileError(`issuers.${name}.issuer must differ from that of other issuers`);
+    if (issuers.some(([, b]) => overlaps(a, b)))
+      throw new AccessFileError(`issuers.${name}: ${OVERLAP}`);
   }
 }
 
@@ -192,6 +252,14 @@ function checkFields(
   );
 }
 
+function matches(value: unknown, form: RegExp): boolean {
+  return typeof value === "string" && form.test(value);
+}
+
+function fitsSubjects(prefix: string): boolean {
+  return isTemplate(prefix) && isPrefix(withSubject(prefix, LONGEST_SUBJECT));
+}
+
 function isListOf(value: unknown, isItem: (item: unknown) => boolean): boolean {
   return Array.isArray(value) && value.every(isItem);
 }
@@ -221,7 +289,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-function userOf(name: string, entry: UserEntry): User {
+export function userOf(name: string, entry: UserEntry): User {
   const { read = [], write = [], list = [], watch = [], requestsPerSecond, connections } = entry;
   const administer = entry.administer === true;
   const monitor = entry.monitor === true || administer;

@@ -1,10 +1,12 @@
-/** Who may connect: users by their tokens or certificates, from the access file. */
+/** Who may connect: users by their tokens or certificates, and end users by their JWTs, from the access file. */
+import { dirname } from "node:path";
 import type { Refusal } from "@vclock/protocol";
 import type { Complaints } from "../telemetry/complaints.js";
 import type { Log } from "../telemetry/log.js";
 import { WatchedFiles } from "../trust/watched-files.js";
 import { AccessList, parseAccess } from "./access-list.js";
 import { Guesses } from "./guesses.js";
+import { endUserOf, hasExpired, Issuers, type Jwt } from "./issuers.js";
 import { Recent } from "./recent.js";
 import type { Guarded } from "./rules.js";
 import { UNRESTRICTED, type User } from "./user.js";
@@ -17,6 +19,8 @@ export interface Caller {
   readonly certificate: string | undefined;
   /** Its IP address. */
   readonly address: string;
+  /** See {@link Access.verify}. */
+  readonly jwt?: Jwt | undefined;
 }
 
 /** A caller who is known. */
@@ -45,6 +49,7 @@ export interface AccessParts {
 }
 
 export const TOKEN_UNKNOWN = "The token is unknown, or was revoked.";
+export const TOKEN_EXPIRED = "The token has expired.";
 
 /** An administrative operation that a user repeats is logged again after a pause of this length. */
 const PAUSE_MS = 60_000;
@@ -55,6 +60,7 @@ export class Access {
   readonly #parts: AccessParts;
   readonly #file: WatchedFiles<AccessList> | undefined;
   readonly #guesses: Guesses;
+  readonly #issuers: Issuers;
   /** When each user last did each administrative operation. */
   readonly #administered = new Recent<number>(REPEATED_MAX);
 
@@ -64,14 +70,26 @@ export class Access {
     this.#parts = parts;
     this.limits = new UserLimits(now);
     this.#guesses = new Guesses(now);
+    this.#issuers = new Issuers(dirname(path ?? ""));
     if (path === undefined) return;
     this.#file = new WatchedFiles({
       what: "the access file",
       paths: [path],
-      parse: ([content = ""]) => new AccessList(parseAccess(content)),
+      parse: ([content = ""]) => {
+        const list = new AccessList(parseAccess(content));
+        for (const { keyFile } of list.issuers.values())
+          if (keyFile) this.#issuers.readKeyFile(keyFile);
+        return list;
+      },
       log,
     });
-    this.#file.onChange(({ users }) => this.limits.keep(users));
+  }
+
+  /** Starts to verify a token that may be an end user's. The result belongs in its {@link Caller}. */
+  verify(token = ""): Promise<Jwt> | undefined {
+    const list = this.#file?.value;
+    if (!list?.issuers.size || !/^[\w-]+\.[\w-]+\.[\w-]*$/.test(token)) return undefined;
+    return list.userOfToken(token) ? undefined : this.#issuers.verify(list, token);
   }
 
   /**
@@ -80,8 +98,9 @@ export class Access {
    * @param route of an HTTP request
    */
   identify(caller: Caller, route = ""): Identified {
-    const { token, address } = caller;
-    const isGuess = token !== undefined && this.#file !== undefined;
+    const { token, address, jwt } = caller;
+    // A signature cannot be guessed, so end users behind one proxy are not blocked for each other's tokens.
+    const isGuess = token !== undefined && jwt === undefined && this.#file !== undefined;
     if (isGuess && this.#guesses.isBlocked(address, token)) {
       const message = "Too many unknown tokens came from this address. Try again in a minute.";
       return this.#reject(caller, message);
@@ -89,6 +108,13 @@ export class Access {
     const user = this.userOf(caller) ?? this.#newUserOf(caller);
     if (isGuess) this.#guesses[user === undefined ? "failed" : "worked"](address, token);
     if (user !== undefined) return { type: "user", user };
+    if (jwt?.type === "unavailable") {
+      this.#parts.complaints.of("issuer-unavailable", address, `cannot load keys: ${jwt.why}`);
+      const message = "The keys of the token's issuer cannot be loaded. Try again later.";
+      return { type: "rejected", code: "busy", message, detail: "issuer-unavailable" };
+    }
+    if (hasExpired(jwt)) return this.#reject(caller, TOKEN_EXPIRED, "token-expired");
+    if (jwt?.type === "invalid") return this.#reject(caller, `The token is invalid: ${jwt.why}.`);
     if (token !== undefined) return this.#reject(caller, TOKEN_UNKNOWN);
     const message = "A token is required.";
     // The page asks without a token first, to learn whether it needs one.
@@ -97,7 +123,7 @@ export class Access {
 
   /** A token that was created a moment ago works at once. The limit for guesses also keeps callers from making this busy. */
   #newUserOf(caller: Caller): User | undefined {
-    if (caller.token === undefined) return undefined;
+    if (caller.token === undefined || caller.jwt !== undefined) return undefined;
     this.#file?.look();
     return this.userOf(caller);
   }
@@ -113,9 +139,10 @@ export class Access {
   }
 
   /** The user that a caller is at the moment. */
-  userOf({ token, certificate }: Caller): User | undefined {
+  userOf({ token, certificate, jwt }: Caller): User | undefined {
     const list = this.#file?.value;
     if (list === undefined) return UNRESTRICTED;
+    if (jwt !== undefined) return endUserOf(list, jwt);
     if (token !== undefined) return list.userOfToken(token);
     const named = certificate === undefined ? undefined : list.users.get(certificate);
     return named === undefined ? list.anonymous : list.effective(named);
@@ -128,7 +155,9 @@ export class Access {
     else if (need === "monitor" || need === "administer") this.#administer(user, caller, name);
   }
 
-  #administer({ name: user }: User, { address: remote }: Caller, operation: string): void {
+  #administer({ name }: User, { address: remote, jwt }: Caller, operation: string): void {
+    // End users can have the permissions of `anonymous`, and there is no limit to their number.
+    const user = jwt?.type === "signed" ? `${jwt.issuer}:*` : name;
     const now = this.#parts.now();
     const what = `${user} ${remote} ${operation}`;
     const last = this.#administered.get(what);
@@ -138,9 +167,9 @@ export class Access {
     this.#parts.log.info(event, `${user} at ${remote}: ${operation}`);
   }
 
-  #reject({ address }: Caller, message: string): Identified {
+  #reject({ address }: Caller, message: string, detail?: "token-expired"): Identified {
     this.#parts.complaints.of("unauthorized", address, message);
-    return rejected(message);
+    return { ...rejected(message), ...(detail && { detail }) };
   }
 
   /** Of the access file; see {@link AccessList.digest}. */

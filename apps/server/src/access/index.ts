@@ -12,6 +12,7 @@ export {
   newToken,
   parseAccess,
   type AccessDocument,
+  type IssuerEntry,
   type UserEntry,
 } from "./access-list.js";
 export { KEY_PERMISSIONS, may, type KeyPermission, type User } from "./user.js";

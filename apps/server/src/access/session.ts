@@ -3,7 +3,8 @@ import { isDeepStrictEqual } from "node:util";
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
 import { failure } from "../clients/failure.js";
-import type { Access, Asker, Caller } from "./access.js";
+import { type Access, type Asker, type Caller, TOKEN_EXPIRED } from "./access.js";
+import { hasExpired } from "./issuers.js";
 import { REQUEST_NEEDS } from "./rules.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import { narrow, visible, whyDenied } from "./visible.js";
@@ -59,9 +60,13 @@ export class Session {
     return this.#user;
   }
 
-  /** Whether the access file has stopped knowing the client. */
+  /** Whether the access file has stopped knowing the client, or its token has expired. */
   get isGone(): boolean {
     return this.#state === "gone";
+  }
+
+  get hasExpired(): boolean {
+    return hasExpired(this.#caller?.jwt);
   }
 
   /**
@@ -89,8 +94,10 @@ export class Session {
 
   /** The reply to a request that the user may not make now. */
   denial(request: ClientRequest): ErrorReply | undefined {
-    if (this.isGone)
-      return failure(this.#server, { id: request.id, code: "stopped", message: USER_GONE });
+    if (this.isGone) {
+      const gone = failure(this.#server, { id: request.id, code: "stopped", message: USER_GONE });
+      return this.hasExpired ? { ...gone, message: TOKEN_EXPIRED, detail: "token-expired" } : gone;
+    }
     if (this.#isUnfiltered)
       return this.#state === "same" ? undefined : this.#deny(request, PERMISSIONS_CHANGED);
     const why = whyDenied(this.#user, request);

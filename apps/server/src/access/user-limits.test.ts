@@ -20,21 +20,23 @@ describe("UserLimits", () => {
     expect(limits.waitMs(ci)).toBe(333);
   });
 
-  it("counts the connections of a user, and forgets users that are gone", () => {
+  it("counts the connections of a user, and keeps its usage while many others come and go", () => {
     const limits = new UserLimits(() => 0);
+    let others = 0;
+    const crowd = () => {
+      for (let i = 0; i < 1_000; i++) limits.waitMs({ ...ci, name: `app:${others++}` });
+    };
     limits.connected(ci);
     expect(limits.isFull(ci)).toBe(false);
     limits.connected(ci);
-    limits.keep(new Map());
+    crowd();
     expect(limits.isFull(ci)).toBe(true);
     limits.disconnected(ci);
     expect(limits.isFull(ci)).toBe(false);
     for (let i = 0; i < 3; i++) limits.requested(ci);
     limits.disconnected(ci);
-    limits.keep(new Map([["ci", ci]]));
+    crowd();
     expect(limits.waitMs(ci)).toBe(333);
-    limits.keep(new Map());
-    expect(limits.waitMs(ci)).toBe(0);
   });
 
   it("limits nothing for users without limits", () => {

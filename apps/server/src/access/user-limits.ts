@@ -1,4 +1,5 @@
 /** What each user takes of this server, with all of its connections together. */
+import { ByUser } from "./by-user.js";
 import type { User } from "./user.js";
 
 /** Requests of one second may come at once. */
@@ -13,7 +14,9 @@ interface Usage {
 export class UserLimits {
   readonly #now: () => number;
   /** By name: a user keeps its usage when the access file changes. */
-  readonly #usages = new Map<string, Usage>();
+  readonly #usages = new ByUser<Usage>(
+    (each) => each.connections === 0 && each.paidMs <= this.#now(),
+  );
 
   /** @param now in milliseconds */
   constructor(now: () => number) {
@@ -46,13 +49,6 @@ export class UserLimits {
     const aheadMs = Math.max(0, this.#usageOf(name).paidMs - this.#now());
     // Rounded down, because the sum of the parts of a second may be a little more than a second.
     return Math.max(0, Math.floor(aheadMs + 1_000 / requestsPerSecond - BURST_MS));
-  }
-
-  /** Forgets all users but these, and those that are connected. */
-  keep(users: ReadonlyMap<string, User>): void {
-    for (const [name, { connections }] of this.#usages) {
-      if (connections === 0 && !users.has(name)) this.#usages.delete(name);
-    }
   }
 
   #usageOf(name: string): Usage {

@@ -15,6 +15,7 @@ import {
 import { CLIENT_REQUESTS, isWrite, replyTooLarge, withTimeLeft } from "@vclock/protocol/internal";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { Access } from "../access/access.js";
+import { onExpiry } from "../access/issuers.js";
 import { Session, type SessionUser } from "../access/session.js";
 import { replicaTuning, REQUEST_MS_MAX } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
@@ -91,6 +92,7 @@ export class Admission {
       heldBytes: 0,
       delayed: 0,
       dismissed: undefined,
+      cancelExpiry: onExpiry(user.caller?.jwt, () => this.#renew(client)),
     };
     this.#clients.set(client.handle, client);
     return client;
@@ -99,6 +101,7 @@ export class Admission {
   /** Cancels the requests of a client that has left, and frees all that it held. */
   close(client: Client): void {
     if (this.#clients.get(client.handle) === undefined) return;
+    client.cancelExpiry?.();
     this.hold(client, 0);
     this.#clients.delete(client.handle);
     if (client.waiting.size === 0) return;
@@ -356,7 +359,7 @@ export class Admission {
     endWait(waiting);
   }
 
-  /** Applies a change of the access file to a client, and to its requests that have had no effect yet. */
+  /** Applies a change of the access file, or the expiry of its token, to a client, and to its requests that have had no effect yet. */
   #renew(client: Client): void {
     const { handle, session, transport } = client;
     if (!session.renew()) return;

@@ -44,6 +44,8 @@ export interface Client {
   delayed: number;
   /** Why its requests are rejected: it should continue at another server. */
   dismissed: string | undefined;
+  /** Stops waiting for its token to expire. */
+  readonly cancelExpiry: (() => void) | undefined;
 }
 
 /** A request that waits for its reply. */

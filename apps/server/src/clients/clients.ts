@@ -7,7 +7,7 @@ import {
   requestFrameBytesMax,
 } from "@vclock/protocol";
 import { replyFor, supports } from "@vclock/protocol/internal";
-import type { Access } from "../access/access.js";
+import { type Access, TOKEN_EXPIRED } from "../access/access.js";
 import { type Guest, USER_GONE } from "../access/session.js";
 import type { User } from "../access/user.js";
 import type { Limits } from "../config/limits.js";
@@ -191,7 +191,8 @@ export class Clients {
     limits.disconnected(connected.user);
     connected.user = session.user;
     limits.connected(connected.user);
-    if (session.isGone) void this.dismiss(USER_GONE, GOODBYE_MS, new Set([connected]));
+    const reason = session.hasExpired ? TOKEN_EXPIRED : USER_GONE;
+    if (session.isGone) void this.dismiss(reason, GOODBYE_MS, new Set([connected]));
   }
 
   /**

@@ -1,4 +1,5 @@
 /** Something limited that all users share: waiting requests, watches, streams, connections, memory. */
+import { ByUser } from "../access/by-user.js";
 
 /** A user who holds less than this part of a pool may use its reserve. */
 const SHARES = 16;
@@ -10,8 +11,7 @@ const SHARES = 16;
 export class Pool {
   readonly max: number;
   readonly #reserveEnd: number;
-  /** By the user's name. */
-  readonly #held = new Map<string, number>();
+  readonly #held = new ByUser<number>((amount) => amount === 0);
   #used = 0;
 
   /** @param reserveEnd the size of the pool with its reserve */

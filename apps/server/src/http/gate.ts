@@ -1,5 +1,6 @@
 /** Asks at every route of this port: is the request for this server, who makes it, and may they? */
 import type { IncomingMessage } from "node:http";
+import { JWT_BYTES_MAX } from "@vclock/protocol/internal";
 import type { Access, Asker } from "../access/access.js";
 import { type Guarded, isAllowed } from "../access/rules.js";
 import { denial } from "../access/visible.js";
@@ -7,7 +8,7 @@ import { certificateName, ipOf } from "../trust/tls.js";
 import type { Guard } from "./guard.js";
 import { HttpError } from "./http-error.js";
 
-const BEARER = /^Bearer +([\x21-\x7E]{1,4096}) *$/i;
+const BEARER = new RegExp(`^Bearer +([!-~]{1,${JWT_BYTES_MAX}}) *$`, "i");
 
 export class Gate {
   readonly #guard: Guard;
@@ -23,9 +24,9 @@ export class Gate {
    *
    * @returns the user, who may do it with some keys at least; see {@link checkKey}
    */
-  enter(request: IncomingMessage, route: Guarded): Asker {
+  async enter(request: IncomingMessage, route: Guarded): Promise<Asker> {
     this.#guard.checkVisit(request.headers);
-    const asker = this.#identify(request, route.name);
+    const asker = await this.#identify(request, route.name);
     const waitMs = this.#access.limits.waitMs(asker.user);
     if (waitMs > 0) throw HttpError.tooMany(asker.user, waitMs);
     this.#access.limits.requested(asker.user);
@@ -45,15 +46,17 @@ export class Gate {
     if (!mayPass) throw HttpError.notAllowed(asker.user, denial(asker.user, need, key));
   }
 
-  #identify({ headers, socket }: IncomingMessage, route: string): Asker {
+  async #identify({ headers, socket }: IncomingMessage, route: string): Promise<Asker> {
     const { authorization } = headers;
     const token = authorization === undefined ? undefined : BEARER.exec(authorization)?.[1];
     if (authorization !== undefined && token === undefined) {
       throw HttpError.unauthorized("Send the token in the header Authorization: Bearer TOKEN");
     }
-    const caller = { token, certificate: certificateName(socket), address: ipOf(socket) };
+    const [certificate, address] = [certificateName(socket), ipOf(socket)];
+    const caller = { token, certificate, address, jwt: await this.#access.verify(token) };
     const identified = this.#access.identify(caller, route);
-    if (identified.type === "rejected") throw HttpError.unauthorized(identified.message);
-    return { user: identified.user, caller };
+    if (identified.type === "user") return { user: identified.user, caller };
+    if (identified.code === "busy") throw new HttpError(503, "unavailable", identified.message);
+    throw HttpError.unauthorized(identified.message);
   }
 }

@@ -1,6 +1,6 @@
 /** An HTTP request as a client of the admission. It is closed with its response, which cancels its requests and frees its memory. */
 import type { ServerResponse } from "node:http";
-import { TOKEN_UNKNOWN } from "../access/access.js";
+import { TOKEN_EXPIRED, TOKEN_UNKNOWN } from "../access/access.js";
 import { SERVER_ITSELF, type SessionUser } from "../access/session.js";
 import type { Admission } from "../clients/admission.js";
 import { LocalClient } from "../clients/local-client.js";
@@ -42,7 +42,8 @@ export class HttpClient extends LocalClient implements Holder {
     if (reply.type !== "errorReply") return reply as ReplyOf<R["type"]>;
     if (reply.reason === "not-allowed")
       throw HttpError.notAllowed(this.session.user, reply.message);
-    if (this.session.isGone && reply.applied === "no") throw HttpError.unauthorized(TOKEN_UNKNOWN);
+    if (this.session.isGone && reply.applied === "no")
+      throw HttpError.unauthorized(this.session.hasExpired ? TOKEN_EXPIRED : TOKEN_UNKNOWN);
     throw HttpError.ofReply(reply);
   }
 

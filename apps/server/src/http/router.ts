@@ -105,11 +105,13 @@ export async function respond(family: Family, exchange: Exchange): Promise<void>
   }
 }
 
-function dispatch(family: Family, exchange: Exchange): Outcome {
+async function dispatch(family: Family, exchange: Exchange): Promise<Reply | void> {
   const { services, request, response, method, path } = exchange;
   const { found, key, methods } = findRoute(family.routes, method, path);
   if (found === undefined) return family.noRoute(exchange, methods);
-  const asker = found.need === "nothing" ? NOBODY : services.gate.enter(request, found);
+  const asker = found.need === "nothing" ? NOBODY : await services.gate.enter(request, found);
+  // The client has left while its token was verified. A route would wait for that in vain.
+  if (asker.caller.jwt !== undefined && response.closed) return undefined;
   if (key !== "") services.gate.checkKey(asker, found, key);
   const client = new HttpClient(services.admission, asker, response);
   return found.run({ ...exchange, asker, client, key });

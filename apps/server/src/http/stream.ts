@@ -4,6 +4,7 @@ import type { ServerResponse } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { Access, Asker } from "../access/access.js";
+import { onExpiry } from "../access/issuers.js";
 import { Pool } from "../clients/pool.js";
 import { HttpError } from "./http-error.js";
 
@@ -58,7 +59,7 @@ export class Stream {
   }
 }
 
-/** The open streams of one route. Each user has a share of them, and they break when their user's permissions change. */
+/** The open streams of one route. Each user has a share of them, and they break when their user's permissions change or expire. */
 export class Streams {
   readonly open: Set<Stream> = new Set();
   readonly #pool: Pool;
@@ -84,7 +85,9 @@ export class Streams {
     }
     this.#pool.take(name, 1);
     this.open.add(stream);
+    const cancelExpiry = onExpiry(stream.asker.caller.jwt, () => stream.break());
     stream.signal.addEventListener("abort", () => {
+      cancelExpiry?.();
       this.#pool.take(name, -1);
       this.open.delete(stream);
     });

@@ -4,6 +4,7 @@ import { createServer, type Socket } from "node:net";
 import { encodeHello, TLS_REQUIRED, type Hello, type Refusal } from "@vclock/protocol";
 import { capabilitiesOf, refusalFor, supports } from "@vclock/protocol/internal";
 import type { Access, Caller } from "../access/access.js";
+import type { Jwt } from "../access/issuers.js";
 import type { Guest } from "../access/session.js";
 import type { User } from "../access/user.js";
 import type { Complaints } from "../telemetry/complaints.js";
@@ -83,7 +84,7 @@ export class Listener {
   }
 
   #accept(socket: Socket, tunnel?: Tunnel): void {
-    const { limits, complaints, trust, self } = this.#parts;
+    const { access, limits, complaints, trust, self } = this.#parts;
     const introduction = new Introduction(socket, tunnel ? undefined : trust.secrets, self);
     let greeted = false;
     const connection = new Connection({
@@ -99,9 +100,17 @@ export class Listener {
           return;
         }
         greeted = true;
-        this.#door.met(socket);
-        if (heard.type === "refusal") this.#refuse(connection, heard, undefined);
-        else this.#greet(connection, heard, introduction, tunnel);
+        const answer = (jwt?: Jwt): void => {
+          if (connection.isClosed) return;
+          this.#door.met(socket);
+          introduction.jwt = jwt;
+          if (heard.type === "refusal") this.#refuse(connection, heard, undefined);
+          else this.#greet(connection, heard, introduction, tunnel);
+        };
+        // Meanwhile, the limits for connections without a hello apply.
+        const verifying = access.verify(introduction.client?.token);
+        if (verifying === undefined) answer();
+        else verifying.then(answer).catch((error) => connection.destroy(String(error), "garbage"));
       },
       onClosed: ({ reason, fault }) => {
         if (fault !== undefined) complaints.of(fault, connection.remote, reason);
@@ -127,11 +136,11 @@ export class Listener {
     connection: Connection,
     agent: string,
     hello: Hello,
-    { socket, client }: Introduction,
+    { socket, client, jwt }: Introduction,
     certificate: string | undefined,
   ): void {
     const { self, access, hasRoomFor, onClient } = this.#parts;
-    const caller: Caller = { token: client?.token, certificate, address: ipOf(socket) };
+    const caller: Caller = { token: client?.token, certificate, address: ipOf(socket), jwt };
     const admitted = access.admit(caller);
     if (admitted.type === "rejected") {
       turnAway(connection, { ...admitted, type: "refusal" }, hello.capabilities);

@@ -18,6 +18,7 @@ import {
   type Refusal,
   type ServerCredentials,
 } from "@vclock/protocol";
+import type { Jwt } from "../access/issuers.js";
 import { LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import type { Self } from "../net/handshake.js";
 import {
@@ -35,6 +36,8 @@ export class Introduction {
   readonly socket: Socket;
   /** Set if a client has sent credentials. */
   client: ClientCredentials | undefined;
+  /** Set if their token has been verified as a JWT. */
+  jwt: Jwt | undefined;
   /** The secrets that a server has proved to know. */
   secrets: readonly Secret[] = [];
   readonly #known: ClusterSecrets | undefined;

@@ -1,7 +1,14 @@
 import { rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { hashOf, newToken, type UserEntry } from "../../src/access/access-list.js";
+import {
+  hashOf,
+  type IssuerEntry,
+  newToken,
+  type UserEntry,
+} from "../../src/access/access-list.js";
 import { freshDir } from "./cluster.js";
+
+export type Issuers = Readonly<Record<string, IssuerEntry>>;
 
 /** An access file. Each user but `anonymous` has a token. */
 export class TestAccess {
@@ -12,20 +19,23 @@ export class TestAccess {
     this.path = path;
   }
 
-  static async of(users: Readonly<Record<string, UserEntry>>): Promise<TestAccess> {
+  static async of(
+    users: Readonly<Record<string, UserEntry>>,
+    issuers?: Issuers,
+  ): Promise<TestAccess> {
     const access = new TestAccess(join(await freshDir(), "access.json"));
-    await access.write(users);
+    await access.write(users, issuers);
     return access;
   }
 
   /** Replaces all users. Those who stay keep their tokens. */
-  async write(users: Readonly<Record<string, UserEntry>>): Promise<void> {
+  async write(users: Readonly<Record<string, UserEntry>>, issuers?: Issuers): Promise<void> {
     const entries = Object.entries(users).map(([name, entry]) => [
       name,
       name === "anonymous" ? entry : { tokens: [hashOf(this.token(name))], ...entry },
     ]);
     const next = `${this.path}.next`;
-    await writeFile(next, JSON.stringify({ users: Object.fromEntries(entries) }));
+    await writeFile(next, JSON.stringify({ users: Object.fromEntries(entries), issuers }));
     await rename(next, this.path);
   }
 

@@ -6,7 +6,7 @@ import { onTestFinished } from "vitest";
 import type { UserEntry } from "../../src/access/access-list.js";
 import type { ServerOptions } from "../../src/config/options.js";
 import type { RunningServer } from "../../src/start-server.js";
-import { TestAccess } from "./access.js";
+import { type Issuers, TestAccess } from "./access.js";
 import { defaults, TestClient, valueOf } from "./client.js";
 import { startMember } from "./cluster.js";
 import { alone, OURS, value } from "./http.js";
@@ -57,8 +57,9 @@ export class Host {
     kind: "server" | "worker",
     users: Users,
     more: Partial<ServerOptions> = {},
+    issuers?: Issuers,
   ): Promise<Host> {
-    const access = await TestAccess.of({ ...always, ...users });
+    const access = await TestAccess.of({ ...always, ...users }, issuers);
     const options = { accessFile: access.path, ...more };
     const servers =
       kind === "server" ? ([await alone(options)] as [RunningServer]) : await startWorkers(options);
@@ -107,8 +108,11 @@ export class Host {
     return (await this.root.update(`${FAR}tick`, "x")) as WriteReply;
   }
 
-  async as(user: string, transport: Transport): Promise<Caller> {
-    const token = this.#access.token(user);
+  as(user: string, transport: Transport): Promise<Caller> {
+    return this.withToken(this.#access.token(user), transport);
+  }
+
+  async withToken(token: string, transport: Transport): Promise<Caller> {
     if (!isFramed(transport)) return new Caller(this.server, token, transport, undefined);
     const raw = await (transport === "socket"
       ? RawConnection.to(this.server.port)

@@ -8,7 +8,7 @@ import type { DetailCode } from "../messages/detail.js";
 import type { Refusal } from "../messages/hello.js";
 
 /** Each is anchored at the start, because a message may quote a key, which can be any text. */
-const SENTENCES: Readonly<Record<DetailCode, RegExp>> = {
+const SENTENCES: Readonly<Partial<Record<DetailCode, RegExp>>> = {
   "in-conflict": /^(?:merged )?the (?:key|siblings) [^"]*: resolve the conflict first$/,
   "not-a-counter": /^the key has a value that is not a whole number/,
   "counter-overflow": /^a counter cannot go beyond/,

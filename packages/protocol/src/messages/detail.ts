@@ -18,6 +18,8 @@
  * - `no-secret`: a server has not proved that it knows the cluster's secret.
  * - `no-certificate`: a server has not shown a certificate for its name.
  * - `name-taken`: another process runs under the caller's name.
+ * - `issuer-unavailable`: the server cannot load the keys that it needs to verify the JWT. The token may be valid.
+ * - `token-expired`: the JWT has expired. Also of error replies.
  */
 export type DetailCode =
   | "in-conflict"
@@ -32,4 +34,6 @@ export type DetailCode =
   | "connection-limit"
   | "no-secret"
   | "no-certificate"
-  | "name-taken";
+  | "name-taken"
+  | "issuer-unavailable"
+  | "token-expired";

@@ -7,7 +7,7 @@ import type {
   ServerCredentials,
 } from "../messages/credentials.js";
 import { binary, integer, list, optional, text } from "./kind.js";
-import { TOKEN_BYTES_MAX } from "../limits.js";
+import { JWT_BYTES_MAX } from "../limits.js";
 import { entryOf, messageSet, MessageSet } from "./message-set.js";
 import type { MessageSpec } from "./record.js";
 import { name } from "./shared.js";
@@ -16,7 +16,7 @@ const version = integer(0);
 
 const client: MessageSpec<Omit<ClientCredentials, "type" | "role">> = {
   code: 1,
-  fields: { version, token: optional(text(1, TOKEN_BYTES_MAX)) },
+  fields: { version, token: optional(text(1, JWT_BYTES_MAX)) },
 };
 
 const server: MessageSpec<Omit<ServerCredentials, "type" | "role">> = {

@@ -61,6 +61,7 @@ export class Connection {
   #open = 0;
   #flushing = false;
   #blocked = false;
+  #isDraining = false;
   /** Why it takes no more requests. Those in flight may still be answered. */
   #retirement: Failure | undefined;
   /** Why no more replies can arrive. */
@@ -129,6 +130,12 @@ export class Connection {
     this.#retire((details) => new ConnectionLostError("The connection was replaced", details));
   }
 
+  /** Still sends the requests that it has taken, and closes after the last reply. */
+  drain(): void {
+    this.#isDraining = true;
+    if (this.#open === 0) this.replace();
+  }
+
   /** Closes the connection. Requests in flight fail with a `ClosedError`. */
   async close(): Promise<void> {
     const advice = "Await all calls before you close the client.";
@@ -148,6 +155,7 @@ export class Connection {
     this.#watch.end();
     this.#link.holdProcess(false);
     if (this.#retirement !== undefined) this.#fail(this.#retirement);
+    else if (this.#isDraining) this.replace();
   };
 
   #scheduleFlush(): void {

@@ -23,7 +23,7 @@ import { type Dialled, negotiate, type Opened } from "./versions.js";
 export interface DialOptions {
   readonly cluster: string;
   readonly agent: string;
-  readonly token: () => string | undefined;
+  readonly token: string | undefined;
   readonly transport: Transport;
   readonly connectTimeoutMs: number;
 }
@@ -44,8 +44,7 @@ export async function dial(
   signal: AbortSignal,
   last?: Opened,
 ): Promise<Opened> {
-  const { cluster, agent } = options;
-  const token = options.token();
+  const { cluster, agent, token } = options;
   const role = "client";
   const deadlineMs = deadlineIn(options.connectTimeoutMs);
   const connect = (version: number | undefined): Promise<Dialled> => {

@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import type { ClientOptions } from "../client.js";
 import { InvalidOptionError } from "../errors.js";
+import type { Given } from "./settings.js";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -11,7 +12,7 @@ const DEFAULT_SERVERS = "localhost:9990,localhost:9980,localhost:9999";
 const TLS_VARIABLES = ["VC_TLS_CA", "VC_TLS_CERT", "VC_TLS_KEY"];
 
 /** Without `servers`, takes what is missing from the environment. */
-export async function withEnvironment<T>(options: ClientOptions<T>): Promise<ClientOptions<T>> {
+export async function withEnvironment<T>(options: Given<T>): Promise<Given<T>> {
   if (options.servers !== undefined) return options;
   const unused = options.token === undefined ? {} : { VC_TOKEN_FILE: undefined };
   const { servers, cluster, token, tls } = await optionsOf({ ...process.env, ...unused });

@@ -1,20 +1,20 @@
 /** The options of a client, checked and completed with defaults. */
-import {
-  type Consistency,
-  NAME_BYTES_MAX,
-  TOKEN_BYTES_MAX,
-  utf8Length,
-  VALUE_BYTES_MAX,
-} from "@vclock/protocol";
+import { type Consistency, NAME_BYTES_MAX, utf8Length, VALUE_BYTES_MAX } from "@vclock/protocol";
 import { parseAddress, WEBSOCKET_PATH } from "@vclock/protocol/internal";
 import { transportFor } from "#platform";
 import { checkTimeoutMs } from "../time/deadline.js";
 import type { ClientOptions } from "../client.js";
 import type { Resolver } from "./options.js";
 import { Codec } from "../values/codec.js";
+import { checkToken, type TokenSource } from "../connection/token.js";
 import { InvalidOptionError } from "../errors.js";
 import type { SchemaOf } from "../values/schema.js";
 import type { ServerAddress, Transport } from "../transport/link.js";
+
+/** All that `connect` takes as options. */
+export type Given<T> = Omit<ClientOptions<T>, "token"> & {
+  token?: string | TokenSource | undefined;
+};
 
 export interface Settings {
   readonly addresses: readonly ServerAddress[];
@@ -23,7 +23,7 @@ export interface Settings {
   readonly cluster: string;
   readonly agent: string;
   /** Returns the user's token. It is a function because `util.inspect` and loggers would show a string. */
-  readonly token: () => string | undefined;
+  readonly token: TokenSource;
   readonly transport: Transport;
   readonly consistency: Consistency;
   readonly timeoutMs: number;
@@ -36,7 +36,7 @@ export interface Settings {
 }
 
 /** @throws {InvalidOptionError} */
-export async function settingsOf<T>(options: ClientOptions<T>): Promise<Settings> {
+export async function settingsOf<T>(options: Given<T>): Promise<Settings> {
   const { serverNames = [], waitMs = 0 } = options;
   const addresses = addressesOf(options.servers);
   const plain = addresses.find(({ url }) => url?.startsWith("ws:"));
@@ -129,21 +129,11 @@ function checkSchema(schema: SchemaOf | undefined): SchemaOf | undefined {
   });
 }
 
-function tokenSource<T>({ token, readToken }: ClientOptions<T>): Settings["token"] {
-  if (readToken !== undefined) return () => checkToken(readToken());
+function tokenSource<T>({ token, readToken }: Given<T>): Settings["token"] {
+  if (readToken !== undefined) return readToken;
+  if (typeof token === "function") return async () => token();
   const checked = checkToken(token);
   return () => checked;
-}
-
-/** Its errors do not quote the token. */
-function checkToken(token: string | undefined): string | undefined {
-  if (token === undefined) return undefined;
-  if (typeof token === "string" && /^[!-~]+$/.test(token) && token.length <= TOKEN_BYTES_MAX) {
-    return token;
-  }
-  throw new InvalidOptionError("token is not a valid token", {
-    hint: `A token has 1 to ${TOKEN_BYTES_MAX} ASCII characters, without spaces and line breaks.`,
-  });
 }
 
 function checkName(value: string, name: string): string {

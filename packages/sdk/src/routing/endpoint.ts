@@ -1,8 +1,10 @@
-/** One configured server. Opens its connection when it is needed, and again after it broke or stalled. */
+/** One configured server. Opens its connection when it is needed, and again after it broke or stalled, and before its token expires. */
 import type { NodeId } from "@vclock/clock";
+import { unref } from "#platform";
 import type { Budget } from "../time/deadline.js";
 import { Connection } from "../connection/connection.js";
 import { dial } from "../connection/dial.js";
+import { renewalMs, tokenFrom } from "../connection/token.js";
 import { ClosedError, VclockError } from "../errors.js";
 import { maySucceedElsewhere } from "./server-error.js";
 import type { ServerInfo } from "./server-info.js";
@@ -37,6 +39,9 @@ export class Endpoint {
   #lostAtMs = Number.NEGATIVE_INFINITY;
   /** The current attempt, shared by all calls that wait for it. */
   #dialling: Promise<Connection> | undefined;
+  #renewal: NodeJS.Timeout | undefined;
+  /** Connections whose end is no news, because one with a newer token has taken over. */
+  readonly #renewed = new WeakSet<Connection>();
 
   constructor(index: number, address: ServerAddress, settings: Settings, events: EndpointEvents) {
     this.index = index;
@@ -81,13 +86,8 @@ export class Endpoint {
   async connect(budget: Budget): Promise<Connection> {
     const ready = this.ready;
     if (ready?.isStalled === false) return ready;
-    this.#dialling ??= this.#dial().finally(() => {
-      this.#dialling = undefined;
-    });
-    // All calls may end before the attempt does. Its failure must not become an unhandled rejection.
-    this.#dialling.catch(() => {});
     try {
-      return await budget.wait(this.#dialling);
+      return await budget.wait(this.#dialOnce());
     } catch (error) {
       // A new connection fails as well, so the server itself is unavailable. The old connection may recover.
       if (ready?.usable === true && maySucceedElsewhere(error)) return ready;
@@ -108,21 +108,54 @@ export class Endpoint {
     await Promise.all([...this.#open].map((connection) => connection.close()));
   }
 
-  async #dial(): Promise<Connection> {
-    if (this.#abort.signal.aborted) throw new ClosedError("The client was closed");
+  #dialOnce(newToken?: string): Promise<Connection> {
+    this.#dialling ??= this.#dial(newToken).finally(() => {
+      this.#dialling = undefined;
+    });
+    // All calls may end before the attempt does. Its failure must not become an unhandled rejection.
+    this.#dialling.catch(() => {});
+    return this.#dialling;
+  }
+
+  #token(): Promise<string | undefined> {
+    return tokenFrom(this.#settings.token, this.#settings.timeoutMs, this.#abort.signal);
+  }
+
+  /** Replaces the connection before its token expires. While that fails, or the token is the same, tries again. */
+  #planRenewal(connection: Connection, token: string | undefined): void {
+    const waitMs = renewalMs(token);
+    if (waitMs === undefined || this.ready !== connection) return;
+    const renew = async (): Promise<void> => {
+      const next = await this.#token();
+      if (next && next !== token && this.ready === connection) await this.#dialOnce(next);
+    };
+    const again = (): void => this.#planRenewal(connection, token);
+    clearTimeout(this.#renewal);
+    this.#renewal = unref(setTimeout(() => void renew().then(again, again), waitMs));
+  }
+
+  async #dial(newToken: string | undefined): Promise<Connection> {
+    const { signal } = this.#abort;
+    if (signal.aborted) throw new ClosedError("The client was closed");
     try {
-      const dialled = await dial(this.address, this.#settings, this.#abort.signal, this.#last);
+      const token = newToken ?? (await this.#token());
+      signal.throwIfAborted();
+      const dialled = await dial(this.address, { ...this.#settings, token }, signal, this.#last);
       this.#last = dialled;
       this.#name = dialled.hello.name;
       this.#node = dialled.hello.node;
       const connection = new Connection(dialled, this.#settings.inFlightMax, (error) =>
         this.#lost(connection, error),
       );
-      this.#connection?.replace();
+      const renewed = newToken === undefined ? undefined : this.ready;
+      if (renewed) this.#renewed.add(renewed);
+      else this.#connection?.replace();
+      renewed?.drain();
       this.#connection = connection;
       this.#open.add(connection);
       void connection.ended.then(() => this.#open.delete(connection));
-      this.#events.connected(this);
+      this.#planRenewal(connection, token);
+      if (!renewed) this.#events.connected(this);
       return connection;
     } catch (error) {
       if (this.#abort.signal.aborted)
@@ -134,7 +167,9 @@ export class Endpoint {
 
   #lost(connection: Connection, error: VclockError): void {
     if (this.#connection === connection) this.#connection = undefined;
+    if (this.#connection === undefined) clearTimeout(this.#renewal);
     this.#lostAtMs = performance.now();
+    if (this.#renewed.has(connection)) return;
     this.#events.disconnected(this, error instanceof ClosedError ? undefined : error);
   }
 }

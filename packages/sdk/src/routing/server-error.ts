@@ -96,6 +96,10 @@ export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
       return new errors.OverloadedError(message, { server, detail, user });
     case "role":
       if (detail === "tls-required") return tlsRequired(server);
+      if (detail === "token-expired") {
+        const hint = "Pass a function as `token` that returns a current token.";
+        return new errors.NotAllowedError(message, { server, detail, hint });
+      }
       return new errors.NotAllowedError(message, {
         server,
         detail: "not-signed-in",

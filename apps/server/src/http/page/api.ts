@@ -79,9 +79,9 @@ export const PAGE_API: Family = {
     else if (method === "POST") guard.checkWrite(request.headers);
     else throw new HttpError(405, "bad-request", "Use GET or POST");
   },
-  noRoute({ services, request, method, path }) {
+  async noRoute({ services, request, method, path }) {
     // Only administrators learn which paths exist. All others have one name in logs and metrics.
-    services.gate.enter(request, { name: `${method} /api/{unknown}`, need: "administer" });
+    await services.gate.enter(request, { name: `${method} /api/{unknown}`, need: "administer" });
     throw unknownPath(path);
   },
   formatError: jsonError,

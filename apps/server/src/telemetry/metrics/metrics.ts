@@ -27,6 +27,7 @@ export type RefusalReason =
   | "stopping"
   | "tls"
   | "unproven"
+  | "issuer-unavailable"
   | "unauthorized";
 
 export type BatchOutcome = "durable" | "full" | "failed";

@@ -1,0 +1,48 @@
+/** The user's token: gets it from the application, and says when to get the next one. */
+import { TIMEOUT_MS_MAX } from "@vclock/protocol";
+import { JWT_BYTES_MAX } from "@vclock/protocol/internal";
+import { ConnectFailedError, InvalidOptionError } from "../errors.js";
+import { Budget } from "../time/deadline.js";
+
+export type TokenSource = () => string | undefined | Promise<string | undefined>;
+
+/** A connection is renewed this long before its token expires, so that its requests can end. */
+const MARGIN_MS = 60_000;
+const PAUSE_MS_MIN = 500;
+
+/** @throws {ConnectFailedError} if its promise fails or takes too long: it may need the network */
+export async function tokenFrom(
+  source: TokenSource,
+  timeoutMs: number,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const token = source();
+  if (!(token instanceof Promise)) return checkToken(token);
+  return new Budget(timeoutMs, signal).wait(token).then(checkToken, (cause: unknown) => {
+    const hint = "Check the function that you pass as `token`.";
+    throw new ConnectFailedError("Cannot get a token", { cause, hint });
+  });
+}
+
+/** Its errors do not quote the token. */
+export function checkToken(token: string | undefined): string | undefined {
+  if (token === undefined) return undefined;
+  if (typeof token === "string" && /^[!-~]+$/.test(token) && token.length <= JWT_BYTES_MAX) {
+    return token;
+  }
+  throw new InvalidOptionError("token is not a valid token", {
+    hint: `A token has 1 to ${JWT_BYTES_MAX} ASCII characters, without spaces and line breaks.`,
+  });
+}
+
+/** How long to wait before asking for the next token. `undefined` if this one is not a JWT, or it is too late. */
+export function renewalMs(token: string | undefined): number | undefined {
+  try {
+    const claims = atob((token?.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
+    const leftMs = (JSON.parse(claims) as { exp: number }).exp * 1_000 - Date.now();
+    const waitMs = Math.min(Math.max(leftMs - MARGIN_MS, leftMs / 2), TIMEOUT_MS_MAX);
+    return waitMs >= PAUSE_MS_MIN ? waitMs : undefined;
+  } catch {
+    return undefined;
+  }
+}
