@@ -1,8 +1,10 @@
 /**
  * Requests between the workers of a site.
  *
- * NATS gives each request to one of the workers that serve its part. A reply that is longer than a message comes in pieces.
+ * NATS gives each request to one of the workers that serve its part. A reply that is longer than a message comes in pieces. Each piece of a long
+ * reply is first offered, and leaves when the worker that asked has room for it.
  */
+import { once } from "node:events";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
 import {
   createInbox,
@@ -15,6 +17,7 @@ import {
 import type { Nats } from "./connection.js";
 import { MessageTooLargeError, WorkerUnavailableError } from "./errors.js";
 import { cancelSubject, type Range, requestFilters, requestSubject } from "./names.js";
+import { Window } from "./window.js";
 
 /** How long a request may take, and who can end it. */
 export interface RequestOptions {
@@ -40,6 +43,8 @@ interface Waiting {
   readonly pieces: Uint8Array[];
   readonly answered: (reply: Uint8Array) => void;
   readonly failed: (applied: "no" | "unknown") => void;
+  /** Frees the room for the piece that was offered last. */
+  free?: () => void;
 }
 
 const DRAIN_MS = 1_000;
@@ -48,6 +53,12 @@ const QUEUE = "workers";
 const MORE = "Vclock-More";
 /** On the last piece of such a reply: how many came before it. NATS drops messages when a route or connection fails. */
 const BEFORE = "Vclock-Before";
+/** On an empty message: the size of the next piece. */
+const OFFER = "Vclock-Offer";
+/** In the subject for the reply, if the worker that asks knows offers. */
+const PACED = ".paced";
+const UNPACED_BYTES_MAX = 16_384;
+const OFFER_MS = 10_000;
 /** On a request that the other worker may end. */
 const ENDS = "Vclock-Ends";
 const USER = "Vclock-User";
@@ -64,9 +75,14 @@ export class Requests {
   readonly #waiting = new Map<string, Waiting>();
   /** The requests that this worker answers, by the subjects of their replies. */
   readonly #answering = new Map<string, AbortController>();
+  /** Long replies, by the signals of their requests. */
+  readonly #sending = new WeakMap<AbortSignal, Promise<void>>();
+  readonly #window = new Window();
   /** What leaves at the end of this turn of the event loop. */
   #outgoing: Parameters<NatsConnection["publish"]>[] = [];
   #last = 0;
+  /** The client forgets it while it reconnects. */
+  #payloadMax: number;
 
   /**
    * @param site its name
@@ -76,6 +92,7 @@ export class Requests {
     this.#nats = nats;
     this.#site = site;
     this.#parts = parts;
+    this.#payloadMax = nats.connection.info?.max_payload ?? 2 ** 20;
     nats.connection.subscribe(`${this.#inbox}.*`, {
       callback: (error, message) => {
         if (error === null) this.#take(message);
@@ -103,7 +120,7 @@ export class Requests {
     const bytesMax = this.#bytesMax;
     if (request.length > bytesMax)
       throw new MessageTooLargeError("request", request.length, bytesMax);
-    const reply = `${this.#inbox}.${++this.#last}`;
+    const reply = `${this.#inbox}${PACED}${++this.#last}`;
     const sent = headers();
     if (signal !== undefined) sent.set(ENDS, "1");
     if (user !== undefined) sent.set(USER, user);
@@ -134,6 +151,7 @@ export class Requests {
     } finally {
       clearTimeout(timer);
       ending?.removeEventListener("abort", leave);
+      this.#waiting.get(reply)?.free?.();
       this.#waiting.delete(reply);
     }
   }
@@ -167,10 +185,15 @@ export class Requests {
     return { close };
   }
 
-  /** Resolves when NATS has the replies that are returned in this turn of the event loop, or the connection is lost. */
-  async flush(): Promise<void> {
+  /**
+   * Resolves when NATS has the short replies that are returned in this turn of the event loop, or the connection is lost.
+   *
+   * @param signal of an `Answer`: waits for its reply even if that is long
+   */
+  async flush(signal?: AbortSignal): Promise<void> {
     // They are published in the next one.
     await nextTurn();
+    if (signal) await this.#sending.get(signal)?.catch(() => undefined);
     await nextTurn();
     await this.#nats.connection.flush().catch(() => undefined);
   }
@@ -189,7 +212,11 @@ export class Requests {
       : undefined;
     const signal = end === undefined ? asker.signal : AbortSignal.any([asker.signal, closing]);
     try {
-      this.#send(reply, await answer(data, signal, sent?.get(USER) || undefined));
+      const bytes = await answer(data, signal, sent?.get(USER) || undefined);
+      const isPaced = bytes.length > UNPACED_BYTES_MAX && reply.includes(PACED);
+      const sending = this.#send(reply, bytes, isPaced ? asker.signal : undefined);
+      if (isPaced) this.#sending.set(signal, sending);
+      await sending;
     } catch {
       // Otherwise, the other worker has left, or hears nothing and asks again.
       if (end !== undefined && closing.aborted)
@@ -200,12 +227,21 @@ export class Requests {
     }
   }
 
-  #send(subject: string, reply: Uint8Array): void {
+  /** @param left if the pieces are to be offered: the other worker does not wait any more */
+  async #send(subject: string, reply: Uint8Array, left?: AbortSignal): Promise<void> {
     const bytesMax = this.#bytesMax;
-    let at = 0;
-    for (; reply.length - at > bytesMax; at += bytesMax)
-      this.#publish(subject, reply.subarray(at, at + bytesMax), withHeader(MORE, 1));
-    this.#publish(subject, reply.subarray(at), at === 0 ? {} : withHeader(BEFORE, at / bytesMax));
+    const last = Math.max(0, Math.ceil(reply.length / bytesMax) - 1);
+    const gone = left && once(left, "abort");
+    for (let at = 0; at <= last; at++) {
+      const piece = reply.subarray(at * bytesMax, (at + 1) * bytesMax);
+      if (left?.aborted === false) {
+        const offer = { ...withHeader(OFFER, piece.length), timeout: OFFER_MS };
+        await Promise.race([this.#nats.connection.request(subject, "", offer), gone]);
+      }
+      left?.throwIfAborted();
+      const ending = at === 0 ? {} : withHeader(BEFORE, at);
+      this.#publish(subject, piece, at < last ? withHeader(MORE, 1) : ending);
+    }
   }
 
   /** Messages of one turn leave together: a write to the socket costs more than a message. */
@@ -219,9 +255,14 @@ export class Requests {
     });
   }
 
-  #take({ subject, data, headers: sent }: Msg): void {
+  #take({ subject, data, reply = "", headers: sent }: Msg): void {
     const waiting = this.#waiting.get(subject);
     if (waiting === undefined) return;
+    waiting.free?.();
+    if (sent?.has(OFFER)) {
+      waiting.free = this.#window.enter(Number(sent.get(OFFER)), () => this.#publish(reply));
+      return;
+    }
     if (sent?.code === NO_RESPONDERS) return waiting.failed("no");
     if (sent?.has(BEFORE) && Number(sent.get(BEFORE)) !== waiting.pieces.length)
       return waiting.failed("unknown");
@@ -230,7 +271,8 @@ export class Requests {
   }
 
   get #bytesMax(): number {
-    return (this.#nats.connection.info?.max_payload ?? 2 ** 20) - HEADERS_BYTES;
+    this.#payloadMax = this.#nats.connection.info?.max_payload ?? this.#payloadMax;
+    return this.#payloadMax - HEADERS_BYTES;
   }
 }
 

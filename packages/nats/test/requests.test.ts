@@ -1,5 +1,6 @@
 import { connect as connectNats } from "@nats-io/transport-node";
 import { natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { connectSite, initSite, type Site, WorkerUnavailableError } from "../src/index.js";
 
@@ -105,6 +106,73 @@ describe.skipIf(natsVersion === undefined)(`requests between workers${skipped}`,
       "the request has 3000000 bytes",
     );
   });
+
+  it("do not make NATS drop a worker that gets many long replies at once", async () => {
+    const long = Buffer.alloc(1_000_000);
+    const link = await TcpLink.open({
+      host: "127.0.0.1",
+      port: Number(nats.addresses[0]!.split(":")[1]),
+    });
+    const slow = await connectSite({ servers: [link.address], site: "eu" });
+    onTestFinished(() => slow.close().then(() => link.close()));
+    let asked = 0;
+    let go = (): void => undefined;
+    const all = new Promise<void>((resolve) => (go = resolve));
+    const serving = other!.requests.serve({ first: 6, last: 6 }, async () => {
+      if (++asked === 100) go();
+      await all;
+      link.set("hold");
+      return long;
+    });
+    onTestFinished(() => serving.close());
+    await other!.requests.flush();
+    const options = { timeoutMs: 20_000 };
+    const replies = Array.from({ length: 100 }, () =>
+      slow.requests.ask(6, long.subarray(0, 1), options),
+    );
+    await all;
+    await other!.requests.flush();
+    link.set("pass");
+    for (const reply of await Promise.all(replies)) expect(reply.length).toBe(long.length);
+  }, 60_000);
+
+  it("count as sent only when the other worker has taken a long reply, or has left", async () => {
+    const signals: AbortSignal[] = [];
+    const serving = other!.requests.serve({ first: 6, last: 6 }, async (_, signal) => {
+      signals.push(signal);
+      return Buffer.alloc(100_000);
+    });
+    onTestFinished(() => serving.close());
+    await other!.requests.flush();
+    const deaf = await connectNats({ servers: nats.addresses });
+    onTestFinished(() => deaf.close());
+    const offers = deaf.subscribe("deaf.paced");
+    deaf.publish("vc.req.eu.1.1.0", "x", { reply: "deaf.paced" });
+    await expect.poll(() => offers.getReceived()).toBe(1);
+    const sent = other!.requests.flush(signals[0]).then(() => "sent");
+    expect(
+      await Promise.race([sent, other!.requests.flush().then(() => other!.requests.flush())]),
+    ).toBeUndefined();
+    deaf.publish("vc.all.eu.cancel", "deaf.paced");
+    await sent;
+    // A worker of the first release gets its reply at once.
+    expect((await deaf.request("vc.req.eu.1.1.0", "x", { timeout: timeoutMs })).data).toHaveLength(
+      100_000,
+    );
+  });
+
+  it("are not too large just because the connection is interrupted", async () => {
+    const roomy = await NatsCluster.start({ settings: { max_payload: 2 ** 21 } });
+    onTestFinished(() => roomy.stop());
+    await initSite({ servers: roomy.addresses, site: "eu" });
+    const site = await connectSite({ servers: roomy.addresses, site: "eu" });
+    onTestFinished(() => site.close());
+    await roomy.kill();
+    for (let at = 0; at < 3; at++) {
+      const asked = site.requests.ask(0, Buffer.alloc(2 ** 20), { timeoutMs: 150 });
+      await expect(asked).rejects.toThrow(WorkerUnavailableError);
+    }
+  }, 60_000);
 
   it("that wait end when either worker leaves", async () => {
     let [begun, ended] = [0, 0];

@@ -87,7 +87,7 @@ export type AskOnce = (
 export function askingOnce(
   admission: Admission,
   transport: LocalTransport,
-  sent?: () => Promise<void>,
+  sent?: (signal: AbortSignal) => Promise<void>,
 ): AskOnce {
   return async (request, signal, at, { user, bytes } = { user: undefined, bytes: 0 }) => {
     signal.throwIfAborted();
@@ -97,7 +97,7 @@ export function askingOnce(
     const reply = await client.send(request, at, bytes);
     signal.removeEventListener("abort", close);
     if (sent === undefined || client.heldBytes <= SMALL_BYTES) close();
-    else void sent().then(close);
+    else void sent(signal).then(close);
     if (reply === undefined) throw signal.reason as Error;
     return reply;
   };

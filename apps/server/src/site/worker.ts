@@ -192,7 +192,7 @@ export class Worker implements Incarnation {
   #serve(): void {
     const { site, config } = this.#parts;
     const { first, last } = config.parts;
-    const ask = this.#asking("worker", () => site.requests.flush());
+    const ask = this.#asking("worker", (signal) => site.requests.flush(signal));
     this.#saver.start();
     this.#serving = site.requests.serve(config.parts, async (bytes, signal, user?: string) => {
       const { request, at } = decodeWorkerRequest(bytes);
@@ -202,7 +202,7 @@ export class Worker implements Incarnation {
   }
 
   /** These requests are for this worker's own parts, so they go past the router. */
-  #asking(kind: "worker" | "part", sent?: () => Promise<void>): AskOnce {
+  #asking(kind: "worker" | "part", sent?: (signal: AbortSignal) => Promise<void>): AskOnce {
     const put = (input: Input): void => this.loop.put(input as SiteInput);
     return askingOnce(this.#parts.edge.admission, { kind, put }, sent);
   }
