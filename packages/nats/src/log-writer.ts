@@ -1,7 +1,6 @@
 /** Appends to the log of a site. */
 import { setTimeout as delay } from "node:timers/promises";
 import { JetStreamApiError } from "@nats-io/jetstream";
-import { RequestError } from "@nats-io/transport-node";
 import { isUnheard, reasonOf } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { MessageTooLargeError } from "./errors.js";
@@ -30,8 +29,8 @@ const RETRY_MS = 50;
 /** The room for headers besides the id. */
 const HEADER_BYTES = 64;
 
-/** The account, the server or the log has reached its limit. */
-const FULL: ReadonlySet<number> = new Set([10_002, 10_023, 10_077]);
+const [ACCOUNT_FULL, SERVER_FULL, STORE_FAILED] = [10_002, 10_023, 10_077];
+const FULL: ReadonlySet<number> = new Set([ACCOUNT_FULL, SERVER_FULL, STORE_FAILED]);
 const TOO_LARGE = 10_054;
 /** Longer than several elections. */
 const LEADERLESS_MS = 15_000;
@@ -89,7 +88,7 @@ export class LogWriter {
         return { isAppended: true, sequence: seq };
       } catch (error) {
         reason = reasonOf(error);
-        if (!isRefusal(error)) applied = "unknown";
+        if (!isRefusal(error, connection.info?.cluster === undefined)) applied = "unknown";
         const full = this.#fullBy(error);
         if (full !== undefined) {
           const message = `NATS has no room for the site's log: ${full}`;
@@ -123,10 +122,15 @@ export class LogWriter {
   }
 }
 
-/** Whether the log certainly did not take the message. After a timeout, it may have. */
-function isRefusal(error: unknown): boolean {
-  if (error instanceof JetStreamApiError) return true;
+/**
+ * Whether the log certainly did not take the message. After a timeout, it may have. So it may after most errors: a leader also reports
+ * that it cannot store a message that a majority has.
+ */
+function isRefusal(error: unknown, isAlone: boolean): boolean {
   // Without a leader, no server listens for the log's messages.
-  const cause = error instanceof Error ? (error.cause ?? error) : undefined;
-  return cause instanceof RequestError && cause.isNoResponders();
+  if (!(error instanceof JetStreamApiError)) return isUnheard(error);
+  if (error.code === SERVER_FULL) return isAlone;
+  // oxlint-disable-next-line vclock/no-error-text -- NATS has one code for all failures of a stream's store
+  if (error.code === STORE_FAILED) return error.message.startsWith("maximum");
+  return error.code === ACCOUNT_FULL || error.code === TOO_LARGE || error.status === 429;
 }
