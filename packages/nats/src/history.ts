@@ -57,7 +57,11 @@ export class History {
   async check(): Promise<number> {
     const { site, stream } = this.#log;
     this.isChecked = false;
-    const info = await this.#setup.nats.manager.streams.info(stream);
+    const info = await this.#setup.nats.manager.streams.info(stream).catch((error: unknown) => {
+      // The next answer may be that of a new leader.
+      this.#shortSinceMs = Number.POSITIVE_INFINITY;
+      throw error;
+    });
     const { last_seq: end, first_seq: first } = info.state;
     if (parseDescription(info.config.description)?.site !== site)
       throw new LogRewoundError(stream, this.newest.sequence, end);
