@@ -6,7 +6,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { DiscardPolicy, type JetStreamManager, type StreamInfo } from "@nats-io/jetstream";
 import { removable } from "@vclock/replica/internal";
-import { repeat } from "./attempts.js";
+import { hasLeader, repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { copiersOf, enrol } from "./copies.js";
 import { describe, keepingAll, KEPT_MS, parseDescription } from "./names.js";
@@ -77,13 +77,16 @@ export async function unlimit(
 async function trim(manager: JetStreamManager, { site, stream }: Log, seq: number): Promise<void> {
   const { streams } = manager;
   await delay(ENTRY_STAYS_MS);
-  const { config, state } = await repeat(() => streams.info(stream));
+  const info = await repeat(() => streams.info(stream));
+  const { config, state, mirror } = info;
   // The log was created again, or has lost its end.
   if (parseDescription(config.description)?.site !== site || seq > state.last_seq) return;
   if (!config.deny_purge) return void (await streams.purge(stream, { seq }));
   // Logs of the first release can never be purged, but a limit that is set for a moment drops the oldest entries, too.
   const max_msgs = state.last_seq - seq + 1 + APPENDED_MAX;
-  if (state.messages <= max_msgs) return;
+  // A follower may not know the length, and a copy that catches up outgrows it.
+  const isKnown = hasLeader(info) && (mirror?.lag ?? 0) < APPENDED_MAX / 2;
+  if (state.messages <= max_msgs || !isKnown) return;
   try {
     await streams.update(stream, { max_msgs, discard: DiscardPolicy.Old });
   } finally {
