@@ -74,9 +74,10 @@ export async function openNats(options: NatsOptions, name: string): Promise<Nats
   } catch (cause) {
     if (cause instanceof SiteError) throw cause;
     const reason = cause instanceof Error ? cause.message : String(cause);
+    const shown = options.servers.map((server) => server.replace(/^(\w+:\/\/)?.*@/, "$1"));
     throw new NatsUnavailableError(`cannot connect to NATS: ${reason}`, {
       cause,
-      hint: `check that a server runs at ${options.servers.join(" or ")}, and the credentials and certificates`,
+      hint: `check that a server runs at ${shown.join(" or ")}, and the credentials and certificates`,
     });
   }
 }
