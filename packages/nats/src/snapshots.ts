@@ -6,7 +6,7 @@
 import { Readable } from "node:stream";
 import { type NodeId, VersionVector } from "@vclock/clock";
 import { Objm, type ObjectInfo, type ObjectStore } from "@nats-io/obj";
-import { type Attempts, hasLeader, repeat } from "./attempts.js";
+import { type Attempts, repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { SnapshotGoneError } from "./errors.js";
 import { BUCKET, type Range } from "./names.js";
@@ -53,7 +53,7 @@ export class Snapshots {
   async save(what: Partial<Snapshot>, pieces: AsyncIterable<Uint8Array>): Promise<void> {
     const { first, last, clock, skippedFrom } = what;
     const store = await this.#store();
-    const saved = await this.#list(store);
+    const saved = await this.list();
     const names = Array.from({ length: PLACES }, (_, at) => `${this.#site}/${first}-${last}/${at}`);
     // The newest come first.
     const age = (name: string): number => saved.findIndex(({ id }) => id === name);
@@ -68,7 +68,10 @@ export class Snapshots {
 
   /** The copies that there are, the newest first. */
   async list(): Promise<Snapshot[]> {
-    return this.#list(await this.#store());
+    const { infos, subjects } = await this.#attempt(() => this.#contents());
+    // The client deletes the pieces if it misses the acknowledgement of the description, which NATS may have stored.
+    const whole = infos.filter((info) => info.chunks === 0 || subjects.has(piecesOf(info)));
+    return whole.flatMap((info) => this.#parse(info)).toSorted((a, b) => b.savedMs - a.savedMs);
   }
 
   /**
@@ -91,11 +94,10 @@ export class Snapshots {
       if (pieces.push(data) >= PIECES_MAX) reader.pause(true);
       wake();
     };
-    const filter = `$O.${BUCKET}.C.${info.nuid}`;
     const reader = await Reader.open({
       nats: this.#nats,
       stream: STREAM,
-      filters: [filter],
+      filters: [piecesOf(info)],
       take,
       failed: end,
     });
@@ -119,16 +121,13 @@ export class Snapshots {
     return this.#attempt(() => new Objm(this.#nats.client).open(BUCKET));
   }
 
-  async #list(store: ObjectStore): Promise<Snapshot[]> {
-    const infos = await this.#attempt(async () => {
-      const info = await this.#nats.manager.streams.info(STREAM);
-      return hasLeader(info) ? store.list() : this.#listWithoutLeader(info.state.last_seq);
-    });
-    return infos.flatMap((info) => this.#parse(info)).toSorted((a, b) => b.savedMs - a.savedMs);
-  }
-
-  /** Servers that are full elect no leader, and workers must start nevertheless. */
-  async #listWithoutLeader(last: number): Promise<ObjectInfo[]> {
+  /**
+   * The objects, and the subjects that have pieces. The client's own list may come from a server that lags behind, and needs a leader,
+   * which full servers do not elect.
+   */
+  async #contents(): Promise<{ infos: ObjectInfo[]; subjects: Set<string> }> {
+    const subjects_filter = piecesOf({ nuid: ">" });
+    const { state } = await this.#nats.manager.streams.info(STREAM, { subjects_filter });
     const infos = new Map<string, ObjectInfo>();
     const reader = await Reader.open({
       nats: this.#nats,
@@ -137,10 +136,11 @@ export class Snapshots {
       take: ({ subject, data }) => infos.set(subject, JSON.parse(Buffer.from(data).toString())),
       failed: () => undefined,
     });
-    const isComplete = await reaches(reader, last, STALL_MS);
+    const isComplete = await reaches(reader, state.last_seq, STALL_MS);
     reader.close();
-    if (!isComplete) throw new Error(`${STREAM} has no leader`);
-    return [...infos.values()].filter(({ deleted }) => !deleted);
+    if (!isComplete) throw new Error(`a server of ${STREAM} lags behind`);
+    const subjects = new Set(Object.keys(state.subjects ?? {}));
+    return { infos: [...infos.values()].filter(({ deleted }) => !deleted), subjects };
   }
 
   #parse({ name, mtime, size, description }: ObjectInfo): Snapshot[] {
@@ -155,19 +155,22 @@ export class Snapshots {
   /** Deletes copies all of whose parts have newer ones, and pieces that workers have left when they were killed. */
   async #clean(store: ObjectStore): Promise<void> {
     const newer = new Map<number, number>();
-    for (const { id, first, last } of await this.#list(store)) {
+    for (const { id, first, last } of await this.list()) {
       const parts = Array.from({ length: last - first + 1 }, (_, at) => first + at);
       if (parts.every((part) => (newer.get(part) ?? 0) >= PLACES)) await store.delete(id);
       for (const part of parts) newer.set(part, (newer.get(part) ?? 0) + 1);
     }
     const { streams } = this.#nats.manager;
-    const known = new Set((await store.list()).map(({ nuid }) => `$O.${BUCKET}.C.${nuid}`));
-    const { state } = await streams.info(STREAM, { subjects_filter: `$O.${BUCKET}.C.>` });
-    for (const subject of Object.keys(state.subjects ?? {})) {
-      if (known.has(subject)) continue;
+    const { infos, subjects } = await this.#contents();
+    for (const info of infos) subjects.delete(piecesOf(info));
+    for (const subject of subjects) {
       const last = await streams.getMessage(STREAM, { last_by_subj: subject });
       const isOld = last !== null && Date.now() - last.time.getTime() > ABANDONED_MS;
       if (isOld) await streams.purge(STREAM, { filter: subject });
     }
   }
+}
+
+function piecesOf({ nuid }: Pick<ObjectInfo, "nuid">): string {
+  return `$O.${BUCKET}.C.${nuid}`;
 }

@@ -1,4 +1,5 @@
 /** The leader of a log loses its route to one follower, which the third server then elects. For a moment, there are two leaders. */
+import { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { natsVersion, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
@@ -97,6 +98,36 @@ it.skipIf(natsVersion === undefined)(
     await reading;
     expect(missed, `of ${looks} looks`).toEqual([]);
     expect([...reader.errors, ...writer.errors]).toEqual([]);
+  },
+  400_000,
+);
+
+it.skipIf(natsVersion === undefined)(
+  `no list of snapshots comes from a server that lags behind${skipped}`,
+  async () => {
+    const nats = await NatsCluster.start({ count: 3 });
+    onTestFinished(() => nats.stop());
+    const between = await withLinks(nats);
+    await initSite({ servers: nats.addresses, site: "eu", replicas: 3 });
+    const connection = await connect({ servers: nats.addresses });
+    onTestFinished(() => connection.close());
+    const { streams } = await jetstreamManager(connection);
+    const leader = async () => {
+      const { cluster } = await streams.info("OBJ_vc-parts");
+      return nats.servers.find(({ name }) => name === cluster?.leader);
+    };
+    const first = await vi.waitUntil(() => leader().catch(() => undefined), PATIENT);
+    const [follower, third] = nats.servers.filter((server) => server !== first);
+    const site = await connectSite({ servers: [third!.address], site: "eu" });
+    onTestFinished(() => site.close());
+    for (const link of between(first, follower!)) link.set("hold");
+    const save = () =>
+      site.snapshots.save({ first: 0, last: 0 }, Readable.from([Buffer.from("x")]));
+    await vi.waitFor(save, PATIENT);
+    const listing = Promise.all(Array.from({ length: 20 }, () => site.snapshots.list()));
+    await delay(1_000);
+    for (const link of between(first, follower!)) link.set("pass");
+    expect((await listing).filter((list) => list.length === 0)).toEqual([]);
   },
   400_000,
 );

@@ -81,6 +81,17 @@ describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
     expect((await site.snapshots.list())[0]).toEqual(before[0]);
   });
 
+  it("leaves out one whose pieces are gone, as they are if its last acknowledgement was lost", async () => {
+    const range = { first: 0, last: 7 };
+    await site.snapshots.save(range, bytes("g"));
+    const [broken, ...others] = await site.snapshots.list();
+    const last = await streams.getMessage("OBJ_vc-parts", { last_by_subj: "$O.vc-parts.C.>" });
+    await streams.purge("OBJ_vc-parts", { filter: last!.subject });
+    expect(await site.snapshots.list()).toEqual(others);
+    await site.snapshots.save(range, bytes("h"));
+    expect((await site.snapshots.list())[0]?.id).toBe(broken!.id);
+  });
+
   it("deletes the pieces that a killed worker has left, after a day", async () => {
     const subject = "$O.vc-parts.C.abandoned";
     const hasPieces = async () => {
