@@ -4,7 +4,6 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { LogRewoundError } from "./errors.js";
 import { History } from "./history.js";
 import { describe } from "./names.js";
-import type { LogSetup } from "./site-log.js";
 
 it("counts only the time in which a leader answers that the log is short", async () => {
   vi.useFakeTimers({ toFake: ["performance"] });
@@ -16,7 +15,7 @@ it("counts only the time in which a leader answers that the log is short", async
     cluster: { leader: "n1", replicas: [{ active: 1 }, { active: 1 }] },
   });
   const clock = VersionVector.of([[site, counterAfter(9)]]);
-  const setup = { clock, nats: { manager: { streams: { info } } } } as unknown as LogSetup;
+  const setup = { clock, nats: { manager: { streams: { info } } } } as never;
   const history = new History(setup, { site, name: "eu", stream: "VC_eu" });
   await expect(history.check()).rejects.toThrow("is behind");
   info.mockRejectedValueOnce(new Error("timeout"));

@@ -7,6 +7,7 @@ import {
   describe,
   entrySubject,
   filtersOf,
+  KEPT_MS,
   parseDescription,
   rangeOfSubject,
   requestFilters,
@@ -71,7 +72,7 @@ group.each([1, 2, 8, 16])("with %i parts", (parts) => {
 
 it("reads only descriptions of its own", () => {
   const eu = { site: nodeId("eu~1"), parts: 64 };
-  expect(parseDescription(describe(eu))).toEqual(eu);
+  expect(parseDescription(describe(eu))).toEqual({ ...eu, keptMs: KEPT_MS });
   for (const text of [undefined, "", "orders", '{"vclock":2}', '{"vclock":1,"site":"","parts":1}'])
     expect(parseDescription(text)).toBeUndefined();
 });
