@@ -137,7 +137,8 @@ export class Reader {
       return Puller.open({ ...options, after: this.#received });
     });
     if (this.#isClosed || isUnfiltered !== this.#isUnfiltered) return puller.close();
-    if (this.#options.after === undefined && this.#received === 0) this.#received = puller.began;
+    if (this.#options.after === undefined && this.#received === 0)
+      this.#passed = this.#checked = this.#received = puller.began;
     if (puller.began > this.#received) {
       puller.close();
       throw new LogTrimmedError(stream, this.#received + 1, puller.began + 1);

@@ -106,4 +106,10 @@ describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
     await save().finally(() => vi.useRealTimers());
     expect(await hasPieces()).toBe(false);
   });
+
+  it("lists none after their stream was purged", async () => {
+    await site.snapshots.save({ first: 0, last: 0 }, bytes("i"));
+    await streams.purge("OBJ_vc-parts");
+    expect(await ranges()).toEqual([]);
+  });
 });
