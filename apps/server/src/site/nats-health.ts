@@ -3,6 +3,9 @@ import type { Site, SiteHealth } from "@vclock/nats";
 import type { Note } from "@vclock/replica";
 
 const PAUSE_MS = 30_000;
+/** During a fault, so that `vc doctor` does not advise a remedy for long after it is over. */
+const FAULT_PAUSE_MS = 5_000;
+const FAULTS = new Set(["disconnected", "log-unavailable", "replica-behind", "copy-behind"]);
 
 export class NatsHealth {
   readonly #site: Pick<Site, "health" | "refusal">;
@@ -24,7 +27,8 @@ export class NatsHealth {
     // Without an answer, the last one would be misleading.
     this.#latest = await this.#site.health().catch(() => undefined);
     if (this.#isOver) return;
-    this.#timer = setTimeout(() => void this.watch(), PAUSE_MS).unref();
+    const isFaulty = this.#latest?.warnings.some(({ code }) => FAULTS.has(code)) ?? true;
+    this.#timer = setTimeout(() => void this.watch(), isFaulty ? FAULT_PAUSE_MS : PAUSE_MS).unref();
   }
 
   stop(): void {
