@@ -1,5 +1,5 @@
 /** Where new workers get the data of their parts. */
-import { mkdir, readdir, readlink, symlink } from "node:fs/promises";
+import { mkdir, readdir, readlink, rm, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { TestClient } from "./support/client.js";
@@ -40,6 +40,22 @@ describe.skipIf(!hasNats)(`the data of a worker${skipped}`, () => {
     }
     const found = await readdir(site.dir);
     expect(found.filter((name) => name.startsWith("w2.set-aside"))).toHaveLength(1);
+  });
+
+  it("is not set aside a sixth time, and none of the five folders is deleted", async () => {
+    const site = await TestSite.start();
+    const [one, two] = [await site.worker("w1", "1/2"), await site.worker("w2", "2/2")];
+    await write(await clientOf(one), "value");
+    await Promise.all([one.stop(), two.stop()]);
+    const earlier = [1, 2, 3, 4, 5].map((day) => `w1.set-aside-2026-01-0${day}`);
+    for (const name of earlier) await mkdir(join(site.dir, name));
+    await expect(site.worker("w1")).rejects.toThrow("5 earlier data folders");
+    expect((await readdir(site.dir)).toSorted()).toEqual(["w1", ...earlier, "w2"]);
+    // With its former share, it has nothing to load.
+    await (await site.worker("w1", "1/2")).stop();
+    await rm(join(site.dir, "w1.set-aside-2026-01-01"), { recursive: true });
+    await expectAll(await clientOf(await site.worker("w1")), "value");
+    expect(await readdir(site.dir)).toEqual(expect.arrayContaining(earlier.slice(1)));
   });
 
   it("stays on the disk that its directory links to", async () => {

@@ -132,7 +132,7 @@ export class ServePresenter {
   waiting(plans: readonly ServerPlan[]): void {
     const names = plans.map(({ name }) => name);
     const why = plans.some(({ options }) => options.site !== undefined)
-      ? "A new worker first reads the log of the site. This can take a while."
+      ? "A worker first reads what it lacks from the log of the site. This can take a while."
       : "A new server first copies the data of the others. This can take a while. Of three servers, both others must be up.";
     if (!this.ui.json) this.ui.note(`${areOrIs(names)} not ready yet: ${why}`);
   }

@@ -9,7 +9,13 @@ import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
 import { Filling, storeRecords } from "@vclock/replica/internal";
 import { type PartRange, storedParts } from "@vclock/replica/site";
 import { SiteFailedError } from "../errors.js";
-import { followLink, openStore, type OpenedStore, setAside } from "../incarnation/data-dir.js";
+import {
+  followLink,
+  listSetAside,
+  openStore,
+  type OpenedStore,
+  setAside,
+} from "../incarnation/data-dir.js";
 import { has } from "./place.js";
 import {
   checkSkips,
@@ -32,6 +38,7 @@ const FILLING = ".filling";
 const OWN = "own";
 /** How often to begin again because a newer copy has replaced one that was being loaded. */
 const ATTEMPTS_MAX = 3;
+const SET_ASIDE_MAX = 5;
 
 /** @throws DataDirectoryError, InvalidConfigError when the data directory will not do */
 export async function openData(parts: DataParts): Promise<WorkerData> {
@@ -96,6 +103,7 @@ async function fill(
 ): Promise<OpenedStore> {
   const { first, last } = config.parts;
   const isEmpty = storedParts(present) === undefined;
+  if (dataDir !== undefined && !isEmpty) await checkSetAside(dataDir);
   output.note({
     level: "info",
     event: "loading parts",
@@ -127,6 +135,16 @@ async function fill(
   else await setAside(place, new Date());
   await rename(place + FILLING, place);
   return openStore(dataDir);
+}
+
+/** Only the operator may delete a folder: a clock also covers entries that were skipped, so it cannot prove that the site has the folder's updates. */
+async function checkSetAside(dataDir: string): Promise<void> {
+  const found = await listSetAside(dataDir);
+  if (found.length < SET_ASIDE_MAX) return;
+  const message = `this worker must load snapshots and set its data aside, but has ${found.length} earlier data folders already: ${found.join(", ")}`;
+  const hint =
+    "move them elsewhere, or delete them if the site lacks no updates, and start it again: https://github.com/vclock/vclock/blob/main/docs/guides/sites.md#folders-that-were-set-aside";
+  throw new SiteFailedError(message, { hint });
 }
 
 function isSame(a: PartRange | undefined, b: PartRange): boolean {
