@@ -64,7 +64,8 @@ export function streamOf(name: string, copiedBy?: string): string {
   return copiedBy === undefined ? `VC_${name}` : `VC_${copiedBy}_${name}`;
 }
 
-export function describe({ site, parts, copiers }: Description): string {
+export function describe(description: Description): string {
+  const { site, parts, copiers } = description;
   return JSON.stringify({ vclock: 1, site, parts, keptMs: KEPT_MS, copiers });
 }
 
