@@ -72,8 +72,19 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 3
     await one.stop();
     // As if it had been killed before it could save one.
     await (await streamsOf(site.nats)).purge("OBJ_vc-parts");
-    await shows(await site.worker("w2", undefined, { skipsLostEntries: true }), "old");
+    const skipping = await site.worker("w2", undefined, { skipsLostEntries: true });
+    await shows(skipping, "old");
     await expect(site.worker("w1")).rejects.toThrow("went on without them");
+    await skipping.stop();
+    // Also when later snapshots have replaced that of the skip.
+    const saving = await site.worker("w2", undefined, { snapshotMs: 200 });
+    for (let i = 0; i < 3; i++) await site.snapshotSince(Date.now());
+    await expect(site.worker("w1")).rejects.toThrow("went on without them");
+    // Updates after the gap are no reason to refuse a worker.
+    await write(saving, "later");
+    await site.snapshotSince(Date.now());
+    await saving.stop();
+    await shows(await site.worker("w2"), "later");
     expect(await setAside(site)).toEqual([]);
   });
 

@@ -22,6 +22,8 @@ export interface Snapshot extends Range {
   readonly clock?: VersionVector | undefined;
   /** If the store went on without entries that were lost: its clock before that. */
   readonly skippedFrom?: VersionVector | undefined;
+  /** Its clock after that, if this is not `clock`. */
+  readonly skippedTo?: VersionVector | undefined;
 }
 
 const STREAM = `OBJ_${BUCKET}`;
@@ -51,7 +53,7 @@ export class Snapshots {
     pieces: AsyncIterable<Uint8Array>,
   ): Promise<void>;
   async save(what: Partial<Snapshot>, pieces: AsyncIterable<Uint8Array>): Promise<void> {
-    const { first, last, clock, skippedFrom } = what;
+    const { first, last, clock, skippedFrom, skippedTo } = what;
     const store = await this.#store();
     const saved = await this.list();
     const names = Array.from({ length: PLACES }, (_, at) => `${this.#site}/${first}-${last}/${at}`);
@@ -60,7 +62,7 @@ export class Snapshots {
     const name =
       names.find((each) => age(each) === -1) ?? names.toSorted((a, b) => age(b) - age(a))[0];
     const description = JSON.stringify(
-      [clock, skippedFrom].map((each) => each && Array.from(each)),
+      [clock, skippedFrom, skippedTo].map((each) => each && Array.from(each)),
     );
     await store.put({ name: name as string, description }, Readable.toWeb(Readable.from(pieces)));
     await this.#clean(store);
@@ -148,8 +150,11 @@ export class Snapshots {
     if (site !== this.#site) return [];
     const [first = 0, last = 0] = range.split("-").map(Number);
     const clocks = JSON.parse(description || "[]") as ([NodeId, number][] | null)[];
-    const [clock, skippedFrom] = clocks.map((each) => (each ? VersionVector.of(each) : undefined));
-    return [{ id: name, first, last, savedMs: Date.parse(mtime), bytes: size, clock, skippedFrom }];
+    const [clock, skippedFrom, skippedTo] = clocks.map((each) =>
+      each ? VersionVector.of(each) : undefined,
+    );
+    const savedMs = Date.parse(mtime);
+    return [{ id: name, first, last, savedMs, bytes: size, clock, skippedFrom, skippedTo }];
   }
 
   /** Deletes copies all of whose parts have newer ones, and pieces that workers have left when they were killed. */

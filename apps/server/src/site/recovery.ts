@@ -92,7 +92,8 @@ export async function skipLost(
 
 /** @throws SiteFailedError if the site went on without updates that this store has */
 export async function checkSkips({ site, config }: DataParts, store: OpenedStore): Promise<void> {
-  for (const { first, last, skippedFrom: from, clock: to } of await site.snapshots.list()) {
+  for (const snapshot of await site.snapshots.list()) {
+    const { first, last, skippedFrom: from, clock, skippedTo: to = clock } = snapshot;
     if (!from || !to || !hasChangesIn(store, { ...config.parts, first, last }, { from, to }))
       continue;
     const message = `this worker has updates that the log has lost, and another worker of the parts ${first} to ${last} went on without them`;

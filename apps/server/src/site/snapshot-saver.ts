@@ -2,6 +2,7 @@
 import type { Retention, Site } from "@vclock/nats";
 import { DamagedValueError } from "@vclock/replica";
 import { inspectCut } from "@vclock/replica/inspect";
+import { hasChangesIn } from "@vclock/replica/internal";
 import type { PartRange } from "@vclock/replica/site";
 import type { OpenedStore } from "../incarnation/data-dir.js";
 import { messageOf } from "../errors.js";
@@ -95,7 +96,11 @@ export class SnapshotSaver {
       // A snapshot that the logs do not continue must not replace one that they do.
       if (store.copy !== undefined && clock?.dominates(trimmed) && isOld && bytes <= bytesMax) {
         const beganMs = performance.now();
-        await site.snapshots.save({ ...range, clock }, this.#pieces(store.copy()));
+        // A stopped worker with the skipped updates must still be refused when this snapshot has replaced the others.
+        const { skippedFrom: from, skippedTo: to = newest?.clock } = newest ?? {};
+        const lacks = from && to && !hasChangesIn(store, range, { from, to });
+        const skipped = lacks ? { skippedFrom: from, skippedTo: to } : {};
+        await site.snapshots.save({ ...range, clock, ...skipped }, this.#pieces(store.copy()));
         const ms = Math.round(performance.now() - beganMs);
         output.note({ level: "info", event: "snapshot saved", fields: { ms } });
       }
