@@ -25,6 +25,20 @@ describe("additions", () => {
     for (const name of ["e1", "e2", "u1"]) expect(sites.numbers(name, "n")).toEqual([6]);
   });
 
+  it("that arrive by the hundred all count, and the counter has few versions meanwhile", () => {
+    const sites = new Sites({ eu: ["e1"] });
+    sites.heal();
+    const clients = sites.requests("e1", 200, (at) => additionOf("n", 1, { id: `number ${at}` }));
+    sites.heal();
+    // A reply's context names all versions that the counter had.
+    const counts = clients.map((client) => {
+      const reply = sites.answer(client);
+      return reply?.type === "writeReply" ? reply.context.dots.length : Number.NaN;
+    });
+    expect(Math.max(...counts)).toBeLessThanOrEqual(64);
+    expect(sites.numbers("e1", "n")).toEqual([200]);
+  });
+
   it("that are sent again, to any worker, count once", () => {
     const sites = started();
     for (const name of ["e1", "e2", "u1"])

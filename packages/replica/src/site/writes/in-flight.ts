@@ -39,6 +39,10 @@ export class InFlight {
     }
   }
 
+  updatesOf(key: string): number {
+    return this.#loads.get(key)?.updates ?? 0;
+  }
+
   /** Whether the limits of a key may leave no room for a change once the updates in flight have come back. */
   mayCrowdOut({ key, value, context }: LogChange, before: Container, tuning: Tuning): boolean {
     const load = this.#loads.get(key);

@@ -29,6 +29,8 @@ import { counterAfter, dotOfChange } from "../sequence.js";
 
 /** For entries that no client waits for. */
 const UPKEEP_MS = 10_000;
+/** In flight for one counter. Each is a version until the next fold, and applying one takes time for every version. */
+const INCREMENTS_MAX = 24;
 /** Before the oldest dot that a fold replaces, in the id of its entry. */
 const FOLD = "fold ";
 
@@ -183,13 +185,14 @@ export class SiteWrites implements Publisher {
     done?.();
   }
 
-  /** @returns `crowded` if the limits of a key cannot be checked before its updates in flight have come back */
+  /** @returns `crowded` if it has to wait until the updates in flight of a key have come back */
   #plan(request: WriteRequest): Plan | Excess | "crowded" {
     const { state, tuning } = this.#core;
     const fault = faultOf(request) ?? this.#faultOfParts(request);
     if (fault !== undefined) return fault;
     const { key } = request;
     if (request.type === "update" && request.add !== undefined) {
+      if (this.batcher.inFlight.updatesOf(key) >= INCREMENTS_MAX) return "crowded";
       const before = state.container(key);
       const increment = { add: request.add, ttlMs: request.ttlMs, isRetry: isRetry(request) };
       const change = additionTo(this.#core, key, before, increment);
