@@ -30,10 +30,12 @@ const ACTIONS: Readonly<Record<Need, string>> = {
   administer: "administer servers",
 };
 
-/** Says that a user lacks a permission. */
+/** Says that a user lacks a permission. @param key a prefix for `list` and `watch` */
 export function denial({ name }: User, need: Need, key?: string): string {
   const what = `${name} has no permission to ${ACTIONS[need]}`;
-  return key === undefined ? what : `${what} ${JSON.stringify(key)}`;
+  if (key === undefined) return what;
+  if (need !== "list" && need !== "watch") return `${what} ${JSON.stringify(key)}`;
+  return key === "" ? what : `${what} that begin with ${JSON.stringify(key)}`;
 }
 
 /** Returns why a user may not make a request, or `undefined` if the user may. Looks only at the request. */
@@ -51,8 +53,7 @@ export function whyDenied(user: User, request: ClientRequest): string | undefine
   if (!("prefix" in request)) return isAllowed(user, need) ? undefined : denial(user, need);
   const { type, prefix } = request;
   if (visibleParts(user, type === "keys" ? "list" : "watch", prefix).length > 0) return undefined;
-  const where = prefix === "" ? "" : ` that begin with ${JSON.stringify(prefix)}`;
-  return `${denial(user, need)}${where}`;
+  return denial(user, need, prefix);
 }
 
 function keysOf({ key, others = [] }: ReadRequest | UpdateRequest | DeleteRequest): string[] {
