@@ -122,10 +122,7 @@ export class LogWriter {
   }
 }
 
-/**
- * Whether the log certainly did not take the message. After a timeout, it may have. So it may after most errors: a leader also reports
- * that it cannot store a message that a majority has.
- */
+/** Whether the log certainly did not take the message. A leader also reports that it cannot store one that a majority has. */
 function isRefusal(error: unknown, isAlone: boolean): boolean {
   // Without a leader, no server listens for the log's messages.
   if (!(error instanceof JetStreamApiError)) return isUnheard(error);

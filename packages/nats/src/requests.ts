@@ -1,8 +1,7 @@
 /**
  * Requests between the workers of a site.
  *
- * NATS gives each request to one of the workers that serve its part. A reply that is longer than a message comes in pieces. Each piece of a long
- * reply is first offered, and leaves when the worker that asked has room for it.
+ * NATS gives each request to one of the workers that serve its part. A long reply comes in pieces, each when the asker has room.
  */
 import { once } from "node:events";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
@@ -43,8 +42,7 @@ interface Waiting {
   readonly pieces: Uint8Array[];
   readonly answered: (reply: Uint8Array) => void;
   readonly failed: (applied: "no" | "unknown") => void;
-  /** Frees the room for the piece that was offered last. */
-  free?: () => void;
+  freeRoom?: () => void;
 }
 
 const DRAIN_MS = 1_000;
@@ -57,7 +55,7 @@ const BEFORE = "Vclock-Before";
 const OFFER = "Vclock-Offer";
 /** In the subject for the reply, if the worker that asks knows offers. */
 const PACED = ".paced";
-const UNPACED_BYTES_MAX = 16_384;
+const SHORT_BYTES_MAX = 16_384;
 const OFFER_MS = 10_000;
 /** On a request that the other worker may end. */
 const ENDS = "Vclock-Ends";
@@ -77,7 +75,8 @@ export class Requests {
   readonly #answering = new Map<string, AbortController>();
   /** Long replies, by the signals of their requests. */
   readonly #sending = new WeakMap<AbortSignal, Promise<void>>();
-  readonly #window = new Window();
+  readonly #pieces = new Window();
+  readonly #longRequests = new Window();
   /** What leaves at the end of this turn of the event loop. */
   #outgoing: Parameters<NatsConnection["publish"]>[] = [];
   #last = 0;
@@ -130,6 +129,8 @@ export class Requests {
     };
     let leave: () => void = () => undefined;
     let timer: NodeJS.Timeout | undefined;
+    let freeRoom: (() => void) | undefined;
+    let isSent = false;
     try {
       return await new Promise((answered, reject) => {
         const failed = (applied: "no" | "unknown"): void =>
@@ -138,7 +139,7 @@ export class Requests {
         timer = setTimeout(() => {
           // A worker that is only slow must not answer it beside its repetition.
           if (ending !== undefined) end();
-          failed("unknown");
+          failed(isSent ? "unknown" : "no");
         }, timeoutMs);
         leave = () => {
           end();
@@ -146,12 +147,18 @@ export class Requests {
         };
         ending?.addEventListener("abort", leave);
         const subject = requestSubject(this.#site, part, this.#parts);
-        this.#publish(subject, request, { reply, ...((signal ?? user) && { headers: sent }) });
+        const send = (): void => {
+          isSent = true;
+          this.#publish(subject, request, { reply, ...((signal ?? user) && { headers: sent }) });
+        };
+        if (signal || request.length <= SHORT_BYTES_MAX) send();
+        else freeRoom = this.#longRequests.enter(request.length, send);
       });
     } finally {
       clearTimeout(timer);
       ending?.removeEventListener("abort", leave);
-      this.#waiting.get(reply)?.free?.();
+      freeRoom?.();
+      this.#waiting.get(reply)?.freeRoom?.();
       this.#waiting.delete(reply);
     }
   }
@@ -185,11 +192,7 @@ export class Requests {
     return { close };
   }
 
-  /**
-   * Resolves when NATS has the short replies that are returned in this turn of the event loop, or the connection is lost.
-   *
-   * @param signal of an `Answer`: waits for its reply even if that is long
-   */
+  /** Resolves when NATS has the short replies of this turn of the event loop and that of the `Answer` with `signal`, or is lost. */
   async flush(signal?: AbortSignal): Promise<void> {
     // They are published in the next one.
     await nextTurn();
@@ -213,7 +216,7 @@ export class Requests {
     const signal = end === undefined ? asker.signal : AbortSignal.any([asker.signal, closing]);
     try {
       const bytes = await answer(data, signal, sent?.get(USER) || undefined);
-      const isPaced = bytes.length > UNPACED_BYTES_MAX && reply.includes(PACED);
+      const isPaced = bytes.length > SHORT_BYTES_MAX && reply.includes(PACED);
       const sending = this.#send(reply, bytes, isPaced ? asker.signal : undefined);
       if (isPaced) this.#sending.set(signal, sending);
       await sending;
@@ -258,9 +261,9 @@ export class Requests {
   #take({ subject, data, reply = "", headers: sent }: Msg): void {
     const waiting = this.#waiting.get(subject);
     if (waiting === undefined) return;
-    waiting.free?.();
+    waiting.freeRoom?.();
     if (sent?.has(OFFER)) {
-      waiting.free = this.#window.enter(Number(sent.get(OFFER)), () => this.#publish(reply));
+      waiting.freeRoom = this.#pieces.enter(Number(sent.get(OFFER)), () => this.#publish(reply));
       return;
     }
     if (sent?.code === NO_RESPONDERS) return waiting.failed("no");

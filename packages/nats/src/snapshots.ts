@@ -123,10 +123,7 @@ export class Snapshots {
     return this.#attempt(() => new Objm(this.#nats.client).open(BUCKET));
   }
 
-  /**
-   * The objects, and the subjects that have pieces. The client's own list may come from a server that lags behind, and needs a leader,
-   * which full servers do not elect.
-   */
+  /** The objects, and the subjects of pieces. The client's list may be that of a lagging server, and fails if full ones elect no leader. */
   async #contents(): Promise<{ infos: ObjectInfo[]; subjects: Set<string> }> {
     const subjects_filter = piecesOf({ nuid: ">" });
     const { state } = await this.#nats.manager.streams.info(STREAM, { subjects_filter });
@@ -166,7 +163,7 @@ export class Snapshots {
       for (const part of parts) newer.set(part, (newer.get(part) ?? 0) + 1);
     }
     const { streams } = this.#nats.manager;
-    const { infos, subjects } = await this.#contents();
+    const { infos, subjects } = await this.#attempt(() => this.#contents());
     for (const info of infos) subjects.delete(piecesOf(info));
     for (const subject of subjects) {
       const last = await streams.getMessage(STREAM, { last_by_subj: subject });

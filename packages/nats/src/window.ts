@@ -1,34 +1,23 @@
-/** Limits the bytes that are on their way to this process. NATS drops a connection for which 64 MB wait (`max_pending`). */
-
-const BYTES_MAX = 16 * 2 ** 20;
+/** Limits the bytes that are on their way. NATS drops a connection for which 64 MB wait (`max_pending`). */
+const BYTES_MAX = 8 * 2 ** 20;
 
 export class Window {
-  readonly #queue = new Set<() => void>();
-  #bytes = 0;
+  readonly #places = new Set<{ readonly bytes: number; start: (() => void) | undefined }>();
 
-  /** Calls `start` when there is room, in the order of arrival. @returns what frees the room, or the place in the queue */
+  /** Calls `start` when there is room, in the order of arrival. @returns what gives up the place */
   enter(bytes: number, start: () => void): () => void {
-    let taken = 0;
-    const admit = (): void => {
-      taken = bytes;
-      this.#bytes += bytes;
-      start();
-    };
-    this.#queue.add(admit);
+    const place = { bytes, start };
+    this.#places.add(place);
     this.#advance();
-    return () => {
-      this.#queue.delete(admit);
-      this.#bytes -= taken;
-      taken = 0;
-      this.#advance();
-    };
+    return () => (this.#places.delete(place) ? this.#advance() : undefined);
   }
 
   #advance(): void {
-    for (const admit of this.#queue) {
-      if (this.#bytes >= BYTES_MAX) return;
-      this.#queue.delete(admit);
-      admit();
+    let bytes = 0;
+    for (const place of this.#places) {
+      place.start?.();
+      place.start = undefined;
+      if ((bytes += place.bytes) >= BYTES_MAX) return;
     }
   }
 }

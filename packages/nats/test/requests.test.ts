@@ -136,6 +136,23 @@ describe.skipIf(natsVersion === undefined)(`requests between workers${skipped}`,
     for (const reply of await Promise.all(replies)) expect(reply.length).toBe(long.length);
   }, 60_000);
 
+  it("wait while many long ones are under way, and were not made if their time runs out there", async () => {
+    let taken = 0;
+    other!.requests.serve({ first: 2, last: 2 }, () => new Promise(() => void taken++));
+    await other!.requests.flush();
+    const leaving = new AbortController();
+    const askLong = (timeoutMs: number) =>
+      asker!.requests.ask(2, Buffer.alloc(1_000_000), { timeoutMs, cancel: leaving.signal });
+    const first = Promise.allSettled(Array.from({ length: 9 }, () => askLong(60_000)));
+    await expect.poll(() => taken, { timeout: 30_000 }).toBe(9);
+    await expect(askLong(50)).rejects.toMatchObject({ applied: "no" });
+    const next = asker!.requests.ask(2, Buffer.alloc(1_000_000), { timeoutMs: 60_000 });
+    next.catch(() => undefined);
+    leaving.abort();
+    await first;
+    await expect.poll(() => taken, { timeout: 30_000 }).toBe(10);
+  }, 60_000);
+
   it("count as sent only when the other worker has taken a long reply, or has left", async () => {
     const signals: AbortSignal[] = [];
     const serving = other!.requests.serve({ first: 6, last: 6 }, async (_, signal) => {
