@@ -13,7 +13,12 @@ import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
 import { takesBatches, withBatches } from "./batches.js";
 import { hasVersion, type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, copiersOf, enrol, missingCopies, setCopier } from "./copies.js";
-import { NatsRefusedError, SiteMismatchError, SiteMissingError } from "./errors.js";
+import {
+  NatsRefusedError,
+  NatsUnavailableError,
+  SiteMismatchError,
+  SiteMissingError,
+} from "./errors.js";
 import {
   BUCKET,
   checkName,
@@ -171,7 +176,14 @@ class Plan {
     const domain = other.domain === (await this.#domain()) ? undefined : other.domain;
     const api = domain && `$JS.${domain}.API`;
     const { manager } = await natsAt(this.#nats, api);
-    const origin = await this.#find(manager, streamOf(site));
+    const origin = await this.#find(manager, streamOf(site)).catch((cause: unknown) => {
+      if (domain === undefined || !(cause instanceof NatsUnavailableError)) throw cause;
+      const hint = "check its name, and that a leaf node connects both sites in the same account";
+      throw new NatsUnavailableError(`the JetStream domain ${domain} does not answer`, {
+        cause,
+        hint,
+      });
+    });
     if (origin === undefined) {
       throw new SiteMissingError(`site ${site} has no log yet`, {
         hint: `create site ${site} first`,
