@@ -199,6 +199,25 @@ describe("a stream of changes", () => {
     ]);
   });
 
+  it("says that it has caught up, without waiting for a pause", async () => {
+    const keys = Array.from({ length: 256 }, (_, i) => `a/${i}`);
+    // The last answer is empty for the first prefix, but not for the second.
+    for (const prefix of ["a/", "a/255"]) {
+      const server = await alone();
+      await batch(
+        server,
+        [...keys, "b"].map((key) => ({ method: "PUT", key, value: "v" })),
+      );
+      const heard = follow(server, `/v1/changes?since=beginning&prefix=${prefix}`);
+      await waitFor("the last key", () => heard.text.includes("a/255"));
+      for (const value of ["first", "second"]) {
+        await write(server, "a%2F255", value);
+        await waitFor("the change", () => heard.text.includes(value));
+      }
+      expect(heard.text).toMatch(/"progress".*second/s);
+    }
+  });
+
   it("shows the values that a merge rule merges if asked for them", async () => {
     const server = await alone({ mergeRules: { "": "largest" } });
     const none = { ...TEXT, "vclock-context": "none" };

@@ -6,11 +6,13 @@
  *
  * @see SPEC.md R-10
  */
-import type { NodeId, VersionVector } from "@vclock/clock";
+import { type NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
+import { StoreError } from "../errors.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/layout/index-entries.js";
+import { PrefixDots } from "./prefix-dots.js";
 import type { RequestTable } from "./request-table.js";
 import { pageBytes, shown } from "./replies/shown.js";
 import { type WaitingRequest, whenDone } from "./waiting-request.js";
@@ -20,6 +22,8 @@ const KEY_OVERHEAD_BYTES = 64;
 /** How many requests are answered before the next batch, and with how many bytes. */
 const ANSWERS_MAX = 64;
 const ANSWER_BYTES_MAX = 16 << 20;
+/** How many index entries an answer reads at a time. */
+const STRETCH_MAX = 256;
 
 /** The requests for changes: *due* ones wait for a moment when no batch is out, *idle* ones for a change. */
 export class Changes {
@@ -27,8 +31,12 @@ export class Changes {
   readonly #table: RequestTable;
   readonly #due = new Set<WaitingRequest>();
   readonly #idle = new Set<WaitingRequest>();
-  /** The durable clock when the idle ones were looked at. */
-  #lookedAt: VersionVector | undefined;
+  /** The idle ones again, and the lengths of their prefixes. */
+  readonly #byPrefix = new Map<string, Set<WaitingRequest>>();
+  readonly #lengths = new Set<number>();
+  readonly #prefixDots = new PrefixDots();
+  /** A durable clock up to which nothing has changed for the idle ones. */
+  #lookedAt = VersionVector.empty;
   /** Of the values in the answers since the store became idle. */
   #answerBytes = 0;
   /** Whether a client has ever asked. It may ask again at any time, and must then learn of what has expired meanwhile. */
@@ -53,7 +61,7 @@ export class Changes {
     this.hasFollowers = true;
     whenDone(waiting, () => {
       this.#due.delete(waiting);
-      this.#idle.delete(waiting);
+      this.#endIdle(waiting);
     });
     this.#due.add(waiting);
   }
@@ -72,14 +80,42 @@ export class Changes {
 
   /** The time to wait for a change is up. */
   expired(waiting: WaitingRequest, since: VersionVector): void {
-    this.#reply(waiting, [], since, since);
+    const next = this.#idle.has(waiting) ? this.#lookedAt : since;
+    this.#reply(waiting, [], next, next);
   }
 
-  /** The idle requests are due when the durable clock has advanced. */
+  /** An idle request is due when a key with its prefix has changed. All are due if that cannot be told in one step. */
   #wake(): void {
-    if (this.#idle.size === 0 || this.#core.state.durable.clock === this.#lookedAt) return;
-    for (const waiting of this.#idle) this.#due.add(waiting);
-    this.#idle.clear();
+    const { clock } = this.#core.state.durable;
+    try {
+      for (const [node, until] of this.#idle.size === 0 ? [] : clock) {
+        const after = this.#lookedAt.get(node);
+        const entries = after < until ? changedBetween(this.#core, node, after, until) : [];
+        if (entries.length >= this.#core.tuning.pullEntriesMax) this.#makeDue(this.#idle);
+        for (const { key } of entries)
+          for (const length of this.#lengths)
+            this.#makeDue(this.#byPrefix.get(key.slice(0, length)));
+      }
+    } catch (error) {
+      if (!(error instanceof StoreError)) throw error;
+      this.#makeDue(this.#idle);
+    }
+    this.#lookedAt = clock;
+  }
+
+  #makeDue(idle: Iterable<WaitingRequest> = []): void {
+    for (const waiting of idle) {
+      this.#endIdle(waiting);
+      waiting.wait = { type: "change", since: this.#lookedAt };
+      this.#due.add(waiting);
+    }
+  }
+
+  #endIdle(waiting: WaitingRequest): void {
+    const { prefix } = waiting.request as ChangesRequest;
+    const same = this.#byPrefix.get(prefix);
+    if (same?.delete(waiting) === true && same.size === 0) this.#byPrefix.delete(prefix);
+    if (this.#idle.delete(waiting) && this.#idle.size === 0) this.#lengths.clear();
   }
 
   #answer(waiting: WaitingRequest): void {
@@ -92,7 +128,7 @@ export class Changes {
       this.#reply(waiting, [], clock, clock);
       return;
     }
-    const { changes, next } = walk(core, request, since);
+    const { changes, next } = walk(core, this.#prefixDots, request, since);
     for (const { versions } of changes) this.#answerBytes += bytesOfValues(versions);
     const isIdle = changes.length === 0 && next.dominates(clock);
     const untilMs = waiting.arrivedMs + request.waitMs;
@@ -102,8 +138,10 @@ export class Changes {
     }
     waiting.wait = { type: "change", since: next };
     this.#table.waitUntil(waiting, untilMs);
-    this.#lookedAt = clock;
     this.#idle.add(waiting);
+    const same = this.#byPrefix.get(request.prefix) ?? new Set();
+    this.#byPrefix.set(request.prefix, same.add(waiting));
+    this.#lengths.add(request.prefix.length);
   }
 
   #reply(
@@ -129,12 +167,14 @@ export class Changes {
 /** What one answer holds: node by node, in order of the dots. */
 function walk(
   core: Core,
+  prefixDots: PrefixDots,
   { prefix, limit, unmerged }: ChangesRequest,
   since: VersionVector,
 ): { readonly changes: readonly ChangedKey[]; readonly next: VersionVector } {
   const { state, tuning } = core;
   const { clock } = state.durable;
   const changes = new Map<string, ChangedKey>();
+  const take = Math.max(1, Math.min(limit, tuning.pullEntriesMax, STRETCH_MAX));
   let looked = 0;
   let bytes = 0;
   let next = since;
@@ -145,19 +185,18 @@ function walk(
   for (const [node, until] of clock) {
     let after = since.get(node);
     while (after < until) {
-      const entries = changedBetween(core, node, after, until);
-      if (entries.length === 0) break;
+      const { entries, reach } = prefixDots.next(core, prefix, node, after, take);
       for (const { dot, key } of entries) {
-        if (isFull() && !changes.has(key)) {
+        if (isFull() && (key === undefined || !changes.has(key)))
           return { changes: [...changes.values()], next: raise(next, node, after) };
-        }
         looked++;
         after = dot.counter;
-        if (!key.startsWith(prefix) || changes.has(key)) continue;
+        if (!key?.startsWith(prefix) || changes.has(key)) continue;
         const versions = shown(core, key, state.durableContainer(key), unmerged);
         bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
         changes.set(key, { key, versions });
       }
+      after = reach;
     }
     next = raise(next, node, until);
   }

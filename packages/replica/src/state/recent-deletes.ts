@@ -67,11 +67,11 @@ export class RecentDeletes {
 }
 
 /** The position of the first with a larger counter. */
-function firstAfter(kept: readonly RecentDelete[], counter: number): number {
+export function firstAfter(kept: readonly Pick<Dot, "counter">[], counter: number): number {
   let [low, high] = [0, kept.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((kept[middle] as RecentDelete).counter <= counter) low = middle + 1;
+    if ((kept[middle] as Pick<Dot, "counter">).counter <= counter) low = middle + 1;
     else high = middle;
   }
   return low;

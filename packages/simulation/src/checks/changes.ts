@@ -3,6 +3,7 @@ import { dotsEqual, type VersionVector } from "@vclock/clock";
 import type { Follower, Told } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
 import { COUNTER } from "../cluster/requests.js";
+import type { CausalModel } from "../model/causal-model.js";
 import { Violation } from "../violation.js";
 import { checkSeen } from "./counter.js";
 import type { Knowledge } from "./knowledge.js";
@@ -33,24 +34,31 @@ export function checkChanges(
       `${by} goes from ${since?.toString()} to ${next.toString()} and has ${cut.toString()}`,
     );
   }
-  if (next.dominates(cut)) checkCopy(knowledge, follower, by, cut);
+  if (!next.dominates(cut)) return true;
+  // Any server may have sent a key.
+  const { model, keys, cluster } = knowledge;
+  const aheadMs = [...cluster.instances.values()].map(({ wallAheadMs }) => wallAheadMs);
+  checkCopy(model, keys, follower, by, cut, cluster.wallMs + Math.max(...aheadMs));
   return true;
 }
 
-/** A client that got all changes up to a cut has exactly its versions. */
-function checkCopy(
-  { keys, model, cluster }: Knowledge,
-  { copy, hasGap }: Follower,
+/** A client that got all changes up to a cut has exactly its versions. @param wallMs what has expired by then may be missing */
+export function checkCopy(
+  model: CausalModel,
+  keys: Iterable<string>,
+  { copy, hasGap, prefix }: Follower,
   by: string,
   cut: VersionVector,
+  wallMs: number,
 ): void {
-  // Any server may have sent a key.
-  const aheadMs = [...cluster.instances.values()].map(({ wallAheadMs }) => wallAheadMs);
-  const wallMs = cluster.wallMs + Math.max(...aheadMs);
   for (const key of keys) {
     if (key === COUNTER) continue;
     const versions = copy.get(key) ?? [];
-    const live = withoutHidden(model.live(key, cut), versions, wallMs);
+    const live = withoutHidden(
+      key.startsWith(prefix) ? model.live(key, cut) : [],
+      versions,
+      wallMs,
+    );
     const [demanded, has] = [list(live), listCarried(versions)];
     if (has === demanded) continue;
     // After a warning about forgotten deletes, the copy can have too many versions, but not too few.

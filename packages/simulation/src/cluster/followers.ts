@@ -1,4 +1,4 @@
-/** Clients that follow the changes at any server, and keep a copy of all keys. */
+/** Clients that follow the changes at any server, and keep a copy of the keys with a prefix. */
 import { VersionVector } from "@vclock/clock";
 import type { ChangesReply, ChangesRequest, ClientReply, Version } from "@vclock/protocol";
 import type { Action } from "../schedule/action.js";
@@ -15,7 +15,10 @@ export class Follower {
   hasGap = false;
   readonly copy: Map<string, readonly Version[]> = new Map();
 
-  constructor(readonly name: string) {}
+  constructor(
+    readonly name: string,
+    readonly prefix: string,
+  ) {}
 
   take({ changes, next, clock, floor }: ChangesReply): void {
     if (this.since.size === 0) this.begun = clock;
@@ -54,8 +57,8 @@ export class Followers {
   }
 
   /** Makes the request of an action; `undefined` while the client waits for an earlier answer. */
-  ask({ client, limit }: WatchAction, label: string): Following | undefined {
-    const follower = this.#followers.get(client) ?? new Follower(client);
+  ask({ client, limit, prefix = "" }: WatchAction, label: string): Following | undefined {
+    const follower = this.#followers.get(client) ?? new Follower(client, prefix);
     this.#followers.set(client, follower);
     for (const following of this.#asked.values())
       if (following.follower === follower) return undefined;
@@ -64,7 +67,7 @@ export class Followers {
     const request: ChangesRequest = {
       type: "changes",
       id: handle,
-      prefix: "",
+      prefix: follower.prefix,
       since,
       session,
       limit: Math.max(1, limit),

@@ -64,6 +64,8 @@ export type Action =
       readonly client: string;
       readonly server: string;
       readonly limit: number;
+      /** A client keeps the prefix of its first request. */
+      readonly prefix?: string | undefined;
     }
   /** Delivers the message at this place in the queue. With `copy`, it arrives again after all others. */
   | {

@@ -42,6 +42,14 @@ const HANDLERS: Handlers = {
   updateMany: ask,
   add: ask,
   lease: ask,
+  watch: (sites, action, worker) => {
+    if (!worker.isRunning) return;
+    // A copy holds the keys of some parts, and can continue at any worker that has the same.
+    const client = `${action.client} of ${worker.parts.first} to ${worker.parts.last}`;
+    const asked = sites.followers.ask({ ...action, client }, worker.label);
+    if (asked)
+      sites.input(worker, { type: "request", client: asked.handle, request: asked.request });
+  },
   publish: publishNext,
   receive: (sites, { log, count }, worker) => {
     const source = sites.logs[log - 1];

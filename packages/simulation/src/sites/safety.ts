@@ -2,10 +2,13 @@
 import { type CausalContext, type Dot, formatDot, VersionVector } from "@vclock/clock";
 import type { ClientReply, KeyOutcome, ReadReply, Version, WriteReply } from "@vclock/protocol";
 import { sequenceOf } from "@vclock/replica/site";
+import { checkCopy } from "../checks/changes.js";
 import { checkSession } from "../checks/replies.js";
 import { checkHidden, checkShown, listCarried } from "../checks/shows.js";
 import { textOf } from "../cluster/describe.js";
-import { type Asked, type Change, changesOf, COUNTER } from "../cluster/requests.js";
+import type { Told } from "../cluster/followers.js";
+import { type Asked, type Change, changesOf, COUNTER, LEASE } from "../cluster/requests.js";
+import { keysOf } from "../schedule/names.js";
 import { Violation } from "../violation.js";
 import { SiteKnowledge } from "./knowledge.js";
 import { LAG_MS } from "./log.js";
@@ -33,6 +36,15 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
       for (const { value } of changesOf(request)) this.#refuse(worker, value && textOf(value));
     } else if (reply.type === "readReply") this.#read(worker, asked, reply);
     else if (reply.type === "writeReply") this.#write(worker, asked, reply);
+  }
+
+  tells(worker: Worker, { follower, reply: { changes, next, clock } }: Told): void {
+    const { sites, model } = this;
+    const by = `${worker.label}, followed by ${follower.name},`;
+    for (const { key, versions } of changes) this.checkSeen(by, key, versions, clock);
+    if (!next.dominates(clock)) return;
+    const keys = [...keysOf(sites.setup), LEASE].filter((key) => sites.serves(worker, key));
+    checkCopy(model, keys, follower, by, clock, EPOCH_MS + sites.nowMs);
   }
 
   /** What a cut must show of a key. @throws Violation */

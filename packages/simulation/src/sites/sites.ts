@@ -18,6 +18,7 @@ import {
 import { Clients } from "../cluster/clients.js";
 import { describeEvent, describeReply, describeRequest } from "../cluster/describe.js";
 import { SimulatedDisk } from "../cluster/disk.js";
+import { Followers, type Told } from "../cluster/followers.js";
 import { Journal } from "../cluster/journal.js";
 import type { Asked } from "../cluster/requests.js";
 import type { Statistics } from "../result.js";
@@ -35,6 +36,7 @@ export interface SiteWatch {
   asked(worker: Worker, asked: Asked, at: VersionVector | undefined): void;
   appended(log: SimulatedLog, sequence: number, stored: StoredEntry): void;
   replies(worker: Worker, asked: Asked, reply: ClientReply): void;
+  tells(worker: Worker, told: Told): void;
 }
 
 export interface SitesOptions {
@@ -50,6 +52,7 @@ export class SimulatedSites {
   readonly tuning: Tuning;
   readonly parts: PartRange;
   readonly clients: Clients;
+  readonly followers: Followers = new Followers();
   readonly journal: Journal;
   readonly logs: readonly SimulatedLog[];
   readonly workers: ReadonlyMap<string, Worker>;
@@ -153,6 +156,7 @@ export class SimulatedSites {
     Object.assign(worker, { process: undefined, batch: undefined, looks: [], paused: new Set() });
     this.#note("down", worker, () => "");
     this.clients.disconnected(worker.label, false, new Set());
+    this.followers.disconnected(worker.label, new Set());
   }
 
   /** Puts an empty disk into a stopped worker. */
@@ -328,6 +332,11 @@ export class SimulatedSites {
   }
 
   #reply(worker: Worker, handle: number, reply: ClientReply): void {
+    if (Followers.isOne(handle)) {
+      const told = this.followers.answered(handle, reply, false);
+      if (told !== undefined) this.#watch?.tells(worker, told);
+      return;
+    }
     // Levels speak of one site.
     const isWeak = this.logs.length > 1;
     // Only `apps/server` gets an answer as of an earlier clock, and no client.

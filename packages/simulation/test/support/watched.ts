@@ -27,3 +27,25 @@ export function watchedSchedule(seed: bigint): Schedule {
 export function simulateWatched(seed: bigint, system?: System): SimulationResult {
   return replay(watchedSchedule(seed), system === undefined ? {} : { system });
 }
+
+/** `c` has the counter too, `l` the lease, and `z` nothing. */
+const PREFIXES = ["a", "b", "c", "l", "z", undefined];
+
+/** Runs a seed with followers of prefixes. New ones keep coming, and some stay away for long, so that many are far behind. */
+export function simulatePrefixes(seed: bigint, sites: boolean, system?: System): SimulationResult {
+  const { schedule } = simulate(seed, { sites, model: false, ...(!sites && { actions: ACTIONS }) });
+  const random = new Random(seed + 2n);
+  const actions = schedule.actions.flatMap((action, at): Action[] => {
+    if (random.below(EVERY) > 0) return [action];
+    const number = 1 + random.below(2 + Math.floor(at / 25));
+    const watch: Action = {
+      type: "watch",
+      client: `c${number}`,
+      server: `s${1 + random.below(schedule.setup.servers)}`,
+      limit: 1 + random.below(2),
+      prefix: PREFIXES[number % PREFIXES.length],
+    };
+    return [action, ...Array.from({ length: 1 + random.below(4) }, () => watch)];
+  });
+  return replay({ ...schedule, actions }, system === undefined ? {} : { system });
+}

@@ -91,13 +91,14 @@ async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
       if (isEvents && isPassing(error)) response.flushHeaders();
       throw error;
     });
-    for (const event of eventsOf(cursor, reply, isOnce)) {
+    for (const event of eventsOf(cursor, reply, waitMs === 0)) {
       const line = writeJson(event);
       await stream.write(isEvents ? `id: ${event.token}\ndata: ${line}\n\n` : `${line}\n`);
     }
     if (isOnce && isComplete(reply)) stream.end();
     else client.release(reply);
-    waitMs = isOnce ? 0 : WAIT_MS;
+    // A stream that is behind does not wait, so that it can say at once when it has caught up.
+    waitMs = isComplete(reply) ? WAIT_MS : 0;
   }
 }
 
@@ -118,7 +119,7 @@ function openStream({ services, asker, response }: Call): Stream {
 function* eventsOf(
   cursor: ChangeCursor,
   reply: ChangesReply,
-  isOnce: boolean,
+  wasBehind: boolean,
 ): Generator<ChangeEvent> {
   const { changes, clock, server } = reply;
   const common = CausalContext.of(clock).toToken();
@@ -132,7 +133,7 @@ function* eventsOf(
     const context = isCovered ? common : contextFor(versions, clock).toToken();
     yield { type: "changed", key, versions: versions.map(versionDocument), context, token, server };
   }
-  if (isComplete(reply) && (changes.length === 0 || isOnce))
+  if (isComplete(reply) && (changes.length === 0 || wasBehind))
     yield { type: "progress", token: cursor.token as string, server };
 }
 

@@ -14,6 +14,7 @@ export interface IndexEntry {
  * The next index entries of a node, of live versions and remembered deletes, in order of their counters.
  *
  * @param forgotten deletes of the same range that the index lacks
+ * @param take how many to read of each kind. A shorter result has all entries of the range
  */
 export function indexEntries(
   core: Core,
@@ -21,13 +22,14 @@ export function indexEntries(
   after: number,
   until: number,
   forgotten: readonly RecentDelete[] = [],
+  take: number = core.tuning.pullEntriesMax,
+  tables: readonly Parameters<typeof dotRange>[0][] = [Table.versions, Table.deletes],
 ): IndexEntry[] {
-  const take = core.tuning.pullEntriesMax;
   const found: IndexEntry[] = [];
-  let reach = until;
-  for (const { counter, key } of forgotten)
+  let reach = forgotten[take]?.counter ?? until;
+  for (const { counter, key } of forgotten.slice(0, take + 1))
     found.push({ dot: { node, counter }, key, isDelete: true });
-  for (const table of [Table.versions, Table.deletes]) {
+  for (const table of tables) {
     let taken = 0;
     for (const [storeKey, key] of core.store.range(dotRange(table, node, after, until))) {
       const counter = counterOfDotKey(storeKey);

@@ -1,0 +1,124 @@
+/** What following a prefix costs, in records that are read, and that it skips nothing. */
+import { describe, expect, it, vi } from "vitest";
+import { Cluster } from "../../test/support/cluster.js";
+import { Follower } from "../../test/support/follower.js";
+
+const PAGE = { limit: 8 };
+const WAIT = { waitMs: 5_000, timeoutMs: 9_000 };
+
+function names(prefix: string, count: number): string[] {
+  return Array.from({ length: count }, (_, i) => `${prefix}${i}`);
+}
+
+function write(cluster: Cluster, keys: readonly string[]): void {
+  for (const key of keys) cluster.askUpdate("s1", key, "v");
+  cluster.world.settle();
+}
+
+function recordsRead({ world }: Cluster, act: () => void): number {
+  const disk = world.disk("s1");
+  const range = disk.range.bind(disk);
+  let records = 0;
+  const gets = vi.spyOn(disk, "get");
+  const ranges = vi.spyOn(disk, "range").mockImplementation(function* (of) {
+    for (const pair of range(of)) {
+      records++;
+      yield pair;
+    }
+  });
+  act();
+  records += gets.mock.calls.length;
+  for (const spy of [gets, ranges]) spy.mockRestore();
+  return records;
+}
+
+describe("beside 2,000 other keys", () => {
+  it("a first sync of 40 keys, and a reconnect, read a few records for each", () => {
+    const cluster = new Cluster(1);
+    const follower = new Follower(cluster, "p/");
+    const catchUp = (): unknown => follower.catchUp("s1", PAGE);
+    write(cluster, [...names("a", 1_000), ...names("p/", 40), ...names("z", 1_000)]);
+    expect(recordsRead(cluster, catchUp)).toBeLessThan(5 * 40);
+    expect(follower.copy.size).toBe(40);
+    write(cluster, [...names("a", 1_000), "p/new", ...names("z", 1_000)]);
+    cluster.delete("s1", "p/0");
+    expect(recordsRead(cluster, catchUp)).toBeLessThan(5 * 40);
+    expect([follower.copy.has("p/0"), follower.copy.has("p/new")]).toEqual([false, true]);
+  });
+
+  it("a reconnect to a large prefix reads a few records for each change", () => {
+    const cluster = new Cluster(1);
+    const follower = new Follower(cluster, "p/");
+    write(cluster, [...names("a", 2_000), ...names("p/", 1_000)]);
+    follower.catchUp("s1");
+    write(cluster, [...names("a", 39), "p/new"]);
+    expect(recordsRead(cluster, () => follower.catchUp("s1", PAGE))).toBeLessThan(5 * 40);
+    expect(follower.copy.size).toBe(1_001);
+  });
+});
+
+it("remembered deletes are read once, for all prefixes", () => {
+  const cluster = new Cluster(3);
+  cluster.isolate("s3");
+  write(cluster, [...names("a", 500), "p", "q", "q-gone"]);
+  for (const key of ["q-gone", ...names("a", 500)]) cluster.askDelete("s1", key);
+  cluster.world.settle();
+  expect(cluster.status("s1").rememberedDeletes).toBe(501);
+  new Follower(cluster, "p").catchUp("s1", PAGE);
+  const follower = new Follower(cluster, "q");
+  follower.copy.set("q-gone", ["v"]);
+  expect(recordsRead(cluster, () => follower.catchUp("s1", PAGE))).toBeLessThan(50);
+  expect([...follower.copy.keys()]).toEqual(["q"]);
+});
+
+it("an update visits only the watches of its key, and reads no more for the others", () => {
+  const cluster = new Cluster(1, { waitingRequestsMax: 40_000 });
+  const { world } = cluster;
+  const watch = (prefix: string): number => new Follower(cluster, prefix).ask("s1", WAIT);
+  const update = (key: string): number => recordsRead(cluster, () => write(cluster, [key]));
+  watch("user/0/");
+  const besideOne = update("other/1");
+  const others = names("user/", 500).map((name) => watch(`${name}/`));
+  world.settle();
+  expect(update("other/2")).toBe(besideOne);
+  const woken = ["u", "user/7", "user/7/", "user/7/a"].map(watch);
+  world.settle();
+  expect(update("user/7/a")).toBeLessThan(besideOne + 20);
+  const answered = [...others, ...woken].filter((client) => world.answer(client) !== undefined);
+  expect(answered).toEqual([others[7], ...woken]);
+});
+
+it.each(Array.from({ length: 10 }, (_, seed) => seed + 1))(
+  "keys that change in the middle of a search are not skipped (seed %i)",
+  (seed) => {
+    let state = Math.imul(seed, 2_654_435_761) >>> 0;
+    const random = (n: number): number => {
+      state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+      return Math.floor((state / 2 ** 32) * n);
+    };
+    const cluster = new Cluster(3, { pullEntriesMax: 1 + random(3) });
+    if (seed % 2 === 0) cluster.isolate("s3");
+    const keys = [...names("a", 30), ...names("p", 6), ...names("q", 3)];
+    const followers = ["p", "p", "q", "p1"].map((prefix) => ({
+      prefix,
+      at: new Follower(cluster, prefix),
+    }));
+    write(cluster, keys);
+    for (let step = 0; step < 80; step++) {
+      const [server, key] = [`s${1 + random(2)}`, keys[random(keys.length)] as string];
+      if (random(3) === 0) cluster.askDelete(server, key);
+      else cluster.askUpdate(server, key, `v${step}`);
+      const { prefix, at } = followers[random(followers.length)] as (typeof followers)[number];
+      cluster.world.settle();
+      const client = at.ask(server);
+      cluster.world.settle();
+      const reply = at.take(cluster.world.answer(client));
+      if (step > 70) at.catchUp(server);
+      else if (reply?.next.equals(reply.clock) !== true) continue;
+      const present = keys.filter(
+        (each) => each.startsWith(prefix) && cluster.values(server, each).length > 0,
+      );
+      expect(at.copy).toEqual(new Map(present.map((each) => [each, cluster.values(server, each)])));
+    }
+  },
+);
