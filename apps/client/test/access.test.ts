@@ -199,3 +199,17 @@ it.skipIf(process.platform !== "linux")("keeps no token that could not be printe
   });
   expect(readFileSync(file, "utf8")).toBe(before);
 });
+
+it("lists issuers with the permissions of their end users", async () => {
+  const trust = { issuer: "https://id.example/", audience: "todo", keyFile: "app.pem" };
+  const issuers = { app: { ...trust, write: ["users/{sub}/"], requestsPerSecond: 50 } };
+  writeFileSync(file, JSON.stringify({ users: {}, issuers }));
+  const list = ["access list", "--access-file", file];
+  const { stdout, stderr } = await runCommand(list);
+  expect(stdout).toMatch(/^app:\* +JWT +50\/s +read and write '?users\/\{sub\}\/'?$/m);
+  expect(stderr).toBe("");
+  expect(JSON.parse((await runCommand([...list, "--json"])).stdout)).toEqual({
+    users: [],
+    issuers,
+  });
+});

@@ -41,16 +41,25 @@ export function permissionsOf(user: User): string {
 /** `vc access list` */
 export function usersReport(document: AccessDocument, { out }: View): Report {
   const { users } = new AccessList(document);
+  const { issuers } = document;
+  const endUsers = Object.entries(issuers ?? {}).map(([name, entry]) =>
+    userOf({ users: { [`${name}:*`]: entry } }, `${name}:*`),
+  );
   const heading = ["user", "tokens", "limits", "may"];
-  const rows = [...users.values()].map((user): Cell[] => [
+  const tokens = (user: User): string =>
+    users.has(user.name) ? String(tokensOf(document, user)) : "JWT";
+  const rows = [...users.values(), ...endUsers].map((user): Cell[] => [
     { text: user.name, style: out.bold },
-    { text: user.name === ANONYMOUS ? "" : String(tokensOf(document, user)), right: true },
+    { text: user.name === ANONYMOUS ? "" : tokens(user), right: true },
     { text: limitsOf(user) },
     { text: permissionsOf(user) },
   ]);
   const headings = heading.map((text, i) => ({ text, style: out.dim, right: i === 1 }));
   return {
-    document: { users: [...users.values()].map((user) => userDocument(document, user)) },
+    document: {
+      users: [...users.values()].map((user) => userDocument(document, user)),
+      ...(issuers && { issuers }),
+    },
     text: rows.length === 0 ? "" : columns([headings, ...rows]),
     remarks: rows.length === 0 ? ["The access file has no users."] : [],
   };

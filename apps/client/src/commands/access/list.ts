@@ -8,11 +8,13 @@ import { VcCommand } from "../../cli/command.js";
 export default class AccessList extends VcCommand {
   static override summary = "List the users and what they may do.";
   static override description =
-    "Shows the access file as a table: each user, the number of its tokens, its limits and its permissions.";
+    "Shows the access file as a table: each user, the number of its tokens, its limits and its permissions. NAME:* stands for the end users of an issuer.";
   static override examples = examples({
     "List the users of a file": "vc access list --access-file access.json",
   });
-  static override documents = { "--json": '{"users": [user]}, each as in access add' };
+  static override documents = {
+    "--json": '{"users": [user]}, each as in access add, and "issuers" if the file has any',
+  };
   static override related = ["access add", "access test"];
   static override flags = accessFlags;
 
