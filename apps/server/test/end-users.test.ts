@@ -156,6 +156,32 @@ describe("the keys of an issuer", () => {
   });
 
   it.each<[string, (response: ServerResponse) => void]>([
+    ["fails", (response) => response.writeHead(500).end()],
+    ["does not answer", () => undefined],
+  ])("are used for a day while the issuer %s", async (_, fault) => {
+    const issuer = await TestIssuer.start();
+    const { who } = await serve({ app: issuer.entry(OWN) });
+    expect(await who(issuer.token("ann"))).toBe("app:ann");
+    issuer.fault = fault;
+    skip(23 * 3_600_000);
+    for (const sub of ["bob", "cy"]) expect(await who(issuer.token(sub))).toBe(`app:${sub}`);
+    await vi.waitFor(() => expect(issuer.fetches).toBe(2), PATIENT);
+  });
+
+  it("end when the issuer has withdrawn them, or has failed for a day", async () => {
+    const issuer = await TestIssuer.start();
+    const { who } = await serve({ app: issuer.entry(OWN) });
+    const token = issuer.token("ann");
+    expect(await who(token)).toBe("app:ann");
+    issuer.rotate();
+    skip(11 * 60_000);
+    await vi.waitFor(async () => expect(await who(token)).toBe(401), PATIENT);
+    issuer.fault = (response) => response.writeHead(500).end();
+    vi.setSystemTime(Date.now() + 25 * 3_600_000);
+    expect(await who(issuer.token("ann"))).toBe(503);
+  });
+
+  it.each<[string, (response: ServerResponse) => void]>([
     ["a redirect", (response) => response.writeHead(302, { location: "/other" }).end()],
     ["no JWKS", (response) => response.end("null")],
   ])("are not taken from a response that is %s", async (_, fault) => {

@@ -70,7 +70,7 @@ export class Access {
     this.#parts = parts;
     this.limits = new UserLimits(now);
     this.#guesses = new Guesses(now);
-    this.#issuers = new Issuers(dirname(path ?? ""));
+    this.#issuers = new Issuers(dirname(path ?? ""), log);
     if (path === undefined) return;
     this.#file = new WatchedFiles({
       what: "the access file",

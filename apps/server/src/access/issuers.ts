@@ -4,8 +4,10 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { JSONWebKeySet, JWTVerifyGetKey } from "jose";
 import { messageOf } from "../errors.js";
+import type { Log } from "../telemetry/log.js";
 import { type AccessList, type IssuerEntry, userOf } from "./access-list.js";
 import { Recent } from "./recent.js";
+import { remoteKeys } from "./remote-keys.js";
 import { isSubject, prefixesOf, withSubject } from "./subject.js";
 import { KEY_PERMISSIONS, type User } from "./user.js";
 
@@ -13,8 +15,6 @@ import { KEY_PERMISSIONS, type User } from "./user.js";
 const ALGORITHMS = "RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA Ed25519".split(" ");
 /** The tolerance, in seconds, is for `nbf`. {@link hasExpired} has none. */
 const RULES = { algorithms: ALGORITHMS, requiredClaims: ["exp"], clockTolerance: 60 };
-/** Keys are fetched again when they are old, and for a token with an unknown key. */
-const FETCHING = { cacheMaxAge: 600_000, cooldownDuration: 1_000, timeoutDuration: 5_000 };
 const ADDRESSES_MAX = 100;
 
 /** What a JWT has turned out to be. `issuer` is a name in the access file. */
@@ -24,11 +24,13 @@ export type Jwt =
 
 export class Issuers {
   readonly #folder: string;
+  readonly #log: Log;
   readonly #fetched = new Recent<JWTVerifyGetKey>(ADDRESSES_MAX);
 
   /** @param folder of the access file */
-  constructor(folder: string) {
+  constructor(folder: string, log: Log) {
     this.#folder = folder;
+    this.#log = log;
   }
 
   /** Verifies a token with the issuer that it names. */
@@ -69,12 +71,12 @@ export class Issuers {
   }
 
   async #keysOf({ jwks, keyFile = "" }: IssuerEntry): Promise<JWTVerifyGetKey> {
-    const { createLocalJWKSet, createRemoteJWKSet } = await import("jose");
+    const jose = await import("jose");
     if (jwks === undefined) {
       const keys = this.readKeyFile(keyFile);
-      return "keys" in keys ? createLocalJWKSet(keys) : () => keys;
+      return "keys" in keys ? jose.createLocalJWKSet(keys) : () => keys;
     }
-    const keys = this.#fetched.get(jwks) ?? createRemoteJWKSet(new URL(jwks), FETCHING);
+    const keys = this.#fetched.get(jwks) ?? remoteKeys(jose, new URL(jwks), this.#log);
     this.#fetched.set(jwks, keys);
     return keys;
   }
