@@ -82,7 +82,7 @@ export class Issuers {
   }
 }
 
-/** The end user of a JWT, while that is valid. No user of the file has a colon in the name. */
+/** The end user of a JWT, while that is valid. */
 export function endUserOf(list: AccessList, jwt: Jwt): User | undefined {
   if (jwt.type !== "signed" || hasExpired(jwt)) return undefined;
   const entry = list.issuers.get(jwt.issuer);

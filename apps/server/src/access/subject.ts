@@ -35,3 +35,8 @@ export function overlaps(a: Permissions, b: Permissions): boolean {
     prefixesOf(entry).flatMap((prefix) => prefix.split("{sub}").slice(0, -1));
   return stemsOf(a).some((x) => stemsOf(b).some((y) => y.startsWith(x) && (a !== b || x !== y)));
 }
+
+/** Whether a user has signed in through an issuer, as `app:ann` has. No user of the access file has a colon in the name. */
+export function isEndUser(name: string): boolean {
+  return name.includes(":");
+}

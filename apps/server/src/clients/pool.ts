@@ -1,12 +1,13 @@
 /** Something limited that all users share: waiting requests, watches, streams, connections, memory. */
 import { ByUser } from "../access/by-user.js";
+import { isEndUser } from "../access/subject.js";
 
 /** A user who holds less than this part of a pool may use its reserve. */
 const SHARES = 16;
 
 /**
  * One user can fill the pool, but cannot lock out the others: behind it is a reserve for users who hold less than their share.
- * Without an access file there is only one user, and so no reserve.
+ * End users get only half of the reserve: there can be any number of them. Without an access file there is only one user, and so no reserve.
  */
 export class Pool {
   readonly max: number;
@@ -33,7 +34,9 @@ export class Pool {
   }
 
   hasRoomFor(user: string): boolean {
-    return this.#used < this.max || (this.#used < this.#reserveEnd && this.isWithinShare(user));
+    if (this.#used < this.max) return true;
+    const end = isEndUser(user) ? (this.max + this.#reserveEnd) / 2 : this.#reserveEnd;
+    return this.#used < end && this.isWithinShare(user);
   }
 
   /** A negative amount is given back. */

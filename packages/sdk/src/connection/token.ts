@@ -39,7 +39,9 @@ export function checkToken(token: string | undefined): string | undefined {
 export function renewalMs(token: string | undefined): number | undefined {
   try {
     const claims = atob((token?.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
-    const leftMs = (JSON.parse(claims) as { exp: number }).exp * 1_000 - Date.now();
+    const { exp, iat = 0 } = JSON.parse(claims) as { exp: number; iat?: number };
+    // The clock of a device may be behind.
+    const leftMs = exp * 1_000 - Math.max(Date.now(), iat * 1_000);
     const waitMs = Math.min(Math.max(leftMs - MARGIN_MS, leftMs / 2), TIMEOUT_MS_MAX);
     return waitMs >= PAUSE_MS_MIN ? waitMs : undefined;
   } catch {
