@@ -38,11 +38,15 @@ export class Sites {
   }
 
   /** Creates a site, and starts workers with equal shares of the keys. */
-  async startWorkers(site: string, count: number): Promise<Cluster> {
+  async startWorkers(
+    site: string,
+    count: number,
+    more: { readonly snapshotMs?: number } = {},
+  ): Promise<Cluster> {
     await this.create(site);
     return Cluster.start(this.#workspace, count, (member, at) => ({
       members: [member],
-      site: { nats: this.nats.servers, name: site, parts: `${at + 1}/${count}` },
+      site: { nats: this.nats.servers, name: site, parts: `${at + 1}/${count}`, ...more },
     }));
   }
 }
