@@ -39,7 +39,7 @@ describe.skipIf(isMissing)(`the page of a worker${withoutBrowser || withoutNats}
     await says(page.getByRole("link", { name: "Site" }), "Site");
     await says(card(page, "s1"), /serving.*0 to 31 of 64.*log of eu/);
     await says(card(page, "s2"), /serving.*32 to 63 of 64.*log of eu/);
-    await page.getByText("Updates are stored on 1 NATS server").waitFor();
+    await page.getByText("NATS accepts messages of").waitFor();
     for (const options of [{}, { theme: "dark" }, { width: 320 }] as const) {
       await shared.look("cluster", options);
       await says(card(page, "s2"), "32 to 63 of 64");

@@ -16,9 +16,10 @@ const READS = [
   [`/v1/changes?prefix=${KEY}&since=beginning`, "changes"],
 ] as const;
 
-it.each(HOSTS)(
-  "stalled readers of a %s get only the replies that fit in the budget",
-  async (kind) => {
+// Each has a host of its own: the replies to readers that are leaving would count for the next ones.
+it.each(HOSTS.flatMap((kind) => READS.map(([path, type]) => [kind, path, type] as const)))(
+  "stalled readers of a %s get only the replies that fit in the budget: %s",
+  async (kind, path, type) => {
     const host = await Host.start(
       kind,
       { ann: ALL, bob: ALL },
@@ -27,25 +28,23 @@ it.each(HOSTS)(
     for (let i = 0; i < 8; i++)
       await host.root.update(NEAR, new Uint8Array(1_000_000), { context: CausalContext.empty });
     const bob = await host.as("bob", "/v1");
-    for (const [path, type] of READS) {
-      const answered = async () =>
-        (await metric(host.server, "vclock_requests_total", { type, outcome: "ok" })) ?? 0;
-      const [before, beganAt] = [await answered(), performance.now()];
-      const readers = await Promise.all(
-        Array.from({ length: READERS }, () => host.as("ann", isFramed(path) ? path : "/v1")),
-      );
-      for (const reader of readers) {
-        reader.pause();
-        if (isFramed(path)) void reader.read(NEAR);
-        else reader.stall(path);
-      }
-      await waitFor(`a reply to ${path}`, async () => (await answered()) > before);
-      expect(await bob.read(NEAR), path).toBe("ok");
-      // Every two seconds, a stalled reader is disconnected, and makes room for the next.
-      const expelled = (performance.now() - beganAt) / 2_000;
-      expect((await answered()) - before, path).toBeLessThan(5 + expelled);
-      for (const reader of readers) reader.leave();
+    const answered = async () =>
+      (await metric(host.server, "vclock_requests_total", { type, outcome: "ok" })) ?? 0;
+    const [before, beganAt] = [await answered(), performance.now()];
+    const readers = await Promise.all(
+      Array.from({ length: READERS }, () => host.as("ann", isFramed(path) ? path : "/v1")),
+    );
+    for (const reader of readers) {
+      reader.pause();
+      if (isFramed(path)) void reader.read(NEAR);
+      else reader.stall(path);
     }
+    await waitFor(`a reply to ${path}`, async () => (await answered()) > before);
+    expect(await bob.read(NEAR), path).toBe("ok");
+    // Every two seconds, a stalled reader is disconnected, and makes room for the next.
+    const expelled = (performance.now() - beganAt) / 2_000;
+    expect((await answered()) - before, path).toBeLessThan(5 + expelled);
+    for (const reader of readers) reader.leave();
   },
   120_000,
 );
