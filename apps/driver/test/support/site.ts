@@ -211,16 +211,20 @@ export class SitesUnderLoad {
   }
 
   async #readFinally(client: Client, at: number, key: string): Promise<void> {
+    // Even a read advances its site's clock, and no level waits for other sites. A session does, and fails if something never comes.
+    const clocks = this.#operations.flatMap(({ clock }) => clock ?? []);
+    const after = this.nats.length > 1 ? clocks.reduce((all, each) => all.merge(each)) : undefined;
+    const access = after === undefined ? client : client.session(after);
     const request = {
       session: `final ${at}`,
       key,
       consistency: "quorum",
-      after: undefined,
+      after,
       start: performance.now(),
     } as const;
     // NATS may still elect a leader after the last fault.
     const answer = await eventually(
-      () => client.at(at).read(key, { consistency: "quorum" }),
+      () => access.at(at).read(key, { consistency: "quorum" }),
       MORE_MS,
     );
     this.#record(readOperation(request, answer, undefined, true));
