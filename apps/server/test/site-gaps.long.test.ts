@@ -76,7 +76,7 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 3
     await shows(skipping, "old");
     await expect(site.worker("w1")).rejects.toThrow("went on without them");
     await skipping.stop();
-    // Also when later snapshots have replaced that of the skip.
+    // This also holds after later snapshots have replaced the one that recorded the gap.
     const saving = await site.worker("w2", undefined, { snapshotMs: 200 });
     for (let i = 0; i < 3; i++) await site.snapshotSince(Date.now());
     await expect(site.worker("w1")).rejects.toThrow("went on without them");

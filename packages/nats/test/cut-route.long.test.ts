@@ -55,20 +55,26 @@ async function workerAt({ name, address }: NatsServer): Promise<Worker> {
   }
 }
 
+/** A site on three servers whose routes can be cut. `leader` finds the leader of `stream`. */
+async function startSite(stream: string) {
+  const nats = await NatsCluster.start({ count: 3 });
+  onTestFinished(() => nats.stop());
+  const between = await withLinks(nats);
+  await initSite({ servers: nats.addresses, site: "eu", replicas: 3 });
+  const connection = await connect({ servers: nats.addresses });
+  onTestFinished(() => connection.close());
+  const { streams } = await jetstreamManager(connection);
+  const leader = async () => {
+    const { cluster } = await streams.info(stream);
+    return nats.servers.find(({ name }) => name === cluster?.leader);
+  };
+  return { nats, between, streams, leader };
+}
+
 it.skipIf(natsVersion === undefined)(
   `no look misses a confirmed entry while a route of the leader is cut${skipped}`,
   async () => {
-    const nats = await NatsCluster.start({ count: 3 });
-    onTestFinished(() => nats.stop());
-    const between = await withLinks(nats);
-    await initSite({ servers: nats.addresses, site: "eu", replicas: 3 });
-    const connection = await connect({ servers: nats.addresses });
-    onTestFinished(() => connection.close());
-    const { streams } = await jetstreamManager(connection);
-    const leader = async () => {
-      const { cluster } = await streams.info("VC_eu");
-      return nats.servers.find(({ name }) => name === cluster?.leader);
-    };
+    const { nats, between, leader } = await startSite("VC_eu");
     const old = await vi.waitUntil(() => leader().catch(() => undefined), PATIENT);
     const follower = nats.servers.find((server) => server !== old)!;
     const [reader, writer] = [await workerAt(old), await workerAt(follower)];
@@ -105,17 +111,7 @@ it.skipIf(natsVersion === undefined)(
 it.skipIf(natsVersion === undefined)(
   `no list of snapshots comes from a server that lags behind${skipped}`,
   async () => {
-    const nats = await NatsCluster.start({ count: 3 });
-    onTestFinished(() => nats.stop());
-    const between = await withLinks(nats);
-    await initSite({ servers: nats.addresses, site: "eu", replicas: 3 });
-    const connection = await connect({ servers: nats.addresses });
-    onTestFinished(() => connection.close());
-    const { streams } = await jetstreamManager(connection);
-    const leader = async () => {
-      const { cluster } = await streams.info("OBJ_vc-parts");
-      return nats.servers.find(({ name }) => name === cluster?.leader);
-    };
+    const { nats, between, streams, leader } = await startSite("OBJ_vc-parts");
     const first = await vi.waitUntil(() => leader().catch(() => undefined), PATIENT);
     const [follower, third] = nats.servers.filter((server) => server !== first);
     const site = await connectSite({ servers: [third!.address], site: "eu" });

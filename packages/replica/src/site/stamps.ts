@@ -1,6 +1,6 @@
 /**
- * A log that was restored from an older copy gives its numbers to other entries. So a worker knows the newest entry that it has
- * passed by its time as well, and writes this _stamp_ with every batch. Releases that do not know the record leave it alone.
+ * A log that was restored from an older copy gives its numbers to other entries. So with every batch, a worker writes a _stamp_:
+ * the number and the time of the newest entry that it has passed. Older releases ignore this record.
  *
  * @see SPEC.md S-11
  */
