@@ -178,7 +178,7 @@ const replies: MessageTable<PlainReply> = {
 
 const maybeCount = optional(count);
 
-const timedVersion = record<Version>(
+const timedVersion = record<Omit<Version, "writtenAtMs" | "user">>(
   "timed version",
   { dot, value: receivedValue, ttlMs: maybeCount },
   {

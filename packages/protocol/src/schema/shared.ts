@@ -24,7 +24,7 @@ export const value: Kind<Value> = valueKind(sharedBinary);
 /** A value that a client receives. Its bytes may have a buffer of their own, which programs may give away. */
 export const receivedValue: Kind<Value> = valueKind(binary);
 
-export const version: Kind<Version> = record<Omit<Version, "ttlMs">>("version", {
+export const version: Kind<Version> = record<Pick<Version, "dot" | "value">>("version", {
   dot,
   value: receivedValue,
 });

@@ -21,4 +21,8 @@ export interface Version {
   readonly value: Value;
   /** How long the value stays, in milliseconds, by the clock of the server that answers. `undefined`: until it is replaced. */
   readonly ttlMs?: number | undefined;
+  /** When it was written, in milliseconds since 1970: later than every version that it replaced. Absent if an older release wrote it. */
+  readonly writtenAtMs?: number;
+  /** The user who wrote it. Absent if the servers have no users, or if an older release wrote it. */
+  readonly user?: string;
 }

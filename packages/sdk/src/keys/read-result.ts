@@ -22,6 +22,10 @@ export interface Sibling<T = Data> {
   readonly dot: Dot;
   /** How long the value stays, in milliseconds. `undefined`: until it is replaced. */
   readonly ttlMs?: number | undefined;
+  /** When it was written: later than every version that it replaced. Absent if an older release wrote it. */
+  readonly writtenAt?: Date;
+  /** The user who wrote it. Absent if the servers have no users, or if an older release wrote it. */
+  readonly user?: string;
 }
 
 /**
@@ -37,6 +41,10 @@ export interface Undecodable {
   readonly reason: string;
   /** How long the value stays, in milliseconds. `undefined`: until it is replaced. */
   readonly ttlMs?: number | undefined;
+  /** When it was written: later than every version that it replaced. Absent if an older release wrote it. */
+  readonly writtenAt?: Date;
+  /** The user who wrote it. Absent if the servers have no users, or if an older release wrote it. */
+  readonly user?: string;
 }
 
 /** One live version, decoded if possible. */
