@@ -37,6 +37,7 @@ import {
   goldenOptionalHellos,
   goldenOptionalReplies,
 } from "../test/support/golden-optional.js";
+import { goldenReceiptReplies, goldenReceiptRequests } from "../test/support/golden-receipts.js";
 import { readNaively } from "../test/support/naive-msgpack.js";
 
 const hex = (bytes: Uint8Array): string =>
@@ -91,6 +92,8 @@ const rows: readonly Row[] = [
   ...rowsOf(goldenListingCredentials, encodeCredentials, decodeOpening),
   ...rowsOf(goldenOptionalHellos, encodeHello, decodeAnyHello),
   ...rowsOf(goldenOptionalReplies, encodeClientReply, decodeClientReply),
+  ...rowsOf(goldenReceiptRequests, encodeClientRequest, decodeClientRequest),
+  ...rowsOf(goldenReceiptReplies, encodeClientReply, decodeClientReply),
 ];
 
 const read = (url: URL): unknown => JSON.parse(readFileSync(url, "utf8"));

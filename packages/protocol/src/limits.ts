@@ -39,6 +39,12 @@ export const JWT_BYTES_MAX: number = 8 * KIB;
 /** The longest id of an addition to a counter, in bytes of UTF-8. */
 export const ADDITION_ID_BYTES_MAX = 64;
 
+/** The longest id of a writer, in bytes of UTF-8. */
+export const WRITER_ID_BYTES_MAX = 255;
+
+/** The most prefixes that a device follows beside the first. */
+export const DEVICE_PREFIXES_MAX = 15;
+
 /** The longest text for people: a refusal, an error, an agent. Encoding shortens longer ones. */
 export const PROSE_BYTES_MAX: number = 4 * KIB;
 

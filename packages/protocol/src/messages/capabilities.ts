@@ -13,8 +13,9 @@ export const LISTING_CREDENTIALS_VERSION = 4;
  * - `details`: `detail` and `user` in errors and refusals.
  * - `full`: the messages whose names end in `Full`, also when they are forwarded.
  * - `parts`: the `workerHello`.
+ * - `receipts`: requests with a `writer` or a `device`, their replies, and the keys of receipts.
  */
-export const CAPABILITIES = ["denials", "details", "full", "parts"] as const;
+export const CAPABILITIES = ["denials", "details", "full", "parts", "receipts"] as const;
 
 export type Capability = (typeof CAPABILITIES)[number];
 

@@ -48,6 +48,33 @@ export interface UpdateRequest {
   readonly add?: Addition | undefined;
   /** More keys that change with this one: readers at any server see all of the changes, or none. */
   readonly others?: readonly KeyChange[] | undefined;
+  /** Applies the request once, however often it is sent. Only for servers with the capability `receipts`. */
+  readonly writer?: Writer | undefined;
+}
+
+/** Names a write, so that a server can recognise a repeat by its receipt (SPEC.md R-17). */
+export interface Writer {
+  /** Private to the user. */
+  readonly id: string;
+  /** Counts the writer's requests from 1. A single id sends only 1. */
+  readonly number: number;
+  /** Whether the request may have been sent before. The server then asks as many others as the level needs before it decides. */
+  readonly isRepeat: boolean;
+  /** The earlier receipts that the new one supersedes. `undefined` for a single id, whose receipt stays for a day instead of 90. */
+  readonly handled: CausalContext | undefined;
+  /** For each change, how long ago the user made it. */
+  readonly agesMs: readonly number[] | undefined;
+}
+
+/** The record of a write with a {@link Writer}. */
+export interface Receipt {
+  /** The last dot of the write's atomic group: a clock that covers it covers the changes. */
+  readonly dot: Dot;
+  readonly number: number;
+  /** A hash of the keys, the values and the amount. */
+  readonly print: number;
+  /** One for each change; `undefined` for a delete that found nothing, and for an increment. */
+  readonly dots: readonly (Dot | undefined)[];
 }
 
 /** An addition to a counter. */
@@ -84,6 +111,8 @@ export interface DeleteRequest {
   readonly returnVersions: boolean;
   /** More keys that change with this one, as with an update. */
   readonly others?: readonly KeyChange[] | undefined;
+  /** As with an update. */
+  readonly writer?: Writer | undefined;
 }
 
 /** Asks for one page of the keys that begin with `prefix`, in the order of their UTF-8 bytes. */
@@ -124,6 +153,16 @@ export interface ChangesRequest {
    * stay.
    */
   readonly unmerged?: boolean | undefined;
+  /** Only for servers with the capability `receipts`. */
+  readonly device?: Device | undefined;
+}
+
+/** A writer that follows several prefixes, and its own receipts, at one clock. */
+export interface Device {
+  /** The `id` of its {@link Writer}. */
+  readonly writer: string;
+  /** At most 15, beside the request's `prefix`. */
+  readonly prefixes: readonly string[];
 }
 
 /** Asks for the recent events of the server's process. The process answers in every phase, since its replica takes no part. */
@@ -189,6 +228,8 @@ export interface WriteReply extends Participation {
   readonly versions: readonly Version[] | undefined;
   /** What became of the other keys of the request, in its order. */
   readonly others?: readonly KeyOutcome[] | undefined;
+  /** For a request with a writer: its new receipt, or the one that shows that it was applied before. */
+  readonly receipt?: Receipt | undefined;
 }
 
 /** What a change of one key among several did. */
@@ -298,6 +339,8 @@ export interface ChangesReply {
   readonly server: string;
   /** As in the request. */
   readonly unmerged?: boolean | undefined;
+  /** For a device: all live receipts under each of its receipt keys that has changed. */
+  readonly receipts?: readonly Receipt[] | undefined;
 }
 
 export interface TraceReply {

@@ -10,6 +10,8 @@
  * - `log-unconfirmed`: the site's log did not confirm the write in time.
  * - `log-full`: NATS has no room for the site's log. Only reads at level `one` work.
  * - `no-keep-ttl`: the server has TTLs, but cannot keep one across an update.
+ * - `id-reused`: the writer has sent another request with this number, or one with a later number.
+ * - `no-receipts`: another server or worker runs a release without receipts, or has not been heard from yet.
  *
  * Of refusals:
  * - `tls-required`: the caller does not use TLS.
@@ -29,6 +31,8 @@ export type DetailCode =
   | "log-unconfirmed"
   | "log-full"
   | "no-keep-ttl"
+  | "id-reused"
+  | "no-receipts"
   | "tls-required"
   | "client-limit"
   | "connection-limit"

@@ -8,7 +8,7 @@
  */
 import type { CausalContext, VersionVector } from "@vclock/clock";
 import { decodeFrom } from "../codec.js";
-import { key, list, Mismatch, optional, type Kind } from "../schema/kind.js";
+import { key, listWithin, optional } from "../schema/kind.js";
 import { causalContext, versionVector } from "../schema/kind-causal.js";
 import { ENTRY_CHANGES_MAX, SERVER_SCAN } from "../limits.js";
 import { MessageSet } from "../schema/message-set.js";
@@ -42,7 +42,7 @@ const change = record<LogChange>("log change", {
   context: optional(causalContext),
 });
 const fieldsWith = (changesMin: number) =>
-  fieldList({ deps: versionVector, changes: atLeast(changesMin, list(change)) });
+  fieldList({ deps: versionVector, changes: listWithin(changesMin, ENTRY_CHANGES_MAX, change) });
 
 /** The codes are those of no other message. A later form of entries gets a code of its own. */
 export const LOG_ENTRIES: MessageSet<LogEntry> = new MessageSet<LogEntry>(
@@ -70,18 +70,4 @@ export function encodeLogEntry(entry: LogEntry): Uint8Array {
  */
 export function decodeLogEntry(bytes: Uint8Array): LogEntry {
   return decodeFrom(LOG_ENTRIES, bytes, SERVER_SCAN);
-}
-
-function atLeast<T>(min: number, kind: Kind<readonly T[]>): Kind<readonly T[]> {
-  const label = `${kind.label}, ${min}…${ENTRY_CHANGES_MAX} of them`;
-  const check = <A extends { readonly length: number }>(items: A): A => {
-    if (items.length < min || items.length > ENTRY_CHANGES_MAX) throw new Mismatch(label, items);
-    return items;
-  };
-  return {
-    ...kind,
-    label,
-    encode: (values) => kind.encode(check(values)),
-    decode: (plain) => check(kind.decode(plain)),
-  };
 }

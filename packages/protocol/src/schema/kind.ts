@@ -193,6 +193,22 @@ export function list<T>(kind: Kind<T>): Kind<readonly T[]> {
   };
 }
 
+/** `min` to `max` values of the given kind. */
+export function listWithin<T>(min: number, max: number, item: Kind<T>): Kind<readonly T[]> {
+  const kind = list(item);
+  const label = `${kind.label}, ${min}…${max} of them`;
+  const check = <A extends { readonly length: number }>(items: A): A => {
+    if (items.length < min || items.length > max) throw new Mismatch(label, items);
+    return items;
+  };
+  return {
+    ...kind,
+    label,
+    encode: (values) => kind.encode(check(values)),
+    decode: (plain) => check(kind.decode(plain)),
+  };
+}
+
 /** A pair of values, each of its own kind. */
 export function pair<A, B>(first: Kind<A>, second: Kind<B>): Kind<readonly [A, B]> {
   return {

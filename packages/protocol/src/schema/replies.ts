@@ -9,6 +9,7 @@ import {
   type KeyOutcome,
   type PeerStatus,
   type ReadReply,
+  type Receipt,
   type ServerStatus,
   type StatusReply,
   type TransferStatus,
@@ -89,10 +90,10 @@ const changedKey = record<ChangedKey>("changed key", { key, versions: list(versi
 type PlainReply =
   | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply | StatusReply>
   | Omit<StatusReply, "site">
-  | Omit<ChangesReply, "unmerged">
+  | Omit<ChangesReply, "unmerged" | "receipts">
   | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
-  | Omit<WriteReply, "others">;
+  | Omit<WriteReply, "others" | "receipt">;
 
 const replies: MessageTable<PlainReply> = {
   readReply: { code: 32, fields: { id: count, versions, clock: versionVector, ...participation } },
@@ -211,8 +212,8 @@ const keyOutcome = record<KeyOutcome>("key outcome", {
 /** The replies to {@link fullRequests}. */
 const fullReplies: {
   readonly readFullReply: FullSpec<ReadReply>;
-  readonly writeFullReply: FullSpec<WriteReply>;
-  readonly changesFullReply: FullSpec<ChangesReply>;
+  readonly writeFullReply: FullSpec<Omit<WriteReply, "receipt">>;
+  readonly changesFullReply: FullSpec<Omit<ChangesReply, "receipts">>;
 } = {
   readFullReply: {
     code: 40,
@@ -265,7 +266,23 @@ const fullReplies: {
   },
 };
 
-const fullEntries = entriesOf(fullReplies, shortName);
+const receipt = record<Receipt>("receipt", {
+  dot,
+  number: integer(1),
+  print: count,
+  dots: list(maybeDot),
+});
+
+/** The replies to requests with a writer or a device. */
+const receiptReplies = {
+  writeWithReceiptsReply: { code: 43, fields: { ...fullReplies.writeFullReply.fields, receipt } },
+  changesWithReceiptsReply: {
+    code: 44,
+    fields: { ...fullReplies.changesFullReply.fields, receipts: list(receipt) },
+  },
+};
+
+const fullEntries = entriesOf({ ...fullReplies, ...receiptReplies }, shortName);
 
 /** The messages that a server may send to a client. */
 export const CLIENT_REPLIES: MessageSet<ClientReply> = new MessageSet<ClientReply>(
@@ -280,6 +297,9 @@ export const REPLIES_AND_DENIALS: MessageSet<ClientReply | Denial> = new Message
 >("client reply", [...entriesOf(replies), ...entriesOf(DENIAL), ...fullEntries], replyName);
 
 function replyName(reply: ClientReply | Denial): string {
+  if (reply.type === "writeReply" && reply.receipt !== undefined) return "writeWithReceiptsReply";
+  if (reply.type === "changesReply" && reply.receipts !== undefined)
+    return "changesWithReceiptsReply";
   if (reply.type === "changesReply" && reply.unmerged !== undefined) return "changesFullReply";
   if (!("others" in reply) || reply.others === undefined) return reply.type;
   return reply.type === "readReply" ? "readFullReply" : "writeFullReply";

@@ -5,21 +5,36 @@ import {
   type ClientRequest,
   type Consistency,
   type DeleteRequest,
+  type Device,
   type KeyChange,
   type KeyPage,
   type ReadRequest,
   type UpdateRequest,
+  type Writer,
 } from "../messages/client-messages.js";
-import { boolean, integer, key, list, oneOf, optional, text, type Kind } from "./kind.js";
+import {
+  boolean,
+  integer,
+  key,
+  list,
+  listWithin,
+  oneOf,
+  optional,
+  text,
+  type Kind,
+} from "./kind.js";
 import { causalContext, node, versionVector } from "./kind-causal.js";
 import {
   ADDITION_ID_BYTES_MAX,
+  DEVICE_PREFIXES_MAX,
   KEY_BYTES_MAX,
   PAGE_KEYS_MAX,
   TIMEOUT_MS_MAX,
   TTL_MS_MAX,
   TRACE_EVENTS_MAX,
+  WRITER_ID_BYTES_MAX,
 } from "../limits.js";
+import { needsReceipts } from "../receipts.js";
 import { valueKeepingTtl } from "../values/marked-values.js";
 import { entriesOf, MessageSet } from "./message-set.js";
 import { record, type MessageTable } from "./record.js";
@@ -42,10 +57,10 @@ const write = {
 /** Requests with only the fields of the first release, which every server knows. */
 type PlainRequest =
   | Exclude<ClientRequest, ReadRequest | UpdateRequest | DeleteRequest | ChangesRequest>
-  | Omit<ChangesRequest, "unmerged">
-  | Omit<DeleteRequest, "others">
+  | Omit<ChangesRequest, "unmerged" | "device">
+  | Omit<DeleteRequest, "others" | "writer">
   | Omit<ReadRequest, "others" | "unmerged" | "page">
-  | Omit<UpdateRequest, "ttlMs" | "add" | "others">;
+  | Omit<UpdateRequest, "ttlMs" | "add" | "others" | "writer">;
 
 const requests: MessageTable<PlainRequest> = {
   read: { code: 16, fields: { id: count, key, consistency, session, timeoutMs } },
@@ -139,9 +154,9 @@ const keyChange = record<KeyChange>("key change", {
 /** The same types with all fields, under codes of their own. Only for servers that have accepted {@link FULL_CREDENTIALS_VERSION}. */
 const fullRequests: {
   readonly readFull: FullSpec<ReadRequest>;
-  readonly updateFull: FullSpec<UpdateRequest>;
-  readonly deleteFull: FullSpec<DeleteRequest>;
-  readonly changesFull: FullSpec<ChangesRequest>;
+  readonly updateFull: FullSpec<Omit<UpdateRequest, "writer">>;
+  readonly deleteFull: FullSpec<Omit<DeleteRequest, "writer">>;
+  readonly changesFull: FullSpec<Omit<ChangesRequest, "device">>;
 } = {
   updateFull: {
     code: 23,
@@ -195,6 +210,28 @@ const fullRequests: {
   },
 };
 
+const writerId = text(1, WRITER_ID_BYTES_MAX);
+
+const writer = record<Writer>("writer", {
+  id: writerId,
+  number: integer(1),
+  isRepeat: boolean,
+  handled: optional(causalContext),
+  agesMs: optional(list(count)),
+});
+
+const device = record<Device>("device", {
+  writer: writerId,
+  prefixes: listWithin(0, DEVICE_PREFIXES_MAX, text(0, KEY_BYTES_MAX)),
+});
+
+/** Only for servers with the capability `receipts`. */
+const receiptRequests = {
+  updateWithReceipts: { code: 27, fields: { ...fullRequests.updateFull.fields, writer } },
+  deleteWithReceipts: { code: 28, fields: { ...fullRequests.deleteFull.fields, writer } },
+  changesWithReceipts: { code: 29, fields: { ...fullRequests.changesFull.fields, device } },
+};
+
 /** The names in {@link fullRequests}. A text that is put together for each message takes longer to look up. */
 const FULL_NAMES: { readonly [T in ClientRequest["type"]]?: keyof typeof fullRequests } = {
   read: "readFull",
@@ -206,12 +243,19 @@ const FULL_NAMES: { readonly [T in ClientRequest["type"]]?: keyof typeof fullReq
 /** The messages that a client may send. */
 export const CLIENT_REQUESTS: MessageSet<ClientRequest> = new MessageSet<ClientRequest>(
   "client request",
-  [...entriesOf(requests), ...entriesOf(fullRequests, shortName)],
-  (request) => (needsFullRequest(request) ? FULL_NAMES[request.type] : undefined) ?? request.type,
+  [...entriesOf(requests), ...entriesOf({ ...fullRequests, ...receiptRequests }, shortName)],
+  requestName,
 );
+
+function requestName(request: ClientRequest): string {
+  if (!needsFullRequest(request)) return request.type;
+  if (needsReceipts(request)) return `${request.type}WithReceipts`;
+  return FULL_NAMES[request.type] ?? request.type;
+}
 
 /** Whether a request has fields that servers of the first release do not know. */
 export function needsFullRequest(request: ClientRequest): boolean {
+  if (needsReceipts(request)) return true;
   if ("others" in request && request.others !== undefined) return true;
   if (request.type === "read") return (request.unmerged ?? request.page) !== undefined;
   if (request.type === "changes") return request.unmerged !== undefined;

@@ -49,5 +49,5 @@ export type FullSpec<M extends { readonly type: string }> = MessageSpec<
 
 /** The name of the message that a message with all its fields is in memory. */
 export function shortName(name: string): string {
-  return name.replace("Full", "");
+  return name.replace(/Full|WithReceipts/, "");
 }

@@ -1,0 +1,30 @@
+import { dot, nodeId } from "@vclock/clock";
+import { expect, it } from "vitest";
+import { checkKey } from "./key.js";
+import { WRITER_ID_BYTES_MAX } from "./limits.js";
+import { partOf } from "./part-of.js";
+import { isReceiptKey, receiptKeyIn, receiptOf, receiptPrefix, receiptValue } from "./receipts.js";
+
+it.each([1, 8, 1024])("each of %i parts has a key for a writer, whatever its id", (parts) => {
+  const id = "{tag}/".padEnd(WRITER_ID_BYTES_MAX, "}");
+  for (let part = 0; part < parts; part += 7) {
+    const key = checkKey(receiptKeyIn(id, part, parts));
+    expect(partOf(key, parts)).toBe(part);
+    expect(key.startsWith(receiptPrefix(id)) && isReceiptKey(key)).toBe(true);
+  }
+});
+
+it("no writer's prefix starts another's", () => {
+  expect(receiptPrefix("a/b").startsWith(receiptPrefix("a"))).toBe(false);
+});
+
+it("a receipt has the dots of its changes", () => {
+  const node = nodeId("s1~a");
+  const version = { dot: dot(node, 9), value: receiptValue(4, 2 ** 53 - 1, [2, 0, 1]) };
+  expect(receiptOf(version)).toEqual({
+    dot: dot(node, 9),
+    number: 4,
+    print: 2 ** 53 - 1,
+    dots: [dot(node, 7), undefined, dot(node, 8)],
+  });
+});

@@ -1,0 +1,54 @@
+/**
+ * Receipts as they are stored: ordinary replicated versions, under keys that clients can neither read nor write. Servers of all releases
+ * must agree, so these forms never change.
+ *
+ * @see SPEC.md R-17
+ */
+import type { ClientRequest, Receipt } from "./messages/client-messages.js";
+import { pack, unpack } from "./msgpack/msgpack.js";
+import { partOf } from "./part-of.js";
+import { type Value, ValueTag, type Version } from "./values/value.js";
+
+/** Starts the key of every receipt. Only keys that also start with two U+10FFFF, the last code point, can sort after these. */
+export const RECEIPTS_PREFIX = "\u{10FFFF}\u{10FFFF}receipt/";
+
+/** Whether a key, or every key with this prefix, is in the range of receipts. */
+export function isReceiptKey(key: string): boolean {
+  return key.startsWith(RECEIPTS_PREFIX);
+}
+
+/** The prefix of a writer's receipts, and of no other's. In a cluster, it is also their only key. It has no tag. */
+export function receiptPrefix(writerId: string): string {
+  return `${RECEIPTS_PREFIX}${encodeURIComponent(writerId)}/`;
+}
+
+/** The key of a writer's receipts in a part of a site. Its tag is the first integer that is in that part. */
+export function receiptKeyIn(writerId: string, part: number, parts: number): string {
+  let tag = 0;
+  while (partOf(String(tag), parts) !== part) tag++;
+  return `${receiptPrefix(writerId)}{${tag}}`;
+}
+
+/**
+ * The value of a receipt. A site gives out dots only after the value is in its log, so the value has their distances.
+ *
+ * @param distances for each change, how many dots it comes before the receipt; 0 for one without a dot
+ */
+export function receiptValue(number: number, print: number, distances: readonly number[]): Value {
+  return { tag: ValueTag.msgpack, bytes: pack([number, print, distances]) };
+}
+
+/** Decodes a version of a receipt key, as a read shows it: with the value that {@link receiptValue} made. */
+export function receiptOf({ dot, value }: Pick<Version, "dot" | "value">): Receipt {
+  const [number, print, distances] = unpack(value.bytes) as [number, number, number[]];
+  const dots = distances.map((distance) =>
+    distance === 0 ? undefined : { node: dot.node, counter: dot.counter - distance },
+  );
+  return { dot, number, print, dots };
+}
+
+/** Whether only servers with the capability `receipts` understand a request. */
+export function needsReceipts(request: ClientRequest): boolean {
+  if (request.type === "changes") return request.device !== undefined;
+  return (request.type === "update" || request.type === "delete") && request.writer !== undefined;
+}
