@@ -17,9 +17,9 @@ x-server: &server # s1 builds the image for all three.
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  # Each connection needs a file descriptor, and a server accepts 4,096 clients.
+  # Each connection needs a file descriptor, and a server accepts 8,192 clients and as many streams.
   ulimits:
-    nofile: 16384
+    nofile: 65536
 
 services:
   s1:

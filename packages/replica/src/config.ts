@@ -87,7 +87,7 @@ const defaults: Required<Tuning> = {
   applyKeysMax: 4_096,
   waitingOperationsMax: 8_192,
   waitingOperationBytesMax: 64 << 20,
-  waitingRequestsMax: 16_384,
+  waitingRequestsMax: 32_768,
   rememberedDeletesMax: 100_000,
   newAdditionsMax: 256,
   awayAdditionsMax: 512,

@@ -4,7 +4,7 @@ import { clientBytesOf } from "../clients/memory-budget.js";
 
 /** How much the edge takes on. Sizes are bytes, times are milliseconds. */
 export interface Limits {
-  /** Clients connected at once; one more is refused with `busy`. Each costs a file descriptor and a few kilobytes. */
+  /** Clients connected at once, and as many streams of `/v1/changes`; one more is refused. Each costs a file descriptor and a few kilobytes. */
   readonly clientsMax: number;
   /** Accepted connections that have not said who they are; at one more, the oldest of them is closed. */
   readonly strangersMax: number;
@@ -40,7 +40,7 @@ export const REQUEST_MS_MAX = 300_000;
 
 /** For a few thousand clients and a handful of peers. */
 export const DEFAULT_LIMITS: Limits = {
-  clientsMax: 4_096,
+  clientsMax: 8_192,
   strangersMax: 512,
   helloTimeoutMs: 5_000,
   connectTimeoutMs: 2_000,

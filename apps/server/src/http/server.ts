@@ -16,6 +16,7 @@ import { PUBLIC_API } from "./v1/api.js";
 /** The last family that owns a path gets its requests. */
 export const FAMILIES: readonly Family[] = [HEALTH, FILES, PAGE_API, PUBLIC_API];
 
+/** Beside those of the streams of changes, which have a limit of their own. */
 const CONNECTIONS_MAX = 1_024;
 /** Connections that have sent nothing yet. */
 const STRANGERS_MAX = 64;
@@ -111,7 +112,7 @@ export class HttpServer {
   #accept(socket: Socket): void {
     this.#connections.set(socket, new Set());
     socket.once("close", () => this.#connections.delete(socket));
-    if (this.#connections.size <= CONNECTIONS_MAX) return;
+    if (this.#connections.size <= CONNECTIONS_MAX + this.#services.changes.open.size) return;
     const others = [...this.#connections].filter(([other]) => other !== socket);
     const [oldest] = others.find(([, waiting]) => waiting.size === 0) ?? others[0] ?? [];
     oldest?.destroy();

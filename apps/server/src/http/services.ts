@@ -57,7 +57,6 @@ export interface Services extends HttpParts {
   readonly describe: () => WorkerStatus;
 }
 
-const CHANGE_STREAMS_MAX = 512;
 const PAGES_MAX = 16;
 
 export function createServices(parts: HttpParts): Services {
@@ -77,7 +76,7 @@ export function createServices(parts: HttpParts): Services {
     ...parts,
     guard,
     gate: new Gate(guard, access),
-    changes: new Streams(access, CHANGE_STREAMS_MAX, "streams of changes are open"),
+    changes: new Streams(access, settings.limits.clientsMax, "streams of changes are open"),
     events: new Streams(access, PAGES_MAX, "pages are open. Close one first"),
     describe,
     known: new KnownKeys(askAsServer(admission)),
