@@ -1,4 +1,4 @@
-/** A client as a user, for as long as it is served. Without an access file, its requests and replies pass through unchanged. */
+/** A client as a user, for as long as it is served. Without an access file, nothing is denied or filtered. */
 import { isDeepStrictEqual } from "node:util";
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
@@ -7,7 +7,7 @@ import { type Access, type Asker, type Caller, TOKEN_EXPIRED } from "./access.js
 import { hasExpired } from "./issuers.js";
 import { REQUEST_NEEDS } from "./rules.js";
 import { UNRESTRICTED, type User } from "./user.js";
-import { narrow, visible, whyDenied } from "./visible.js";
+import { narrow, visible, whyDenied, withPrivateWriter } from "./visible.js";
 
 /** A client that may connect. */
 export interface Guest extends Asker {
@@ -105,7 +105,9 @@ export class Session {
   }
 
   /** An allowed request, as the replica gets it. */
-  narrow(request: ClientRequest): ClientRequest {
+  narrow(asked: ClientRequest): ClientRequest {
+    // Without a caller, it has been here before, at this worker or another.
+    const request = this.#caller === undefined ? asked : withPrivateWriter(this.#user, asked);
     return this.#isUnfiltered ? request : narrow(this.#user, request);
   }
 
@@ -142,7 +144,7 @@ export class Session {
     const denial = this.denial(request);
     if (denial !== undefined || request.type !== "changes" || request.since === undefined)
       return denial;
-    const { id, since, session } = request;
+    const { id, since, session, device } = request;
     const clock = session === undefined ? since : since.merge(session);
     const floor = VersionVector.empty;
     return {
@@ -153,6 +155,7 @@ export class Session {
       clock,
       floor,
       server: this.#server,
+      receipts: device && [],
     };
   }
 

@@ -4,6 +4,7 @@
  * The replica knows no users. It gets requests that are narrowed to what the user may see, and its replies are filtered. So a
  * request keeps its user's limits when another server answers it.
  */
+import { createHash } from "node:crypto";
 import {
   KEY_BYTES_MAX,
   type ChangesRequest,
@@ -16,6 +17,7 @@ import {
   type TracedEvent,
   type UpdateRequest,
 } from "@vclock/protocol";
+import { isWrite, prefixesOf } from "@vclock/protocol/internal";
 import { isAllowed, type Need, REQUEST_NEEDS } from "./rules.js";
 import { compareKeys, may, type User, visibleParts } from "./user.js";
 
@@ -51,6 +53,11 @@ export function whyDenied(user: User, request: ClientRequest): string | undefine
       : undefined;
   }
   if (!("prefix" in request)) return isAllowed(user, need) ? undefined : denial(user, need);
+  if (request.type === "changes" && request.device !== undefined) {
+    // A device takes the reply's clock as its context, so it must see every key that it follows.
+    const partial = prefixesOf(request).find((each) => !may(user, "watch", each));
+    return partial === undefined ? undefined : denial(user, need, partial);
+  }
   const { type, prefix } = request;
   if (visibleParts(user, type === "keys" ? "list" : "watch", prefix).length > 0) return undefined;
   return denial(user, need, prefix);
@@ -65,6 +72,19 @@ export function narrow(user: User, request: ClientRequest): ClientRequest {
   if (request.type === "keys") return { ...request, prefix: partsLeft(user, request)[0] };
   if (request.type === "changes") return { ...request, prefix: commonPrefix(user, request) };
   return request;
+}
+
+/** A request whose writer has an id that no other user can name. Stored receipts have these ids, so the hash never changes. */
+export function withPrivateWriter({ name }: User, request: ClientRequest): ClientRequest {
+  const own = (id: string): string =>
+    createHash("sha256")
+      .update(JSON.stringify([name, id]))
+      .digest()
+      .toString("base64url", 0, 18);
+  if (request.type === "changes" && request.device !== undefined)
+    return { ...request, device: { ...request.device, writer: own(request.device.writer) } };
+  if (!isWrite(request) || request.writer === undefined) return request;
+  return { ...request, writer: { ...request.writer, id: own(request.writer.id) } };
 }
 
 /**

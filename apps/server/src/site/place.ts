@@ -1,5 +1,6 @@
 /** Where a request has to go: the keys of a site are distributed over parts, and each worker keeps some of these. */
 import type { ClientRequest } from "@vclock/protocol";
+import { prefixesOf } from "@vclock/protocol/internal";
 import { type PartRange, partOf } from "@vclock/replica/site";
 
 /** `here`: this worker can answer. A number: a worker that has this part can. `several`: it takes several workers. */
@@ -11,8 +12,14 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
     case "trace":
       return "here";
     case "keys":
-    case "changes":
       return placeOfPrefix(request.prefix, range);
+    case "changes": {
+      // A device's receipts are in the parts of the keys that it has written.
+      const [first = "here", ...others] = prefixesOf(request).map((each) =>
+        placeOfPrefix(each, range),
+      );
+      return others.every((place) => place === first) ? first : "several";
+    }
     case "read":
       return request.page === undefined
         ? placeOfKeys([request.key, ...(request.others ?? [])], range)

@@ -8,11 +8,12 @@
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
+import { isReceiptKey, prefixesOf, receiptOf, receiptPrefix } from "@vclock/protocol/internal";
 import { StoreError } from "../errors.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/layout/index-entries.js";
-import { PrefixDots } from "./prefix-dots.js";
+import { isWithin, PrefixDots } from "./prefix-dots.js";
 import type { RequestTable } from "./request-table.js";
 import { pageBytes, shown } from "./replies/shown.js";
 import { type WaitingRequest, whenDone } from "./waiting-request.js";
@@ -112,10 +113,12 @@ export class Changes {
   }
 
   #endIdle(waiting: WaitingRequest): void {
-    const { prefix } = waiting.request as ChangesRequest;
-    const same = this.#byPrefix.get(prefix);
-    if (same?.delete(waiting) === true && same.size === 0) this.#byPrefix.delete(prefix);
-    if (this.#idle.delete(waiting) && this.#idle.size === 0) this.#lengths.clear();
+    if (!this.#idle.delete(waiting)) return;
+    for (const prefix of followed(waiting.request as ChangesRequest)) {
+      const same = this.#byPrefix.get(prefix);
+      if (same?.delete(waiting) === true && same.size === 0) this.#byPrefix.delete(prefix);
+    }
+    if (this.#idle.size === 0) this.#lengths.clear();
   }
 
   #answer(waiting: WaitingRequest): void {
@@ -139,9 +142,11 @@ export class Changes {
     waiting.wait = { type: "change", since: next };
     this.#table.waitUntil(waiting, untilMs);
     this.#idle.add(waiting);
-    const same = this.#byPrefix.get(request.prefix) ?? new Set();
-    this.#byPrefix.set(request.prefix, same.add(waiting));
-    this.#lengths.add(request.prefix.length);
+    for (const prefix of followed(request)) {
+      const same = this.#byPrefix.get(prefix) ?? new Set();
+      this.#byPrefix.set(prefix, same.add(waiting));
+      this.#lengths.add(prefix.length);
+    }
   }
 
   #reply(
@@ -151,28 +156,42 @@ export class Changes {
     clock: VersionVector,
   ): void {
     const { state, config } = this.#core;
+    const { id, unmerged, device } = waiting.request as ChangesRequest;
     this.#table.finish(waiting, {
       type: "changesReply",
-      id: waiting.request.id,
-      changes,
+      id,
+      changes: changes.filter(({ key }) => !isReceiptKey(key)),
       next,
       clock,
       floor: state.forgotten.horizon,
       server: config.name,
-      unmerged: (waiting.request as ChangesRequest).unmerged,
+      unmerged,
+      receipts:
+        device &&
+        changes.flatMap(({ key, versions }) => (isReceiptKey(key) ? versions.map(receiptOf) : [])),
     });
   }
+}
+
+/** The prefixes of a request, and that of its device's receipts. */
+function followed(request: ChangesRequest): readonly string[] {
+  const { device } = request;
+  return [...prefixesOf(request), ...(device === undefined ? [] : [receiptPrefix(device.writer)])];
 }
 
 /** What one answer holds: node by node, in order of the dots. */
 function walk(
   core: Core,
   prefixDots: PrefixDots,
-  { prefix, limit, unmerged }: ChangesRequest,
+  request: ChangesRequest,
   since: VersionVector,
 ): { readonly changes: readonly ChangedKey[]; readonly next: VersionVector } {
   const { state, tuning } = core;
   const { clock } = state.durable;
+  const { limit, unmerged, device } = request;
+  const prefixes = followed(request);
+  // Short prefixes also match the receipts of other writers.
+  const ofReceipts = device === undefined ? [] : [receiptPrefix(device.writer)];
   const changes = new Map<string, ChangedKey>();
   const take = Math.max(1, Math.min(limit, tuning.pullEntriesMax, STRETCH_MAX));
   let looked = 0;
@@ -185,14 +204,16 @@ function walk(
   for (const [node, until] of clock) {
     let after = since.get(node);
     while (after < until) {
-      const { entries, reach } = prefixDots.next(core, prefix, node, after, take);
+      const { entries, reach } = prefixDots.next(core, prefixes, node, after, take);
       for (const { dot, key } of entries) {
         if (isFull() && (key === undefined || !changes.has(key)))
           return { changes: [...changes.values()], next: raise(next, node, after) };
         looked++;
         after = dot.counter;
-        if (!key?.startsWith(prefix) || changes.has(key)) continue;
-        const versions = shown(core, key, state.durableContainer(key), unmerged);
+        if (key === undefined || changes.has(key)) continue;
+        const isReceipt = isReceiptKey(key);
+        if (!isWithin(isReceipt ? ofReceipts : prefixes, key)) continue;
+        const versions = shown(core, key, state.durableContainer(key), isReceipt || unmerged);
         bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
         changes.set(key, { key, versions });
       }

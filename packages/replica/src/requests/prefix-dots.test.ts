@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { Cluster } from "../../test/support/cluster.js";
 import { Follower } from "../../test/support/follower.js";
+import { isWithin } from "./prefix-dots.js";
 
 const PAGE = { limit: 8 };
 const WAIT = { waitMs: 5_000, timeoutMs: 9_000 };
@@ -46,6 +47,15 @@ describe("beside 2,000 other keys", () => {
     expect([follower.copy.has("p/0"), follower.copy.has("p/new")]).toEqual([false, true]);
   });
 
+  it("the first sync of a device with three prefixes reads a few records for each key", () => {
+    const cluster = new Cluster(1);
+    const follower = new Follower(cluster, "p/", { writer: "phone", prefixes: ["q/", "r/"] });
+    const own = [...names("r/", 5), ...names("p/", 30), ...names("q/", 5)];
+    write(cluster, [...names("a", 1_000), ...own, ...names("z", 1_000)]);
+    expect(recordsRead(cluster, () => follower.catchUp("s1", PAGE))).toBeLessThan(6 * 40);
+    expect([...follower.copy.keys()]).toEqual(own);
+  });
+
   it("a reconnect to a large prefix reads a few records for each change", () => {
     const cluster = new Cluster(1);
     const follower = new Follower(cluster, "p/");
@@ -88,6 +98,15 @@ it("an update visits only the watches of its key, and reads no more for the othe
   expect(answered).toEqual([others[7], ...woken]);
 });
 
+it.each(["p/a", "q/a"])("a device that waits is woken by %s, and by no other key", (key) => {
+  const cluster = new Cluster(1);
+  const client = new Follower(cluster, "p/", { writer: "phone", prefixes: ["q/"] }).ask("s1", WAIT);
+  write(cluster, ["other"]);
+  expect(cluster.world.answer(client)).toBeUndefined();
+  write(cluster, [key]);
+  expect(cluster.world.answer(client)).toMatchObject({ changes: [{ key }], receipts: [] });
+});
+
 it.each(Array.from({ length: 10 }, (_, seed) => seed + 1))(
   "keys that change in the middle of a search are not skipped (seed %i)",
   (seed) => {
@@ -99,16 +118,17 @@ it.each(Array.from({ length: 10 }, (_, seed) => seed + 1))(
     const cluster = new Cluster(3, { pullEntriesMax: 1 + random(3) });
     if (seed % 2 === 0) cluster.isolate("s3");
     const keys = [...names("a", 30), ...names("p", 6), ...names("q", 3)];
-    const followers = ["p", "p", "q", "p1"].map((prefix) => ({
-      prefix,
-      at: new Follower(cluster, prefix),
+    const followed = [["p"], ["p"], ["q"], ["p1"], ["q", "p1"], ["p", "p1", "a2"]];
+    const followers = followed.map(([first, ...prefixes]) => ({
+      all: [first as string, ...prefixes],
+      at: new Follower(cluster, first, prefixes.length > 0 ? { writer: "w", prefixes } : undefined),
     }));
     write(cluster, keys);
     for (let step = 0; step < 80; step++) {
       const [server, key] = [`s${1 + random(2)}`, keys[random(keys.length)] as string];
       if (random(3) === 0) cluster.askDelete(server, key);
       else cluster.askUpdate(server, key, `v${step}`);
-      const { prefix, at } = followers[random(followers.length)] as (typeof followers)[number];
+      const { all, at } = followers[random(followers.length)] as (typeof followers)[number];
       cluster.world.settle();
       const client = at.ask(server);
       cluster.world.settle();
@@ -116,7 +136,7 @@ it.each(Array.from({ length: 10 }, (_, seed) => seed + 1))(
       if (step > 70) at.catchUp(server);
       else if (reply?.next.equals(reply.clock) !== true) continue;
       const present = keys.filter(
-        (each) => each.startsWith(prefix) && cluster.values(server, each).length > 0,
+        (each) => isWithin(all, each) && cluster.values(server, each).length > 0,
       );
       expect(at.copy).toEqual(new Map(present.map((each) => [each, cluster.values(server, each)])));
     }

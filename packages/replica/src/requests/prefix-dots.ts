@@ -12,7 +12,7 @@ import { firstAfter } from "../state/recent-deletes.js";
 import { soundRange } from "../state/salvage.js";
 
 /** Beyond these limits, all searches are dropped. */
-const SEARCHES_MAX = 4_096;
+const SEARCHES_MAX = 16_384;
 const DOTS_MAX = 250_000;
 /** So many bytes of a container count as one more record. */
 const RECORD_BYTES = 4_096;
@@ -27,34 +27,54 @@ interface Search {
   lastKey?: string;
 }
 
+export function isWithin(prefixes: readonly string[], key: string): boolean {
+  return prefixes.some((prefix) => key.startsWith(prefix));
+}
+
 export class PrefixDots {
   readonly #searches = new Map<string, Search>();
   #dots = 0;
   /** The store cannot find remembered deletes by key. So all searches share one copy of them, complete up to its clock. */
   #copy = { deletes: [] as IndexEntry[], clock: VersionVector.empty };
 
-  /** The next entries, which include all those of the prefix. */
-  next(core: Core, prefix: string, node: NodeId, after: number, take: number): Stretch {
+  /** The next entries, which include all those of the prefixes. */
+  next(
+    core: Core,
+    prefixes: readonly string[],
+    node: NodeId,
+    after: number,
+    take: number,
+  ): Stretch {
     const { store, state } = core;
-    const search = this.#searches.get(prefix);
-    if (search?.stage !== "done" || search.clock.get(node) <= after) {
+    const lacking = prefixes.filter((prefix) => {
+      const search = this.#searches.get(prefix);
+      return search?.stage !== "done" || search.clock.get(node) <= after;
+    });
+    if (lacking.length > 0) {
       const until = state.durable.clock.get(node);
       const forgotten = state.forgotten.between(node, after, until);
       const entries = indexEntries(core, node, after, until, forgotten, take).slice(0, take);
       const reach = entries[take - 1]?.dot.counter ?? until;
-      // One key of the prefix for each entry of another key: so the shorter of the two ways decides the cost.
-      const others = entries.filter(({ key }) => !key.startsWith(prefix)).length;
-      if (others > 0 && reach < until) this.#search(core, prefix, others);
+      // One key of the prefixes for each entry of another key: so the shorter of the two ways decides the cost.
+      const others = entries.filter(({ key }) => !isWithin(prefixes, key)).length;
+      if (others > 0 && reach < until)
+        for (const prefix of lacking)
+          this.#search(core, prefix, Math.ceil(others / lacking.length));
       return { entries, reach };
     }
-    const dots = search.found.get(node) ?? [];
-    const first = firstAfter(dots, after);
-    const reach = dots[first + take - 1]?.counter ?? search.clock.get(node);
+    let reach = Number.POSITIVE_INFINITY;
+    const dots = prefixes.flatMap((prefix) => {
+      const { found, clock } = this.#searches.get(prefix) as Search;
+      const all = found.get(node) ?? [];
+      const first = firstAfter(all, after);
+      reach = Math.min(reach, all[first + take - 1]?.counter ?? clock.get(node));
+      return all.slice(first, first + take);
+    });
     // A forgotten delete may be among the dots too. Its key must come first: an answer can end after any entry.
     const entries: Stretch["entries"] = [];
     for (const { counter, key } of state.forgotten.between(node, after, reach))
-      if (key.startsWith(prefix)) entries.push({ dot: { node, counter }, key });
-    for (const dot of dots.slice(first, first + take)) {
+      if (isWithin(prefixes, key)) entries.push({ dot: { node, counter }, key });
+    for (const dot of dots.filter(({ counter }) => counter <= reach)) {
       const key = store.get(dotKey(Table.versions, dot)) ?? store.get(dotKey(Table.deletes, dot));
       entries.push({ dot, key: key && fromUtf8(key) });
     }

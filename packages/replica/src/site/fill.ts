@@ -102,7 +102,7 @@ export class Filling {
   readonly #store: Store;
   readonly #config: SiteConfig;
   readonly #state: State;
-  readonly #counts: Record<"keys" | "conflicts" | "merged" | "deletes", number> &
+  readonly #counts: Record<"keys" | "receipts" | "conflicts" | "merged" | "deletes", number> &
     Pick<Cut, "mergeRules">;
   readonly #copies: Copy[] = [];
   /** The next batch. */
@@ -118,7 +118,7 @@ export class Filling {
     this.#store = store;
     this.#config = config;
     this.#state = State.load({ store, recentBytesMax: 0, mergeRules }, identity);
-    this.#counts = { keys: 0, conflicts: 0, merged: 0, deletes: 0, mergeRules };
+    this.#counts = { keys: 0, receipts: 0, conflicts: 0, merged: 0, deletes: 0, mergeRules };
     this.#state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, encodeBootstrapMark());
   }
 

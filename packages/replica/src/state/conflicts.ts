@@ -4,6 +4,7 @@
  * The count of keys with siblings does not depend on the merge rules. Those that a rule merges are counted apart, together with the
  * rules, because a server can start with others.
  */
+import { isReceiptKey, RECEIPTS_PREFIX } from "@vclock/protocol/internal";
 import type { ReplicaConfig } from "../config.js";
 import type { Store } from "../store.js";
 import { canMerge, type MergeRules } from "../values/merge-rules.js";
@@ -14,7 +15,9 @@ import type { Outbox } from "./outbox.js";
 import { countVersions, type Cut, decodeContainer } from "./layout/records.js";
 import { soundRange } from "./salvage.js";
 
-type Counts = { -readonly [Field in "conflicts" | "merged"]: number } & Pick<Cut, "mergeRules">;
+type Counts = {
+  -readonly [Field in keyof Pick<Cut, "conflicts" | "merged" | "receipts">]: Cut[Field];
+} & Pick<Cut, "mergeRules">;
 
 /** Reports an event if replacing a key's container began or ended a conflict. */
 export function reportConflict(
@@ -32,7 +35,7 @@ export function reportConflict(
   outbox.event({ type: hasConflict ? "conflict" : "resolved", key, dots });
 }
 
-/** Counts a key whose container is replaced. */
+/** Counts a key whose container is replaced, as a conflict and as a key of receipts. */
 export function countConflict(
   counts: Counts,
   key: string,
@@ -46,6 +49,8 @@ export function countConflict(
   // The parts of a counter look like a conflict while they are damaged.
   counts.conflicts = Math.max(0, counts.conflicts + conflicts);
   counts.merged = Math.max(0, counts.merged + merged);
+  if (isReceiptKey(key))
+    counts.receipts = (counts.receipts ?? 0) + Number(after.length > 0) - Number(before.length > 0);
 }
 
 /** Counts the merged keys again if the rules have changed: looks at the keys with a rule until it has seen all siblings. */
@@ -53,7 +58,7 @@ export function withRules(store: Store, cut: Cut, mergeRules: MergeRules): Cut {
   if (isSame(cut.mergeRules, mergeRules)) return cut;
   let left = cut.conflicts;
   let merged = 0;
-  for (const prefix of outermost(Object.keys(mergeRules))) {
+  for (const prefix of outermost(Object.keys({ ...mergeRules, [RECEIPTS_PREFIX]: true }))) {
     if (left === 0) break;
     for (const [storeKey, record] of soundRange(
       store,
@@ -69,9 +74,10 @@ export function withRules(store: Store, cut: Cut, mergeRules: MergeRules): Cut {
   return { ...cut, merged, mergeRules };
 }
 
-/** Whether clients see one value in place of siblings. Damaged values count as if the rule merged them, as it probably did. */
+/** Whether clients see one value in place of siblings, or none, as of receipts. Damaged values count as if the rule merged them, as it probably did. */
 function isMerged(rules: MergeRules, key: string, container: Container): boolean {
-  return isConflict(container) && canMerge(rules, key, view(container.filter(hasValue), 0));
+  if (!isConflict(container)) return false;
+  return isReceiptKey(key) || canMerge(rules, key, view(container.filter(hasValue), 0));
 }
 
 function isSame(a: MergeRules, b: MergeRules): boolean {

@@ -2,7 +2,7 @@
  * A client that follows the changes and believes what it is told: its copy should be the cluster's.
  */
 import { VersionVector } from "@vclock/clock";
-import type { ChangesReply, ChangesRequest, ClientReply } from "@vclock/protocol";
+import type { ChangesReply, ChangesRequest, ClientReply, Device } from "@vclock/protocol";
 import type { Cluster } from "./cluster.js";
 import { textOf } from "./values.js";
 
@@ -30,8 +30,10 @@ export class Follower {
   hasGap = false;
   readonly #cluster: Cluster;
   readonly #prefix: string;
+  readonly #device: Device | undefined;
 
-  constructor(cluster: Cluster, prefix = "") {
+  constructor(cluster: Cluster, prefix = "", device?: Device) {
+    this.#device = device;
     this.#cluster = cluster;
     this.#prefix = prefix;
   }
@@ -41,7 +43,7 @@ export class Follower {
     const { since, session } = this;
     return this.#cluster.world.request(
       server,
-      changesRequest({ prefix: this.#prefix, since, session, ...more }),
+      changesRequest({ prefix: this.#prefix, since, session, device: this.#device, ...more }),
     );
   }
 

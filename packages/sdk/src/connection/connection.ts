@@ -17,7 +17,7 @@ import {
   type FrameDecoder,
   type ServerHello,
 } from "@vclock/protocol";
-import { capabilitiesOf, supports } from "@vclock/protocol/internal";
+import { capabilitiesOf, needsReceipts, supports } from "@vclock/protocol/internal";
 import { sendSoon } from "#platform";
 import type { Budget } from "../time/deadline.js";
 import { Deadlines } from "../time/timers.js";
@@ -45,8 +45,9 @@ type Failure = (details: ErrorDetails) => VclockError;
 
 export class Connection {
   readonly hello: ServerHello;
-  /** Whether the server knows all requests. */
+  /** Whether the server knows all requests, apart from those with receipts. */
   readonly isFull: boolean;
+  readonly #hasReceipts: boolean;
   readonly #link: Link;
   readonly #decoder: FrameDecoder;
   readonly #inFlightMax: number;
@@ -77,6 +78,7 @@ export class Connection {
   ) {
     this.hello = hello;
     this.isFull = supports(capabilitiesOf(hello, opening), "full");
+    this.#hasReceipts = supports(capabilitiesOf(hello, opening), "receipts");
     this.#link = link;
     this.#decoder = decoder;
     this.#inFlightMax = inFlightMax;
@@ -186,7 +188,10 @@ export class Connection {
     try {
       const timeoutMs = Math.max(1, pending.budget.remainingMs());
       const request = pending.plan.request(id, timeoutMs, this);
-      if (!this.isFull && needsFullRequest(request)) {
+      const isKnown = needsReceipts(request)
+        ? this.#hasReceipts
+        : this.isFull || !needsFullRequest(request);
+      if (!isKnown) {
         pending.reject(outdated(request, this.hello.name));
         return undefined;
       }

@@ -5,7 +5,7 @@
  * those again. But its clock covers nothing of a key that it does not show: an update based on it would replace what its writer has not
  * seen.
  */
-import { VersionVector } from "@vclock/clock";
+import { formatDot, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
 import type { Asked, Told, Workers } from "../workers.js";
 
@@ -60,7 +60,7 @@ async function untilChange(
 /** @param clock by default, what all workers cover */
 function join(
   server: string,
-  { id, since = VersionVector.empty, unmerged }: ChangesRequest,
+  { id, since = VersionVector.empty, unmerged, device }: ChangesRequest,
   parts: readonly Part[],
   clock: VersionVector = meet(parts.map(({ reply }) => reply.clock)),
 ): ChangesReply {
@@ -73,7 +73,11 @@ function join(
     replies.flatMap(({ changes }) => changes.map((each) => [each.key, each])),
   );
   const changes = [...changed.values()].filter((each) => isAll || !isLater(each, since, next));
-  return { type: "changesReply", id, changes, next, clock, floor, server, unmerged };
+  const found = replies.flatMap((reply) => reply.receipts ?? []);
+  const receipts = device && [
+    ...new Map(found.map((each) => [formatDot(each.dot), each])).values(),
+  ];
+  return { type: "changesReply", id, changes, next, clock, floor, server, unmerged, receipts };
 }
 
 /** Whether a later reply tells of this change, because another worker has not come so far. */
@@ -88,7 +92,8 @@ function isComplete({ reply }: Part): boolean {
 }
 
 function isQuiet(part: Part): boolean {
-  return part.reply.changes.length === 0 && isComplete(part);
+  const { changes, receipts = [] } = part.reply;
+  return changes.length === 0 && receipts.length === 0 && isComplete(part);
 }
 
 function meet([first = VersionVector.empty, ...others]: readonly VersionVector[]): VersionVector {

@@ -10,9 +10,10 @@ import {
   type PeerMessage,
   type TracedEvent,
 } from "@vclock/protocol";
+import { isReceiptKey } from "@vclock/protocol/internal";
 import type { Envelope, ReplicaEvent } from "@vclock/replica";
 
-/** Operations of one message: how many, from which dot to which, and the key when it is one. */
+/** Operations of one message: how many, from which dot to which, and the key when it is one, and not that of a receipt. */
 interface Batch {
   readonly count: number;
   readonly first: Dot | undefined;
@@ -101,11 +102,12 @@ export function happeningOf(event: ReplicaEvent): Happening {
 }
 
 export function batchOf({ operations }: Operations): Batch {
+  const key = operations.length === 1 ? operations[0]?.key : undefined;
   return {
     count: operations.length,
     first: operations[0]?.dot,
     last: operations.at(-1)?.dot,
-    key: operations.length === 1 ? operations[0]?.key : undefined,
+    key: key !== undefined && isReceiptKey(key) ? undefined : key,
   };
 }
 

@@ -12,6 +12,7 @@
  */
 import { nodeId, type NodeId, VectorClock, type VersionVector } from "@vclock/clock";
 import type { PeerMessage, TracedEvent, TraceReply } from "@vclock/protocol";
+import { isReceiptKey } from "@vclock/protocol/internal";
 import type { Effects, Envelope } from "@vclock/replica";
 import { randomName } from "../../incarnation/identity.js";
 import type { Settings } from "../../config/options.js";
@@ -87,7 +88,8 @@ export class EventTracer {
     }
     if (events.length === 0) return;
     const atMs = this.#wallMs();
-    for (const event of events) this.record(happeningOf(event), atMs);
+    for (const event of events)
+      if (!("key" in event && isReceiptKey(event.key))) this.record(happeningOf(event), atMs);
   }
 
   /** A message is about to leave for the first time. @param envelopes which it is in, among others. @returns its stamp */

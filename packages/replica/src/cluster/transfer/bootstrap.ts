@@ -163,7 +163,7 @@ export function clearBootstrap({ state, store }: Core, keysMax: number): boolean
     state.wipe(keys);
     return false;
   }
-  state.updateCut({ keys: 0, conflicts: 0, deletes: 0, merged: 0 });
+  state.updateCut({ keys: 0, receipts: undefined, conflicts: 0, deletes: 0, merged: 0 });
   state.putRaw(BOOTSTRAP_MARK, MARK_KEY, undefined);
   return true;
 }

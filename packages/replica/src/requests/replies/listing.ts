@@ -7,13 +7,18 @@ import type {
   KeysRequest,
   ReadReply,
 } from "@vclock/protocol";
+import { isReceiptKey, RECEIPTS_PREFIX } from "@vclock/protocol/internal";
 import type { Core } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { decodeContainer } from "../../state/layout/records.js";
 import { readable, soundRange } from "../../state/salvage.js";
 import { isOnePlainVersion } from "../../state/layout/single-version.js";
+import type { Store } from "../../store.js";
 import { countValues } from "../../values/view.js";
 import { countPresented, pageBytes, unhidden } from "./shown.js";
+
+/** Sorts after the keys of all receipts, which continue in ASCII. */
+const AFTER_RECEIPTS = `${RECEIPTS_PREFIX}\u0080`;
 
 /** One page of keys. @throws StoreReadError, StoreDamagedError */
 export function listKeys(core: Core, request: KeysRequest): KeysReply {
@@ -58,13 +63,29 @@ function walkPage(
   let looked = 0;
   let bytes = 0;
   let last: string | undefined;
-  for (const [key, record] of soundRange(store, prefixRange(Table.containers, prefix, after))) {
+  for (const [key, record] of listed(store, prefix, after)) {
     if (found.length >= limit || looked >= keysPageMax || bytes >= pullBytesMax) return last;
-    last = textOfKey(key);
+    last = key;
     looked++;
     bytes += visit(last, record);
   }
   return undefined;
+}
+
+/** The keys of clients with their records. Jumps over the receipts, which can be millions. */
+function* listed(
+  store: Store,
+  prefix: string,
+  after: string | undefined,
+): Generator<readonly [key: string, record: Uint8Array | undefined]> {
+  for (const [storeKey, record] of soundRange(
+    store,
+    prefixRange(Table.containers, prefix, after),
+  )) {
+    const key = textOfKey(storeKey);
+    if (!isReceiptKey(key)) yield [key, record];
+    else if (key < AFTER_RECEIPTS) return yield* listed(store, prefix, AFTER_RECEIPTS);
+  }
 }
 
 /** Most keys have one version that cannot expire: only others are decoded. @param record `undefined` if it is damaged */

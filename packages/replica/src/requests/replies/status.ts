@@ -24,7 +24,7 @@ export function describeStatus(parts: StatusParts): ServerStatus {
     cluster: core.config.cluster,
     phase: core.phase,
     clock: visible(durable.clock),
-    keys: durable.keys,
+    keys: durable.keys - (durable.receipts ?? 0),
     conflicts: Math.max(0, durable.conflicts - durable.merged),
     rememberedDeletes: durable.deletes,
     ...rest,

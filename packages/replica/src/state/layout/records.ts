@@ -29,6 +29,8 @@ export interface Cut {
   /** The delete horizon: the forgotten deletes, as a clock. */
   readonly floor: VersionVector;
   readonly keys: number;
+  /** Those of the keys that hold receipts, if there are any. */
+  readonly receipts?: number | undefined;
   readonly conflicts: number;
   readonly deletes: number;
   /** Those of the conflicts that a merge rule merges for clients. */
@@ -140,16 +142,19 @@ export function encodeCut(cut: Cut): Uint8Array {
     cut.merged,
     flat(Object.entries(cut.mergeRules)),
     ...(cut.awaited === undefined ? [] : [flat(cut.awaited)]),
+    ...(cut.receipts ? [cut.receipts] : []),
   ]);
 }
 
 export function decodeCut(bytes: Uint8Array): Cut {
   // Earlier releases have no merge rules.
-  const [format, clock, runs, floor, keys, conflicts, deletes, merged = 0, rules = [], awaited] =
+  const [format, clock, runs, floor, keys, conflicts, deletes, merged = 0, rules = [], ...rest] =
     list(read(bytes));
   if (format !== AWAITING_FORMAT) checkFormat(format);
+  const [awaited, receipts] = format === AWAITING_FORMAT ? rest : [undefined, ...rest];
   return {
     ...(format === AWAITING_FORMAT && { awaited: clockFromPlain(awaited) }),
+    ...(receipts !== undefined && { receipts: count(receipts) }),
     clock: clockFromPlain(clock),
     runs: new Map(pairs(runs).map(([node, run]) => [id(node), text(run)])),
     floor: clockFromPlain(floor),
