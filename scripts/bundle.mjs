@@ -1,7 +1,8 @@
 // Writes the JavaScript of the package in the current folder to its dist/: a file for each entry point, and some for what they share.
 // Node takes about a millisecond to load a file, and the sources have hundreds. Part of `build`, after tsc, which writes the types.
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 
 import { rolldown } from "rolldown";
 
@@ -20,6 +21,10 @@ const entries = [exports, ...Object.values(imports)]
 for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" }))
   if (/\.js(?:\.map)?$/.test(name)) rmSync(join(dist, name));
 
+/** A package can say how its shared files are divided. */
+const chunks = join(cwd, "build/chunks.mjs");
+const groups = existsSync(chunks) ? (await import(pathToFileURL(chunks).href)).default : [];
+
 const bundle = await rolldown({
   cwd,
   input: Object.fromEntries(entries),
@@ -36,6 +41,7 @@ await bundle.write({
   dir: dist,
   format: "esm",
   sourcemap: true,
+  codeSplitting: { groups },
   entryFileNames: "[name].js",
   chunkFileNames: "shared/[name].js",
 });

@@ -21,6 +21,7 @@ import {
   type Credentials,
   type Proof,
 } from "./messages/credentials.js";
+import { decodeFrom, SHAPED_BYTES_MIN } from "./decode-from.js";
 import { UnsupportedVersionError } from "./errors.js";
 import { PROTOCOL_VERSION, type Hello, type Refusal, type ServerHello } from "./messages/hello.js";
 import {
@@ -30,14 +31,13 @@ import {
   REPLY_FRAME_BYTES_MAX,
   REQUEST_SCAN,
   SERVER_SCAN,
-  type ScanLimits,
 } from "./limits.js";
 import type { MessageSet } from "./schema/message-set.js";
 import { packFrame, unpackScanned } from "./msgpack/msgpack.js";
 import type { PeerFrame, PeerMessage, Traced } from "./messages/peer-messages.js";
 import { decodePulled, encodeFramed } from "./containers/pulled-frame.js";
-import { readShort, SHORT_BYTES_MAX, SHORT_PEER_BYTES_MAX } from "./msgpack/read-short.js";
 import { scanMessage } from "./msgpack/scan.js";
+import { SHORT_PEER_BYTES_MAX } from "./msgpack/short-limits.js";
 import { CLIENT_REQUESTS } from "./schema/requests.js";
 import { REPLIES_AND_DENIALS } from "./schema/replies.js";
 import { CREDENTIALS, PROOFS } from "./schema/credentials.js";
@@ -49,12 +49,6 @@ import {
   REFUSAL_CODE,
 } from "./schema/hello.js";
 import { PEER_FRAMES } from "./schema/peer.js";
-
-/**
- * Bodies of at least this size are checked against their message's shape before they are decoded. Shorter ones cost little,
- * and the decoder's error names the field.
- */
-const SHAPED_BYTES_MIN = 4096;
 
 const CREDENTIALS_VERSIONS: ReadonlySet<unknown> = new Set([
   CREDENTIALS_VERSION,
@@ -194,25 +188,6 @@ export function decodePeerFrame(body: Uint8Array): PeerFrame {
 /** Like `decodePeerFrame`, without the stamp. */
 export function decodePeerMessage(body: Uint8Array): PeerMessage {
   return decodePeerFrame(body).message;
-}
-
-/** Checks the structure, and decodes a message of the set. */
-export function decodeFrom<M extends object>(
-  set: MessageSet<M>,
-  body: Uint8Array,
-  limits: ScanLimits,
-  shortBytesMax: number = SHORT_BYTES_MAX,
-): M {
-  const short = body.length <= shortBytesMax ? readShort(body, limits.depthMax) : undefined;
-  if (short !== undefined) {
-    try {
-      return set.decode(short);
-    } catch {
-      // An error keeps the bytes that it found, so they must not be in a buffer that others use.
-    }
-  }
-  const shape = body.length < SHAPED_BYTES_MIN ? undefined : set.shape;
-  return set.decode(unpackScanned(body, scanMessage(body, limits, shape)));
 }
 
 function unpackGreeting(body: Uint8Array): unknown {

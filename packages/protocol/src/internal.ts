@@ -13,3 +13,4 @@ export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
 export * from "./websocket.js";
 export { DEVICE_PREFIXES_MAX, JWT_BYTES_MAX, WRITER_ID_BYTES_MAX } from "./limits.js";
+export { writeAny } from "./msgpack/write-any.js";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { bundleFor } from "./support/bundle.js";
 
 /** A little above the present size, so that growth is noticed. */
-const GZIP_BYTES_MAX = 56_000;
+const GZIP_BYTES_MAX = 41_000;
 
 it.each(["browser", "workerd,node"])(
   "a bundle for %s needs no Node, and keeps its size",
@@ -12,6 +12,7 @@ it.each(["browser", "workerd,node"])(
     const { length } = gzipSync(code);
     console.log(`@vclock/sdk for ${list}: ${length} bytes with gzip`);
     expect(code).not.toMatch(/["'`]node:|\bsetImmediate\b|\bprocess\.\w/);
+    expect(code).not.toMatch(/msgpackr|peer message|log entry|worker request/);
     expect(length).toBeLessThan(GZIP_BYTES_MAX);
   },
 );

@@ -2,7 +2,8 @@
 import { nodeId } from "@vclock/clock";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { decodeFrom, decodePeerFrame, encodePeerMessage } from "../codec.js";
+import { decodePeerFrame, encodePeerMessage } from "../codec.js";
+import { decodeFrom } from "../decode-from.js";
 import { ContainerWriter } from "./container-writer.js";
 import { FRAME_HEADER_BYTES, SERVER_SCAN } from "../limits.js";
 import { packedContainers } from "./packed-containers.js";

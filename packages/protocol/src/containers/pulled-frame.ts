@@ -1,5 +1,6 @@
 /** Replies to pulls whose containers stay in msgpack. */
-import { RawPlain, unpack, type Plain } from "../msgpack/msgpack.js";
+import { unpack } from "../msgpack/msgpack.js";
+import { type Plain, RawPlain } from "../msgpack/plain.js";
 import {
   ContainerReader,
   packedContainers,

@@ -7,7 +7,7 @@
  * decodeLogEntry(bytes).changes[0].key //=> "color"
  */
 import type { CausalContext, VersionVector } from "@vclock/clock";
-import { decodeFrom } from "../codec.js";
+import { decodeFrom } from "../decode-from.js";
 import { key, listWithin, optional } from "../schema/kind.js";
 import { causalContext, versionVector } from "../schema/kind-causal.js";
 import { ENTRY_CHANGES_MAX, SERVER_SCAN } from "../limits.js";

@@ -7,7 +7,7 @@
  */
 import type { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest } from "./client-messages.js";
-import { decodeFrom } from "../codec.js";
+import { decodeFrom } from "../decode-from.js";
 import { replyFor } from "../legacy/older-readers.js";
 import { optional } from "../schema/kind.js";
 import { versionVector } from "../schema/kind-causal.js";

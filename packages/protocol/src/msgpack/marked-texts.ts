@@ -5,7 +5,6 @@
  * extension type, and msgpackr calls the function below to read it. The copy is as long as the message: the text's first byte, 0xef,
  * becomes the number of the type. No message can contain this type itself, because scans reject extensions.
  */
-import { addExtension } from "msgpackr";
 
 const MARK = "\uFEFF";
 /** The bytes of the mark. */
@@ -21,7 +20,11 @@ declare const TextDecoder: new (
 ) => { decode(bytes: Uint8Array): string };
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
-addExtension({ type: TYPE, unpack: (rest) => MARK + decoder.decode(rest.subarray(2)) });
+/** The extension for msgpackr. */
+export const MARKED_TEXT = {
+  type: TYPE as number,
+  unpack: (rest: Uint8Array): string => MARK + decoder.decode(rest.subarray(2)),
+};
 
 /** Decodes UTF-8, and keeps U+FEFF. */
 export function decodeText(bytes: Uint8Array): string {

@@ -4,3 +4,11 @@
  * Numbers are safe integers or floats, texts are well-formed, and arrays have no holes.
  */
 export type Plain = null | boolean | number | string | Uint8Array | readonly Plain[];
+
+/** Data that is msgpack already. */
+export class RawPlain {
+  /** Too long for short messages. */
+  readonly length: number = Infinity;
+
+  constructor(readonly bytes: Uint8Array) {}
+}

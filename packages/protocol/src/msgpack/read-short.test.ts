@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { pack, type Plain } from "./msgpack.js";
-import { readShort, SHORT_BYTES_MAX } from "./read-short.js";
+import { SHORT_BYTES_MAX } from "./short-limits.js";
+import { readShort } from "./read-short.js";
 import { plain } from "../../test/support/arbitraries.js";
 import { readNaively } from "../../test/support/naive-msgpack.js";
 

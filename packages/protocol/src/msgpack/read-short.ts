@@ -3,15 +3,11 @@
  *
  * Knows only what messages usually consist of. It leaves all others, and so all invalid ones, to the scan, whose errors say what is wrong.
  */
+import { SHORT_PEER_BYTES_MAX } from "./short-limits.js";
 import { decodeText } from "./marked-texts.js";
 import type { Plain } from "./plain.js";
 import { places } from "./places.js";
 import { utf8Fault } from "./utf8.js";
-
-/** Each item takes at least a byte, so a short message never has too many items for any `ScanLimits`. */
-export const SHORT_BYTES_MAX = 1024;
-/** The same between servers, whose limits are wider. Under load, one message has hundreds of operations. */
-export const SHORT_PEER_BYTES_MAX = 65_536;
 
 /** The message. So much longer that its parts are always copied: see `compact`. */
 const buffer = new ArrayBuffer(3 * SHORT_PEER_BYTES_MAX);

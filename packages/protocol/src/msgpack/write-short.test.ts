@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { pack, type Plain } from "./msgpack.js";
-import { SHORT_BYTES_MAX } from "./read-short.js";
+import { SHORT_BYTES_MAX } from "./short-limits.js";
 import { writeShort } from "./write-short.js";
 import { plain } from "../../test/support/arbitraries.js";
 

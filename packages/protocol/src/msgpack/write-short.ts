@@ -3,8 +3,8 @@
  *
  * Knows only what messages usually consist of: the counterpart of `read-short.ts`.
  */
+import { SHORT_BYTES_MAX } from "./short-limits.js";
 import type { Plain } from "./plain.js";
-import { SHORT_BYTES_MAX } from "./read-short.js";
 
 /** Many messages share one buffer. Each begins behind the one before it. */
 const BLOCK_BYTES = 8_192;

@@ -1,13 +1,5 @@
 /** Encodes stored values as msgpack. */
-import { Packr } from "msgpackr";
-
-/** Disables all settings that would write anything but plain msgpack. */
-const packr = new Packr({
-  useRecords: false,
-  variableMapSize: true,
-  moreTypes: false,
-  useToJSON: false,
-});
+import { writeValue } from "#msgpack";
 
 /**
  * Encodes plain data as a stored value with the tag `msgpack`, with dates as timestamps. {@link unpackValue} decodes it.
@@ -18,5 +10,5 @@ const packr = new Packr({
  * packValue({ a: 1 }) //=> Uint8Array.of(0x81, 0xa1, 0x61, 0x01)
  */
 export function packValue(value: unknown): Uint8Array {
-  return packr.pack(value);
+  return writeValue(value);
 }
