@@ -1,6 +1,6 @@
 /** The permissions that requests and routes need. SECURITY.md lists them. */
 import type { ClientRequest } from "@vclock/protocol";
-import { type KeyPermission, may, type User, visibleParts } from "./user.js";
+import { type KeyPermission, may, type User } from "./user.js";
 
 /** `nothing`: all who reach the port. `user`: all users of the access file. */
 export type Need = "nothing" | "user" | KeyPermission | "monitor" | "administer";
@@ -17,7 +17,8 @@ export function isAllowed(user: User, need: Need, key?: string): boolean {
   if (need === "nothing" || need === "user") return true;
   if (need === "monitor") return user.monitor || user.administer;
   if (need === "administer") return user.administer;
-  return key === undefined ? visibleParts(user, need, "").length > 0 : may(user, need, key);
+  if (key !== undefined) return may(user, need, key);
+  return user[need].length > 0 || (need === "read" && user.write.length > 0);
 }
 
 /** Requests on the port for clients. */

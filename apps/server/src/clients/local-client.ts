@@ -18,7 +18,7 @@ export class LocalClient {
 
   constructor(admission: Admission, user: SessionUser, transport: LocalTransport) {
     this.#admission = admission;
-    this.#client = admission.open(user, { ...transport, send: (_, reply) => this.#take(reply) });
+    this.#client = admission.open(user, { send: (_, reply) => this.#take(reply), ...transport });
   }
 
   get session(): Session {

@@ -4,6 +4,7 @@
  * What has no room waits. Meanwhile, clients that keep memory because they send or read too slowly are disconnected.
  */
 import { totalmem } from "node:os";
+import { BriefMap } from "./brief-map.js";
 import { Pool } from "./pool.js";
 
 /** A reply of up to this size never waits for memory. */
@@ -20,7 +21,7 @@ export interface Holder {
 }
 
 export class MemoryBudget extends Pool {
-  readonly holders: Set<Holder> = new Set();
+  readonly holders: BriefMap<Holder, Holder> = new BriefMap();
   /** In the order of waiting. */
   readonly #queue = new Set<() => void>();
   #isResuming = false;
@@ -85,7 +86,7 @@ export class MemoryBudget extends Pool {
       return;
     }
     const beforeMs = performance.now() - PATIENCE_MS;
-    const beyondShare = [...this.holders].filter(({ user }) => !this.isWithinShare(user));
+    const beyondShare = this.holders.values().filter(({ user }) => !this.isWithinShare(user));
     for (const holder of beyondShare) holder.expelIfStalled(beforeMs);
   }
 }

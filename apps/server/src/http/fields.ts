@@ -31,7 +31,8 @@ export function parseFields<F extends Fields>(
   headers: IncomingHttpHeaders = {},
 ): Input<F> {
   const input: Record<string, unknown> = {};
-  for (const [name, { parse, header }] of Object.entries(fields)) {
+  for (const name in fields) {
+    const { parse, header } = fields[name] as Field<unknown>;
     input[name] = header ? parse(headers[header.toLowerCase()], header) : parse(given[name], name);
   }
   return input as Input<F>;
@@ -108,7 +109,7 @@ export function orBadRequest<T>(prefix: string, parse: () => T): T {
 /** @throws HttpError for text that is not percent-encoded UTF-8 */
 export function decode(text: string, what: string): string {
   try {
-    return decodeURIComponent(text);
+    return text.includes("%") ? decodeURIComponent(text) : text;
   } catch {
     throw HttpError.badRequest(`${what} is not percent-encoded UTF-8`);
   }
@@ -132,11 +133,16 @@ export async function readBytes(
   await client.reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax), bytesMax));
   const chunks: Buffer[] = [];
   let bytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
+  request.on("data", (chunk: Buffer) => {
     bytes += chunk.length;
     // Read to the end, so that the sender gets the error. The server closes slow connections after seconds.
     if (bytes <= bytesMax) chunks.push(chunk);
-  }
+  });
+  // An async iterator over the request would cost as much as the rest of its route.
+  await new Promise((resolve, reject) => {
+    if (request.destroyed) reject(request.errored);
+    else request.on("end", resolve).on("error", reject);
+  });
   if (bytes > bytesMax) {
     const megabytes = Number((valueBytesMax / MEGABYTE).toFixed(2));
     throw new HttpError(413, "too-large", `Value too large: at most ${megabytes} MB`);

@@ -1,7 +1,7 @@
 /** Asks at every route of this port: is the request for this server, who makes it, and may they? */
 import type { IncomingMessage } from "node:http";
 import { JWT_BYTES_MAX } from "@vclock/protocol/internal";
-import type { Access, Asker } from "../access/access.js";
+import type { Access, Asker, Caller } from "../access/access.js";
 import { type Guarded, isAllowed } from "../access/rules.js";
 import { denial } from "../access/visible.js";
 import { certificateName, ipOf } from "../trust/tls.js";
@@ -22,16 +22,19 @@ export class Gate {
   /**
    * Lets a request pass if the rules allow it, and counts it for its user's rate.
    *
-   * @returns the user, who may do it with some keys at least; see {@link checkKey}
+   * @returns the user, who may do it with some keys at least; see {@link checkKey}. A promise only if a JWT has to be verified
    */
-  async enter(request: IncomingMessage, route: Guarded): Promise<Asker> {
-    this.#guard.checkVisit(request.headers);
-    const asker = await this.#identify(request, route.name);
-    const waitMs = this.#access.limits.waitMs(asker.user);
-    if (waitMs > 0) throw HttpError.tooMany(asker.user, waitMs);
-    this.#access.limits.requested(asker.user);
-    this.#demand(asker, route);
-    return asker;
+  enter({ headers, socket }: IncomingMessage, route: Guarded): Asker | Promise<Asker> {
+    this.#guard.checkVisit(headers);
+    const { authorization } = headers;
+    const token = authorization === undefined ? undefined : BEARER.exec(authorization)?.[1];
+    if (authorization !== undefined && token === undefined) {
+      throw HttpError.unauthorized("Send the token in the header Authorization: Bearer TOKEN");
+    }
+    const caller = { token, certificate: certificateName(socket), address: ipOf(socket) };
+    const verifying = this.#access.verify(token);
+    if (verifying === undefined) return this.#admit(caller, route);
+    return verifying.then((jwt) => this.#admit({ jwt, ...caller }, route));
   }
 
   /** Checks the key of a request. Another member that gets the request may know no users yet. @throws HttpError */
@@ -46,17 +49,17 @@ export class Gate {
     if (!mayPass) throw HttpError.notAllowed(asker.user, denial(asker.user, need, key));
   }
 
-  async #identify({ headers, socket }: IncomingMessage, route: string): Promise<Asker> {
-    const { authorization } = headers;
-    const token = authorization === undefined ? undefined : BEARER.exec(authorization)?.[1];
-    if (authorization !== undefined && token === undefined) {
-      throw HttpError.unauthorized("Send the token in the header Authorization: Bearer TOKEN");
+  #admit(caller: Caller, route: Guarded): Asker {
+    const identified = this.#access.identify(caller, route.name);
+    if (identified.type !== "user") {
+      if (identified.code === "busy") throw new HttpError(503, "unavailable", identified.message);
+      throw HttpError.unauthorized(identified.message);
     }
-    const [certificate, address] = [certificateName(socket), ipOf(socket)];
-    const caller = { token, certificate, address, jwt: await this.#access.verify(token) };
-    const identified = this.#access.identify(caller, route);
-    if (identified.type === "user") return { user: identified.user, caller };
-    if (identified.code === "busy") throw new HttpError(503, "unavailable", identified.message);
-    throw HttpError.unauthorized(identified.message);
+    const asker = { user: identified.user, caller };
+    const waitMs = this.#access.limits.waitMs(asker.user);
+    if (waitMs > 0) throw HttpError.tooMany(asker.user, waitMs);
+    this.#access.limits.requested(asker.user);
+    this.#demand(asker, route);
+    return asker;
   }
 }

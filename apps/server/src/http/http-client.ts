@@ -28,7 +28,7 @@ export class HttpClient extends LocalClient implements Holder {
     this.#asker = asker;
     this.#response = response;
     if (response?.closed === true) this.#closeAfter(response);
-    else response?.once("close", () => this.#closeAfter(response));
+    else response?.on("close", () => this.#closeAfter(response));
   }
 
   get user(): string {
@@ -37,7 +37,10 @@ export class HttpClient extends LocalClient implements Holder {
 
   /** @throws HttpError with what the error reply says, or if the HTTP client has left */
   async ask<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
-    const reply = await this.send({ ...request, id: ++this.#lastId });
+    const unnumbered: Unnumbered = request;
+    // Not a spread, to whose result V8 would give a new hidden class each time.
+    const numbered = Object.assign({}, unnumbered, { id: ++this.#lastId });
+    const reply = await this.send(numbered);
     if (reply === undefined) throw cancelled();
     if (reply.type !== "errorReply") return reply as ReplyOf<R["type"]>;
     if (reply.reason === "not-allowed")
@@ -87,7 +90,7 @@ export class HttpClient extends LocalClient implements Holder {
     super.hold(bytes);
     this.#heldAtMs = performance.now();
     const { holders } = this.#admission.memory;
-    if (this.heldBytes > 0) holders.add(this);
+    if (this.heldBytes > 0) holders.set(this, this);
     else holders.delete(this);
   }
 

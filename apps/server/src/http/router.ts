@@ -5,7 +5,7 @@
  * has the guard, the headers and the error format that its routes share.
  */
 import { once } from "node:events";
-import type { IncomingMessage, ServerResponse } from "node:http";
+import { type IncomingMessage, type OutgoingHttpHeader, ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
 import type { Guarded } from "../access/rules.js";
 import { messageOf } from "../errors.js";
@@ -24,6 +24,21 @@ export interface Reply {
 
 /** `undefined` from a handler that has written the response itself. */
 export type Outcome = Reply | void | Promise<Reply | void>;
+
+/** Sends the headers of its family with every status, in one call: `setHeader` takes Node several times as long. */
+export class Response<R extends IncomingMessage = IncomingMessage> extends ServerResponse<R> {
+  defaults: Headers = {};
+
+  override writeHead(status: number, given: unknown = {}): this {
+    const headers = given as Headers;
+    const all: OutgoingHttpHeader[] = [];
+    for (const name in this.defaults) {
+      if (!(name in headers || this.hasHeader(name))) all.push(name, this.defaults[name] as string);
+    }
+    for (const name in headers) all.push(name, headers[name] as string);
+    return super.writeHead(status, all);
+  }
+}
 
 /** A request whose route is not known yet. */
 export interface Exchange {
@@ -84,7 +99,6 @@ const NOBODY: Asker = {
 /** Never throws. */
 export async function respond(family: Family, exchange: Exchange): Promise<void> {
   const { services, request, response, method } = exchange;
-  for (const [name, value] of Object.entries(family.headers)) response.setHeader(name, value);
   try {
     // A client need not wait for an answer before it sends the next request, which must see its updates. @see RFC 9112 §9.3.2
     if (response.socket === null) await once(response, "socket");
@@ -105,16 +119,22 @@ export async function respond(family: Family, exchange: Exchange): Promise<void>
   }
 }
 
-async function dispatch(family: Family, exchange: Exchange): Promise<Reply | void> {
+function dispatch(family: Family, exchange: Exchange): Outcome {
   const { services, request, response, method, path } = exchange;
-  const { found, key, methods } = findRoute(family.routes, method, path);
-  if (found === undefined) return family.noRoute(exchange, methods);
-  const asker = found.need === "nothing" ? NOBODY : await services.gate.enter(request, found);
-  // The client has left while its token was verified. A route would wait for that in vain.
-  if (asker.caller.jwt !== undefined && response.closed) return undefined;
-  if (key !== "") services.gate.checkKey(asker, found, key);
-  const client = new HttpClient(services.admission, asker, response);
-  return found.run({ ...exchange, asker, client, key });
+  const { found, key } = findRoute(family.routes, method, path);
+  if (found === undefined) {
+    const methods = family.routes.flatMap((each) => (matches(each, path) ? each.methods : []));
+    return family.noRoute(exchange, methods);
+  }
+  const run = (asker: Asker): Outcome => {
+    if (key !== "") services.gate.checkKey(asker, found, key);
+    const client = new HttpClient(services.admission, asker, response);
+    return found.run({ services, request, response, method, path, asker, client, key });
+  };
+  const entered = found.need === "nothing" ? NOBODY : services.gate.enter(request, found);
+  if (!(entered instanceof Promise)) return run(entered);
+  // The client may have left while its token was verified. A route would wait for that in vain.
+  return entered.then((asker) => (response.closed ? undefined : run(asker)));
 }
 
 /** @throws HttpError for a key that is not percent-encoded UTF-8 */
@@ -122,18 +142,18 @@ export function findRoute(
   routes: readonly Route[],
   method: string,
   path: string,
-): { found: Route | undefined; key: string; methods: readonly string[] } {
-  const ofPath = routes.filter((each) =>
-    each.folder === undefined ? path === each.path : path.startsWith(each.folder),
-  );
-  const found = ofPath.find(({ methods }) => methods.includes(method));
+): { found: Route | undefined; key: string } {
+  const found = routes.find((each) => each.methods.includes(method) && matches(each, path));
   const rest = found?.folder === undefined ? "" : path.slice(found.folder.length);
-  const methods = ofPath.flatMap((each) => each.methods);
-  return { found, key: decode(rest, "The key in the path"), methods };
+  return { found, key: decode(rest, "The key in the path") };
+}
+
+function matches(route: Route, path: string): boolean {
+  return route.folder === undefined ? path === route.path : path.startsWith(route.folder);
 }
 
 function send({ response, method }: Exchange, { status, headers, body }: Reply): void {
-  response.writeHead(status, { ...headers, "content-length": Buffer.byteLength(body) });
+  response.writeHead(status, { "content-length": Buffer.byteLength(body), ...headers });
   response.end(method === "HEAD" ? undefined : body);
 }
 

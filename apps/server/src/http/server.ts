@@ -1,5 +1,5 @@
 /** The HTTP port: its connections, their limits, and which family of routes gets a request. */
-import { createServer, IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer, IncomingMessage, type Server } from "node:http";
 import type { Socket } from "node:net";
 import { WEBSOCKET_PATH } from "@vclock/protocol/internal";
 import type { Address } from "../config/options.js";
@@ -9,7 +9,7 @@ import { HEALTH } from "./health.js";
 import { HttpError } from "./http-error.js";
 import { PAGE_API } from "./page/api.js";
 import { FILES } from "./page/files.js";
-import { type Family, respond } from "./router.js";
+import { type Family, respond, Response } from "./router.js";
 import { createServices, type HttpParts, type Services } from "./services.js";
 import { PUBLIC_API } from "./v1/api.js";
 
@@ -62,16 +62,17 @@ class Request extends IncomingMessage {
 
 export class HttpServer {
   readonly #services: Services;
-  readonly #server: Server;
+  readonly #server: Server<typeof IncomingMessage, typeof Response>;
   readonly #door: FrontDoor;
   /** All connections, the oldest first, with the responses that they wait for. */
-  readonly #connections = new Map<Socket, Set<ServerResponse>>();
+  readonly #connections = new Map<Socket, Response[]>();
 
   constructor(parts: HttpParts) {
     this.#services = createServices(parts);
-    this.#server = createServer(
+    this.#server = createServer<typeof IncomingMessage, typeof Response>(
       {
         IncomingMessage: Request,
+        ServerResponse: Response,
         headersTimeout: REQUEST_MS,
         requestTimeout: BODY_MS,
         keepAliveTimeout: IDLE_MS,
@@ -110,25 +111,27 @@ export class HttpServer {
 
   /** At the limit, closes the oldest idle connection, or else the oldest: a new one may ask for this server's health. */
   #accept(socket: Socket): void {
-    this.#connections.set(socket, new Set());
+    this.#connections.set(socket, []);
     socket.once("close", () => this.#connections.delete(socket));
     if (this.#connections.size <= CONNECTIONS_MAX + this.#services.changes.open.size) return;
     const others = [...this.#connections].filter(([other]) => other !== socket);
-    const [oldest] = others.find(([, waiting]) => waiting.size === 0) ?? others[0] ?? [];
+    const [oldest] = others.find(([, waiting]) => waiting.length === 0) ?? others[0] ?? [];
     oldest?.destroy();
   }
 
-  #receive(request: IncomingMessage, response: ServerResponse): void {
-    const waiting = this.#connections.get(request.socket);
-    waiting?.add(response);
-    response.once("close", () => waiting?.delete(response));
-    if (waiting !== undefined && waiting.size > PIPELINED_MAX) {
+  #receive(request: IncomingMessage, response: Response): void {
+    const waiting = this.#connections.get(request.socket) ?? [];
+    waiting.push(response);
+    // Responses are sent in the order of their requests.
+    response.on("close", () => waiting.shift());
+    if (waiting.length > PIPELINED_MAX) {
       request.socket.destroy();
       return;
     }
     const { method = "", url = "/" } = request;
-    const [path = "/"] = url.split("?", 1);
+    const path = url.includes("?") ? url.slice(0, url.indexOf("?")) : url;
     const family = FAMILIES.findLast(({ owns }) => owns(path)) ?? HEALTH;
+    response.defaults = family.headers;
     void respond(family, { services: this.#services, request, response, method, path });
   }
 
@@ -141,7 +144,7 @@ export class HttpServer {
     // The event `close` follows.
     socket.on("error", () => undefined);
     // Earlier responses would end up among the frames.
-    if (this.#connections.get(socket)?.size !== 0) return void socket.destroy();
+    if (this.#connections.get(socket)?.length !== 0) return void socket.destroy();
     if (isStopping()) return refuse("503 Service Unavailable", "This server is stopping.");
     try {
       guard.checkProgram(headers);
@@ -157,7 +160,7 @@ export class HttpServer {
   #reject({ code = "" }: NodeJS.ErrnoException, socket: Socket): void {
     const waiting = this.#connections.get(socket) ?? [];
     // Otherwise, the error is in the only request that waits, or in the next one.
-    const isAnswering = [...waiting].some(({ req, headersSent }) => req.complete || headersSent);
+    const isAnswering = waiting.some(({ req, headersSent }) => req.complete || headersSent);
     if (isAnswering || !socket.writable) socket.destroy();
     else socket.end(rawResponse(...(UNREADABLE[code] ?? NOT_HTTP)), () => socket.destroy());
   }

@@ -25,7 +25,9 @@ const CRC_BYTES = 4;
 export function writeToken(body: Uint8Array): string {
   const bytes = new Uint8Array(body.length + CRC_BYTES);
   bytes.set(body);
-  new DataView(bytes.buffer).setUint32(body.length, crc32(body));
+  // Not with a DataView: for `bytes.buffer`, V8 would move the bytes out of its heap.
+  const crc = crc32(body);
+  for (let i = 0; i < CRC_BYTES; i++) bytes[body.length + i] = crc >>> (24 - 8 * i);
   const token = PREFIX + base64urlEncode(bytes);
   if (token.length > TOKEN_LENGTH_MAX) throw new TokenTooLongError(token.length, TOKEN_LENGTH_MAX);
   return token;

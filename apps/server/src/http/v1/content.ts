@@ -9,6 +9,8 @@ export const BYTES = "application/octet-stream";
 /** For values that neither text nor JSON can hold: with dates, for example, or bytes within an object. */
 export const MSGPACK = "application/vnd.msgpack";
 
+const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+
 export interface Content {
   readonly type: string;
   readonly body: string | Uint8Array;
@@ -55,7 +57,7 @@ export function contentOf({ tag, bytes }: Value): Content {
  */
 export function acceptedContentOf(value: Value, accept: string | undefined): Content {
   const content = contentOf(value);
-  if (accept === undefined || accepts(accept, content.type)) return content;
+  if (accept === undefined || accept === "*/*" || accepts(accept, content.type)) return content;
   if (accepts(accept, JSON_TYPE)) {
     const data = value.tag === ValueTag.msgpack ? dataOf(value.bytes) : undefined;
     return { type: JSON_TYPE, body: writeJson(plain(data === undefined ? value.bytes : data)) };
@@ -107,7 +109,7 @@ function decodeText(body: Uint8Array, charset = "utf-8"): string {
     throw new HttpError(415, "unsupported-type", `Send text in UTF-8, not in ${charset}`);
   }
   try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(body);
+    return UTF8.decode(body);
   } catch {
     const message = `The body is not text in UTF-8. Send the header Content-Type: ${BYTES}`;
     throw HttpError.badRequest(message);

@@ -21,8 +21,12 @@ export function contextFor(versions: readonly Version[], clock: VersionVector): 
   return newer.reduce((all, { dot }) => all.add(dot), CausalContext.of(clock));
 }
 
+/** The replies of one step have the same clock. */
+let last: { readonly clock: VersionVector; readonly token: string } | undefined;
+
 export function sessionToken(clock: VersionVector): string {
-  return CausalContext.of(clock).toToken();
+  if (!last?.clock.equals(clock)) last = { clock, token: CausalContext.of(clock).toToken() };
+  return last.token;
 }
 
 export function readDocument(key: string, reply: ReadReply): object {

@@ -4,7 +4,7 @@ import type { ReadReply, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
 import { described, type Field, readBytes, TOKEN, TTL } from "../fields.js";
 import { HttpError } from "../http-error.js";
-import type { Call, Headers } from "../router.js";
+import type { Call } from "../router.js";
 import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, parseValue } from "./content.js";
 import { additionDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
 import { flag, TERMS, UNMERGED } from "./parameters.js";
@@ -73,7 +73,7 @@ export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
   reply: VALUE,
   statuses: { 300: "The key has several values, in versions.", 404: "There is no such key." },
   async run({ client, request, key }, input) {
-    const reply = await client.keys.read(key, { ...input, others: [] });
+    const reply = await client.keys.read(key, { others: [], ...input });
     const headers = tokens(reply);
     const [version, ...others] = reply.versions;
     if (version === undefined || others.length > 0) {
@@ -81,8 +81,9 @@ export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
       return jsonReply(problem, { ...headers, "content-type": PROBLEM_TYPE }, problem.status);
     }
     const { type, body } = acceptedContentOf(version.value, request.headers.accept);
-    const ttl = version.ttlMs === undefined ? {} : { "vclock-ttl": String(version.ttlMs) };
-    return { status: 200, headers: { ...headers, ...ttl, "content-type": type }, body };
+    headers["content-type"] = type;
+    if (version.ttlMs !== undefined) headers["vclock-ttl"] = String(version.ttlMs);
+    return { status: 200, headers, body };
   },
 });
 
@@ -178,7 +179,7 @@ function checkWhole(headers: IncomingHttpHeaders): void {
   }
 }
 
-function tokens(reply: ReadReply | WriteReply): Headers {
+function tokens(reply: ReadReply | WriteReply): Record<string, string> {
   const session = sessionToken(reply.clock);
   const context = reply.type === "readReply" ? session : reply.context.toToken();
   return { "vclock-context": context, "vclock-session": session };
