@@ -4,9 +4,11 @@
  *
  * @see SPEC.md R-17
  */
+import { StructureError } from "./errors.js";
 import type { ClientRequest, Receipt } from "./messages/client-messages.js";
 import { pack, unpack } from "./msgpack/msgpack.js";
 import { partOf } from "./part-of.js";
+import { arrayOf, integer, list, Mismatch } from "./schema/kind.js";
 import { type Value, ValueTag, type Version } from "./values/value.js";
 
 /** Starts the key of every receipt. Only keys that also start with two U+10FFFF, the last code point, can sort after these. */
@@ -38,13 +40,38 @@ export function receiptValue(number: number, print: number, distances: readonly 
   return { tag: ValueTag.msgpack, bytes: pack([number, print, distances]) };
 }
 
-/** Decodes a version of a receipt key, as a read shows it: with the value that {@link receiptValue} made. */
-export function receiptOf({ dot, value }: Pick<Version, "dot" | "value">): Receipt {
-  const [number, print, distances] = unpack(value.bytes) as [number, number, number[]];
+function receiptOf({ dot, value }: Pick<Version, "dot" | "value">): Receipt {
+  const items = arrayOf(unpack(value.bytes), 3);
+  const distances = list(integer(0, dot.counter - 1)).decode(items[2]);
   const dots = distances.map((distance) =>
     distance === 0 ? undefined : { node: dot.node, counter: dot.counter - distance },
   );
-  return { dot, number, print, dots };
+  return { dot, number: integer(1).decode(items[0]), print: integer(0).decode(items[1]), dots };
+}
+
+/**
+ * Decodes the versions of a receipt key, as a read shows them. It skips values that {@link receiptValue} did not make: a release without
+ * receipts lets clients write under any key.
+ */
+export function receiptsOf(versions: readonly Pick<Version, "dot" | "value">[]): Receipt[] {
+  return versions.flatMap((version) => {
+    try {
+      return [receiptOf(version)];
+    } catch (error) {
+      if (error instanceof StructureError || error instanceof Mismatch) return [];
+      throw error;
+    }
+  });
+}
+
+/** Whether a request reads or changes a key in the range of receipts. */
+export function namesReceipt(request: ClientRequest): boolean {
+  if (!("key" in request)) return false;
+  const { key, others = [] } = request;
+  return (
+    isReceiptKey(key) ||
+    others.some((each) => isReceiptKey(typeof each === "string" ? each : each.key))
+  );
 }
 
 /** Whether only servers with the capability `receipts` understand a request. */

@@ -12,7 +12,13 @@ import {
   type ErrorReply,
   ProtocolError,
 } from "@vclock/protocol";
-import { CLIENT_REQUESTS, isWrite, replyTooLarge, withTimeLeft } from "@vclock/protocol/internal";
+import {
+  CLIENT_REQUESTS,
+  isWrite,
+  namesReceipt,
+  replyTooLarge,
+  withTimeLeft,
+} from "@vclock/protocol/internal";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { Access } from "../access/access.js";
 import { onExpiry } from "../access/issuers.js";
@@ -213,6 +219,10 @@ export class Admission {
     const message = client.dismissed ?? this.#stopped;
     if (message !== undefined)
       return failure(this.#server, { id: request.id, code: "stopped", message });
+    if (namesReceipt(request)) {
+      const reserved = "keys of this form are reserved for servers";
+      return failure(this.#server, { id: request.id, code: "bad-request", message: reserved });
+    }
     if (transport.kind === "socket") return session.admit(request);
     // The gate has counted it for the rate, but no decoder has checked its fields.
     return session.denial(request) ?? this.#fault(request) ?? 0;

@@ -54,6 +54,16 @@ describe("messages between workers", () => {
     );
   });
 
+  it.each([
+    ["id-reused", "id-reused"],
+    ["in-conflict", undefined],
+  ] as const)("keep the detail %s only if no older worker can get it", (detail, kept) => {
+    const who = { id: 7, dot: undefined, server: "w1", answered: [], unreachable: [] };
+    const error = { type: "errorReply", code: "bad-request", message: "", applied: "no" } as const;
+    const sent = encodeWorkerReply({ ...reply, reply: { ...error, ...who, detail } });
+    expect(decodeWorkerReply(sent).reply).toEqual({ ...error, ...who, detail: kept });
+  });
+
   it("are rejected with a typed error if they are damaged or go the wrong way", () => {
     const bytes = encodeWorkerRequest(request);
     for (let at = 0; at < bytes.length; at++)

@@ -68,8 +68,10 @@ export function decodeWorkerRequest(bytes: Uint8Array): WorkerRequest {
  * @throws {ShapeError} if a field breaks its limits.
  */
 export function encodeWorkerReply(reply: WorkerReply): Uint8Array {
-  // Workers exchange no hellos, so the reader may be of any release.
-  return pack(WORKER_REPLIES.encode({ ...reply, reply: replyFor(reply.reply, undefined) }));
+  // Workers exchange no hellos, so the reader may be of any release. But one that sent a writer knows details.
+  const isToWriter = reply.reply.type === "errorReply" && reply.reply.detail === "id-reused";
+  const listed = isToWriter ? ["details"] : undefined;
+  return pack(WORKER_REPLIES.encode({ ...reply, reply: replyFor(reply.reply, listed) }));
 }
 
 /** @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but a reply. */

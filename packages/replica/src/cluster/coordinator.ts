@@ -17,6 +17,7 @@ import { partValue } from "../values/stored-value.js";
 import type { Change } from "../requests/changes-of.js";
 import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess } from "../requests/outcome.js";
+import { type NewReceipt, receiptAt } from "../requests/receipts.js";
 import { contextOf, type Increment, nextPart, type Owner } from "../requests/stored.js";
 
 export class Coordinator {
@@ -112,12 +113,39 @@ export class Coordinator {
       assert("container" in outcome, () => `${key} passed the check of its group, and failed`);
       return { ...outcome, key };
     });
-    for (const operation of state.batch.operations.slice(begin + 1))
-      state.batch.joined.add(operation);
+    this.#join(begin);
     const [first, ...others] = outcomes;
     assert(first !== undefined, () => "a group has no changes");
     const dot = outcomes.findLast((outcome) => outcome.dot !== undefined)?.dot;
     return { ...first, dot, group: { first: first.dot, others } };
+  }
+
+  /** Applies a request and then its receipt, as one group. @param apply makes the changes of the request, or none */
+  withReceipt(
+    next: NewReceipt,
+    isIncrement: boolean,
+    apply: () => Coordinated | Excess,
+  ): Coordinated | Excess {
+    const { state } = this.#core;
+    const begin = state.batch.operations.length;
+    const outcome = apply();
+    if ("code" in outcome) return outcome;
+    const { key, before, context } = next;
+    const { group = { first: outcome.dot, others: [] } } = outcome;
+    const counter = state.open.clock.get(state.identity.node) + 1;
+    const dots = [isIncrement ? undefined : group.first, ...group.others.map(({ dot }) => dot)];
+    const value = next.value(dots.map((dot) => (dot === undefined ? 0 : counter - dot.counter)));
+    const deps = this.#visible(state.open.clock);
+    const supersedes = dotsSeen(before, context);
+    const { dot, container } = this.#issue({ key, value, supersedes, deps }, context, before);
+    this.#join(begin);
+    return { ...outcome, dot, group, receipt: receiptAt(container, dot) };
+  }
+
+  /** Makes a group of the open batch's operations, from this position on. */
+  #join(begin: number): void {
+    const { batch } = this.#core.state;
+    for (const operation of batch.operations.slice(begin + 1)) batch.joined.add(operation);
   }
 
   /** Adds to a counter. */

@@ -4,7 +4,7 @@
  * @see SPEC.md R-6
  */
 import { needsFullRequest } from "@vclock/protocol";
-import { supports, withoutTtls, withTimeLeft } from "@vclock/protocol/internal";
+import { needsReceipts, supports, withoutTtls, withTimeLeft } from "@vclock/protocol/internal";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
@@ -29,11 +29,13 @@ export class Forwards {
     const returnMs = Math.min(RETURN_MS, (waiting.deadlineMs - nowMs) / 4);
     const asked = withTimeLeft(waiting.request, waiting.deadlineMs - (nowMs + returnMs));
     const plain = withoutTtls(asked);
+    const needed = needsReceipts(asked) ? "receipts" : "full";
     // A request that was forwarded once stays here, or it might go round in a circle. So does one that older servers do not know.
-    if (waiting.origin.type !== "client" || needsFullRequest(plain)) return false;
+    if (waiting.origin.type !== "client" || (needed === "full" && needsFullRequest(plain)))
+      return false;
     const serving = this.#members.serving();
-    const full = serving.find(({ connection }) => supports(connection?.capabilities, "full"));
-    const target = full ?? serving[0];
+    const full = serving.find(({ connection }) => supports(connection?.capabilities, needed));
+    const target = full ?? (needed === "full" ? serving[0] : undefined);
     if (target === undefined) return false;
     const request = full === undefined ? plain : asked;
     const { name: peer } = target;

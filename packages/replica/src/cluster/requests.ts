@@ -45,6 +45,8 @@ export class Requests extends RequestFlow {
   readonly #deps: RequestsDeps;
   readonly #writes: Writes;
   readonly #forwards: Forwards;
+  /** The repeats that have had their round. */
+  readonly #fresh = new WeakSet<WaitingRequest>();
 
   constructor(deps: RequestsDeps) {
     const { core, members, operations, visible, status } = deps;
@@ -56,7 +58,11 @@ export class Requests extends RequestFlow {
     this.#writes = new Writes({ ...deps, table, coordinator });
     const rules = new MemberExpiries(core, members, deps.confirmation, coordinator);
     this.expiries = new Expiries(core, rules, this.hasFollowers);
-    this.rounds = new Rounds(core, members, (waiting, answered) => this.#read(waiting, answered));
+    this.rounds = new Rounds(core, members, (waiting, answered) => {
+      if (!isWrite(waiting.request)) return this.#read(waiting, answered);
+      this.#fresh.add(waiting);
+      table.park(waiting, { type: "start" });
+    });
   }
 
   /** A peer answered a request that was forwarded to it. */
@@ -103,20 +109,26 @@ export class Requests extends RequestFlow {
   }
 
   protected serve(waiting: WaitingRequest, request: DataRequest): void {
-    const { core, members, fullDisk } = this.#deps;
+    const { core, members } = this.#deps;
     // A write goes into the open batch; a read shows the durable cut only.
     const clock = isWrite(request) ? core.state.open.clock : core.state.durable.clock;
     if (!this.covers(waiting, request, clock)) return;
     if (!isWrite(request)) {
       if (request.consistency === "one") this.#read(waiting, []);
-      else if (fullDisk.isStuck && members.isAnyAhead)
-        this.table.fail(waiting, stuck(core.config.name));
-      else this.rounds.join(waiting);
-    } else if (1 + members.servingCount < members.needed(request.consistency)) {
-      this.table.park(waiting, { type: "peers" });
-    } else {
-      this.#writes.write(waiting, request);
+      else this.#joinRound(waiting);
+      return;
     }
+    const needed = members.needed(request.consistency);
+    if (1 + members.servingCount < needed) this.table.park(waiting, { type: "peers" });
+    else if (request.writer?.isRepeat === true && needed > 1 && !this.#fresh.has(waiting))
+      this.#joinRound(waiting);
+    else this.#writes.write(waiting, request);
+  }
+
+  #joinRound(waiting: WaitingRequest): void {
+    const { core, members, fullDisk } = this.#deps;
+    if (fullDisk.isStuck && members.isAnyAhead) this.table.fail(waiting, stuck(core.config.name));
+    else this.rounds.join(waiting);
   }
 
   protected covers(waiting: WaitingRequest, request: CausalRequest, clock: VersionVector): boolean {

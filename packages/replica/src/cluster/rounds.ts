@@ -1,5 +1,5 @@
 /**
- * Reads at `quorum` and `all`: rounds that ask the other servers for their clocks.
+ * Reads at `quorum` and `all`: rounds that ask the other servers for their clocks. A repeated write joins one as a read does (R-17).
  *
  * A round serves every read that waits when it begins. It asks as many members as its reads need, and the others only when that takes
  * long. A read is answered from this server's state as soon as its durable clock covers those of as many others as the level needs.

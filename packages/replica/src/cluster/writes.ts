@@ -4,17 +4,25 @@
  * @see SPEC.md R-1
  */
 import type { VersionVector } from "@vclock/clock";
-import type { WriteRequest } from "@vclock/protocol/internal";
+import { receiptPrefix, type WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import type { Confirmation } from "./members/confirmation.js";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import type { FullDisk } from "../state/full-disk.js";
 import { Acknowledgements } from "./acknowledgements.js";
-import { changesOf, DELETION, faultOf, isRetry } from "../requests/changes-of.js";
+import {
+  changesOf,
+  DELETION,
+  faultOf,
+  isIncrement,
+  isRetry,
+  needsRoom,
+} from "../requests/changes-of.js";
 import type { Coordinator } from "./coordinator.js";
 import { acknowledgedBy, storeFull, stuck } from "../requests/replies/failures.js";
 import type { Coordinated, Excess } from "../requests/outcome.js";
+import { decide, type NewReceipt, type Repeat, repeated } from "../requests/receipts.js";
 import type { RequestTable } from "../requests/request-table.js";
 import { storedUpdate } from "../requests/stored.js";
 import type { WaitingRequest } from "../requests/waiting-request.js";
@@ -45,7 +53,13 @@ export class Writes {
 
   write(waiting: WaitingRequest, request: WriteRequest): void {
     const { core, table, confirmation, fullDisk } = this.#deps;
-    if (request.type === "update" && fullDisk.isFull) {
+    const { writer } = request;
+    const decided = writer && decide(core, receiptPrefix(writer.id), request, writer);
+    if (decided !== undefined && "receipt" in decided) {
+      this.#answerRepeat(waiting, request, decided);
+      return;
+    }
+    if (needsRoom(request) && fullDisk.isFull) {
       table.fail(waiting, storeFull(core.config.name));
       return;
     }
@@ -53,7 +67,7 @@ export class Writes {
       table.park(waiting, { type: "confirmation", missing: () => confirmation.missing() });
       return;
     }
-    const outcome = this.#coordinate(request);
+    const outcome = decided ? this.#coordinateOnce(request, decided) : this.#coordinate(request);
     if ("code" in outcome) {
       table.fail(waiting, { applied: "no", ...outcome });
     } else if (outcome.dot === undefined) {
@@ -79,6 +93,35 @@ export class Writes {
     if (others === undefined)
       return coordinator.coordinate(key, value && storedUpdate(core, key, value, ttlMs), context);
     return coordinator.coordinateAll(changesOf(core, request));
+  }
+
+  #coordinateOnce(request: WriteRequest, next: NewReceipt | Excess): Coordinated | Excess {
+    if ("code" in next) return next;
+    const { members, coordinator } = this.#deps;
+    const older = members.others.find((member) => member.lacks("receipts"));
+    if (older !== undefined) {
+      const message = `${older.name} runs a release that does not support requests with an id: upgrade all servers first`;
+      return { code: "bad-request", detail: "no-receipts", message };
+    }
+    return coordinator.withReceipt(next, isIncrement(request), () => this.#coordinate(request));
+  }
+
+  /** Until its receipts are on enough disks, a repeat is decided again in each step: their batch may be refused. */
+  #answerRepeat(waiting: WaitingRequest, request: WriteRequest, { receipt, dots }: Repeat): void {
+    const { core, table, members } = this.#deps;
+    const hasAll = (clock: VersionVector): boolean => dots.every((dot) => clock.covers(dot));
+    const holders = members.others.filter((member) => hasAll(members.has(member)));
+    const answered = holders.map(({ name }) => name);
+    if (
+      hasAll(core.state.durable.clock) &&
+      1 + answered.length >= members.needed(request.consistency)
+    ) {
+      this.#confirm(waiting, repeated(core, request, receipt), answered);
+      return;
+    }
+    const message = `the request was applied before, but too few servers have confirmed it for level ${request.consistency}`;
+    const failure = { code: "unavailable", message, applied: "unknown", answered } as const;
+    table.park(waiting, { type: "receipts", failure });
   }
 
   readonly #refused = (): void => {

@@ -42,9 +42,18 @@ export function changesOf(core: Core, request: WriteRequest): readonly Change[] 
   }));
 }
 
+export function isIncrement(request: WriteRequest): boolean {
+  return request.type === "update" && request.add !== undefined;
+}
+
 /** Whether a request is an increment that may have been applied before. */
 export function isRetry(request: WriteRequest): boolean {
   return request.type === "update" && request.add?.id !== undefined && isRetryValue(request.value);
+}
+
+/** Whether a request stores a value, or a receipt. Other deletes also work on a full disk. */
+export function needsRoom(request: WriteRequest): boolean {
+  return request.type === "update" || request.writer !== undefined;
 }
 
 /** Whether a request keeps the TTL of one of its keys. */

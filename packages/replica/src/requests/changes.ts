@@ -8,7 +8,7 @@
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
-import { isReceiptKey, prefixesOf, receiptOf, receiptPrefix } from "@vclock/protocol/internal";
+import { isReceiptKey, prefixesOf, receiptPrefix, receiptsOf } from "@vclock/protocol/internal";
 import { StoreError } from "../errors.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
@@ -168,7 +168,7 @@ export class Changes {
       unmerged,
       receipts:
         device &&
-        changes.flatMap(({ key, versions }) => (isReceiptKey(key) ? versions.map(receiptOf) : [])),
+        changes.flatMap(({ key, versions }) => (isReceiptKey(key) ? receiptsOf(versions) : [])),
     });
   }
 }

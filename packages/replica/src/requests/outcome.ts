@@ -1,6 +1,6 @@
 /** What can come of a client's request. */
 import type { CausalContext, Dot } from "@vclock/clock";
-import type { DetailCode, ErrorCode } from "@vclock/protocol";
+import type { DetailCode, ErrorCode, Receipt } from "@vclock/protocol";
 import type { Container } from "../state/container.js";
 
 /** What came of a client's update or delete. */
@@ -11,6 +11,8 @@ export interface Coordinated {
   readonly container: Container;
   /** What became of the other keys, for a request that changes several. */
   readonly group?: Group | undefined;
+  /** For a request with a writer. */
+  readonly receipt?: Receipt | undefined;
 }
 
 /** Several changes that happen together. */

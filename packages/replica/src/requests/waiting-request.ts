@@ -35,6 +35,8 @@ export type Wait =
   | { readonly type: "change"; readonly since: VersionVector }
   /** The batch, and acknowledgements. */
   | { readonly type: "acknowledgements"; readonly coordinated: Coordinated }
+  /** Enough servers to have the receipts of a repeat on disk. */
+  | { readonly type: "receipts"; readonly failure: Failure }
   /** The log of a site. */
   | { readonly type: "log"; readonly failure: Failure }
   /** The answer of the peer that it was forwarded to. */

@@ -1,6 +1,6 @@
 /** Requests with the fields of later releases, as tests make them. */
 import type { CausalContext } from "@vclock/clock";
-import { type ClientRequest, type ReadReply, unpackValue } from "@vclock/protocol";
+import { type ClientRequest, type ReadReply, unpackValue, type Writer } from "@vclock/protocol";
 import { keepingTtl, RETRY_VALUE } from "@vclock/protocol/internal";
 import type { Cluster } from "./cluster.js";
 import { valueOf } from "./values.js";
@@ -92,4 +92,9 @@ export function readAll(
 /** The numbers that a reader sees. */
 export function numbers(cluster: Cluster, server: string, key: string): unknown[] {
   return cluster.read(server, key).versions.map(({ value }) => unpackValue(value.bytes));
+}
+
+/** A writer: by default a single id, as in an idempotency key. */
+export function writerOf(more: Partial<Writer> = {}): Writer {
+  return { id: "w", number: 1, isRepeat: true, handled: undefined, agesMs: undefined, ...more };
 }

@@ -44,6 +44,8 @@ export class World {
   readonly observed: { readonly server: string; readonly event: ReplicaEvent }[] = [];
   flights: Flight[] = [];
   nowMs = 0;
+  /** What servers list when they next connect. */
+  capabilities: readonly string[] = [];
   readonly #servers: Map<string, Server>;
   readonly #observes: boolean;
   readonly #links = new Map<string, number>();
@@ -149,7 +151,9 @@ export class World {
     ] as const) {
       const { replica, run } = this.#server(from);
       if (replica === undefined) continue;
-      this.step(to, [{ type: "peerUp", peer: from, node: replica.node, run }]);
+      this.step(to, [
+        { type: "peerUp", peer: from, node: replica.node, run, capabilities: this.capabilities },
+      ]);
     }
   }
 

@@ -77,6 +77,7 @@ export function timedOut(waiting: WaitingRequest, server: string, members: Membe
           : `${server} could not write the update to its disk in time`;
       return { code: "unavailable", message, applied: "unknown", dot, answered };
     }
+    case "receipts":
     case "log":
       return wait.failure;
     case "forwarded":

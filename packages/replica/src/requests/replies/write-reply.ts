@@ -10,6 +10,7 @@ import {
 import type { WriteRequest } from "@vclock/protocol/internal";
 import { type Container, hasValue, isWhole } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
+import { isIncrement } from "../changes-of.js";
 import type { Coordinated } from "../outcome.js";
 import { countPresented, presented, unhidden } from "./shown.js";
 import { neededClock } from "../waiting-request.js";
@@ -18,7 +19,7 @@ import { neededClock } from "../waiting-request.js";
 export function writeReply(
   core: Core,
   request: WriteRequest,
-  { dot, context, container, group }: Coordinated,
+  { dot, context, container, group, receipt }: Coordinated,
   clock: VersionVector,
   { server, answered, unreachable }: Participation,
 ): WriteReply {
@@ -47,7 +48,7 @@ export function writeReply(
       versions: after.versions,
     };
   });
-  return { ...reply, others };
+  return receipt === undefined ? { ...reply, others } : { ...reply, others, receipt };
 }
 
 /**
@@ -89,8 +90,7 @@ function left(
   const siblings = countPresented(core, key, live) + container.length - whole.length;
   if (!request.returnVersions) return { siblings, versions: undefined };
   const versions = presented(core, key, live);
-  const isAddition = request.type === "update" && request.add !== undefined;
-  return { siblings, versions: isAddition ? versions.toSorted(counterFirst) : versions };
+  return { siblings, versions: isIncrement(request) ? versions.toSorted(counterFirst) : versions };
 }
 
 /** Clients take the first number for the counter. */

@@ -65,8 +65,11 @@ export class Batcher {
     return this.#queue.length === 0 ? Number.POSITIVE_INFINITY : this.#sentMs + HOLD_MS;
   }
 
-  add(waiting: WaitingRequest, changes: readonly LogChange[]): void {
-    this.#queue.push({ waiting, changes, deps: this.#core.state.open.clock });
+  /** @param id of an entry that other workers may publish, too. It has no other request, and leaves at once */
+  add(waiting: WaitingRequest, changes: readonly LogChange[], id?: string): void {
+    const write = { waiting, changes, deps: this.#core.state.open.clock };
+    if (id === undefined) this.#queue.push(write);
+    else this.#publish([write], id);
     this.inFlight.count(changes, 1);
   }
 
@@ -130,9 +133,8 @@ export class Batcher {
     }
   }
 
-  #publish(writes: readonly Write[]): void {
+  #publish(writes: readonly Write[], id: string = this.#nextId()): void {
     const { nowMs, site, commands } = this.#core;
-    const id = this.#nextId();
     const changes: LogChange[] = [];
     let { deps } = writes[0] as Write;
     let untilMs = 0;

@@ -4,14 +4,34 @@
  * @see SPEC.md S-4
  */
 import { CausalContext, type Dot, formatDot } from "@vclock/clock";
-import { ENTRY_CHANGES_MAX, type LogChange, type UpdateRequest } from "@vclock/protocol";
-import type { WriteRequest } from "@vclock/protocol/internal";
+import {
+  ENTRY_CHANGES_MAX,
+  type LogChange,
+  type UpdateRequest,
+  type Writer,
+} from "@vclock/protocol";
+import { receiptKeyIn, type WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { nameOfNode } from "../../config.js";
-import { changesOf, faultOf, isRetry, keepsTtl } from "../../requests/changes-of.js";
+import {
+  changesOf,
+  faultOf,
+  isIncrement,
+  isRetry,
+  keepsTtl,
+  needsRoom,
+} from "../../requests/changes-of.js";
 import { storeFull } from "../../requests/replies/failures.js";
 import { roomFor } from "../../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../../requests/outcome.js";
+import {
+  decide,
+  ID_REUSED,
+  type NewReceipt,
+  printOf,
+  receiptAt,
+  repeated,
+} from "../../requests/receipts.js";
 import type { RequestTable } from "../../requests/request-table.js";
 import { contextOf } from "../../requests/stored.js";
 import type { Wait, WaitingRequest } from "../../requests/waiting-request.js";
@@ -24,6 +44,7 @@ import type { SiteCore } from "../core.js";
 import { additionTo, correctionOf, foldOf } from "./counters.js";
 import type { LogInput } from "../io.js";
 import type { Publisher } from "../logs.js";
+import { partOf } from "../part-of.js";
 import type { Parts } from "../parts.js";
 import { counterAfter, dotOfChange } from "../sequence.js";
 
@@ -38,15 +59,20 @@ const FOLD = "fold ";
 interface Plan {
   readonly changes: readonly LogChange[];
   readonly containers: readonly Container[];
-  /** Whether it has an update, or a delete that finds something. */
-  readonly finds: boolean;
+  /** For each change: whether it is an update, or a delete that finds something. */
+  readonly found: readonly boolean[];
+}
+
+interface SiteReceipt extends NewReceipt {
+  /** The same at every worker of the site, so that the log keeps one entry for the request. */
+  readonly entryId: string;
 }
 
 interface Unconfirmed {
   readonly id: string;
   /** The clock has it when the entry is applied. */
   readonly counter: number;
-  readonly replies: readonly (readonly [WaitingRequest, Coordinated])[];
+  readonly replies: readonly (readonly [WaitingRequest, Coordinated | Excess])[];
 }
 
 export class SiteWrites implements Publisher {
@@ -74,21 +100,28 @@ export class SiteWrites implements Publisher {
    * Carries out an update or delete.
    *
    * @param isFresh whether this worker has what the site's log had when the request arrived
-   * @returns false if the outcome depends on that: for a retry, a kept TTL, and a delete that finds nothing here
+   * @returns false if the outcome depends on that: for a retry, a repeat, a kept TTL, and a delete that finds nothing here
    */
   write(waiting: WaitingRequest, request: WriteRequest, isFresh: boolean): boolean {
     const { config } = this.#core;
-    if (request.type === "update" && this.#fullDisk.isFull) {
+    const { writer } = request;
+    if (needsRoom(request) && this.#fullDisk.isFull) {
       this.#table.fail(waiting, storeFull(config.name));
       return true;
     }
-    if (!isFresh && (isRetry(request) || keepsTtl(request))) return false;
+    if (!isFresh && (isRetry(request) || keepsTtl(request) || writer?.isRepeat === true))
+      return false;
+    const receipt = writer && this.#newReceipt(waiting, request, writer);
+    if (writer !== undefined && receipt === undefined) return true;
     const plan = this.#plan(request);
     if (plan === "crowded") {
       this.#table.park(waiting, { type: "log", failure: crowded(this.#core) });
     } else if ("code" in plan) {
       this.#table.fail(waiting, { applied: "no", ...plan });
-    } else if (plan.finds) {
+    } else if (receipt !== undefined) {
+      waiting.wait = this.#waitForLog;
+      this.batcher.add(waiting, withReceipt(request, plan, receipt), receipt.entryId);
+    } else if (plan.found.includes(true)) {
       waiting.wait = this.#waitForLog;
       this.batcher.add(waiting, plan.changes);
     } else if (isFresh) {
@@ -137,7 +170,10 @@ export class SiteWrites implements Publisher {
     let at = 0;
     const replies = (this.batcher.writesOf(id) ?? []).map(({ waiting, changes }) => {
       const request = waiting.request as UpdateRequest;
-      const coordinated = coordinatedOf(request, outcome.slice(at, (at += changes.length)));
+      const coordinated =
+        request.writer === undefined
+          ? coordinatedOf(request, outcome.slice(at, (at += changes.length)))
+          : coordinatedOnce(request, outcome);
       if (request.add !== undefined) counters.add(request.key);
       return [waiting, coordinated] as const;
     });
@@ -162,7 +198,11 @@ export class SiteWrites implements Publisher {
     while ((this.#unconfirmed[0]?.counter ?? Number.POSITIVE_INFINITY) <= counter) {
       const { id, replies } = this.#unconfirmed.shift() as Unconfirmed;
       this.batcher.forget(id);
-      for (const [waiting, outcome] of replies) if (!waiting.done) this.#confirm(waiting, outcome);
+      for (const [waiting, outcome] of replies) {
+        if (waiting.done) continue;
+        if ("code" in outcome) this.#table.fail(waiting, { applied: "no", ...outcome });
+        else this.#confirm(waiting, outcome);
+      }
     }
   }
 
@@ -185,6 +225,28 @@ export class SiteWrites implements Publisher {
     done?.();
   }
 
+  /** @returns `undefined` if the request is a repeat, has failed, or waits for an entry of its writer */
+  #newReceipt(
+    waiting: WaitingRequest,
+    request: WriteRequest,
+    writer: Writer,
+  ): SiteReceipt | undefined {
+    const { state, site } = this.#core;
+    const part = partOf(request.key, site.parts.count);
+    const key = receiptKeyIn(writer.id, part, site.parts.count);
+    const decided = this.#faultOfParts(request) ?? decide(this.#core, key, request, writer);
+    if ("code" in decided) this.#table.fail(waiting, { applied: "no", ...decided });
+    else if ("receipt" in decided && decided.dots.every((dot) => state.durable.clock.covers(dot)))
+      this.#confirm(waiting, repeated(this.#core, request, decided.receipt));
+    else if ("receipt" in decided || this.batcher.inFlight.updatesOf(key) > 0)
+      this.#table.park(waiting, this.#waitForLog);
+    else {
+      const name = encodeURIComponent(`${site.site} ${writer.id}`);
+      return { ...decided, entryId: `receipt ${name} ${part} ${writer.number}` };
+    }
+    return undefined;
+  }
+
   /** @returns `crowded` if it has to wait until the updates in flight of a key have come back */
   #plan(request: WriteRequest): Plan | Excess | "crowded" {
     const { state, tuning } = this.#core;
@@ -196,18 +258,18 @@ export class SiteWrites implements Publisher {
       const before = state.container(key);
       const increment = { add: request.add, ttlMs: request.ttlMs, isRetry: isRetry(request) };
       const change = additionTo(this.#core, key, before, increment);
-      return "code" in change ? change : { changes: [change], containers: [before], finds: true };
+      return "code" in change ? change : { changes: [change], containers: [before], found: [true] };
     }
     const changes = changesOf(this.#core, request);
     const containers = changes.map((change) => state.container(change.key));
     const folds: LogChange[] = [];
-    let finds = false;
+    const found: boolean[] = [];
     for (const [at, change] of changes.entries()) {
       const { key: name, value, context } = change;
       const before = containers[at] ?? [];
       if (this.batcher.inFlight.mayCrowdOut(change, before, tuning)) return "crowded";
       const supersedes = dotsSeen(before, context ?? state.open.clock);
-      finds ||= value !== undefined || supersedes.length > 0;
+      found.push(value !== undefined || supersedes.length > 0);
       const room = value && roomFor(this.#core, name, before, supersedes, value);
       if (room === undefined) continue;
       if ("code" in room)
@@ -215,7 +277,7 @@ export class SiteWrites implements Publisher {
       folds.push(room);
     }
     for (const fold of folds) this.#publishFold(fold);
-    return { changes, containers, finds };
+    return { changes, containers, found };
   }
 
   /** Keys that change together are in one entry, and so in one part. */
@@ -265,6 +327,29 @@ function coordinatedOf({ add, others }: UpdateRequest, outcome: readonly Applied
   if (others === undefined) return first;
   const dot = outcome.findLast((each) => each.dot !== undefined)?.dot;
   return { ...first, dot, group: { first: first.dot, others: outcome.slice(1) } };
+}
+
+/** The changes of a request and its receipt, which have successive dots. */
+function withReceipt(
+  request: WriteRequest,
+  { changes, found }: Plan,
+  { key, value, context }: NewReceipt,
+): readonly LogChange[] {
+  const distances = found.map((finds, at) =>
+    finds && !isIncrement(request) ? found.length - at : 0,
+  );
+  return [...changes, { key, value: value(distances), context }];
+}
+
+/** @param outcome of the entry that the log has kept for the writer's number. Another worker may have published it, for another request */
+function coordinatedOnce(
+  request: UpdateRequest,
+  outcome: readonly Applied[],
+): Coordinated | Excess {
+  const { container, dot } = outcome.at(-1) as Applied;
+  const receipt = receiptAt(container, dot);
+  if (receipt?.print !== printOf(request)) return ID_REUSED;
+  return { ...coordinatedOf(request, outcome.slice(0, -1)), receipt };
 }
 
 function crowded({ config }: SiteCore): Failure {

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { nodeId } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
+import { receiptPrefix } from "@vclock/protocol/internal";
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import * as storedValue from "../../values/stored-value.js";
@@ -50,6 +51,11 @@ it.each(Object.entries(SAMPLES))("a stored %s has its bytes and its number", (ty
   for (const table of [Table.containers, Table.stage])
     for (const record of [containerOf(value), containerOf(plain, value, large)])
       expect(formatOf(textKey(table, "key"), record)).toBe(format);
+});
+
+it.each([Table.containers, Table.stage])("a receipt has format 5", (table) => {
+  const record = containerOf(storedValue.expiring(plain, expiry));
+  expect(formatOf(textKey(table, receiptPrefix("w")), record)).toBe(5);
 });
 
 it("clients' values, and bytes that are no container, have format 1", () => {

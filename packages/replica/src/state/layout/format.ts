@@ -4,6 +4,7 @@
  *
  * A new kind of data gets the next number, and so does a new encoding that a release would misread.
  */
+import { RECEIPTS_PREFIX } from "@vclock/protocol/internal";
 import { compareBytes } from "../../compare-bytes.js";
 import { interpret, type Interpreted, mayInterpret } from "../../values/stored-value.js";
 import { Table, textKey } from "./keyspace.js";
@@ -28,11 +29,16 @@ export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
 export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
 const BATCHES_FORMAT = 3;
 
+/** A release without receipts would show them as keys. */
+const RECEIPTS_FORMAT = 5;
+const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
+
 /** The newest format that this version reads and writes. */
 export const FORMAT_MAX: number = Math.max(
   ...Object.values(TABLE_FORMATS),
   ...Object.values(VALUE_FORMATS),
   BATCHES_FORMAT,
+  RECEIPTS_FORMAT,
 );
 
 const formatOfTable = new Map<number | undefined, number>(
@@ -44,7 +50,7 @@ const formatOfTable = new Map<number | undefined, number>(
 
 /**
  * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for the record that a worker's logs have
- * batches, otherwise 1. Accepts any bytes.
+ * batches, 5 for receipts, otherwise 1. Accepts any bytes.
  *
  * A durable store records the number before it writes the pair, and refuses to open with a number above {@link FORMAT_MAX}.
  */
@@ -53,6 +59,7 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
   if (table === Table.meta && compareBytes(key, BATCHES_KEY) === 0) return BATCHES_FORMAT;
   let format = formatOfTable.get(table) ?? 1;
   if ((table !== Table.containers && table !== Table.stage) || !mayInterpret(record)) return format;
+  if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return RECEIPTS_FORMAT;
   try {
     for (const { value } of viewCarried(record)) {
       const type = value && interpret(value)?.type;

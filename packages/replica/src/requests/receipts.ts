@@ -1,0 +1,130 @@
+/**
+ * Writes with a writer: decides whether one was applied before, and makes its receipt.
+ *
+ * @see SPEC.md R-17
+ */
+import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
+import { ENTRY_CHANGES_MAX, type Receipt, type Value, type Writer } from "@vclock/protocol";
+import {
+  receiptsOf,
+  receiptValue,
+  valueKeepingTtl,
+  type WriteRequest,
+} from "@vclock/protocol/internal";
+import type { Container } from "../state/container.js";
+import type { Core } from "../state/core.js";
+import { readable } from "../state/salvage.js";
+import { view } from "../values/view.js";
+import { DELETION, isIncrement } from "./changes-of.js";
+import type { Coordinated, Excess } from "./outcome.js";
+import { unhidden } from "./replies/shown.js";
+import { contextOf, stored } from "./stored.js";
+
+const DAY_MS = 24 * 60 * 60 * 1_000;
+const DEVICE_TTL_MS = 90 * DAY_MS;
+/** The most receipts under one key that a writer may leave unhandled. */
+const UNHANDLED_MAX = 64;
+
+/** The write was applied before. */
+export interface Repeat {
+  readonly receipt: Receipt;
+  /** Of all receipts with its number. The reply waits until they are on enough disks. */
+  readonly dots: readonly Dot[];
+}
+
+/** The write is new. This is the receipt to store after its changes. */
+export interface NewReceipt {
+  readonly key: string;
+  readonly before: Container;
+  /** Exactly the receipts that it supersedes. */
+  readonly context: CausalContext;
+  /** @param distances for each change, how many dots it comes before the receipt; 0 for one without a dot */
+  readonly value: (distances: readonly number[]) => Value;
+}
+
+/** Decides by the receipts under a key, on disk or not. @throws StoreReadError */
+export function decide(
+  core: Core,
+  key: string,
+  request: WriteRequest,
+  writer: Writer,
+): Repeat | NewReceipt | Excess {
+  const { number, handled } = writer;
+  const fault = faultOfWriter(request, writer);
+  if (fault !== undefined) return { code: "bad-request", message: fault };
+  const before = readable(core.state.container(key));
+  const receipts = receiptsOf(view(unhidden(core, before), 0));
+  const print = printOf(request);
+  const copies = receipts.filter((each) => each.number === number);
+  const receipt = copies.find((each) => each.print === print);
+  if (receipt !== undefined) return { receipt, dots: copies.map(({ dot }) => dot) };
+  if (receipts.some((each) => each.number >= number)) return ID_REUSED;
+  const superseded = receipts.filter(({ dot }) => handled?.covers(dot));
+  if (receipts.length - superseded.length >= UNHANDLED_MAX) {
+    const message = `the writer has ${UNHANDLED_MAX} receipts that it has not handled, the most allowed`;
+    return { code: "too-many-siblings", message };
+  }
+  const ttlMs = handled === undefined ? DAY_MS : DEVICE_TTL_MS;
+  const value = (distances: readonly number[]): Value =>
+    stored(core, receiptValue(number, print, distances), ttlMs);
+  return { key, before, context: contextOf(superseded), value };
+}
+
+export const ID_REUSED: Excess = {
+  code: "bad-request",
+  detail: "id-reused",
+  message: "the id was already used for a different request: give each request an id of its own",
+};
+
+/** The receipt with this dot in the container of a receipt key. */
+export function receiptAt(container: Container, dot: Dot | undefined): Receipt | undefined {
+  const versions = container.filter((version) => dot !== undefined && dotsEqual(version.dot, dot));
+  return receiptsOf(view(versions, 0))[0];
+}
+
+/** The outcome of a repeat: the dots of the first time, and what its keys have on disk now. @throws StoreReadError */
+export function repeated({ state }: Core, request: WriteRequest, receipt: Receipt): Coordinated {
+  const outcomeOf = (
+    { key, context = CausalContext.empty }: Pick<WriteRequest, "key" | "context">,
+    dot: Dot | undefined,
+  ): Coordinated & { readonly key: string } => {
+    const container = state.durableContainer(key);
+    return { key, dot, container, context: dot === undefined ? context : context.add(dot) };
+  };
+  const first = outcomeOf(request, receipt.dots[0]);
+  // The version of an increment may have been merged into another. So the receipt's dot stands for it.
+  if (isIncrement(request))
+    return { ...first, dot: receipt.dot, context: contextOf(first.container), receipt };
+  const others = (request.others ?? []).map((each, at) => outcomeOf(each, receipt.dots[at + 1]));
+  return { ...first, group: { first: first.dot, others }, receipt };
+}
+
+/** A hash of what a request writes, in 53 bits: two lanes of a multiplicative hash. Stored in receipts, so it never changes. */
+export function printOf(request: WriteRequest): number {
+  const { value: own, add } = request.type === "update" ? request : DELETION;
+  let [high, low] = [0x811c9dc5, 0x1b873593];
+  const mix = (unit: number): void => {
+    high = Math.imul(high ^ unit, 0x85ebca6b);
+    high ^= high >>> 15;
+    low = Math.imul(low ^ unit, 0xc2b2ae35);
+    low ^= low >>> 13;
+  };
+  const changes = [{ key: request.key, value: add ? undefined : own }, ...(request.others ?? [])];
+  for (const { key, value: sent } of changes) {
+    const value = sent && (valueKeepingTtl(sent) ?? sent);
+    const head = JSON.stringify([key, add?.amount, value?.tag, value?.bytes.length]);
+    for (let at = 0; at < head.length; at++) mix(head.charCodeAt(at));
+    for (const byte of value?.bytes ?? []) mix(byte);
+  }
+  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}
+
+function faultOfWriter({ others = [] }: WriteRequest, { agesMs }: Writer): string | undefined {
+  const changes = 1 + others.length;
+  // In a site, the receipt is one of the changes of the entry.
+  if (changes >= ENTRY_CHANGES_MAX)
+    return `a request with an id can change at most ${ENTRY_CHANGES_MAX - 1} keys`;
+  if (agesMs !== undefined && agesMs.length !== changes)
+    return `the writer has ${agesMs.length} ages for ${changes} changes`;
+  return undefined;
+}
