@@ -19,7 +19,6 @@ catalog:
   "@oclif/plugin-help": 6.3.0
   "@peculiar/x509": 3.1.0
   "@seriousme/openapi-schema-validator": 2.11.0
-  "@thi.ng/vclock": 0.1.10
   "@types/node": ^20.19.0
   "@types/ws": 8.18.2
   ajv: 8.20.0
@@ -51,7 +50,6 @@ catalog:
   typescript: 7.0.2
   unstorage: 1.17.6
   valibot: 1.6.0
-  vectorclock: 0.0.0
   vite: 8.3.8
   vitest: 4.1.12
   ws: 8.23.4
@@ -66,7 +64,6 @@ ignoredOptionalDependencies:
 allowBuilds:
   esbuild: false
   koffi: false
-  leveldown: false
   lmdb: false
   msgpackr-extract: false
   protobufjs: false

@@ -18,6 +18,6 @@ export interface Run {
   readonly settings: Settings;
   /** Its folder and its processes. Both are gone when the benchmark ends. */
   readonly workspace: Workspace;
-  /** Tells the user what begins. */
+  /** Reports the step that starts. */
   readonly progress: (what: string) => void;
 }

@@ -23,12 +23,12 @@ describe("parseCommandLine", () => {
   });
 
   it("takes the flags of load", () => {
-    const { settings } = parse("load --read-share .95 --reads one --zipf 0.99 --seconds 1.5");
-    expect(settings).toMatchObject({ "read-share": 0.95, reads: "one", zipf: 0.99, seconds: 1.5 });
+    const { settings } = parse("load --read-share .95 --reads one --seconds 1.5");
+    expect(settings).toMatchObject({ "read-share": 0.95, reads: "one", seconds: 1.5 });
   });
 
   it.each([
-    ["--repetitions 0", '--repetitions: must be a whole number from 1, not "0".'],
+    ["--repetitions 0", '--repetitions: must be an integer from 1, not "0".'],
     ["load --read-share 2", '--read-share: must be a number from 0 to 1, not "2".'],
     ["load --read-share 1x", '--read-share: must be a number from 0 to 1, not "1x".'],
     ["load --reads some", '--reads: must be one, quorum or all, not "some".'],

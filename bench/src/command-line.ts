@@ -26,7 +26,7 @@ interface Flag<T> {
 
 const COUNT: Value<number> = {
   placeholder: "N",
-  rule: "a whole number from 1",
+  rule: "an integer from 1",
   parse: (given) => (/^[1-9]\d{0,8}$/.test(given) ? Number(given) : undefined),
 };
 
@@ -37,14 +37,14 @@ const LEVEL: Value<Consistency> = {
 };
 
 const FLAGS = {
-  quick: toggle("one short turn of everything: shows that it works, not how fast it is"),
+  quick: toggle("one short round of everything: shows that it works, not how fast it is"),
   write: toggle("write the results into bench/RESULTS.md"),
   json: option(text("FILE"), "write the results as JSON"),
   dir: option(text("FOLDER"), "where servers keep their data; default: the temporary folder"),
   profile: option(text("FOLDER"), "where vclock servers leave CPU profiles"),
   systems: option(text("NAMES"), "compare only these, such as vclock,etcd"),
-  repetitions: option(COUNT, "repeat each measurement so often; figures are medians"),
-  keys: option(COUNT, "keys in the store"),
+  repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
+  keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
   help: toggle("show this help"),
 };
 
@@ -52,7 +52,6 @@ const LOAD_FLAGS = {
   servers: option(text("LIST"), "host:port,… of running servers. Overwrites their keys key-…"),
   connections: option(COUNT, "connections to the servers", 50),
   depth: option(COUNT, "requests in flight on each connection", 1),
-  zipf: option(decimal("THETA"), "prefer few keys, as YCSB does with 0.99; default: all alike"),
   "read-share": option(decimal("SHARE", 1), "0 to 1; the other operations are updates", 0.5),
   reads: option(LEVEL, "consistency level of reads", "quorum"),
   updates: option(LEVEL, "consistency level of updates", "quorum"),
@@ -99,9 +98,9 @@ export function help(
       line(`--${name} ${value?.placeholder ?? ""}`, help),
     );
   return [
-    "Measures vclock: beside other systems, and its parts by themselves.",
+    "Measures vclock, and compares it with other systems.",
     "\nUsage: npm run bench -- [BENCHMARK…] [FLAGS]\n",
-    "Without a name, all benchmarks run but load.\n",
+    "Without a name, all benchmarks except load run.\n",
     ...benchmarks.map(({ name, title }) => line(name, title)),
     "\nFlags:",
     ...lines(FLAGS),

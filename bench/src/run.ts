@@ -20,7 +20,7 @@ const QUICK_NOTE = "With --quick, the figures show only that it works. Do not co
 /** Where the command writes. */
 export interface Output {
   readonly print: (text: string) => void;
-  /** Tells what begins. */
+  /** Reports the step that starts. */
   readonly progress: (what: string) => void;
 }
 
@@ -36,6 +36,7 @@ export async function run(
 ): Promise<void> {
   const { names, settings } = parseCommandLine(args);
   if (settings.help) return print(help([...BENCHMARKS, load]));
+  if (settings.quick && settings.write) throw new UsageError("--write does not work with --quick.");
   const benchmarks = chosen(names);
   const results: Result[] = [];
   const save = async (): Promise<void> => {

@@ -64,10 +64,14 @@ export class Workspace {
     return mkdtemp(join(this.directory, `${name}-`));
   }
 
-  /** Starts a program. When it ends before it is stopped, the benchmark fails. */
-  start(name: string, program: string, args: readonly string[]): ServerProcess {
+  /** Starts a program, with `env` added to its environment. If it ends before it is stopped, the benchmark fails. */
+  start(name: string, program: string, args: readonly string[], env = {}): ServerProcess {
     this.#end.signal.throwIfAborted();
-    const started = new ServerProcess({ name, command: tiedCommand(program, args), env: { PATH } });
+    const started = new ServerProcess({
+      name,
+      command: tiedCommand(program, args),
+      env: { PATH, ...env },
+    });
     this.#processes.add(started);
     started.failure().catch((error: unknown) => this.#end.abort(error));
     return started;

@@ -17,18 +17,17 @@ it("measures what it is asked to, prints tables and writes them as JSON", async 
   let printed = "";
   const output = { print: (text: string) => void (printed += text), progress: () => undefined };
   const json = join(directory, "results.json");
-  const flags = ["--quick", "--systems", "echo,vclock", "--dir", directory, "--json", json];
-  await run(["systems", "disk", ...flags], output, signal);
+  const flags = ["--quick", "--systems", "vclock", "--dir", directory, "--json", json];
+  await run(["systems", "catch-up", ...flags], output, signal);
   expect(printed).toContain("vclock update, quorum");
   expect(printed).toContain("Do not compare them.");
-  const [systems, disk] = JSON.parse(await readFile(json, "utf8")) as {
+  const [systems, catchUp] = JSON.parse(await readFile(json, "utf8")) as {
     name: string;
     rows: (string | number)[][];
     notes?: string[];
   }[];
-  expect([systems?.name, disk?.name]).toEqual(["systems", "disk"]);
+  expect([systems?.name, catchUp?.name]).toEqual(["systems", "catch-up"]);
   expect(systems?.rows.map(([operation]) => operation)).toEqual([
-    "bare echo",
     "vclock update, one",
     "vclock update, quorum",
     "vclock read, one",
@@ -43,8 +42,9 @@ it("measures what it is asked to, prints tables and writes them as JSON", async 
 }, 120_000);
 
 it.each([
-  [["disc"], 'Unknown benchmark "disc". Use some of systems, single,'],
-  [["systems", "--systems", "mysql"], '--systems: unknown system "mysql". Use some of echo,'],
+  [["disc"], 'Unknown benchmark "disc". Use some of systems, large-store,'],
+  [["systems", "--systems", "mysql"], '--systems: unknown system "mysql". Use some of vclock,'],
+  [["--quick", "--write"], "--write does not work with --quick."],
 ])("rejects %j", async (args, message) => {
   const output = { print: () => undefined, progress: () => undefined };
   await expect(run(args, output, signal)).rejects.toThrow(message);

@@ -5,30 +5,26 @@ import { describe, expect, it } from "vitest";
 import { BENCHMARKS } from "../src/benchmarks.js";
 import type { Connect } from "../src/load/client.js";
 import { run } from "../src/run.js";
+import { COUCHDB, startCouchDb } from "../src/systems/couchdb.js";
 import { SYSTEMS } from "../src/systems/start.js";
 import { isInstalled, preload } from "../src/systems/system.js";
 import { Workspace } from "../src/workspace.js";
 
 const value = new Uint8Array(100).fill(7);
 
-async function use(connect: Connect, key: string, canLose: boolean): Promise<void> {
-  const [client, other] = [await connect(0), await connect(0)];
+async function use(connect: Connect, key: string): Promise<void> {
+  const client = await connect(0);
   expect(await client.read(key)).toBeUndefined();
   await client.write(key, value);
   await client.write(key, value);
   // Any replica may answer a read.
   await expect.poll(() => client.read(key)).toBeDefined();
-  const seen = await client.read(key);
-  await other.write(key, new Uint8Array(50));
-  expect(await client.replace(key, value, seen)).toBe(!canLose);
-  await expect.poll(async () => client.replace(key, value, await client.read(key))).toBe(true);
-  await Promise.all([client.close(), other.close()]);
+  await client.close();
   await expect(client.write(key, value)).rejects.toThrow(Error);
 }
 
-// The echo keeps nothing that can be read.
-describe.each(SYSTEMS.filter(({ name }) => name !== "echo"))("$name", ({ name, needs, start }) => {
-  it("keeps what it is given, and replaces only what was read", { timeout: 120_000 }, async () => {
+describe.each(SYSTEMS)("$name", ({ name, needs, start }) => {
+  it("keeps what it is given", { timeout: 120_000 }, async () => {
     if (!isInstalled({ needs })) {
       console.log(`left out: ${name} is not installed`);
       return;
@@ -37,15 +33,25 @@ describe.each(SYSTEMS.filter(({ name }) => name !== "echo"))("$name", ({ name, n
       const { ways, versions } = await start(workspace);
       expect(versions).toMatch(/\d+\.\d+\.\d+/);
       const records = Array.from({ length: 250 }, (_, at) => [`record-${at}`, value] as const);
-      await preload(ways.at(-1)!.connect, records);
-      for (const [at, { connect, connectDeep }] of ways.entries()) {
-        await use(connect, `own-${at}`, name !== "vclock");
-        if (connectDeep) await use(connectDeep, `deep-${at}`, true);
+      await preload(ways[0]!.connect, records);
+      for (const [at, { connect }] of ways.entries()) {
+        await use(connect, `own-${at}`);
         const client = await connect(0);
         await expect.poll(() => client.read("record-249")).toBeDefined();
         await client.close();
       }
     });
+  });
+});
+
+it("CouchDB starts with a database that any client may write", { timeout: 120_000 }, async () => {
+  if (!isInstalled(COUCHDB)) {
+    console.log("left out: couchdb is not installed");
+    return;
+  }
+  await Workspace.use({}, async (workspace) => {
+    const { url } = await startCouchDb(workspace);
+    expect((await fetch(`${url}/key`, { method: "PUT", body: "{}" })).status).toBe(201);
   });
 });
 

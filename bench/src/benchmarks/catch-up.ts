@@ -15,8 +15,8 @@ const AWAY = 2;
 
 export const catchUp: Benchmark = {
   name: "catch-up",
-  title: "A server that was away, and a new one",
-  method: `One of three servers stops, some keys change, and it starts again. In the last row, it has lost its disk and fetches everything. Time counts from when it listens until it has the same data as the others.`,
+  title: "Catching up",
+  method: `One of three servers stops, some keys change, and it starts again. In the last row, it has lost its disk and fetches everything. Time counts from when it listens until it has the same data as the others. CPU time and memory are its own.`,
   run: async ({ settings: { quick, keys = quick ? 1_000 : KEYS }, workspace, progress }) => {
     progress(`writing ${keys} keys`);
     const records = new Workload({ ...STANDARD_LOAD, keys }).records();
@@ -35,7 +35,7 @@ export const catchUp: Benchmark = {
     await rm(cluster.dataDir(AWAY), { recursive: true });
     rows.push([keys, keys, ...(await measure(cluster))]);
     return {
-      head: ["keys", "missing", "seconds", "KiB received", "its CPU s", "its memory MiB"],
+      head: ["keys", "missing", "seconds", "KiB received", "CPU seconds", "memory MiB"],
       rows,
     };
   },

@@ -1,26 +1,24 @@
 import type { Benchmark } from "../benchmark.js";
-import { clientCpuUs, serversCpuUs } from "../load/in-turns.js";
+import { clientCpuUs, serversCpuUs } from "../load/rounds.js";
 import { runLoad, type LoadResult } from "../load/run-load.js";
 import { STANDARD_LOAD, Workload, type Load } from "../load/workload.js";
 import type { Cell } from "../results/table.js";
 import { preload, SERVERS } from "../systems/system.js";
 import { Cluster, connectTo } from "../systems/vclock.js";
 
-/** For experiments: the user decides on the load. */
+/** To size a cluster for a load of your own, and to make profiles. */
 export const load: Benchmark = {
   name: "load",
-  title: "One load, as the flags say",
+  title: "A load that the flags describe",
   method: "Each connection sends its next request when the last one is answered.",
   run: async ({ settings, workspace, progress }) => {
-    const { connections, depth, zipf, reads, updates, seconds, servers } = settings;
+    const { connections, depth, reads, updates, seconds, servers } = settings;
     const asked: Load = {
       connections,
       depth,
-      zipf,
       keys: settings.keys ?? STANDARD_LOAD.keys,
       valueBytes: settings["value-bytes"],
       readShare: settings["read-share"],
-      writes: "update",
       warmUpMs: 1_000,
       measureMs: 1_000 * seconds,
     };
@@ -31,7 +29,7 @@ export const load: Benchmark = {
     progress(`writing ${asked.keys} keys`);
     await preload(connectTo(addresses, "all", "all"), new Workload(asked).records());
     progress("measuring");
-    const result = await runLoad(connectTo(addresses, reads, updates), asked, { servers: pids });
+    const result = await runLoad(connectTo(addresses, reads, updates), asked, pids);
     return { head: ["figure", "value"], rows: rows(result) };
   },
 };
@@ -40,14 +38,14 @@ function rows(result: LoadResult): Cell[][] {
   const { operations, perSecond, latencyMs, absent, errors, cost } = result;
   return [
     ["operations", operations],
-    ["a second", perSecond],
+    ["per second", perSecond],
     ["p50 ms", latencyMs.p50],
     ["p99 ms", latencyMs.p99],
-    ["longest ms", latencyMs.max],
+    ["max ms", latencyMs.max],
     ["reads without a value", absent],
     ...Object.entries(errors).map(([name, count]) => [`failed with ${name}`, count]),
-    ["servers' CPU µs for each", serversCpuUs(result)],
-    ["client's CPU µs for each", clientCpuUs(result)],
+    ["servers' CPU µs", serversCpuUs(result)],
+    ["client's CPU µs", clientCpuUs(result)],
     ["others' share of the CPU, %", 100 * cost.othersShare],
   ];
 }

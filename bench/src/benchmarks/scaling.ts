@@ -1,12 +1,12 @@
 import type { Benchmark } from "../benchmark.js";
-import { disturbances, measureInTurns, over, p50, perSecond } from "../load/in-turns.js";
+import { disturbances, measureInRounds, over, p50, perSecond } from "../load/rounds.js";
 import { STANDARD_LOAD, Workload } from "../load/workload.js";
 import { Cluster } from "../systems/vclock.js";
 
-const SERVERS = [1, 3, 5, 7, 9];
-/** For a cluster of three servers. The others get the usual number. */
-const CONNECTIONS = [1, 10, 50, 100, 1_000];
-export const OPERATIONS = [
+const SERVERS = [1, 3, 5];
+/** For a cluster of three servers. The others get only the first, which also warms the servers up. */
+const CONNECTIONS = [50, 1, 1_000];
+const OPERATIONS = [
   { title: "update, quorum", readShare: 0, level: "quorum" },
   { title: "read, quorum", readShare: 1, level: "quorum" },
   { title: "read, one", readShare: 1, level: "one" },
@@ -15,7 +15,7 @@ export const OPERATIONS = [
 export const scaling: Benchmark = {
   name: "scaling",
   title: "More servers, more connections",
-  method: `Only vclock, with one request under way on each connection. All servers share the machine's cores, so more servers means more work for the same hardware.`,
+  method: `Only vclock, with one request in flight on each connection. All servers share the machine's cores, so more servers means more work for the same hardware.`,
   run: async (run) => {
     const { quick } = run.settings;
     const load = { ...STANDARD_LOAD, keys: quick ? 100 : STANDARD_LOAD.keys };
@@ -31,7 +31,7 @@ export const scaling: Benchmark = {
           load: { ...load, connections, readShare },
           servers: cluster.pids,
         }));
-        const measured = await measureInTurns(run, cases, 1);
+        const measured = await measureInRounds(run, cases, 1, connections !== load.connections);
         all.push(...measured);
         rows.push([
           servers,
@@ -45,7 +45,7 @@ export const scaling: Benchmark = {
       head: [
         "servers",
         "connections",
-        ...OPERATIONS.flatMap(({ title }) => [`${title}, a second`, "p50 ms"]),
+        ...OPERATIONS.flatMap(({ title }) => [`${title}, per second`, "p50 ms"]),
       ],
       rows,
       notes: disturbances(all),

@@ -1,98 +1,96 @@
-import { connect } from "@vclock/sdk";
+import { initSite } from "@vclock/nats";
 import type { Benchmark } from "../benchmark.js";
-import type { Connect } from "../load/client.js";
-import { disturbances, measureInTurns, over, type Case, type Measured } from "../load/in-turns.js";
+import {
+  disturbances,
+  measureInRounds,
+  over,
+  p50,
+  perSecond,
+  serversCpuUs,
+} from "../load/rounds.js";
 import type { LoadResult } from "../load/run-load.js";
 import { STANDARD_LOAD, Workload } from "../load/workload.js";
-import type { Cell, Table } from "../results/table.js";
 import { medianRatio } from "../statistics.js";
-import { withSites, type Sites } from "../systems/site.js";
-import { preload } from "../systems/system.js";
-import { connectTo, type Cluster } from "../systems/vclock.js";
-import { OPERATIONS } from "./scaling.js";
+import { nats, startNats } from "../systems/nats.js";
+import { isInstalled, leftOut, preload, SERVERS } from "../systems/system.js";
+import { Cluster, connectTo } from "../systems/vclock.js";
+import type { Workspace } from "../workspace.js";
 
-const WORKERS = [1, 2, 4, 8];
-const KEYS = 2_000;
+/** Requests in flight on each connection. */
+const DEPTHS = [1, 16];
+const WORKERS = [1, 2];
 
 export const sites: Benchmark = {
   name: "sites",
-  title: "Workers of a site",
-  method: `Operations for each second of CPU time that workers and NATS take together. The same figure for all numbers of workers would mean that each further machine adds as much as the first. 50 requests are in flight for each worker. Clients know all workers, and are connected to them, as they are after some hundred requests. So each request goes to the worker that has the key. \`passed on\`: each client knows only one worker, which passes requests for keys of others on.`,
-  run: withSites(async (run, all) => {
-    const { quick, keys = quick ? 100 : KEYS } = run.settings;
-    const cases: SiteCase[] = [];
-    for (const workers of quick ? WORKERS.slice(0, 2) : WORKERS) {
-      run.progress(`starting ${workers} workers`);
-      const cluster = await all.startWorkers(`w${workers}`, workers);
-      const load = { ...STANDARD_LOAD, keys, depth: workers };
-      await preload(cluster.connect("one"), new Workload(load).records());
-      const share = await largestShare(cluster);
-      const servers = [...all.pids, ...cluster.pids];
-      for (const { title: operation, readShare, level } of OPERATIONS) {
-        const title = `${workers} workers: ${operation}`;
-        const one = { operation, workers, share, load: { ...load, readShare }, servers };
-        const { addresses } = cluster;
-        const knowsAll = connectTo(addresses, level, level, { connectsToAll: true });
-        cases.push({ ...one, title, isPassedOn: false, connect: knowsAll });
-        if (workers === 1) continue;
-        const knowsOne: Connect = (index) =>
-          connectTo([addresses[index % workers] as string], level, level)(index);
-        cases.push({ ...one, title: `${title}, passed on`, isPassedOn: true, connect: knowsOne });
-      }
+  title: "A site and an ordinary cluster",
+  method: `Updates at \`quorum\` from 50 connections. The cluster has three servers. The workers of a site have equal shares of the keys, and clients know all of them.`,
+  run: async (run) => {
+    if (!isInstalled(nats)) return { head: ["–"], rows: [], notes: [leftOut(nats)] };
+    const { servers, processes, version } = await startNats(run.workspace);
+    const natsPids = processes.map(({ pid = 0 }) => pid);
+    const keys = run.settings.quick ? 100 : STANDARD_LOAD.keys;
+    const cluster = await Cluster.start(run.workspace, SERVERS);
+    const stores = [
+      { title: "cluster", connect: cluster.connect("quorum"), servers: cluster.pids },
+    ];
+    for (const count of WORKERS) {
+      const { addresses, pids } = await startSite(run.workspace, servers, count);
+      const connect = connectTo(addresses, "quorum", "quorum", { connectsToAll: true });
+      const title = count === 1 ? "site, 1 worker" : `site, ${count} workers`;
+      stores.push({ title, connect, servers: [...natsPids, ...pids] });
     }
-    return tableOf(await measureInTurns(run, cases, 2), all);
-  }),
+    const load = { ...STANDARD_LOAD, keys, readShare: 0, measureMs: 2_000 };
+    for (const { connect } of stores) await preload(connect, new Workload(load).records());
+    const cases = DEPTHS.flatMap((depth) =>
+      stores.map((store) => ({ ...store, load: { ...load, depth } })),
+    );
+    const measured = await measureInRounds(run, cases, 2);
+    const rows = measured.map((row, at) => {
+      const ordinary = measured[at - (at % stores.length)] ?? row;
+      return [
+        row.of.title,
+        row.of.load.connections * row.of.load.depth,
+        over(row, perSecond),
+        medianRatio(row.rounds, ordinary.rounds, perSecond),
+        over(row, p50),
+        over(row, serversCpuUs),
+        row === ordinary ? undefined : over(row, natsCpuUs),
+      ];
+    });
+    const head = [
+      "store",
+      "in flight",
+      "updates per second",
+      "ratio to the cluster",
+      "p50 ms",
+      "servers' CPU µs",
+      "NATS' part",
+    ];
+    return { head, rows, notes: [version, ...disturbances(measured)] };
+  },
 };
 
-interface SiteCase extends Case {
-  readonly operation: string;
-  readonly workers: number;
-  /** How many keys the worker has that has the most. */
-  readonly share: number;
-  /** Whether each client knows only one worker. */
-  readonly isPassedOn: boolean;
-}
-
-function tableOf(measured: readonly Measured<SiteCase>[], { cpuUs }: Sites): Table {
-  const head = [
-    "operation",
-    "workers",
-    "most keys in one",
-    "a CPU second",
-    "to one worker",
-    "passed on, to one worker",
-    "NATS' CPU µs",
-  ];
-  const rows = OPERATIONS.flatMap(({ title }) => {
-    const own = measured.filter(({ of }) => of.operation === title);
-    const toOne = (row: Measured<SiteCase> | undefined): number | undefined =>
-      row && medianRatio(row.turns, own[0]?.turns ?? [], perCpuSecond);
-    return own
-      .filter(({ of }) => !of.isPassedOn)
-      .map((row): Cell[] => {
-        const { workers, share } = row.of;
-        const passedOn = own.find(({ of }) => of.isPassedOn && of.workers === workers);
-        return [
-          title,
-          workers,
-          share,
-          over(row, perCpuSecond),
-          toOne(row),
-          toOne(passedOn),
-          over(row, cpuUs),
-        ];
-      });
+/** Creates a site, and starts workers with equal shares of the keys. */
+async function startSite(
+  workspace: Workspace,
+  servers: readonly string[],
+  workers: number,
+): Promise<Cluster> {
+  const site = `w${workers}`;
+  await workspace.until("the start of NATS", async () => {
+    await initSite({ servers, site, replicas: SERVERS });
+    return true;
   });
-  return { head, rows, notes: disturbances(measured) };
+  return Cluster.start(workspace, workers, {
+    optionsOf: (member, at) => ({
+      members: [member],
+      site: { nats: servers, name: site, parts: `${at + 1}/${workers}` },
+    }),
+  });
 }
 
-function perCpuSecond({ cost, operations }: LoadResult): number | undefined {
-  return cost.serversCpuMs && (1_000 * operations) / cost.serversCpuMs;
-}
-
-async function largestShare({ addresses }: Cluster): Promise<number> {
-  const client = await connect({ servers: addresses });
-  const reports = await client.statusAll();
-  await client.close();
-  return Math.max(...reports.map((report) => (report.type === "up" ? report.status.keys : 0)));
+/** The CPU time of NATS per operation, in microseconds, if its servers are the first of the case. */
+function natsCpuUs({ cost, operations }: LoadResult): number {
+  const cpuMs = cost.eachCpuMs.slice(0, SERVERS).reduce<number>((sum, ms = 0) => sum + ms, 0);
+  return (1_000 * cpuMs) / operations;
 }

@@ -3,14 +3,10 @@
  *
  * Every method rejects when the store, or the way to it, fails.
  */
-export interface StoreClient<Seen = unknown> {
-  /** @returns what `replace` needs; `undefined` if the key has no value */
-  read(key: string): Promise<Seen | undefined>;
+export interface StoreClient {
+  /** @returns `undefined` if the key has no value */
+  read(key: string): Promise<unknown>;
   write(key: string, value: Uint8Array): Promise<unknown>;
-  /** Writes if the key is still as it was read. @returns false if another write came first */
-  replace(key: string, value: Uint8Array, seen: Seen | undefined): Promise<boolean>;
-  /** Writes new keys in one request, in stores that can. */
-  writeMany?(records: readonly StoreRecord[]): Promise<unknown>;
   close(): Promise<unknown>;
 }
 

@@ -15,7 +15,6 @@ class FakeStore {
   writes = 0;
   failsEvery = Number.POSITIVE_INFINITY;
   hasValues = true;
-  lostRaces = 0;
 
   readonly connect = async (): Promise<StoreClient> => {
     this.open += 1;
@@ -34,7 +33,6 @@ class FakeStore {
         this.reads += 1;
         return this.hasValues ? "seen" : undefined;
       },
-      replace: async () => (this.lostRaces-- > 0 ? false : write()),
       close: async () => void (this.open -= 1),
     };
   };
@@ -46,7 +44,8 @@ describe("runLoad", () => {
     const result = await finish(runLoad(store.connect, load));
     // 4 connections, 1 ms an operation, 30 of 40 ms.
     expect(result.operations).toBe(120);
-    expect(store.reads + store.writes).toBe(160);
+    // Three connections continue until the fourth has its last reply.
+    expect(store.reads + store.writes).toBe(163);
     expect(result).toMatchObject({ errors: {}, absent: 0 });
     expect(result.latencyMs.p50).toBeLessThanOrEqual(result.latencyMs.max);
     expect(store.open).toBe(0);
@@ -55,7 +54,8 @@ describe("runLoad", () => {
   it("counts errors by their code, and not as operations", async () => {
     const store = new FakeStore();
     store.failsEvery = 4;
-    const result = await finish(runLoad(store.connect, { ...load, readShare: 0, warmUpMs: 0 }));
+    const updates = { ...load, connections: 1, readShare: 0, warmUpMs: 0 };
+    const result = await finish(runLoad(store.connect, updates));
     expect(result.errors).toEqual({ VC_TIMEOUT: Math.floor(store.writes / 4) });
     expect(result.operations).toBe(store.writes - Math.floor(store.writes / 4));
   });
@@ -74,10 +74,8 @@ describe("runLoad", () => {
     expect(absent).toBe(operations);
   });
 
-  it("reads again when another write came first", async () => {
-    const store = new FakeStore();
-    store.lostRaces = 3;
-    await finish(runLoad(store.connect, { ...load, readShare: 0, writes: "modify" }));
-    expect(store.reads).toBe(store.writes + 3);
+  it("keeps as many operations in flight on each connection as the depth says", async () => {
+    const { operations } = await finish(runLoad(new FakeStore().connect, { ...load, depth: 3 }));
+    expect(operations).toBe(3 * 120);
   });
 });

@@ -99,11 +99,3 @@ function stolenMs(): number {
 export function parseStolenMs(stat: string): number {
   return Number(stat.split(/\s+/, 9)[8] ?? 0) * TICK_MS;
 }
-
-/** CPU time that `work` takes in this process, on all threads: garbage collection included. */
-export function cpuMsOf(work: () => void): number {
-  const start = process.cpuUsage();
-  work();
-  const { user, system } = process.cpuUsage(start);
-  return (user + system) / 1_000;
-}

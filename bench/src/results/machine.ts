@@ -24,6 +24,9 @@ const FILE_SYSTEMS: Readonly<Record<number, string>> = {
   0x794c_7630: "overlayfs",
 };
 
+/** Read once, because `--write` changes the tree after the first benchmark. */
+const COMMIT = commit();
+
 /** @param directory where servers keep their data */
 export async function conditions(directory: string): Promise<Conditions> {
   const { type } = await statfs(directory);
@@ -32,7 +35,7 @@ export async function conditions(directory: string): Promise<Conditions> {
   const memoryGiB = Math.round(totalmem() / 2 ** 30);
   return {
     date: new Date().toISOString().slice(0, 10),
-    commit: commit(),
+    commit: COMMIT,
     machine: `${cpus().length} × ${cpu?.model.trim()}, ${memoryGiB} GiB, ${fileSystem}, Node ${process.version}`,
     loadBefore: loadavg()[0] ?? 0,
   };

@@ -14,7 +14,7 @@ export interface Result {
 
 const INTRODUCTION = `# Results
 
-Written by \`npm run bench -- --write\`. [README.md](README.md) says how to read it; [PROFILES.md](PROFILES.md) says why the figures are as they are.
+Written by \`npm run bench -- --write\`. [README.md](README.md) describes the method, and [PROFILES.md](PROFILES.md) shows where the time goes.
 `;
 
 /** @returns the file's new text: `result` replaces the section of its benchmark, and the others stay */

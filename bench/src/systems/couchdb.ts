@@ -1,45 +1,49 @@
 /**
- * One server of CouchDB. Three would need a cluster, which takes several steps to set up.
+ * One server of CouchDB, for comparisons with PouchDB, which syncs with it.
  */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
-import { couchWays } from "./couch-client.js";
-import { packageVersion, type System } from "./system.js";
+import type { ServerProcess } from "@vclock/toolkit/server-process";
+import type { Workspace } from "../workspace.js";
+
+export const COUCHDB = {
+  name: "couchdb",
+  needs: { program: "couchdb", install: "conda install -c conda-forge couchdb" },
+};
+
+export interface CouchDb {
+  /** Of an empty database that any client may read and write. */
+  readonly url: string;
+  readonly version: string;
+  readonly server: ServerProcess;
+}
 
 /** CouchDB does not start without an administrator. */
 const ADMIN = { name: "bench", password: "bench" };
 
-export const couchdb: System = {
-  name: "couchdb",
-  needs: { program: "couchdb", install: "conda install -c conda-forge couchdb" },
-  start: async (workspace) => {
-    const directory = await workspace.folder("couchdb");
-    const [port = 0] = await freePorts(1);
-    const settings = join(directory, "settings.ini");
-    await writeFile(settings, settingsOf(directory, port));
-    // Without a node name, Erlang starts no daemon that would outlive the benchmark.
-    const flags = join(directory, "vm.args");
-    await writeFile(
-      flags,
-      "-kernel error_logger silent\n-sasl sasl_error_logger false\n-noinput\n",
-    );
-    const server = workspace.start("couchdb", "env", [
-      `COUCHDB_INI_FILES=${settings}`,
-      `COUCHDB_ARGS_FILE=${flags}`,
-      "couchdb",
-    ]);
-    const url = `http://${LOOPBACK}:${port}/`;
-    await workspace.until("the start of CouchDB", async () => (await fetch(`${url}_up`)).ok);
-    const { version } = (await (await fetch(url)).json()) as { readonly version: string };
-    const credentials = Buffer.from(`${ADMIN.name}:${ADMIN.password}`).toString("base64");
-    return {
-      versions: `CouchDB ${version} with undici ${packageVersion("undici")}`,
-      processes: [server],
-      ways: await couchWays("CouchDB", port, { authorization: `Basic ${credentials}` }),
-    };
-  },
-};
+export async function startCouchDb(workspace: Workspace): Promise<CouchDb> {
+  const directory = await workspace.folder("couchdb");
+  const [port = 0] = await freePorts(1);
+  const settings = join(directory, "settings.ini");
+  await writeFile(settings, settingsOf(directory, port));
+  // Without a node name, Erlang starts no daemon that would outlive the benchmark.
+  const flags = join(directory, "vm.args");
+  await writeFile(flags, "-kernel error_logger silent\n-sasl sasl_error_logger false\n-noinput\n");
+  const server = workspace.start("couchdb", "env", [
+    `COUCHDB_INI_FILES=${settings}`,
+    `COUCHDB_ARGS_FILE=${flags}`,
+    "couchdb",
+  ]);
+  const url = `http://${LOOPBACK}:${port}/`;
+  await workspace.until("the start of CouchDB", async () => (await fetch(`${url}_up`)).ok);
+  const { version } = (await (await fetch(url)).json()) as { readonly version: string };
+  const credentials = Buffer.from(`${ADMIN.name}:${ADMIN.password}`).toString("base64");
+  const headers = { authorization: `Basic ${credentials}` };
+  const { status } = await fetch(`${url}bench`, { method: "PUT", headers });
+  if (status !== 201) throw new Error(`CouchDB did not create the database: status ${status}`);
+  return { url: `${url}bench`, version, server };
+}
 
 function settingsOf(directory: string, port: number): string {
   return [

@@ -4,9 +4,8 @@ import { Client, type Dispatcher } from "undici";
 export class HttpClient {
   readonly #client: Client;
 
-  /** @param pipelining how many requests are sent before the first response */
-  constructor(address: string, pipelining = 1) {
-    this.#client = new Client(`http://${address}`, { pipelining });
+  constructor(address: string) {
+    this.#client = new Client(`http://${address}`);
   }
 
   close(): Promise<void> {

@@ -3,8 +3,8 @@
  */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Kvm, type KV } from "@nats-io/kv";
-import { connect, type NatsConnection } from "@nats-io/transport-node";
+import { Kvm } from "@nats-io/kv";
+import { connect } from "@nats-io/transport-node";
 import { canSyncEachWrite, jetstreamSettings } from "@vclock/toolkit/nats";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { programVersion } from "@vclock/toolkit/programs";
@@ -21,8 +21,8 @@ export const nats: System = {
   start: async (workspace) => {
     const { servers, processes, version } = await startNats(workspace);
     await workspace.until("the start of NATS", () => createBucket(servers));
-    const open = (index: number): Promise<NatsClient> =>
-      NatsClient.connect(servers[index % SERVERS] as string);
+    const open = (index: number): Promise<StoreClient> =>
+      natsClient(servers[index % SERVERS] as string);
     return {
       versions: `${version} with @nats-io/kv ${packageVersion("@nats-io/kv")}`,
       processes,
@@ -34,7 +34,6 @@ export const nats: System = {
           counterpart: "vclock update, quorum",
         },
         { title: "NATS KV get", kind: "read", connect: open, counterpart: "vclock read, one" },
-        { title: "NATS KV", kind: "mix", connect: open },
       ],
     };
   },
@@ -92,47 +91,13 @@ async function createBucket(servers: readonly string[]): Promise<boolean> {
   }
 }
 
-/** JetStream's errors for an update of a revision that is not the last, or while another update is in flight. */
-const WRONG_REVISION: ReadonlySet<unknown> = new Set([10_071, 10_164]);
-
-class NatsClient implements StoreClient<number> {
-  readonly #connection: NatsConnection;
-  readonly #kv: KV;
-
-  private constructor(connection: NatsConnection, kv: KV) {
-    this.#connection = connection;
-    this.#kv = kv;
-  }
-
-  static async connect(server: string): Promise<NatsClient> {
-    const options = { servers: [server], reconnect: false, ignoreClusterUpdates: true };
-    const connection = await connect(options);
-    return new NatsClient(
-      connection,
-      await new Kvm(connection).open(BUCKET, { timeout: TIMEOUT_MS }),
-    );
-  }
-
-  /** @returns the revision */
-  async read(key: string): Promise<number | undefined> {
-    return (await this.#kv.get(key))?.revision;
-  }
-
-  write(key: string, value: Uint8Array): Promise<unknown> {
-    return this.#kv.put(key, value);
-  }
-
-  async replace(key: string, value: Uint8Array, revision = 0): Promise<boolean> {
-    try {
-      await this.#kv.update(key, value, revision);
-      return true;
-    } catch (error) {
-      if (WRONG_REVISION.has((error as { readonly code?: unknown }).code)) return false;
-      throw error;
-    }
-  }
-
-  close(): Promise<void> {
-    return this.#connection.close();
-  }
+async function natsClient(server: string): Promise<StoreClient> {
+  const options = { servers: [server], reconnect: false, ignoreClusterUpdates: true };
+  const connection = await connect(options);
+  const kv = await new Kvm(connection).open(BUCKET, { timeout: TIMEOUT_MS });
+  return {
+    read: async (key) => (await kv.get(key)) ?? undefined,
+    write: (key, value) => kv.put(key, value),
+    close: () => connection.close(),
+  };
 }

@@ -4,16 +4,13 @@
 import type { Run } from "../benchmark.js";
 import { UsageError } from "../command-line.js";
 import { STANDARD_LOAD, Workload, type Load } from "../load/workload.js";
-import { couchdb } from "./couchdb.js";
-import { echo } from "./echo/system.js";
-import { etcd } from "./etcd/system.js";
+import { etcd } from "./etcd.js";
 import { nats } from "./nats.js";
-import { pouchdb } from "./pouchdb/system.js";
 import { redis } from "./redis.js";
 import { isInstalled, leftOut, preload, type System, type Way } from "./system.js";
 import { vclock } from "./vclock.js";
 
-export const SYSTEMS: readonly System[] = [echo, vclock, etcd, redis, nats, couchdb, pouchdb];
+export const SYSTEMS: readonly System[] = [vclock, etcd, redis, nats];
 
 export interface RunningWay extends Way {
   /** Process ids of the system's servers. */
@@ -21,7 +18,7 @@ export interface RunningWay extends Way {
 }
 
 export interface StartedSystems {
-  /** The standard load, with the change and the number of keys that the user wants. */
+  /** The standard load, with the number of keys that the user wants. */
   readonly load: Load;
   readonly ways: readonly RunningWay[];
   /** Versions, and systems that are not installed. */
@@ -29,12 +26,13 @@ export interface StartedSystems {
 }
 
 /** Starts all systems that the user wants and that are installed. Each key of the load gets a value. */
-export async function startSystems(
-  { settings, workspace, progress }: Run,
-  change: Partial<Load>,
-): Promise<StartedSystems> {
+export async function startSystems({
+  settings,
+  workspace,
+  progress,
+}: Run): Promise<StartedSystems> {
   const keys = settings.keys ?? (settings.quick ? 1_000 : STANDARD_LOAD.keys);
-  const load = { ...STANDARD_LOAD, keys, ...change };
+  const load = { ...STANDARD_LOAD, keys };
   const records = new Workload(load).records();
   const ways: RunningWay[] = [];
   const versions: string[] = [];
@@ -49,7 +47,7 @@ export async function startSystems(
     const servers = running.processes.map(({ pid = 0 }) => pid);
     ways.push(...running.ways.map((way) => ({ ...way, servers })));
     versions.push(running.versions);
-    const writer = running.ways.find(({ kind }) => kind === "mix");
+    const writer = running.ways[0];
     if (writer !== undefined) await preload(writer.connect, records);
   }
   return { load, ways, notes: [versions.join("; "), ...missing] };

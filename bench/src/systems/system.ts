@@ -13,7 +13,7 @@ export interface System {
   readonly name: string;
   /** The program that must be installed for it, and the command that does so. */
   readonly needs?: { readonly program: string; readonly install: string } | undefined;
-  /** Starts three servers if it can be a cluster, with empty folders, and resolves when they serve. */
+  /** Starts three servers with empty folders, and resolves when they serve. */
   readonly start: (workspace: Workspace) => Promise<RunningSystem>;
 }
 
@@ -21,23 +21,21 @@ export interface RunningSystem {
   /** Of the servers and the client library. */
   readonly versions: string;
   readonly processes: readonly ServerProcess[];
+  /** The first is an update, and fills the store. */
   readonly ways: readonly Way[];
 }
 
-/** One way to use a system: which operations, with which guarantee. */
+/** One way to use a system: an operation with a client and a guarantee. */
 export interface Way {
   /** Unique among all systems. */
   readonly title: string;
-  /** What the load consists of. A `mix` also replaces what it read. */
-  readonly kind: "read" | "update" | "mix";
+  readonly kind: "read" | "update";
   readonly connect: Connect;
-  /** Another client, where that is faster with many requests in flight on each connection. */
-  readonly connectDeep?: Connect;
-  /** The way of vclock with the closest guarantee, by its title. */
+  /** The title of the way of vclock with the closest guarantee. */
   readonly counterpart?: string;
 }
 
-/** Servers of a cluster, in systems that are one. */
+/** Servers of a cluster. */
 export const SERVERS = 3;
 
 /** Of requests: longer than a stall that is worth measuring. */
@@ -53,8 +51,7 @@ export async function preload(connect: Connect, records: readonly StoreRecord[])
     const client = await connect(index);
     while (next < records.length) {
       const part = records.slice(next, (next += RECORDS_AT_ONCE));
-      if (client.writeMany) await client.writeMany(part);
-      else await Promise.all(part.map(([key, value]) => client.write(key, value)));
+      await Promise.all(part.map(([key, value]) => client.write(key, value)));
     }
     await client.close();
   };
@@ -70,11 +67,6 @@ export function isInstalled({ needs }: Pick<System, "needs">): boolean {
 /** For the results: a system that is not installed. */
 export function leftOut({ name, needs }: Pick<System, "name" | "needs">): string {
   return `Left out: ${name}. To install it: \`${needs?.install}\`.`;
-}
-
-/** The built `server.ts` of a system's folder: a process of its own cannot run TypeScript. */
-export function builtServer(folder: string): string {
-  return join(import.meta.dirname, "../../dist/systems", folder, "server.js");
 }
 
 /** The version of an npm package that this one depends on. */

@@ -1,5 +1,5 @@
 /**
- * vclock's HTTP API, beside etcd's gateway and CouchDB's API.
+ * vclock's HTTP API.
  */
 import type { Consistency } from "@vclock/sdk";
 import type { StoreClient } from "../load/client.js";
@@ -16,12 +16,7 @@ export function httpWays(addresses: readonly string[]): readonly Way[] {
   return [way("update", "quorum"), way("read", "one"), way("read", "quorum")];
 }
 
-interface Found {
-  readonly value: Uint8Array;
-  readonly context: string;
-}
-
-class ApiClient extends HttpClient implements StoreClient<Found> {
+class ApiClient extends HttpClient implements StoreClient {
   readonly #query: string;
 
   constructor(address: string, level: Consistency) {
@@ -29,24 +24,21 @@ class ApiClient extends HttpClient implements StoreClient<Found> {
     this.#query = `?consistency=${level}&timeoutMs=${TIMEOUT_MS}`;
   }
 
-  async read(key: string): Promise<Found | undefined> {
+  async read(key: string): Promise<Uint8Array | undefined> {
     const request = { method: "GET", path: this.#path(key) } as const;
-    // Connections that write at the same time may leave a conflict. It has a context, too.
-    const { statusCode, headers, body } = await this.request([200, 300, 404], request);
+    // Connections that write at the same time may leave a conflict.
+    const { statusCode, body } = await this.request([200, 300, 404], request);
     const value = await body.bytes();
-    return statusCode === 404 ? undefined : { value, context: String(headers["vclock-context"]) };
+    return statusCode === 404 ? undefined : value;
   }
 
-  write(key: string, value: Uint8Array): Promise<unknown> {
-    return this.replace(key, value, undefined);
-  }
-
-  async replace(key: string, value: Uint8Array, seen: Found | undefined): Promise<true> {
-    const headers = seen === undefined ? {} : { "vclock-context": seen.context };
-    const request = { method: "PUT", path: this.#path(key), headers, body: value } as const;
-    const { body } = await this.request([200], request);
-    await body.bytes();
-    return true;
+  async write(key: string, value: Uint8Array): Promise<unknown> {
+    const { body } = await this.request([200], {
+      method: "PUT",
+      path: this.#path(key),
+      body: value,
+    });
+    return body.bytes();
   }
 
   #path(key: string): string {

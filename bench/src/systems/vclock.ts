@@ -3,11 +3,11 @@
  */
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { connect, type ConnectOptions, type Consistency, type ReadResult } from "@vclock/sdk";
+import { connect, type Consistency } from "@vclock/sdk";
 import type { ServerOptions } from "@vclock/server";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, type Listening, type ServerProcess } from "@vclock/toolkit/server-process";
-import type { Connect, StoreClient, StoreRecord } from "../load/client.js";
+import type { Connect, StoreRecord } from "../load/client.js";
 import type { Workspace } from "../workspace.js";
 import { httpWays } from "./vclock-http.js";
 import { packageVersion, preload, SERVERS, type System, TIMEOUT_MS, type Way } from "./system.js";
@@ -30,8 +30,6 @@ export const vclock: System = {
         way("read", "one"),
         way("read", "quorum"),
         ...httpWays(cluster.httpAddresses),
-        { title: "vclock, one", kind: "mix", connect: cluster.connect("one") },
-        { title: "vclock, quorum", kind: "mix", connect: cluster.connect("quorum") },
       ],
     };
   },
@@ -43,8 +41,12 @@ const SERVER_MAIN = join(
   "dist/main.js",
 );
 
-/** What clients need at a protected cluster. */
-export type Credentials = Pick<ConnectOptions, "tls" | "token">;
+/** What differs from `vc serve`. */
+interface ClusterSetup {
+  readonly optionsOf?: OptionsOf;
+  /** Added to the environment of each server. */
+  readonly env?: Readonly<Record<string, string>>;
+}
 
 type OptionsOf = (member: ServerOptions["members"][number], at: number) => Partial<ServerOptions>;
 
@@ -57,31 +59,26 @@ export class Cluster {
   readonly processes: ServerProcess[] = [];
   readonly #workspace: Workspace;
   readonly #options: readonly ServerOptions[];
-  readonly #credentials: Credentials;
+  readonly #env: ClusterSetup["env"];
 
   private constructor(
     workspace: Workspace,
     options: readonly ServerOptions[],
-    credentials: Credentials,
+    env: ClusterSetup["env"],
   ) {
     this.#workspace = workspace;
     this.#options = options;
-    this.#credentials = credentials;
+    this.#env = env;
     this.addresses = options.flatMap(({ name, members }) =>
       members.filter((member) => member.name === name).map(({ host, port }) => `${host}:${port}`),
     );
   }
 
-  /**
-   * Resolves when all servers serve and are connected.
-   *
-   * @param options what differs from `vc serve`, for all servers or for each
-   */
+  /** Resolves when all servers serve and are connected. */
   static async start(
     workspace: Workspace,
     servers: number,
-    options: Partial<ServerOptions> | OptionsOf = {},
-    credentials: Credentials = {},
+    { optionsOf, env }: ClusterSetup = {},
   ): Promise<Cluster> {
     const ports = await freePorts(servers);
     const members = ports.map((port, at) => ({ name: `s${at + 1}`, host: LOOPBACK, port }));
@@ -93,9 +90,9 @@ export class Cluster {
         admin: { port: 0 },
         dataDir: join(workspace.directory, `vclock-${member.port}`),
         logLevel: "warn",
-        ...(typeof options === "function" ? options(member, at) : options),
+        ...optionsOf?.(member, at),
       })),
-      credentials,
+      env,
     );
     await Promise.all(members.map((_, at) => cluster.startServer(at)));
     await cluster.untilServing();
@@ -110,7 +107,7 @@ export class Cluster {
   async startServer(at: number): Promise<Listening> {
     const options = this.#options[at] as ServerOptions;
     const [program, ...args] = serverCommand(SERVER_MAIN, options, this.#workspace.nodeOptions);
-    const server = this.#workspace.start(options.name, program, args);
+    const server = this.#workspace.start(options.name, program, args, this.#env);
     this.processes[at] = server;
     const listening = await server.started;
     this.httpAddresses[at] = `${LOOPBACK}:${listening.adminPort}`;
@@ -124,7 +121,7 @@ export class Cluster {
 
   /** Waits until all servers serve, are connected and have the same data. */
   async untilServing(): Promise<void> {
-    const client = await connect({ servers: this.addresses, ...this.#credentials });
+    const client = await connect({ servers: this.addresses });
     await this.#workspace.until("the start of the servers", async () => {
       const reports = await client.statusAll();
       return reports.every(
@@ -139,7 +136,7 @@ export class Cluster {
 
   /** Connections spread over the servers, for a load with this level of reads and updates. */
   connect(level: Consistency): Connect {
-    return connectTo(this.addresses, level, level, { credentials: this.#credentials });
+    return connectTo(this.addresses, level, level);
   }
 
   /** Writes records, and waits until all servers have them. */
@@ -154,23 +151,18 @@ export class Cluster {
   }
 }
 
-interface ClientSetup {
-  readonly credentials?: Credentials;
-  /** Whether clients are connected to all servers from the start. */
-  readonly connectsToAll?: boolean;
-}
-
+/** @param connectsToAll whether clients are connected to all servers from the start */
 export function connectTo(
   addresses: readonly string[],
   reads: Consistency,
   updates: Consistency,
-  { credentials = {}, connectsToAll = false }: ClientSetup = {},
+  { connectsToAll = false } = {},
 ): Connect {
   return async (index) => {
     const first = index % addresses.length;
     const servers = [...addresses.slice(first), ...addresses.slice(0, first)];
     const agent = "vclock-bench";
-    const client = await connect({ servers, timeoutMs: TIMEOUT_MS, agent, ...credentials });
+    const client = await connect({ servers, timeoutMs: TIMEOUT_MS, agent });
     if (connectsToAll) await client.statusAll();
     const [read, update] = [{ consistency: reads }, { consistency: updates }];
     return {
@@ -179,12 +171,7 @@ export function connectTo(
         return result.type === "absent" ? undefined : result;
       },
       write: (key, value) => client.update(key, value, update),
-      // Always succeeds: a concurrent update is kept beside this one.
-      replace: async (key, value, seen) => {
-        await client.update(key, value, seen ? { ...update, context: seen.context } : update);
-        return true;
-      },
       close: () => client.close(),
-    } satisfies StoreClient<ReadResult>;
+    };
   };
 }

@@ -5,7 +5,7 @@ import { runLoad, type LoadResult } from "./run-load.js";
 import type { Load } from "./workload.js";
 
 /** How long each case runs before it counts. A server in JavaScript compiles its code for some seconds of full load. */
-const WARM_UP_MS = 5_000;
+const WARM_UP_MS = 3_000;
 
 /** A load on a store. */
 export interface Case {
@@ -14,43 +14,41 @@ export interface Case {
   readonly load: Load;
   /** Process ids of the store's servers. */
   readonly servers: readonly number[];
-  /** Of operations that start whether or not earlier ones have ended; default: a closed loop. */
-  readonly ratePerSecond?: number;
 }
 
-/** One measured case, with a result for each turn. */
+/** One measured case, with a result for each round. */
 export interface Measured<C extends Case> {
   readonly of: C;
-  readonly turns: readonly LoadResult[];
+  readonly rounds: readonly LoadResult[];
 }
 
 /**
- * Measures all cases in turns, every other turn in reverse, so that a slow moment of the machine affects all of them.
+ * Measures all cases in rounds, every other round in reverse, so that a slow moment of the machine affects all of them.
  *
- * @param turnsByDefault the user may want another number
- * @param isWarm whether all cases were measured before. If not, a first turn does not count
+ * @param roundsByDefault `--repetitions` overrides it
+ * @param isWarm whether all cases were measured before. If not, a first round does not count
  */
-export async function measureInTurns<C extends Case>(
+export async function measureInRounds<C extends Case>(
   { settings: { quick, repetitions }, progress }: Run,
   cases: readonly C[],
-  turnsByDefault: number,
+  roundsByDefault: number,
   isWarm = false,
 ): Promise<Measured<C>[]> {
-  const count = repetitions ?? (quick ? 1 : turnsByDefault);
-  const turns = cases.map((of) => ({ of, turns: [] as LoadResult[] }));
-  for (let turn = quick || isWarm ? 1 : 0; turn <= count; turn++) {
-    for (const { of, turns: results } of turn % 2 === 0 ? turns : turns.toReversed()) {
-      progress(`${turn === 0 ? "warm-up" : `turn ${turn} of ${count}`}: ${of.title}`);
-      const result = await runLoad(of.connect, loadOf(of, turn, quick), of);
-      if (turn > 0) results.push(result);
+  const count = repetitions ?? (quick ? 1 : roundsByDefault);
+  const rounds = cases.map((of) => ({ of, rounds: [] as LoadResult[] }));
+  for (let round = quick || isWarm ? 1 : 0; round <= count; round++) {
+    for (const { of, rounds: results } of round % 2 === 0 ? rounds : rounds.toReversed()) {
+      progress(`${round === 0 ? "warm-up" : `round ${round} of ${count}`}: ${of.title}`);
+      const result = await runLoad(of.connect, loadOf(of, round, quick), of.servers);
+      if (round > 0) results.push(result);
     }
   }
-  return turns;
+  return rounds;
 }
 
-function loadOf({ load }: Case, turn: number, quick: boolean): Load {
+function loadOf({ load }: Case, round: number, quick: boolean): Load {
   if (quick) return { ...load, warmUpMs: 0, measureMs: 100 };
-  return turn === 0 ? { ...load, measureMs: WARM_UP_MS } : load;
+  return round === 0 ? { ...load, measureMs: WARM_UP_MS } : load;
 }
 
 export const perSecond = (result: LoadResult): number => result.perSecond;
@@ -62,23 +60,27 @@ export function serversCpuUs({ cost, operations }: LoadResult): number | undefin
   return cost.serversCpuMs && (1_000 * cost.serversCpuMs) / operations;
 }
 
+export function serversMiB({ cost }: LoadResult): number | undefined {
+  return cost.serversMemoryBytes && cost.serversMemoryBytes / 2 ** 20;
+}
+
 export function clientCpuUs({ cost, operations }: LoadResult): number {
   return (1_000 * cost.clientCpuMs) / operations;
 }
 
-/** The median over all turns; `undefined` if a turn lacks the figure. */
+/** The median over all rounds; `undefined` if a round lacks the figure. */
 export function over(
-  { turns }: Measured<Case>,
+  { rounds }: Measured<Case>,
   figure: (result: LoadResult) => number | undefined,
 ): number | undefined {
-  const values = turns.map(figure);
+  const values = rounds.map(figure);
   return values.includes(undefined) ? undefined : median(values as number[]);
 }
 
 /** What a reader must know of a run that was disturbed. */
 export function disturbances(measured: readonly Measured<Case>[]): string[] {
-  const failed = measured.flatMap(({ of, turns }) => {
-    const errors = turns.flatMap((result) => Object.entries(result.errors));
+  const failed = measured.flatMap(({ of, rounds }) => {
+    const errors = rounds.flatMap((result) => Object.entries(result.errors));
     return errors.map(([name, count]) => `${of.title}: ${count} operations failed (${name}).`);
   });
   const percent = (share: "othersShare" | "stolenShare"): number =>
