@@ -64,16 +64,6 @@ export function receiptsOf(versions: readonly Pick<Version, "dot" | "value">[]):
   });
 }
 
-/** Whether a request reads or changes a key in the range of receipts. */
-export function namesReceipt(request: ClientRequest): boolean {
-  if (!("key" in request)) return false;
-  const { key, others = [] } = request;
-  return (
-    isReceiptKey(key) ||
-    others.some((each) => isReceiptKey(typeof each === "string" ? each : each.key))
-  );
-}
-
 /** Whether only servers with the capability `receipts` understand a request. */
 export function needsReceipts(request: ClientRequest): boolean {
   if (request.type === "changes") return request.device !== undefined;

@@ -17,7 +17,7 @@ import {
   type TracedEvent,
   type UpdateRequest,
 } from "@vclock/protocol";
-import { isWrite, prefixesOf } from "@vclock/protocol/internal";
+import { isReceiptKey, isWrite, prefixesOf } from "@vclock/protocol/internal";
 import { isAllowed, type Need, REQUEST_NEEDS } from "./rules.js";
 import { compareKeys, may, type User, visibleParts } from "./user.js";
 
@@ -61,6 +61,11 @@ export function whyDenied(user: User, request: ClientRequest): string | undefine
   const { type, prefix } = request;
   if (visibleParts(user, type === "keys" ? "list" : "watch", prefix).length > 0) return undefined;
   return denial(user, need, prefix);
+}
+
+/** Whether a request reads or changes the key of a receipt, which no user may. */
+export function namesReceipt(request: ClientRequest): boolean {
+  return "key" in request && keysOf(request).some(isReceiptKey);
 }
 
 function keysOf({ key, others = [] }: ReadRequest | UpdateRequest | DeleteRequest): string[] {

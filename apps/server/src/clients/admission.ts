@@ -12,17 +12,12 @@ import {
   type ErrorReply,
   ProtocolError,
 } from "@vclock/protocol";
-import {
-  CLIENT_REQUESTS,
-  isWrite,
-  namesReceipt,
-  replyTooLarge,
-  withTimeLeft,
-} from "@vclock/protocol/internal";
+import { CLIENT_REQUESTS, isWrite, replyTooLarge, withTimeLeft } from "@vclock/protocol/internal";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { Access } from "../access/access.js";
 import { onExpiry } from "../access/issuers.js";
 import { Session, type SessionUser } from "../access/session.js";
+import { namesReceipt } from "../access/visible.js";
 import { replicaTuning, REQUEST_MS_MAX } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
 import type { Front } from "../incarnation/loop.js";

@@ -121,11 +121,7 @@ export class Coordinator {
   }
 
   /** Applies a request and then its receipt, as one group. @param apply makes the changes of the request, or none */
-  withReceipt(
-    next: NewReceipt,
-    isIncrement: boolean,
-    apply: () => Coordinated | Excess,
-  ): Coordinated | Excess {
+  withReceipt(next: NewReceipt, apply: () => Coordinated | Excess): Coordinated | Excess {
     const { state } = this.#core;
     const begin = state.batch.operations.length;
     const outcome = apply();
@@ -133,7 +129,7 @@ export class Coordinator {
     const { key, before, context } = next;
     const { group = { first: outcome.dot, others: [] } } = outcome;
     const counter = state.open.clock.get(state.identity.node) + 1;
-    const dots = [isIncrement ? undefined : group.first, ...group.others.map(({ dot }) => dot)];
+    const dots = [group.first, ...group.others.map(({ dot }) => dot)];
     const value = next.value(dots.map((dot) => (dot === undefined ? 0 : counter - dot.counter)));
     const deps = this.#visible(state.open.clock);
     const supersedes = dotsSeen(before, context);

@@ -11,14 +11,7 @@ import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import type { FullDisk } from "../state/full-disk.js";
 import { Acknowledgements } from "./acknowledgements.js";
-import {
-  changesOf,
-  DELETION,
-  faultOf,
-  isIncrement,
-  isRetry,
-  needsRoom,
-} from "../requests/changes-of.js";
+import { changesOf, DELETION, faultOf, isRetry, needsRoom } from "../requests/changes-of.js";
 import type { Coordinator } from "./coordinator.js";
 import { acknowledgedBy, storeFull, stuck } from "../requests/replies/failures.js";
 import type { Coordinated, Excess } from "../requests/outcome.js";
@@ -103,19 +96,16 @@ export class Writes {
       const message = `${older.name} runs a release that does not support requests with an id: upgrade all servers first`;
       return { code: "bad-request", detail: "no-receipts", message };
     }
-    return coordinator.withReceipt(next, isIncrement(request), () => this.#coordinate(request));
+    return coordinator.withReceipt(next, () => this.#coordinate(request));
   }
 
   /** Until its receipts are on enough disks, a repeat is decided again in each step: their batch may be refused. */
-  #answerRepeat(waiting: WaitingRequest, request: WriteRequest, { receipt, dots }: Repeat): void {
+  #answerRepeat(waiting: WaitingRequest, request: WriteRequest, { receipt, isIn }: Repeat): void {
     const { core, table, members } = this.#deps;
-    const hasAll = (clock: VersionVector): boolean => dots.every((dot) => clock.covers(dot));
-    const holders = members.others.filter((member) => hasAll(members.has(member)));
+    const holders = members.others.filter((member) => isIn(members.has(member)));
     const answered = holders.map(({ name }) => name);
-    if (
-      hasAll(core.state.durable.clock) &&
-      1 + answered.length >= members.needed(request.consistency)
-    ) {
+    const needed = members.needed(request.consistency);
+    if (isIn(core.state.durable.clock) && 1 + answered.length >= needed) {
       this.#confirm(waiting, repeated(core, request, receipt), answered);
       return;
     }

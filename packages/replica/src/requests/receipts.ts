@@ -3,7 +3,7 @@
  *
  * @see SPEC.md R-17
  */
-import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
+import { CausalContext, type Dot, dotsEqual, type VersionVector } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type Receipt, type Value, type Writer } from "@vclock/protocol";
 import {
   receiptsOf,
@@ -28,8 +28,8 @@ const UNHANDLED_MAX = 64;
 /** The write was applied before. */
 export interface Repeat {
   readonly receipt: Receipt;
-  /** Of all receipts with its number. The reply waits until they are on enough disks. */
-  readonly dots: readonly Dot[];
+  /** Whether a clock covers all receipts with its number. The reply waits until enough disks have them. */
+  readonly isIn: (clock: VersionVector) => boolean;
 }
 
 /** The write is new. This is the receipt to store after its changes. */
@@ -57,8 +57,12 @@ export function decide(
   const print = printOf(request);
   const copies = receipts.filter((each) => each.number === number);
   const receipt = copies.find((each) => each.print === print);
-  if (receipt !== undefined) return { receipt, dots: copies.map(({ dot }) => dot) };
-  if (receipts.some((each) => each.number >= number)) return ID_REUSED;
+  if (receipt !== undefined)
+    return { receipt, isIn: (clock) => copies.every(({ dot }) => clock.covers(dot)) };
+  if (receipts.some((each) => each.number >= number)) {
+    const message = "the id was already used for a different request: give each its own id";
+    return { code: "bad-request", detail: "id-reused", message };
+  }
   const superseded = receipts.filter(({ dot }) => handled?.covers(dot));
   if (receipts.length - superseded.length >= UNHANDLED_MAX) {
     const message = `the writer has ${UNHANDLED_MAX} receipts that it has not handled, the most allowed`;
@@ -66,15 +70,9 @@ export function decide(
   }
   const ttlMs = handled === undefined ? DAY_MS : DEVICE_TTL_MS;
   const value = (distances: readonly number[]): Value =>
-    stored(core, receiptValue(number, print, distances), ttlMs);
+    stored(core, receiptValue(number, print, isIncrement(request) ? [0] : distances), ttlMs);
   return { key, before, context: contextOf(superseded), value };
 }
-
-export const ID_REUSED: Excess = {
-  code: "bad-request",
-  detail: "id-reused",
-  message: "the id was already used for a different request: give each request an id of its own",
-};
 
 /** The receipt with this dot in the container of a receipt key. */
 export function receiptAt(container: Container, dot: Dot | undefined): Receipt | undefined {

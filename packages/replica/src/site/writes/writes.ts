@@ -13,25 +13,11 @@ import {
 import { receiptKeyIn, type WriteRequest } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { nameOfNode } from "../../config.js";
-import {
-  changesOf,
-  faultOf,
-  isIncrement,
-  isRetry,
-  keepsTtl,
-  needsRoom,
-} from "../../requests/changes-of.js";
+import { changesOf, faultOf, isRetry, keepsTtl, needsRoom } from "../../requests/changes-of.js";
 import { storeFull } from "../../requests/replies/failures.js";
 import { roomFor } from "../../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../../requests/outcome.js";
-import {
-  decide,
-  ID_REUSED,
-  type NewReceipt,
-  printOf,
-  receiptAt,
-  repeated,
-} from "../../requests/receipts.js";
+import { decide, type NewReceipt, printOf, receiptAt, repeated } from "../../requests/receipts.js";
 import type { RequestTable } from "../../requests/request-table.js";
 import { contextOf } from "../../requests/stored.js";
 import type { Wait, WaitingRequest } from "../../requests/waiting-request.js";
@@ -72,7 +58,7 @@ interface Unconfirmed {
   readonly id: string;
   /** The clock has it when the entry is applied. */
   readonly counter: number;
-  readonly replies: readonly (readonly [WaitingRequest, Coordinated | Excess])[];
+  readonly replies: readonly (readonly [WaitingRequest, Coordinated])[];
 }
 
 export class SiteWrites implements Publisher {
@@ -120,7 +106,7 @@ export class SiteWrites implements Publisher {
       this.#table.fail(waiting, { applied: "no", ...plan });
     } else if (receipt !== undefined) {
       waiting.wait = this.#waitForLog;
-      this.batcher.add(waiting, withReceipt(request, plan, receipt), receipt.entryId);
+      this.batcher.add(waiting, withReceipt(plan, receipt), receipt.entryId);
     } else if (plan.found.includes(true)) {
       waiting.wait = this.#waitForLog;
       this.batcher.add(waiting, plan.changes);
@@ -168,14 +154,15 @@ export class SiteWrites implements Publisher {
   applied({ id = "", sequence }: EntryInput, outcome: readonly Applied[]): void {
     const counters = new Set<string>();
     let at = 0;
-    const replies = (this.batcher.writesOf(id) ?? []).map(({ waiting, changes }) => {
+    const replies = (this.batcher.writesOf(id) ?? []).flatMap(({ waiting, changes }) => {
       const request = waiting.request as UpdateRequest;
       const coordinated =
         request.writer === undefined
           ? coordinatedOf(request, outcome.slice(at, (at += changes.length)))
           : coordinatedOnce(request, outcome);
       if (request.add !== undefined) counters.add(request.key);
-      return [waiting, coordinated] as const;
+      if (coordinated === undefined && !waiting.done) this.#table.park(waiting, this.#waitForLog);
+      return coordinated === undefined ? [] : [[waiting, coordinated] as const];
     });
     this.#unconfirmed.push({ id, counter: counterAfter(sequence), replies });
     for (const key of counters) this.fold(key, this.#core.state.container(key));
@@ -198,11 +185,7 @@ export class SiteWrites implements Publisher {
     while ((this.#unconfirmed[0]?.counter ?? Number.POSITIVE_INFINITY) <= counter) {
       const { id, replies } = this.#unconfirmed.shift() as Unconfirmed;
       this.batcher.forget(id);
-      for (const [waiting, outcome] of replies) {
-        if (waiting.done) continue;
-        if ("code" in outcome) this.#table.fail(waiting, { applied: "no", ...outcome });
-        else this.#confirm(waiting, outcome);
-      }
+      for (const [waiting, outcome] of replies) if (!waiting.done) this.#confirm(waiting, outcome);
     }
   }
 
@@ -236,7 +219,7 @@ export class SiteWrites implements Publisher {
     const key = receiptKeyIn(writer.id, part, site.parts.count);
     const decided = this.#faultOfParts(request) ?? decide(this.#core, key, request, writer);
     if ("code" in decided) this.#table.fail(waiting, { applied: "no", ...decided });
-    else if ("receipt" in decided && decided.dots.every((dot) => state.durable.clock.covers(dot)))
+    else if ("receipt" in decided && decided.isIn(state.durable.clock))
       this.#confirm(waiting, repeated(this.#core, request, decided.receipt));
     else if ("receipt" in decided || this.batcher.inFlight.updatesOf(key) > 0)
       this.#table.park(waiting, this.#waitForLog);
@@ -330,25 +313,19 @@ function coordinatedOf({ add, others }: UpdateRequest, outcome: readonly Applied
 }
 
 /** The changes of a request and its receipt, which have successive dots. */
-function withReceipt(
-  request: WriteRequest,
-  { changes, found }: Plan,
-  { key, value, context }: NewReceipt,
-): readonly LogChange[] {
-  const distances = found.map((finds, at) =>
-    finds && !isIncrement(request) ? found.length - at : 0,
-  );
+function withReceipt({ changes, found }: Plan, { key, value, context }: NewReceipt): LogChange[] {
+  const distances = found.map((finds, at) => (finds ? found.length - at : 0));
   return [...changes, { key, value: value(distances), context }];
 }
 
-/** @param outcome of the entry that the log has kept for the writer's number. Another worker may have published it, for another request */
+/** @returns `undefined` if the log has kept the entry of a different request with this writer and number */
 function coordinatedOnce(
   request: UpdateRequest,
   outcome: readonly Applied[],
-): Coordinated | Excess {
+): Coordinated | undefined {
   const { container, dot } = outcome.at(-1) as Applied;
   const receipt = receiptAt(container, dot);
-  if (receipt?.print !== printOf(request)) return ID_REUSED;
+  if (receipt?.print !== printOf(request)) return undefined;
   return { ...coordinatedOf(request, outcome.slice(0, -1)), receipt };
 }
 
