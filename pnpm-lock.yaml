@@ -513,31 +513,6 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
 
-  examples/browser-replicas:
-    dependencies:
-      '@vclock/clock':
-        specifier: workspace:*
-        version: link:../../packages/clock
-      '@vclock/protocol':
-        specifier: workspace:*
-        version: link:../../packages/protocol
-      '@vclock/replica':
-        specifier: workspace:*
-        version: link:../../packages/replica
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.43
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.65.1
-      vite:
-        specifier: 'catalog:'
-        version: 8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1)
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
-
   examples/causal-chat:
     dependencies:
       '@vclock/clock':
@@ -632,22 +607,6 @@ importers:
       playwright-core:
         specifier: 'catalog:'
         version: 1.65.1
-      vitest:
-        specifier: 'catalog:'
-        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
-
-  examples/shared-to-do:
-    dependencies:
-      '@vclock/sdk':
-        specifier: workspace:*
-        version: link:../../packages/sdk
-      '@vclock/server':
-        specifier: workspace:*
-        version: link:../../apps/server
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 20.19.43
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
@@ -791,9 +750,15 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      '@vclock/toolkit':
+        specifier: workspace:*
+        version: link:../toolkit
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))

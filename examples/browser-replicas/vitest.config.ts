@@ -1,3 +1,0 @@
-import { exampleTests } from "../../scripts/vitest/example.js";
-
-export default exampleTests(import.meta.dirname);
