@@ -75,6 +75,24 @@ it("no proxy keeps an answer, changes it, or takes it for another's", async () =
   }
 });
 
+it("responses that a route writes itself have the headers of all others, once", async () => {
+  const server = await alone();
+  const operations = JSON.stringify({ operations: [{ method: "GET", key: "k" }] });
+  const answers = [
+    await ask(server, "/v1/batch", TEXT, "POST", operations),
+    await ask(server, "/v1/changes?once=true"),
+    await ask(server, "/v1/keys/k", {}, "OPTIONS"),
+  ];
+  expect(answers.map(({ status }) => status)).toEqual([200, 200, 204]);
+  for (const { headers } of answers) {
+    expect(headers).toMatchObject({
+      "cache-control": "no-store, no-transform",
+      "content-security-policy": "default-src 'none'; frame-ancestors 'none'",
+      "x-content-type-options": "nosniff",
+    });
+  }
+});
+
 it.each<[Record<string, string>, string]>([
   [{ accept: "text/plain;q=0, */*" }, "application/json"],
   [{ accept: "application/json;q=0.1, text/*" }, "text/plain; charset=utf-8"],

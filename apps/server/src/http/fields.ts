@@ -1,4 +1,5 @@
 /** Reads what clients send over HTTP: bodies of bounded length, and fields of the right type. */
+import { once } from "node:events";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { CausalContext } from "@vclock/clock";
 import { checkKey, type Consistency, TTL_MS_MAX } from "@vclock/protocol";
@@ -131,6 +132,7 @@ export async function readBytes(
 ): Promise<Buffer> {
   const bytesMax = Math.ceil((valueBytesMax * 4) / 3) + BODY_SLACK_BYTES;
   await client.reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax), bytesMax));
+  if (request.errored) throw request.errored;
   const chunks: Buffer[] = [];
   let bytes = 0;
   request.on("data", (chunk: Buffer) => {
@@ -139,10 +141,7 @@ export async function readBytes(
     if (bytes <= bytesMax) chunks.push(chunk);
   });
   // An async iterator over the request would cost as much as the rest of its route.
-  await new Promise((resolve, reject) => {
-    if (request.destroyed) reject(request.errored);
-    else request.on("end", resolve).on("error", reject);
-  });
+  await once(request, "end");
   if (bytes > bytesMax) {
     const megabytes = Number((valueBytesMax / MEGABYTE).toFixed(2));
     throw new HttpError(413, "too-large", `Value too large: at most ${megabytes} MB`);

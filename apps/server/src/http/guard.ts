@@ -46,7 +46,14 @@ export class Guard {
 
   /** For the page itself, to which a link may lead. @throws HttpError unless it was called by a name of this server's */
   checkVisit({ host = "" }: IncomingHttpHeaders): void {
-    this.#checkHost(host);
+    const name = hostName(host);
+    const isLocal = name === "localhost" || name.endsWith(".localhost");
+    if (isLocal || isIP(name) !== 0 || this.#names.has(name)) return;
+    if (!isHostName(name)) throw forbidden("The header Host is missing or invalid");
+    if (this.#certificates?.isFor(name) === true) return;
+    throw forbidden(
+      `Unknown host ${name}. Use the address of this server, or start it with --allow-host ${name}`,
+    );
   }
 
   /** @throws HttpError unless the request may read */
@@ -66,7 +73,7 @@ export class Guard {
     if (host === undefined || !isSameOrigin) {
       throw forbidden("requests from other origins are rejected");
     }
-    this.#checkHost(host);
+    this.checkVisit({ host });
   }
 
   /** @throws HttpError unless the request may change something */
@@ -77,17 +84,6 @@ export class Guard {
     if (type.trim().toLowerCase() !== "application/json") {
       throw new HttpError(415, "bad-request", "Send JSON");
     }
-  }
-
-  #checkHost(host: string): void {
-    const name = hostName(host);
-    const isLocal = name === "localhost" || name.endsWith(".localhost");
-    if (isLocal || isIP(name) !== 0 || this.#names.has(name)) return;
-    if (!isHostName(name)) throw forbidden("The header Host is missing or invalid");
-    if (this.#certificates?.isFor(name) === true) return;
-    throw forbidden(
-      `Unknown host ${name}. Use the address of this server, or start it with --allow-host ${name}`,
-    );
   }
 }
 

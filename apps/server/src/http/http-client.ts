@@ -37,10 +37,7 @@ export class HttpClient extends LocalClient implements Holder {
 
   /** @throws HttpError with what the error reply says, or if the HTTP client has left */
   async ask<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
-    const unnumbered: Unnumbered = request;
-    // Not a spread, to whose result V8 would give a new hidden class each time.
-    const numbered = Object.assign({}, unnumbered, { id: ++this.#lastId });
-    const reply = await this.send(numbered);
+    const reply = await this.send({ id: ++this.#lastId, ...request });
     if (reply === undefined) throw cancelled();
     if (reply.type !== "errorReply") return reply as ReplyOf<R["type"]>;
     if (reply.reason === "not-allowed")

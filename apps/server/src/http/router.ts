@@ -5,7 +5,7 @@
  * has the guard, the headers and the error format that its routes share.
  */
 import { once } from "node:events";
-import { type IncomingMessage, type OutgoingHttpHeader, ServerResponse } from "node:http";
+import { type IncomingMessage, ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
 import type { Guarded } from "../access/rules.js";
 import { messageOf } from "../errors.js";
@@ -31,10 +31,9 @@ export class Response<R extends IncomingMessage = IncomingMessage> extends Serve
 
   override writeHead(status: number, given: unknown = {}): this {
     const headers = given as Headers;
-    const all: OutgoingHttpHeader[] = [];
-    for (const name in this.defaults) {
+    const all: string[] = [];
+    for (const name in this.defaults)
       if (!(name in headers || this.hasHeader(name))) all.push(name, this.defaults[name] as string);
-    }
     for (const name in headers) all.push(name, headers[name] as string);
     return super.writeHead(status, all);
   }
@@ -143,7 +142,7 @@ export function findRoute(
   method: string,
   path: string,
 ): { found: Route | undefined; key: string } {
-  const found = routes.find((each) => each.methods.includes(method) && matches(each, path));
+  const found = routes.find((each) => matches(each, path) && each.methods.includes(method));
   const rest = found?.folder === undefined ? "" : path.slice(found.folder.length);
   return { found, key: decode(rest, "The key in the path") };
 }
@@ -157,17 +156,13 @@ function send({ response, method }: Exchange, { status, headers, body }: Reply):
   response.end(method === "HEAD" ? undefined : body);
 }
 
-export function text(status: number, line: string, headers: Headers = {}): Reply {
-  const type = "text/plain; charset=utf-8";
-  return { status, headers: { ...headers, "content-type": type }, body: `${line}\n` };
+export function text(status: number, line: string, more: Headers = {}, type = "text/plain"): Reply {
+  const headers = { ...more, "content-type": `${type}; charset=utf-8` };
+  return { status, headers, body: `${line}\n` };
 }
 
 export function json(status: number, document: unknown, headers: Headers = {}): Reply {
-  const type = "application/json; charset=utf-8";
-  return {
-    ...text(status, JSON.stringify(document)),
-    headers: { ...headers, "content-type": type },
-  };
+  return text(status, JSON.stringify(document), headers, "application/json");
 }
 
 /** The error format outside `/v1`. */

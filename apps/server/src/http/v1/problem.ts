@@ -56,16 +56,12 @@ export function problem(status: number, code: string, detail: string, more: obje
 export function problemOf(error: HttpError, isWrite: boolean): Problem {
   const { status, reason, message, details } = error;
   // The page knows fewer statuses.
-  const isOfReplica = (status === 400 || status === 503) && isErrorCode(reason);
+  const isOfReplica = (status === 400 || status === 503) && reason in STATUS;
   const { applied = "no", ...more } = details;
-  return problem(isOfReplica ? STATUS[reason] : status, reason, message, {
+  return problem(isOfReplica ? STATUS[reason as ErrorCode] : status, reason, message, {
     ...(isWrite ? { applied } : {}),
     ...more,
   });
-}
-
-function isErrorCode(reason: string): reason is ErrorCode {
-  return (ERROR_CODES as readonly string[]).includes(reason);
 }
 
 const BEGINNING_BYTES = 256;

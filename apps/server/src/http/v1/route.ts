@@ -50,9 +50,9 @@ export function publicRoute<F extends Fields>(
 
 /** @throws HttpError for a name that is unknown, or is there twice */
 export function parseQuery(url: string, known: readonly string[]): Record<string, string> {
-  const at = url.indexOf("?");
-  const query = at < 0 ? "" : url.slice(at + 1);
   const given: Record<string, string> = {};
+  if (!url.includes("?")) return given;
+  const query = url.slice(url.indexOf("?") + 1);
   decode(query, "The query");
   for (const [name, value] of new URLSearchParams(query)) {
     if (!known.includes(name)) {
