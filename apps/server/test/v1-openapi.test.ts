@@ -1,7 +1,9 @@
 /** The OpenAPI document against the routes and real answers, and which web pages may use the API. */
+import { readdirSync, readFileSync } from "node:fs";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, it } from "vitest";
+import { CODES } from "../src/http/v1/problem.js";
 import { alone, ask, ROUTE_NEEDS } from "./support/http.js";
 
 const TEXT = { "content-type": "text/plain" };
@@ -20,6 +22,24 @@ it("the document is valid, and has every route", async () => {
   expect(new Set(ids.filter((id) => /^[a-z][A-Za-z]+$/.test(id ?? ""))).size).toBe(
     described.length,
   );
+});
+
+it("the link in every error leads to a heading of the guide", async () => {
+  const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
+  const server = await alone();
+  const { body: error } = await ask(server, "/v1/keys/k");
+  const [, file] = /\/blob\/main\/(.+)#absent$/.exec(error.type) ?? [];
+  const headings = [...read(`../../../${file}`).matchAll(/^#+ `(.+)`$/gm)].map(([, code]) => code);
+  // The dashboard's errors have no links.
+  const thrown = readdirSync(new URL("../src", import.meta.url), { recursive: true })
+    .map(String)
+    .filter((path) => path.endsWith(".ts") && !path.startsWith("http/page/"))
+    .flatMap((path) =>
+      Array.from(read(`../src/${path}`).matchAll(/new HttpError\([^,]+,\s*"(.+?)"/g)),
+    )
+    .map(([, code]) => code);
+  expect(thrown).toContain("in-memory");
+  expect(new Set(headings)).toEqual(new Set([...CODES, ...thrown]));
 });
 
 it("real answers are as the document describes them", async () => {

@@ -68,6 +68,7 @@ const WRITTEN = is.component(
 export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
   id: "readKey",
   summary: "Read a value",
+  description: "A string is text/plain. To get every value as JSON, send Accept: application/json.",
   need: "read",
   input: { ...TERMS, unmerged: UNMERGED },
   reply: VALUE,
