@@ -3,6 +3,7 @@
  *
  * @see SPEC.md S-12
  */
+import { hasPart } from "@vclock/protocol/internal";
 import { setTimeout as delay } from "node:timers/promises";
 import { DiscardPolicy, type JetStreamManager, type StreamInfo } from "@nats-io/jetstream";
 import { removable } from "@vclock/replica/internal";
@@ -95,6 +96,6 @@ async function trim(manager: JetStreamManager, { site, stream }: Log, seq: numbe
 }
 
 function newestOf(part: number, snapshots: readonly Snapshot[]): number {
-  const having = snapshots.filter(({ first, last }) => part >= first && part <= last);
+  const having = snapshots.filter((range) => hasPart(range, part));
   return Math.max(0, ...having.map(({ savedMs }) => savedMs));
 }

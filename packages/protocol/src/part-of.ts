@@ -18,6 +18,11 @@ export function partOf(key: string, parts: number): number {
   return Math.floor((hashOf(tagOf(key) ?? key) * parts) / 2 ** 32);
 }
 
+/** Whether a range of parts includes this one. */
+export function hasPart({ first, last }: { first: number; last: number }, part: number): boolean {
+  return part >= first && part <= last;
+}
+
 /** A hash of the text's UTF-8, 0 to 2^32 - 1: FNV-1a, and MurmurHash3's last step, which mixes the bits. */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5;

@@ -2,6 +2,7 @@
  * Opens the data of a worker. The parts that it lacks come from copies that other workers have saved, and the logs have everything since
  * then.
  */
+import { hasPart } from "@vclock/protocol/internal";
 import { rename, rm } from "node:fs/promises";
 import { SnapshotGoneError } from "@vclock/nats";
 import type { Batch } from "@vclock/replica";
@@ -16,7 +17,6 @@ import {
   type OpenedStore,
   setAside,
 } from "../incarnation/data-dir.js";
-import { has } from "./place.js";
 import {
   checkSkips,
   type DataParts,
@@ -78,7 +78,7 @@ async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData
   const clock = inspectCut(store)?.clock;
   const kept = clock?.dominates(needed) ? stored : undefined;
   if (kept && isSameShare) return { store, isBehind: false };
-  const own = new Set(partsOf(config.parts).filter((part) => kept && has(kept, part)));
+  const own = new Set(partsOf(config.parts).filter((part) => kept && hasPart(kept, part)));
   const copies = await sourcesOf(
     site,
     partsOf(config.parts).filter((part) => !own.has(part)),

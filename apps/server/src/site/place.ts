@@ -1,6 +1,6 @@
 /** Where a request has to go: the keys of a site are distributed over parts, and each worker keeps some of these. */
 import type { ClientRequest } from "@vclock/protocol";
-import { prefixesOf } from "@vclock/protocol/internal";
+import { hasPart, prefixesOf } from "@vclock/protocol/internal";
 import { type PartRange, partOf } from "@vclock/replica/site";
 
 /** `here`: this worker can answer. A number: a worker that has this part can. `several`: it takes several workers. */
@@ -31,14 +31,9 @@ export function placeOf(request: ClientRequest, range: PartRange): Place {
   }
 }
 
-/** Whether a part is in a range. */
-export function has({ first, last }: Pick<PartRange, "first" | "last">, part: number): boolean {
-  return part >= first && part <= last;
-}
-
 function placeOfKeys(keys: readonly string[], range: PartRange): Place {
   const parts = keys.map((key) => partOf(key, range.count));
-  if (parts.every((part) => has(range, part))) return "here";
+  if (parts.every((part) => hasPart(range, part))) return "here";
   const [first = 0] = parts;
   return parts.every((part) => part === first) ? first : "several";
 }

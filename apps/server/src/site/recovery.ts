@@ -7,6 +7,7 @@ import { stat } from "node:fs/promises";
 import type { VersionVector } from "@vclock/clock";
 import { type Range, type Site, type Snapshot, WorkerUnavailableError } from "@vclock/nats";
 import { encodeWorkerRequest } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
 import type { Batch } from "@vclock/replica";
 import { clockOfCopy, hasChangesIn, skipEntries } from "@vclock/replica/internal";
 import type { SiteConfig } from "@vclock/replica/site";
@@ -14,7 +15,6 @@ import { readCopy } from "@vclock/store-lmdb/internal";
 import { SiteFailedError } from "../errors.js";
 import type { OpenedStore } from "../incarnation/data-dir.js";
 import type { LoopOutput } from "../incarnation/loop.js";
-import { has } from "./place.js";
 
 export interface DataParts {
   readonly site: Site;
@@ -57,10 +57,10 @@ export async function sourcesOf(
             .then(listed)
             .catch(() => []);
     for (const source of sources) {
-      if (!left.some((part) => has(source, part)) || (isQuick && !source.clock)) continue;
+      if (!left.some((part) => hasPart(source, part)) || (isQuick && !source.clock)) continue;
       if (needed.size > 0 && !(await clockOf(source))?.dominates(needed)) continue;
-      found.set(source, new Set(left.filter((part) => has(source, part))));
-      left = left.filter((part) => !has(source, part));
+      found.set(source, new Set(left.filter((part) => hasPart(source, part))));
+      left = left.filter((part) => !hasPart(source, part));
     }
     if (left.length === 0 || needed.size === 0) return found;
   }
@@ -118,7 +118,7 @@ async function isNewest(
   const parts = partsOf(config.parts);
   const { birthtimeMs } = await stat(dataDir);
   for (const source of await listed(site.snapshots)) {
-    if (!parts.some((part) => has(source, part))) continue;
+    if (!parts.some((part) => hasPart(source, part))) continue;
     const saved = (await clockOf(source))?.get(site.id) ?? 0;
     // A store that was made from this snapshot has never caught up.
     if (saved > position || (saved === position && birthtimeMs > source.savedMs)) return false;

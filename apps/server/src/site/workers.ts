@@ -9,14 +9,13 @@ import {
   type ErrorReply,
   type WorkerReply,
 } from "@vclock/protocol";
-import { isWrite, withTimeLeft } from "@vclock/protocol/internal";
+import { hasPart, isWrite, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 import { UNRESTRICTED } from "../access/user.js";
 import { codeOf, messageOf } from "../errors.js";
 import { failure } from "../clients/failure.js";
 import type { ReplyOf } from "../clients/operations.js";
 import type { AskOnce } from "../clients/local-client.js";
-import { has } from "./place.js";
 
 /** Carries requests to the other workers. */
 export interface Post {
@@ -133,7 +132,7 @@ export class Workers {
   }
 
   #answers(part: number): boolean {
-    return has(this.range, part) && this.#parts.isServing();
+    return hasPart(this.range, part) && this.#parts.isServing();
   }
 
   async #send(
@@ -182,7 +181,7 @@ function coverOf(told: readonly Range[]): { readonly starts: number[]; readonly 
   const starts: number[] = [];
   let next = 0;
   for (;;) {
-    const lasts = told.filter((range) => has(range, next)).map(({ last }) => last);
+    const lasts = told.filter((range) => hasPart(range, next)).map(({ last }) => last);
     if (lasts.length === 0) return { starts, next };
     starts.push(next);
     next = Math.max(...lasts) + 1;

@@ -8,8 +8,8 @@ import {
   encodeWorkerReply,
   type Version,
 } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
 import { partOf } from "@vclock/replica/site";
-import { has } from "../../src/site/place.js";
 import { type Post, Workers } from "../../src/site/workers.js";
 
 export const eu = nodeId("eu~k3q9x7");
@@ -71,7 +71,7 @@ export class FakeSite implements Post {
 
   ask(part: number, bytes: Uint8Array): Promise<Uint8Array> {
     this.between();
-    const worker = this.workers.find((range) => has(range, part));
+    const worker = this.workers.find((range) => hasPart(range, part));
     if (worker === undefined) {
       return Promise.reject(Object.assign(new Error("nobody serves it"), { applied: "no" }));
     }
@@ -88,7 +88,7 @@ export class FakeSite implements Post {
     const { position } = worker;
     const { id } = request;
     const server = `w${worker.first}`;
-    const isOwn = (key: string): boolean => has(worker, partOf(key, PARTS));
+    const isOwn = (key: string): boolean => hasPart(worker, partOf(key, PARTS));
     const changed = (from: number, to: number): string[] =>
       this.log.slice(from, to).flatMap(({ key }) => (isOwn(key) ? [key] : []));
     const page = (after: string | undefined, limit: number) => {

@@ -5,6 +5,7 @@
  * @see SPEC.md S-9
  */
 import { VersionVector } from "@vclock/clock";
+import { hasPart } from "@vclock/protocol/internal";
 import { compareBytes } from "../compare-bytes.js";
 import { InvalidConfigError } from "../errors.js";
 import { inspectCut, inspectIdentity } from "../inspect.js";
@@ -242,7 +243,7 @@ function chooseSources(sources: readonly Source[], { parts, site }: SiteConfig):
 
 /** The clock of a part in a copy that has it. A part that was ahead has also got what came since. */
 function clockIn({ cut, held }: Source, part: number): VersionVector | undefined {
-  if (part < held.range.first || part > held.range.last) return undefined;
+  if (!hasPart(held.range, part)) return undefined;
   return cut.clock.merge(clockOf(held, part) ?? VersionVector.empty);
 }
 

@@ -1,6 +1,7 @@
 /** The record that says what a worker's store holds. */
 import type { VersionVector } from "@vclock/clock";
 import { pack } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
 import { BATCHES_KEY } from "../state/layout/format.js";
 import { BOOTSTRAP_MARK, Table, textKey } from "../state/layout/keyspace.js";
 import { clockFromPlain, count, flat, FORMAT, list, read } from "../state/layout/records.js";
@@ -56,5 +57,5 @@ export function clockOf(
   { ahead }: Pick<StoredParts, "ahead">,
   part: number,
 ): VersionVector | undefined {
-  return ahead.find(({ first, last }) => part >= first && part <= last)?.clock;
+  return ahead.find((range) => hasPart(range, part))?.clock;
 }

@@ -7,6 +7,7 @@
  * @see SPEC.md S-9
  */
 import type { Dot } from "@vclock/clock";
+import { hasPart } from "@vclock/protocol/internal";
 import { InvalidConfigError } from "../errors.js";
 import type { SiteCore } from "./core.js";
 import type { PartRange } from "./io.js";
@@ -55,9 +56,8 @@ export class Parts {
 
   /** The part of a key, if this worker serves it. */
   served(key: string): number | undefined {
-    const { count, first, last } = this.range;
-    const part = partOf(key, count);
-    return part >= first && part <= last ? part : undefined;
+    const part = partOf(key, this.range.count);
+    return hasPart(this.range, part) ? part : undefined;
   }
 
   /** Why a request for a key cannot be answered here. */

@@ -4,7 +4,8 @@
  * Any worker accepts any request. If another one has the key, it passes the request on, which can cost more than the request itself. So the
  * client connects to more workers once enough requests were passed on, and sends further ones straight to the right worker.
  */
-import { type ClientReply, type KeyParts, partOf } from "@vclock/protocol";
+import { type ClientReply, partOf } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
 import { Budget } from "../time/deadline.js";
 import type { Endpoint } from "./endpoint.js";
 import type { Plan } from "../connection/pending.js";
@@ -38,13 +39,14 @@ export class Workers {
     const { parts, node } = used.connection.hello;
     if (key === undefined || parts === undefined || this.#endpoints.length === 1) return used;
     const part = partOf(key, parts.count);
-    if (has(parts, part)) return used;
+    if (hasPart(parts, part)) return used;
     // A write must not overtake an earlier one of the same key.
     if (writes && this.#passedOn.has(key)) return undefined;
     for (const endpoint of this.#endpoints) {
       const connection = endpoint.ready;
       // Workers of another site have another id.
-      if (connection?.hello.node !== node || !has(connection.hello.parts, part)) continue;
+      if (connection?.hello.node !== node) continue;
+      if (!connection.hello.parts || !hasPart(connection.hello.parts, part)) continue;
       const isAvoided = performance.now() - endpoint.failedAtMs < AVOIDED_MS;
       if (!isAvoided && !connection.isStalled) return { endpoint, connection };
     }
@@ -73,8 +75,4 @@ export class Workers {
       this.#leftToPassOn = PASSED_ON_MAX_AFTER_FAILURE;
     });
   }
-}
-
-function has(parts: KeyParts | undefined, part: number): boolean {
-  return parts !== undefined && part >= parts.first && part <= parts.last;
 }

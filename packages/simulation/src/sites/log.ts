@@ -1,6 +1,7 @@
 /** The simulated log of a site: what a JetStream stream with its mirrors can do, as far as workers can tell. */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { LogEntry } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
 import { type LogCommand, partOf, type PartRange } from "@vclock/replica/site";
 
 export type Publish = Extract<LogCommand, { readonly type: "publish" }>;
@@ -98,7 +99,7 @@ export class SimulatedLog {
     const next = this.nextFor(parts, after, upTo);
     if (next === undefined) return undefined;
     const changed = this.entry(next)?.entry.changes.map(({ key }) => partOf(key, parts.count));
-    const isChanging = changed?.some((part) => part >= parts.first && part <= parts.last);
+    const isChanging = changed?.some((part) => hasPart(parts, part));
     return isChanging === true ? next : this.nextChanging(parts, next, upTo);
   }
 }

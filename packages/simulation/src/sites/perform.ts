@@ -1,4 +1,5 @@
 /** Carries out the actions of a schedule for sites. An action that is impossible in the present state, or unknown to sites, does nothing. */
+import { hasPart } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 import { COUNTER, LEASE } from "../cluster/requests.js";
 import type { Action, ActionType, ClientAction } from "../schedule/action.js";
@@ -132,7 +133,7 @@ function leavesPart({ workers }: SimulatedSites, worker: Worker, next: PartRange
     .filter(({ site }) => site === worker.site)
     .map((other) => (other === worker ? next : other.parts));
   return Array.from({ length: next.count }, (_, part) => part).some(
-    (part) => !ranges.some(({ first, last }) => part >= first && part <= last),
+    (part) => !ranges.some((range) => hasPart(range, part)),
   );
 }
 

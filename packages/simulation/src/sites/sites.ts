@@ -4,6 +4,7 @@
  */
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ReadRequest } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
 import { DEFAULT_TUNING, type Tuning } from "@vclock/replica";
 import { readParts, removable } from "@vclock/replica/internal";
 import {
@@ -110,8 +111,7 @@ export class SimulatedSites {
   }
 
   serves({ parts }: Worker, key: string): boolean {
-    const part = partOf(key, parts.count);
-    return part >= parts.first && part <= parts.last;
+    return hasPart(parts, partOf(key, parts.count));
   }
 
   /** Whether the logs still have everything after the content of a disk. */
@@ -188,7 +188,7 @@ export class SimulatedSites {
       throw new Violation("S-12", `entry ${last} has left ${log.site} before it was copied`);
     const usable = snapshots.filter(({ clock }) => sequenceOf(clock.get(log.site)) >= last);
     for (let part = 0; part < this.parts.count; part++)
-      if (!usable.some((each) => part >= each.first && part <= each.last))
+      if (!usable.some((each) => hasPart(each, part)))
         throw new Violation("S-12", `no copy of part ${part} has entry ${last} of ${log.site}`);
   }
 

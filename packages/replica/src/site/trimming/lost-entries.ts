@@ -1,5 +1,6 @@
 /** How a store continues without entries that have left a log too early. @see SPEC.md S-13 */
 import type { VersionVector } from "@vclock/clock";
+import { hasPart } from "@vclock/protocol/internal";
 import { inspectCut } from "../../inspect.js";
 import { openCore } from "../../state/core.js";
 import { dotRange, fromUtf8, Table, textOfKey } from "../../state/layout/keyspace.js";
@@ -23,15 +24,13 @@ export async function skipEntries(
 /** Whether a store has an update or a delete in some parts that is after one clock, and covered by another. */
 export function hasChangesIn(
   store: Store,
-  { count, first, last }: PartRange,
+  parts: PartRange,
   { from, to }: { readonly from: VersionVector; readonly to: VersionVector },
 ): boolean {
   for (const [log, until] of to.filter((node, counter) => counter > from.get(node)))
     for (const table of [Table.versions, Table.deletes])
-      for (const [, key] of store.range(dotRange(table, log, from.get(log), until))) {
-        const part = partOf(fromUtf8(key), count);
-        if (part >= first && part <= last) return true;
-      }
+      for (const [, key] of store.range(dotRange(table, log, from.get(log), until)))
+        if (hasPart(parts, partOf(fromUtf8(key), parts.count))) return true;
   return false;
 }
 

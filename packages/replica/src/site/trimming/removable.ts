@@ -1,5 +1,6 @@
 /** Which entries may leave a log. @see SPEC.md S-12 */
 import type { NodeId, VersionVector } from "@vclock/clock";
+import { hasPart } from "@vclock/protocol/internal";
 import type { PartRange } from "../io.js";
 import { sequenceOf } from "../sequence.js";
 
@@ -23,7 +24,7 @@ export function removable(
   { parts, snapshots, snapshotsMin, copied }: Holders,
 ): number {
   for (let part = 0; part < parts; part++) {
-    const having = snapshots.filter(({ first, last }) => part >= first && part <= last);
+    const having = snapshots.filter((range) => hasPart(range, part));
     if (having.length < snapshotsMin) return 0;
   }
   return Math.min(...snapshots.map(({ clock }) => sequenceOf(clock?.get(log) ?? 0)), ...copied);
