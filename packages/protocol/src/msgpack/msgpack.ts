@@ -42,18 +42,18 @@ export function pack(value: Plain): Uint8Array {
  */
 export function unpack(bytes: Uint8Array, options?: { readonly scan?: boolean }): Plain {
   const skipsScan = options?.scan === false && !hasMark(bytes);
-  return unpackScanned(bytes, skipsScan ? undefined : scanMessage(bytes, RECORD_SCAN, undefined));
+  return unpackScanned(bytes, !skipsScan && scanMessage(bytes, RECORD_SCAN, undefined));
 }
 
 /**
  * Decodes scanned bytes. Byte arrays in the result may be views of them.
  *
- * @param marked what the scan returned
+ * @param isMarked what the scan returned
  * @throws {UndecodableError} if the bytes were not scanned and are damaged.
  */
-export function unpackScanned(bytes: Uint8Array, marked: readonly number[] | undefined): Plain {
+export function unpackScanned(bytes: Uint8Array, isMarked: boolean): Plain {
   try {
-    return readPlain(bytes, marked);
+    return readPlain(bytes, isMarked);
   } catch (cause) {
     throw new UndecodableError(cause);
   }

@@ -1,7 +1,7 @@
 /** What `#msgpack` is in Node: msgpackr, restricted to standard msgpack. `web.ts` writes the same bytes, and reads the same values. */
 import { addExtension, Packr, RESERVE_START_SPACE, REUSE_BUFFER_MODE, Unpackr } from "msgpackr";
-import { convertMarked, MARKED_TEXT } from "./marked-texts.js";
 import { type Plain, RawPlain } from "./plain.js";
+import { readAny } from "./read-any.js";
 import { writeShort } from "./write-short.js";
 
 export { readShort } from "./read-short.js";
@@ -46,8 +46,6 @@ function packBytes(bytes: Uint8Array, allocate: Allocate): void {
 // The type is never written.
 addExtension({ Class: Uint8Array, type: 1, pack: packBytes as () => Uint8Array });
 
-addExtension(MARKED_TEXT);
-
 /** Encodes a stored value. The results of all writers may share a buffer. */
 export function writeValue(value: unknown): Uint8Array {
   return valuePackr.pack(value);
@@ -58,12 +56,11 @@ export function writeFrame(value: Plain, headerBytes: number): Uint8Array {
   return writeShort(value, headerBytes) ?? writePlain(value, RESERVE_START_SPACE + headerBytes);
 }
 
-/** Decodes scanned bytes. @param marked what the scan returned */
-export function readPlain(bytes: Uint8Array, marked: readonly number[] | undefined): Plain {
+/** Decodes scanned bytes. @param isMarked what the scan returned */
+export function readPlain(bytes: Uint8Array, isMarked: boolean): Plain {
+  if (isMarked) return readAny(bytes);
   // msgpackr sets a property on the array that it reads, and returns Buffers for a Node Buffer: so it gets a view of its own.
-  const view = marked === undefined ? viewOf(bytes) : new Uint8Array(bytes);
-  if (marked !== undefined) convertMarked(view, marked);
-  return unpackr.unpack(view) as Plain;
+  return unpackr.unpack(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)) as Plain;
 }
 
 /** In this mode, msgpackr makes no view of its own. The next result follows this one in the buffer, and does not replace it. */
@@ -73,9 +70,4 @@ export function writePlain(value: Plain, options = 0): Uint8Array {
     REUSE_BUFFER_MODE + options,
   ) as Uint8Array as Packed;
   return new Uint8Array(buffer, byteOffset + start, end - start);
-}
-
-/** The same bytes as a plain `Uint8Array`, also for a Node Buffer. */
-function viewOf({ buffer, byteOffset, byteLength }: Uint8Array): Uint8Array {
-  return new Uint8Array(buffer, byteOffset, byteLength);
 }

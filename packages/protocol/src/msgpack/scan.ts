@@ -1,5 +1,5 @@
 /**
- * Checks msgpack without decoding it: one pass, no recursion, and no allocation except for the places of marked texts.
+ * Checks msgpack without decoding it: one pass, no recursion, and no allocation.
  *
  * Decoding what passes takes time and memory proportional to its bytes, and yields only what the limits allow. Without this
  * check, a hostile peer could make the decoder build RegExps, cyclic objects and record definitions, spend seconds on one
@@ -69,7 +69,7 @@ export function scanStructure(bytes: Uint8Array, limits: ScanLimits): void {
  * Like `scanStructure`, for a message of known shape. Rejects an unknown message at its code, and an array that the message
  * does not have at that array.
  *
- * @returns where the texts are that `unpackScanned` has to treat apart: see `marked-texts.ts`. `undefined` for none.
+ * @returns whether a long text begins with U+FEFF: see `marked-texts.ts`
  * @throws {UnknownMessageError} if the shape does not know the code.
  * @throws {StructureError}
  */
@@ -77,14 +77,14 @@ export function scanMessage(
   bytes: Uint8Array,
   limits: ScanLimits,
   shape: Shape | undefined,
-): readonly number[] | undefined {
+): boolean {
   const end = bytes.length;
   const { itemsMax } = limits;
   const depthMax = Math.min(limits.depthMax, SCAN_DEPTH_LIMIT);
   let at = 0;
   let depth = 0;
   let items = 0;
-  let marked: number[] | undefined;
+  let isMarked = false;
   /** Values still to come at all depths. Each takes at least a byte, so there cannot be more than bytes left. */
   let expected = 1;
   expectedAt[0] = 1;
@@ -108,8 +108,7 @@ export function scanMessage(
     } else {
       at = skipScalar(bytes, at, type, limits);
       // Texts with a header of one byte are short. An empty text is no trap: after it, the bytes of the mark are invalid.
-      if (type >= STR8 && isMark(bytes, start + 1 + (1 << (type - STR8))))
-        (marked ??= []).push(start);
+      if (type >= STR8 && isMark(bytes, start + 1 + (1 << (type - STR8)))) isMarked = true;
     }
     expected += children - 1;
     if (at > end || expected > end - at) throw new TruncatedError(start);
@@ -122,7 +121,7 @@ export function scanMessage(
     }
   }
   if (at < end) throw new TrailingBytesError(at, end - at);
-  return marked;
+  return isMarked;
 }
 
 /** Returns the shape of the next array at this depth. @throws {ForbiddenTypeError} if the message has none there */

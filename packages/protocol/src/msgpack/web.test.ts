@@ -73,6 +73,6 @@ describe("the web build, like msgpackr,", () => {
   it("reads the integers of 64 bits in a message as numbers", () => {
     const bytes = Buffer.from("92cf001fffffffffffff91d3ffffffffffffffff", "hex");
     for (const { readPlain } of [node, web])
-      expect(readPlain(bytes, undefined)).toStrictEqual([Number.MAX_SAFE_INTEGER, [-1]]);
+      expect(readPlain(bytes, false)).toStrictEqual([Number.MAX_SAFE_INTEGER, [-1]]);
   });
 });
