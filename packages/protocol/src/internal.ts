@@ -12,6 +12,7 @@ export { checkPacked, fits64Bits, forEachItem, VALUE_DEPTH_MAX } from "./values/
 export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
 export * from "./websocket.js";
+export * from "./jwt.js";
 export { hasPart } from "./part-of.js";
 export { DEVICE_PREFIXES_MAX, JWT_BYTES_MAX, WRITER_ID_BYTES_MAX } from "./limits.js";
 export { writeAny } from "./msgpack/write-any.js";

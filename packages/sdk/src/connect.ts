@@ -86,8 +86,14 @@ class PooledClient extends RoutedAccess implements Client {
     return this.shared.pool.using;
   }
 
-  statusAll(options: RequestOptions = {}): Promise<readonly ServerReport[]> {
-    return Promise.all(this.shared.pool.endpoints.map(({ index }) => this.#report(index, options)));
+  async statusAll(options: RequestOptions = {}): Promise<readonly ServerReport[]> {
+    const reports = await Promise.all(
+      this.servers.map(({ index }) => this.#report(index, options)),
+    );
+    const errors = reports.flatMap((report) => (report.type === "down" ? report.error : []));
+    const denial = errors.find(({ detail }) => detail === "no-permission");
+    if (denial !== undefined && errors.length === reports.length) throw denial;
+    return reports;
   }
 
   traceAll(options: TraceAllOptions = {}): AsyncIterableIterator<TraceItem> {

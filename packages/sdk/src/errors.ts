@@ -12,6 +12,7 @@ import type { ConflictRead } from "./keys/read-result.js";
  * - `connection-refused`: nothing listens at the address.
  * - `no-answer`: the server did not complete the connection in time.
  * - `not-signed-in`: the server requires a token, or another one.
+ * - `token-failed`: a server answers, but the `token` function failed. Its error is the `cause`.
  * - `no-permission`: the user may not make this request.
  * - `no-tls`: the client uses TLS, but the server's port does not.
  * - `unknown-authority`, `wrong-host`, `certificate-expired`, `certificate-not-yet-valid`: faults of the server's certificate.
@@ -28,7 +29,8 @@ export type ErrorDetailCode =
   | "wrong-host"
   | "certificate-expired"
   | "certificate-not-yet-valid"
-  | "tls-failed";
+  | "tls-failed"
+  | "token-failed";
 
 /** The properties of an error. */
 export interface ErrorDetails {

@@ -88,13 +88,24 @@ it("a watch ends with a typed error when its token expires, unless there is a ne
   expect((await next).value).toMatchObject({ key: "users/ann/b" });
 });
 
-it("a token function that fails, and keys that cannot be loaded, are temporary errors", async () => {
+it("a watch outlasts a token function that fails for a while", async () => {
+  const { open } = await serve();
+  setTime(0);
+  let [failures, token] = [0, jwt(300)];
+  const client = await open(() => (failures-- > 0 ? Promise.reject(new Error("offline")) : token));
+  await client.update("users/ann/a", 1);
+  const changes = client.changes("", { since: "beginning" });
+  await changes.next();
+  const next = changes.next();
+  [failures, token] = [2, jwt(3_600_000)];
+  setTime(1_000);
+  await expect.poll(() => failures).toBeLessThan(0);
+  await (await open(token)).update("users/ann/b", 1);
+  expect((await next).value).toMatchObject({ key: "users/ann/b" });
+});
+
+it("keys that cannot be loaded are a temporary error", async () => {
   const { open, keyFile } = await serve();
-  const cause = new Error("offline");
-  expect(await errorOf(open(() => Promise.reject(cause)))).toMatchObject({
-    code: "VC_NO_SERVER",
-    cause: { code: "VC_CONNECT_FAILED", cause },
-  });
   await rm(keyFile);
   expect(await errorOf(open(jwt(3_600_000)))).toMatchObject({
     code: "VC_NO_SERVER",

@@ -42,6 +42,22 @@ describe("a token", () => {
     }
   });
 
+  it("without the monitor permission makes statusAll throw, even if another server is down", async () => {
+    const [port] = await freePorts(1);
+    const client = await connect({ servers: [await startProtected(), `127.0.0.1:${port}`], token });
+    onTestFinished(() => client.close());
+    const denial = { code: "VC_NOT_ALLOWED", detail: "no-permission", server: "s1" };
+    expect(await errorOf(client.statusAll())).toMatchObject(denial);
+  });
+
+  it.each([
+    ["vc_other", "a user in the servers' access file"],
+    ["e30.e30.c2ln", "must match an issuer"],
+  ])("that is rejected gets a hint for its kind: %s", async (wrong, hint) => {
+    const error = await errorOf(connect({ servers: [await startProtected()], token: wrong }));
+    expect(error).toMatchObject({ detail: "not-signed-in", hint: expect.stringContaining(hint) });
+  });
+
   it("is sent with each connection; a client without one says so", async () => {
     const fake = await startFake();
     await startClient([fake], { token });
@@ -82,6 +98,43 @@ describe("a token", () => {
       );
     },
   );
+});
+
+describe("a token function that fails", () => {
+  const cause = new Error("signed out");
+  const failure = { code: "VC_NOT_ALLOWED", detail: "token-failed", applied: "no", cause };
+  const throwing = (): string => {
+    throw cause;
+  };
+
+  it.each([
+    ["rejects", () => Promise.reject(cause)],
+    ["throws", throwing],
+  ])("is an error of signing in: it %s", async (_, failing) => {
+    const open = `localhost:${await startReal({})}`;
+    for (const server of [await startProtected(), open])
+      expect(await errorOf(connect({ servers: [server], token: failing }))).toMatchObject(failure);
+  });
+
+  it("is an outage if no server can be reached either", async () => {
+    const [port] = await freePorts(1);
+    const error = await errorOf(connect({ servers: [`127.0.0.1:${port}`], token: throwing }));
+    expect(error).toMatchObject({ code: "VC_NO_SERVER", detail: "connection-refused" });
+  });
+
+  it("is called again by the next request, and no request goes without a token", async () => {
+    const fakes = await startFakes(undefined, undefined);
+    let next = (): string => token;
+    const servers = fakes.map(({ address }) => address);
+    const client = await connect({ servers, token: () => next() });
+    onTestFinished(() => client.close());
+    next = throwing;
+    expect(await errorOf(client.at(1).read("k"))).toMatchObject(failure);
+    expect(fakes[1]!.requests).toEqual([]);
+    next = () => token;
+    expect((await client.at(1).read("k")).type).toBe("absent");
+    expect(fakes[1]!.tokens.at(-1)).toBe(token);
+  });
 });
 
 describe("a server of the first release", () => {

@@ -1,7 +1,7 @@
 /**
  * Connects to the cluster.
  */
-import type { Client, ConnectOptions } from "@vclock/sdk";
+import type { Client } from "@vclock/sdk";
 
 import { formatAddress } from "./address.js";
 import { latestToken, readCredentials } from "./credentials.js";
@@ -13,7 +13,7 @@ const CONNECT_TIMEOUT_MS = 1_500;
 /** Connects to the server in the settings, or to the first that answers. */
 export async function openClient(settings: Settings, signal: AbortSignal): Promise<Client> {
   const credentials = readCredentials(settings.security);
-  const connect = await loadConnect();
+  const { connect } = await import("@vclock/sdk");
   const servers = serversToAsk(settings);
   return connect({
     servers: servers.map(formatAddress),
@@ -33,22 +33,4 @@ export async function openClient(settings: Settings, signal: AbortSignal): Promi
 export function connectTimeoutMs(timeoutMs: number, servers: number): number {
   const partMs = Math.ceil(timeoutMs / (servers + 1));
   return servers === 1 ? partMs : Math.min(CONNECT_TIMEOUT_MS, partMs);
-}
-
-const NATIVE_OFF = "MSGPACKR_NATIVE_ACCELERATION_DISABLED";
-
-/**
- * Loads the SDK without msgpackr's native part, which takes longer to load than it saves here. Processes that this one starts
- * are not affected.
- */
-async function loadConnect(): Promise<(options: ConnectOptions) => Promise<Client>> {
-  const before = process.env[NATIVE_OFF];
-  process.env[NATIVE_OFF] = "true";
-  try {
-    const { connect } = await import("@vclock/sdk");
-    return connect;
-  } finally {
-    if (before === undefined) delete process.env[NATIVE_OFF];
-    else process.env[NATIVE_OFF] = before;
-  }
 }

@@ -15,6 +15,7 @@ it.each([
   [rejected, securityOf({}), "VC_TOKEN is not set."],
   [rejected, securityOf({}, { VC_TOKEN: "secret" }), "The token is from VC_TOKEN."],
   [rejected, securityOf({ "token-file": "t" }), "from /srv/t, which --token-file names."],
+  [rejected, securityOf({}, { VC_TOKEN: "e30.e30.secret" }), "must match an issuer"],
   [failed("tls-required"), securityOf({}), "--tls-ca FILE"],
   [failed("no-tls"), securityOf({}, { VC_TLS_CA: "ca.crt" }), "VC_TLS_CA turns TLS on."],
   [failed("unknown-authority"), securityOf({ "tls-ca": "ca.crt" }), "--tls-ca names /srv/ca.crt."],

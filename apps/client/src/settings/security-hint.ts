@@ -19,6 +19,8 @@ export function signInHint(token: TokenSetting | undefined): Hint {
   if (token === undefined) {
     return "VC_TOKEN is not set. Set it to your token, or name a file that has it with --token-file.";
   }
+  if (token.type === "text" && token.text.split(".").length === 3)
+    return `The JWT is from ${token.source}. Its iss, aud and key must match an issuer in the access file.`;
   const from = token.type === "file" ? `${token.path}, which ${token.source} names` : token.source;
   return advice`The token is from ${from}. For a new one, run this on a machine with the access file:  ${vc("access add", "NAME", "--new-token")}`;
 }

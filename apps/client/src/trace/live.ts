@@ -50,7 +50,8 @@ export async function areWorkers(
   client: Pick<Client, "statusAll">,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const reports = await client.statusAll({ signal });
+  // A user who may not see the status may not see events either, and that error says more.
+  const reports = await client.statusAll({ signal }).catch(() => []);
   return reports.some((report) => report.type === "up" && isWorker(report.status));
 }
 

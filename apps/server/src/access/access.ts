@@ -1,6 +1,7 @@
 /** Who may connect: users by their tokens or certificates, and end users by their JWTs, from the access file. */
 import { dirname } from "node:path";
 import type { Refusal } from "@vclock/protocol";
+import { isJwt } from "@vclock/protocol/internal";
 import type { Complaints } from "../telemetry/complaints.js";
 import type { Log } from "../telemetry/log.js";
 import { WatchedFiles } from "../trust/watched-files.js";
@@ -88,7 +89,7 @@ export class Access {
   /** Starts to verify a token that may be an end user's. The result belongs in its {@link Caller}. */
   verify(token = ""): Promise<Jwt> | undefined {
     const list = this.#file?.value;
-    if (!list?.issuers.size || !/^[\w-]+\.[\w-]+\.[\w-]*$/.test(token)) return undefined;
+    if (!list?.issuers.size || !isJwt(token)) return undefined;
     return list.userOfToken(token) ? undefined : this.#issuers.verify(list, token);
   }
 

@@ -70,7 +70,7 @@ export async function dial(
 function greet(
   address: ServerAddress,
   opening: readonly Uint8Array[],
-  { cluster, transport, connectTimeoutMs }: DialOptions,
+  { cluster, token, transport, connectTimeoutMs }: DialOptions,
   deadlineMs: number,
   signal: AbortSignal,
 ): Promise<Dialled> {
@@ -112,7 +112,7 @@ function greet(
         const body = decoder.next();
         if (body === undefined) return;
         const hello = decodeHelloReply(body);
-        if (hello.type === "refusal") return fail(errorOfRefusal(hello, address.text));
+        if (hello.type === "refusal") return fail(errorOfRefusal(hello, server, token));
         const objection = checkHello(hello, { cluster, roles: ["server"] });
         if (objection !== undefined) return fail(errorOfRefusal(objection, address.text));
         stop();

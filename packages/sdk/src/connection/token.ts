@@ -1,7 +1,7 @@
 /** The user's token: gets it from the application, and says when to get the next one. */
 import { TIMEOUT_MS_MAX } from "@vclock/protocol";
 import { JWT_BYTES_MAX } from "@vclock/protocol/internal";
-import { ConnectFailedError, InvalidOptionError } from "../errors.js";
+import { ConnectFailedError, InvalidOptionError, NotAllowedError } from "../errors.js";
 import { Budget } from "../time/deadline.js";
 
 export type TokenSource = () => string | undefined | Promise<string | undefined>;
@@ -10,7 +10,7 @@ export type TokenSource = () => string | undefined | Promise<string | undefined>
 const MARGIN_MS = 60_000;
 const PAUSE_MS_MIN = 500;
 
-/** @throws {ConnectFailedError} if its promise fails or takes too long: it may need the network */
+/** @throws {NotAllowedError} if its promise fails; {ConnectFailedError} if that takes too long: it may need the network */
 export async function tokenFrom(
   source: TokenSource,
   timeoutMs: number,
@@ -18,9 +18,13 @@ export async function tokenFrom(
 ): Promise<string | undefined> {
   const token = source();
   if (!(token instanceof Promise)) return checkToken(token);
-  return new Budget(timeoutMs, signal).wait(token).then(checkToken, (cause: unknown) => {
-    const hint = "Check the function that you pass as `token`.";
-    throw new ConnectFailedError("Cannot get a token", { cause, hint });
+  const hint = "Sign in again, or check the function that you pass as `token`.";
+  const given = token.catch((cause: unknown) => {
+    throw new NotAllowedError("The token function failed", { detail: "token-failed", cause, hint });
+  });
+  return new Budget(timeoutMs, signal).wait(given).then(checkToken, (cause: unknown) => {
+    if (cause instanceof NotAllowedError) throw cause;
+    throw new ConnectFailedError("The token function did not return in time", { cause });
   });
 }
 

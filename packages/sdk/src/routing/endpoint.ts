@@ -5,7 +5,7 @@ import type { Budget } from "../time/deadline.js";
 import { Connection } from "../connection/connection.js";
 import { dial } from "../connection/dial.js";
 import { renewalMs, tokenFrom } from "../connection/token.js";
-import { ClosedError, VclockError } from "../errors.js";
+import { ClosedError, NotAllowedError, VclockError } from "../errors.js";
 import { maySucceedElsewhere } from "./server-error.js";
 import type { ServerInfo } from "./server-info.js";
 import type { Settings } from "../options/settings.js";
@@ -121,6 +121,18 @@ export class Endpoint {
     return tokenFrom(this.#settings.token, this.#settings.timeoutMs, this.#abort.signal);
   }
 
+  /** A token function also fails on a device that is offline. So its error counts only if the server answers. */
+  async #blame(error: unknown): Promise<never> {
+    if (!(error instanceof NotAllowedError)) throw error;
+    const options = { ...this.#settings, token: undefined };
+    try {
+      void (await dial(this.address, options, this.#abort.signal, this.#last)).link.close();
+    } catch (outage) {
+      if (!(outage instanceof NotAllowedError)) throw outage;
+    }
+    throw error;
+  }
+
   /** Replaces the connection before its token expires. While that fails, or the token is the same, tries again. */
   #planRenewal(connection: Connection, token: string | undefined): void {
     const waitMs = renewalMs(token);
@@ -138,7 +150,7 @@ export class Endpoint {
     const { signal } = this.#abort;
     if (signal.aborted) throw new ClosedError("The client was closed");
     try {
-      const token = newToken ?? (await this.#token());
+      const token = newToken ?? (await this.#token().catch((error) => this.#blame(error)));
       signal.throwIfAborted();
       const dialled = await dial(this.address, { ...this.#settings, token }, signal, this.#last);
       this.#last = dialled;

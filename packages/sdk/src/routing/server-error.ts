@@ -1,6 +1,6 @@
 /** Converts servers' errors, and decides whether another server may do better. */
 import type { ErrorCode, ErrorReply, Refusal } from "@vclock/protocol";
-import { withDetail } from "@vclock/protocol/internal";
+import { isJwt, withDetail } from "@vclock/protocol/internal";
 import * as errors from "../errors.js";
 import type { ErrorDetailCode, ErrorDetails, VclockError } from "../errors.js";
 import { outdatedWithout } from "./outdated.js";
@@ -51,6 +51,8 @@ const SITE_HINTS: Readonly<Partial<Record<string, string>>> = {
   "log-full": 'Raise the storage limit in NATS. Until then, only reads at consistency "one" work.',
 };
 
+const JWT_HINT = "The JWT's `iss`, `aud` and key must match an issuer in the servers' access file.";
+
 const denial: Meaning = {
   Error: errors.NotAllowedError,
   hint: "Check the user's permissions in the servers' access file.",
@@ -75,8 +77,8 @@ export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): 
   return new Error(message, { applied, detail, server, answered, unreachable, dot, hint: advice });
 }
 
-/** Converts a refusal. */
-export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
+/** Converts a refusal. @param token the one that the client has sent */
+export function errorOfRefusal(refusal: Refusal, server: string, token?: string): VclockError {
   const message = `${server} rejected the connection: ${refusal.message}`;
   const { detail, user } = withDetail(refusal);
   switch (refusal.code) {
@@ -103,7 +105,7 @@ export function errorOfRefusal(refusal: Refusal, server: string): VclockError {
       return new errors.NotAllowedError(message, {
         server,
         detail: "not-signed-in",
-        hint: "Pass the `token` of a user in the servers' access file.",
+        hint: isJwt(token) ? JWT_HINT : "Pass the `token` of a user in the servers' access file.",
       });
     case "unknown-member":
     case "self":
@@ -164,8 +166,9 @@ const RESTART = [
   errors.NoServerError,
 ];
 
-/** Whether another server may do better. */
+/** Whether another server or a later attempt may do better. A token function may fail only for a while. */
 export function isTroubleOfServer(error: unknown): error is VclockError {
+  if (error instanceof errors.NotAllowedError) return error.detail === "token-failed";
   return TROUBLE_OF_SERVER.some((trouble) => error instanceof trouble);
 }
 
