@@ -1,11 +1,11 @@
 /** Requests for changes with a device, over real sockets. */
-import { VersionVector } from "@vclock/clock";
+import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ClientReply } from "@vclock/protocol";
 import { LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import { describe, expect, it } from "vitest";
 import type { RunningServer } from "../src/start-server.js";
 import { TestAccess } from "./support/access.js";
-import { TestClient } from "./support/client.js";
+import { defaults, TestClient } from "./support/client.js";
 import { alone } from "./support/http.js";
 import { hasNats, keys, skipped, TestSite } from "./support/site.js";
 
@@ -23,6 +23,7 @@ function pull(
   const device = { writer: "phone", prefixes };
   return client.reply(
     client.post({ type: "changes", prefix, device, ...from, ...limits, ...more }),
+    25_000,
   );
 }
 
@@ -41,7 +42,7 @@ it("denies a device unless its user may watch all of each prefix", async () => {
 });
 
 describe.skipIf(!hasNats)(`at a site${skipped}`, () => {
-  it("a device gets the changes of prefixes at different workers", async () => {
+  it("a device gets the changes of prefixes at different workers, and a receipt wakes it", async () => {
     const site = await TestSite.start();
     const [worker] = await Promise.all([site.worker("w1", "1/2"), site.worker("w2", "2/2")]);
     const client = await signIn(worker);
@@ -58,5 +59,11 @@ describe.skipIf(!hasNats)(`at a site${skipped}`, () => {
       changes: [{ key: `${far}1` }],
       receipts: [],
     });
+
+    const waiting = pull(client, [near, far], { since: session, waitMs: 15_000 });
+    const writer = { id: "phone", number: 1, isRepeat: false, handled: CausalContext.empty };
+    const remove = { type: "delete", key: `${far}absent`, returnVersions: false } as const;
+    client.post({ ...remove, ...defaults({}), writer });
+    expect(await waiting).toMatchObject({ changes: [], receipts: [{ number: 1 }] });
   });
 });

@@ -5,7 +5,8 @@
  * @see SPEC.md R-17
  */
 import { StructureError } from "./errors.js";
-import type { ClientRequest, Receipt } from "./messages/client-messages.js";
+import type { ClientRequest, Receipt, Writer } from "./messages/client-messages.js";
+import { WRITER_ID_BYTES_MAX } from "./limits.js";
 import { pack, unpack } from "./msgpack/msgpack.js";
 import { partOf } from "./part-of.js";
 import { arrayOf, integer, list, Mismatch } from "./schema/kind.js";
@@ -62,6 +63,13 @@ export function receiptsOf(versions: readonly Pick<Version, "dot" | "value">[]):
       throw error;
     }
   });
+}
+
+/** The writer of one write that a user has given an id; `undefined` unless the id has 1 to 255 printable ASCII characters. */
+export function singleWriter(id: unknown): Writer | undefined {
+  if (typeof id !== "string" || id.length > WRITER_ID_BYTES_MAX || !/^[ -~]+$/.test(id))
+    return undefined;
+  return { id, number: 1, isRepeat: true, handled: undefined, agesMs: undefined };
 }
 
 /** Whether only servers with the capability `receipts` understand a request. */

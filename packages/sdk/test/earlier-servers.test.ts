@@ -29,6 +29,11 @@ describe.each([0, 2] as const)(
     it.each<[string, (client: Client) => Promise<unknown>]>([
       ["values that expire", (client) => client.update("k", 1, { ttlMs: 1000 })],
       ["keepTtl", (client) => client.update("k", 1, { keepTtl: true })],
+      ["updates that can be retried", (client) => client.update("k", 1, { id: "a" })],
+      [
+        "updates that can be retried",
+        (client) => client.updateMany([["a", 1] as const, ["b", 2] as const], { id: "a" }),
+      ],
       ["counters", (client) => client.counter("k").add()],
       ["reads of several keys at once", (client) => client.readMany(["a", "b"])],
       [

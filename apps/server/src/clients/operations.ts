@@ -1,7 +1,14 @@
 /** What the HTTP routes do with keys, as the requests that a client with a socket would send. */
 import type { CausalContext, VersionVector } from "@vclock/clock";
 import type { Addition, ClientReply, ClientRequest, Consistency } from "@vclock/protocol";
-import type { KeyChange, ReadReply, ReadRequest, Value, WriteReply } from "@vclock/protocol";
+import type {
+  KeyChange,
+  ReadReply,
+  ReadRequest,
+  Value,
+  WriteReply,
+  Writer,
+} from "@vclock/protocol";
 import { addRequest } from "@vclock/protocol/internal";
 
 /** A request before it is numbered. */
@@ -23,7 +30,11 @@ export interface Terms {
   readonly session: VersionVector | undefined;
 }
 
-interface Write extends Terms {
+export interface WriteTerms extends Terms {
+  readonly writer?: Writer | undefined;
+}
+
+interface Write extends WriteTerms {
   /** What the writer has seen of the key. */
   readonly context: CausalContext | undefined;
 }
@@ -58,7 +69,11 @@ export class Operations {
   }
 
   /** Updates and deletes keys together: readers see all of the changes, or none. */
-  changeMany(first: KeyChange, others: readonly KeyChange[], terms: Terms): Promise<WriteReply> {
+  changeMany(
+    first: KeyChange,
+    others: readonly KeyChange[],
+    terms: WriteTerms,
+  ): Promise<WriteReply> {
     const { key, value, context, ttlMs } = first;
     const write = { ...terms, context, others };
     return value === undefined

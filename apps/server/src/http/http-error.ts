@@ -49,7 +49,9 @@ export class HttpError extends ServerError {
 
   static ofReply(reply: ErrorReply): HttpError {
     const { code, message, applied, server, answered, unreachable } = reply;
+    const details = { applied, server, answered, unreachable };
+    if (reply.detail === "id-reused") return new HttpError(422, "id-reused", message, details);
     const status = code === "bad-request" || code === "too-large" ? 400 : 503;
-    return new HttpError(status, code, message, { applied, server, answered, unreachable });
+    return new HttpError(status, code, message, details);
   }
 }

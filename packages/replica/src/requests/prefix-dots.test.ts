@@ -1,5 +1,7 @@
 /** What following a prefix costs, in records that are read, and that it skips nothing. */
+import { CausalContext } from "@vclock/clock";
 import { describe, expect, it, vi } from "vitest";
+import { updateOf, writerOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
 import { Follower } from "../../test/support/follower.js";
 import { isWithin } from "./prefix-dots.js";
@@ -105,6 +107,52 @@ it.each(["p/a", "q/a"])("a device that waits is woken by %s, and by no other key
   expect(cluster.world.answer(client)).toBeUndefined();
   write(cluster, [key]);
   expect(cluster.world.answer(client)).toMatchObject({ changes: [{ key }], receipts: [] });
+});
+
+describe("beside the receipts of 200 devices", () => {
+  const LAST = "\u{10FFFF}".repeat(3);
+
+  /** The first device has two receipts. */
+  function withReceipts(): Cluster {
+    const cluster = new Cluster(2);
+    cluster.world.capabilities = ["full", "receipts"];
+    cluster.isolate("s1");
+    cluster.world.heal(3);
+    const writers = [...names("d", 200).map((id) => ({ id, number: 1 })), { id: "d0", number: 2 }];
+    for (const each of writers) {
+      const writer = writerOf({ ...each, isRepeat: false, handled: CausalContext.empty });
+      cluster.world.request("s1", { ...updateOf("k", "v"), context: undefined, writer });
+    }
+    write(cluster, [LAST]);
+    return cluster;
+  }
+
+  it("a listing reads only the first of them, and a watch shows none", () => {
+    const cluster = withReceipts();
+    expect(recordsRead(cluster, () => cluster.keys("s1"))).toBeLessThan(5);
+    expect(cluster.keys("s1").keys.map(({ key }) => key)).toEqual(["k", LAST]);
+    const follower = new Follower(cluster);
+    follower.catchUp("s1");
+    expect([...follower.copy.keys()]).toEqual(["k", LAST]);
+  });
+
+  it("a device that follows all keys gets only its own", () => {
+    const replies = new Follower(withReceipts(), "", { writer: "d0", prefixes: [] }).catchUp("s2");
+    expect(replies).toMatchObject([
+      { changes: [{}, {}], receipts: [{ number: 1 }, { number: 2 }] },
+    ]);
+  });
+
+  it("the counts leave them out, even after a restart and at a new server", () => {
+    const cluster = withReceipts();
+    const { world } = cluster;
+    for (const fault of [() => {}, () => world.crash("s1"), () => world.loseDisk("s2")]) {
+      fault();
+      world.heal();
+      for (const name of world.names)
+        expect(cluster.status(name)).toMatchObject({ keys: 2, conflicts: 0 });
+    }
+  });
 });
 
 it.each(Array.from({ length: 10 }, (_, seed) => seed + 1))(

@@ -17,7 +17,9 @@ import {
   TTL_MS_MAX,
   type Value,
   type WriteReply,
+  type Writer,
 } from "@vclock/protocol";
+import { singleWriter } from "@vclock/protocol/internal";
 import type { ContextOption } from "../options/options.js";
 import { InvalidContextError, InvalidKeyError, InvalidOptionError } from "../errors.js";
 import type { Plan } from "../connection/pending.js";
@@ -55,6 +57,7 @@ export interface WriteFields {
   readonly consistency: Consistency;
   readonly session: VersionVector | undefined;
   readonly returnVersions: boolean;
+  readonly writer: Writer | undefined;
 }
 
 /**
@@ -68,7 +71,7 @@ export function writePlan(
   others?: readonly KeyChange[],
 ): Plan<WriteReply> {
   // Spelt out, because spreading objects takes several times as long.
-  const { key, context, consistency, session, returnVersions } = fields;
+  const { key, context, consistency, session, returnVersions, writer } = fields;
   return {
     reply: "writeReply",
     // In a site, all keys of a write are in one part.
@@ -90,6 +93,7 @@ export function writePlan(
             returnVersions,
             ttlMs,
             others,
+            writer,
           },
   };
 }
@@ -168,6 +172,13 @@ export function ttlOf(ttlMs: number | undefined): number | undefined {
   throw new InvalidOptionError(
     `ttlMs must be a whole number from 1 to ${TTL_MS_MAX}, not ${String(ttlMs)}`,
   );
+}
+
+/** @throws {InvalidOptionError} */
+export function writerOf(id: string | undefined): Writer | undefined {
+  const writer = singleWriter(id);
+  if (id === undefined || writer !== undefined) return writer;
+  throw new InvalidOptionError("id must have 1 to 255 ASCII characters");
 }
 
 /** @throws {InvalidOptionError} */

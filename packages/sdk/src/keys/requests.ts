@@ -1,6 +1,12 @@
 /** The requests for one key that belong to one call: its options are checked, and its time is running. */
 import type { CausalContext } from "@vclock/clock";
-import type { Consistency, Value, Version as WireVersion, WriteReply } from "@vclock/protocol";
+import type {
+  Consistency,
+  Value,
+  Version as WireVersion,
+  WriteReply,
+  Writer,
+} from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
 import { Budget } from "../time/deadline.js";
 import { throwToCaller } from "../connection/throw-to-caller.js";
@@ -9,6 +15,8 @@ import { keepTtlOf, keyOf, readPlan, ttlOf, writePlan, type WriteFields } from "
 import type { KeyAccess } from "./read-modify-write.js";
 import type { ReadResult, Version } from "./read-result.js";
 import { deleteResult, readResult, written } from "./results.js";
+import type { Plan } from "../connection/pending.js";
+import { Repeats } from "../routing/repeat.js";
 import type { Route } from "../routing/route.js";
 import type { SessionState } from "./session-state.js";
 import { checkConsistency, type Settings } from "../options/settings.js";
@@ -18,6 +26,8 @@ import type { DeleteResult, Written } from "./write-result.js";
 export type KeyOptions = RequestOptions &
   Pick<WriteOptions, "consistency" | "returnVersions" | "ttlMs" | "keepTtl"> &
   Pick<ReadOptions, "unmerged">;
+
+const MAY_BE_APPLIED = "The update may have been applied. Send it again with the same id.";
 
 /** Where the requests come from. */
 export interface Requester {
@@ -36,9 +46,10 @@ export class KeyRequests<T> implements KeyAccess<T> {
   readonly #consistency: Consistency;
   readonly #returnVersions: boolean;
   readonly #unmerged: boolean | undefined;
+  readonly #writer: Writer | undefined;
 
-  /** @throws {InvalidKeyError | InvalidOptionError} */
-  constructor(requester: Requester, key: string, options: KeyOptions) {
+  /** @param writer of its one write @throws {InvalidKeyError | InvalidOptionError} */
+  constructor(requester: Requester, key: string, options: KeyOptions, writer?: Writer) {
     checkRequestOptions(options);
     const { settings } = requester.shared;
     this.key = keyOf(key);
@@ -47,6 +58,7 @@ export class KeyRequests<T> implements KeyAccess<T> {
     this.#consistency = checkConsistency(options.consistency ?? settings.consistency);
     this.#returnVersions = options.returnVersions ?? false;
     this.#unmerged = options.unmerged;
+    this.#writer = writer;
     this.ttlMs = ttlOf(options.ttlMs);
     this.keepsTtl = keepTtlOf(options.keepTtl);
   }
@@ -88,7 +100,16 @@ export class KeyRequests<T> implements KeyAccess<T> {
       consistency: this.#consistency,
       session: this.#requester.state?.clock,
       returnVersions: this.#returnVersions,
+      writer: this.#writer,
     };
+  }
+
+  /** Sends a write, and retries one with an id. Not at level `one`, where the next server would not look for its receipt elsewhere. */
+  send(plan: Plan<WriteReply>): Promise<WriteReply> {
+    const { route } = this.#requester;
+    return this.#writer === undefined || this.#consistency === "one"
+      ? route.call(plan, this.budget)
+      : new Repeats().send(route, plan, this.budget, MAY_BE_APPLIED);
   }
 
   /** @param value `undefined` deletes */
@@ -99,9 +120,9 @@ export class KeyRequests<T> implements KeyAccess<T> {
     ttlMs?: number,
     keepsTtl = false,
   ): Promise<R> {
-    const { route, state } = this.#requester;
+    const { state } = this.#requester;
     const sent = keepsTtl && value !== undefined ? keepingTtl(value) : value;
-    const asked = route.call(writePlan(this.fields(context), sent, ttlMs), this.budget);
+    const asked = this.send(writePlan(this.fields(context), sent, ttlMs));
     const guarded = context === undefined ? state?.guard(asked) : undefined;
     return (guarded ?? asked).then((reply) => {
       state?.saw(reply.clock);

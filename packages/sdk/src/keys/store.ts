@@ -23,11 +23,12 @@ import type {
 import type { Counter, StoredMap, StoredSet } from "../collections/collections.js";
 import { type CounterParts, KeyCounter } from "../collections/counter.js";
 import { throwToCaller } from "../connection/throw-to-caller.js";
+import { InvalidOptionError } from "../errors.js";
 import { changeMany } from "./update-many.js";
 import { KeyRequests } from "./requests.js";
 import { checkKeys } from "./many.js";
 import { KeyMap, KeySet } from "../collections/set-and-map.js";
-import { contextOf, keysPlan, pageSizeOf, prefixOf, statusPlan } from "./plans.js";
+import { contextOf, keysPlan, pageSizeOf, prefixOf, statusPlan, writerOf } from "./plans.js";
 import type { Pool } from "../routing/pool.js";
 import type { Entry, ReadResult } from "./read-result.js";
 import { readEach, readMany } from "./read-many.js";
@@ -139,7 +140,13 @@ export class RoutedAccess implements Access {
     options: UpdateOptions<T> & WriteOptions = {},
   ): Promise<UpdateResult<T> | Written<T>> {
     try {
-      const access = new KeyRequests<T>(this, key, options);
+      const access = new KeyRequests<T>(this, key, options, writerOf(options.id));
+      if (typeof value === "function" && options.id !== undefined) {
+        const hint = "Read the key, and pass the new value with the context of that read.";
+        throw new InvalidOptionError("update(key, fn) takes no id: it may write several times", {
+          hint,
+        });
+      }
       return typeof value === "function"
         ? this.#compute(access, value as UpdateFunction<T>, options)
         : access.update(value, contextOf(options.context), access.ttlMs, access.keepsTtl);
@@ -168,7 +175,8 @@ export class RoutedAccess implements Access {
   }
 
   async delete<T>(key: string, options: WriteOptions = {}): Promise<DeleteResult<T>> {
-    return new KeyRequests<T>(this, key, options).delete(contextOf(options.context));
+    const access = new KeyRequests<T>(this, key, options, writerOf(options.id));
+    return access.delete(contextOf(options.context));
   }
 
   async *keys(prefix = "", options: KeysOptions = {}): AsyncGenerator<KeyEntry, void, undefined> {

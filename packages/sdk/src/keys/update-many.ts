@@ -10,7 +10,6 @@ import {
   type WriteReply,
 } from "@vclock/protocol";
 import { keepingTtl, valueKeepingTtl } from "@vclock/protocol/internal";
-import type { Budget } from "../time/deadline.js";
 import { BadRequestError, OutdatedServerError, TooLargeError } from "../errors.js";
 import { KeyRequests, type Requester } from "./requests.js";
 import { checkChanges, checkKeys, writeAll } from "./many.js";
@@ -21,7 +20,7 @@ import {
   type WriteOptions,
 } from "../options/options.js";
 import type { Plan } from "../connection/pending.js";
-import { checkOptions, contextOf, keepTtlOf, ttlOf, writePlan } from "./plans.js";
+import { checkOptions, contextOf, keepTtlOf, ttlOf, writePlan, writerOf } from "./plans.js";
 import { raw } from "../values/raw-value.js";
 import { deleteResult, written } from "./results.js";
 import type { DeleteResult, Written } from "./write-result.js";
@@ -36,9 +35,10 @@ export async function changeMany<T>(
 ): Promise<readonly Result<T>[]> {
   const given = [...updates];
   checkKeys(given.map(([key]) => key));
+  const writer = writerOf(options.id);
   // All of them have the same deadline.
   const accesses = new Map(
-    given.map(([key]) => [key, new KeyRequests<T>(requester, key, options)]),
+    given.map(([key]) => [key, new KeyRequests<T>(requester, key, options, writer)]),
   );
   const changes = await Promise.all(given.map((update) => changeOf(requester, update, options)));
   checkChanges(changes);
@@ -47,7 +47,7 @@ export async function changeMany<T>(
   const access = accesses.get(first.key) as KeyRequests<T>;
   if (others.length > 0) {
     const plan = writePlan(access.fields(first.context), first.value, first.ttlMs, others);
-    const together = await changeTogether<T>(requester, plan, changes, access.budget, options);
+    const together = await changeTogether<T>(requester, plan, changes, access, options);
     if (together !== undefined) return together;
   }
   return writeAll<Result<T>>(changes, ({ key, value, context, ttlMs }) => {
@@ -77,12 +77,14 @@ async function changeOf(
 
 /** @returns `undefined` if this is not possible, and nothing was changed */
 async function changeTogether<T>(
-  { route, state, shared }: Requester,
+  { state, shared }: Requester,
   plan: Plan<WriteReply>,
   changes: readonly KeyChange[],
-  budget: Budget,
-  { atomic = false }: UpdateManyOptions,
+  access: KeyRequests<T>,
+  options: UpdateManyOptions,
 ): Promise<readonly Result<T>[] | undefined> {
+  // An id names one request.
+  const atomic = options.atomic || options.id !== undefined;
   const { codec } = shared.settings;
   const bytesMax = requestFrameBytesMax(codec.valueBytesMax);
   const bytes = bytesOf(plan);
@@ -92,7 +94,7 @@ async function changeTogether<T>(
   }
   let reply: WriteReply;
   try {
-    reply = await route.call(plan, budget);
+    reply = await access.send(plan);
   } catch (error) {
     // Such as a site that has the keys in different parts.
     const isImpossible = error instanceof OutdatedServerError || error instanceof BadRequestError;

@@ -68,6 +68,11 @@ export interface WriteOptions extends RequestOptions {
    * if the key has no value. For updates only. Default false.
    */
   readonly keepTtl?: boolean | undefined;
+  /**
+   * Makes the call safe to repeat for a day: a random string of up to 255 ASCII characters, such as a UUID. Unless the consistency level is `one`, the
+   * client also retries by itself when the outcome is unknown. With an id, `updateMany` is atomic, and takes up to 999 keys.
+   */
+  readonly id?: string | undefined;
 }
 
 export interface UpdateOptions<T = Data> extends RequestOptions {

@@ -64,6 +64,8 @@ export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): 
   const isDenial = reply.reason === "not-allowed";
   const detail = isDenial ? "no-permission" : withDetail(reply).detail;
   if (detail === "no-keep-ttl") return outdatedWithout("keepTtl", server);
+  if (detail === "no-receipts" && reply.code === "bad-request")
+    return new errors.OutdatedServerError(reply.message, { server, detail });
   const { Error, hint }: Meaning = isDenial ? denial : meanings[reply.code];
   const applied = writes ? reply.applied : "no";
   const spread =

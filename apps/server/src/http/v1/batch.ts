@@ -2,7 +2,7 @@
 import { VersionVector } from "@vclock/clock";
 import type { KeyChange, ReadReply, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
-import type { Operations, Terms } from "../../clients/operations.js";
+import type { Operations, Terms, WriteTerms } from "../../clients/operations.js";
 import { described, type Field, type Given, KEY, orBadRequest } from "../fields.js";
 import { parseFields, readBytes, type Schema, TOKEN, TTL } from "../fields.js";
 import { HttpError } from "../http-error.js";
@@ -12,7 +12,7 @@ import { extract, JSON_TYPE } from "./content.js";
 import { readDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
 import { parseJson, writeJson } from "./json.js";
 import { deleteKey, readKey, updateKey } from "./keys.js";
-import { flag, TERMS } from "./parameters.js";
+import { flag, TERMS, WRITER } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, problemOf } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
@@ -83,13 +83,13 @@ export const batch: PublicRoute = publicRoute("POST /v1/batch", {
   description:
     "Each succeeds or fails by itself, and has the status that it would have alone. An atomic batch fails as a whole.",
   need: "read",
-  input: TERMS,
+  input: { writer: WRITER, ...TERMS },
   body: is.asJson(is.component("Batch", is.objectOf(BATCH, ["operations"]))),
   reply: is.asJson(is.component("Results", RESULTS)),
   run: runBatch,
 });
 
-async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
+async function runBatch(call: Call, { writer, ...terms }: WriteTerms): Promise<Reply | void> {
   const { services, asker, client, request, response } = call;
   const { access, gate } = services;
   const { valueBytesMax } = services.settings.tuning;
@@ -105,8 +105,10 @@ async function runBatch(call: Call, terms: Terms): Promise<Reply | void> {
   access.limits.requested(asker.user, operations.length - 1);
   if (atomic) {
     for (const { method, key } of operations) gate.checkKey(asker, ROUTES[method], key);
-    return runAtomically(client.keys, operations, terms);
+    return runAtomically(client.keys, operations, { ...terms, writer });
   }
+  if (writer !== undefined && operations.some(({ method }) => method !== "GET"))
+    throw HttpError.badRequest('Idempotency-Key needs an atomic batch. Add "atomic": true');
   let seen = terms.session ?? VersionVector.empty;
   const stream = new Stream(asker, response);
   response.setHeader("content-type", JSON_TYPE);
@@ -161,7 +163,7 @@ function carryOut(
 async function runAtomically(
   keys: Operations,
   operations: readonly Operation[],
-  terms: Terms,
+  { writer, ...terms }: WriteTerms,
 ): Promise<Reply> {
   const [first, ...others] = operations as readonly [Operation, ...Operation[]];
   const isRead = first.method === "GET";
@@ -172,7 +174,7 @@ async function runAtomically(
   }
   const reply = isRead
     ? await keys.read(first.key, { ...terms, others: others.map(({ key }) => key) })
-    : await keys.changeMany(first, others, terms);
+    : await keys.changeMany(first, others, { ...terms, writer });
   // The reply is that for the first key. It lists what differs for the others, in their order.
   const differences = [{}, ...(reply.others ?? [])];
   const results = operations.map(({ key }, at) => {

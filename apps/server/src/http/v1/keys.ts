@@ -7,7 +7,7 @@ import { HttpError } from "../http-error.js";
 import type { Call } from "../router.js";
 import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, parseValue } from "./content.js";
 import { additionDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
-import { flag, TERMS, UNMERGED } from "./parameters.js";
+import { flag, TERMS, UNMERGED, WRITER } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, PROBLEM_TYPE } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
@@ -29,6 +29,7 @@ const AMOUNT: Field<number> = {
   },
 };
 
+/** A counter remembers the ids of its increments itself, so they need no receipts. */
 const IDEMPOTENCY_KEY: Field<string | undefined> = {
   header: "Idempotency-Key",
   schema: is.about(
@@ -94,6 +95,7 @@ export const updateKey: PublicRoute = publicRoute("PUT /v1/keys/{key}", {
   need: "write",
   input: {
     context: CONTEXT,
+    writer: WRITER,
     ...TERMS,
     ttlMs: TTL,
     keepTtl: flag("Keep the key's TTL. ttlMs then applies only if the key has no value."),
@@ -113,7 +115,7 @@ export const deleteKey: PublicRoute = publicRoute("DELETE /v1/keys/{key}", {
   id: "deleteKey",
   summary: "Delete a key",
   need: "write",
-  input: { context: CONTEXT, ...TERMS },
+  input: { context: CONTEXT, writer: WRITER, ...TERMS },
   reply: is.asJson(WRITTEN),
   async run({ client, request, key }, input) {
     checkUnconditional(request.headers);

@@ -1,4 +1,6 @@
 /** The query parameters and headers of several routes of the public API. */
+import type { Writer } from "@vclock/protocol";
+import { singleWriter } from "@vclock/protocol/internal";
 import type { Terms } from "../../clients/operations.js";
 import { CONSISTENCY, type Field, TOKEN } from "../fields.js";
 import { HttpError } from "../http-error.js";
@@ -17,6 +19,22 @@ export const TERMS: { readonly [Name in keyof Terms]: Field<Terms[Name]> } = {
       description: "From an earlier answer: this answer covers everything that one did.",
     },
     parse: (given, name) => TOKEN.parse(given, name)?.ceiling(),
+  },
+};
+
+/** @see draft-ietf-httpapi-idempotency-key-header, which puts the key in quotes. Many clients do not */
+export const WRITER: Field<Writer | undefined> = {
+  header: "Idempotency-Key",
+  schema: {
+    type: "string",
+    description:
+      "A random string of up to 255 ASCII characters, such as a UUID. For a day, a repeat of the request changes nothing, and another request with this key fails with 422.",
+  },
+  parse(given, name) {
+    if (typeof given !== "string") return undefined;
+    const writer = singleWriter(given.replace(/^"(.*)"$/, "$1"));
+    if (writer !== undefined) return writer;
+    throw HttpError.badRequest(`${name}: send 1 to 255 ASCII characters`);
   },
 };
 

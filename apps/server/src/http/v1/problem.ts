@@ -35,6 +35,7 @@ export const CODES: readonly string[] = [
   "not-allowed",
   "forbidden",
   "busy",
+  "id-reused",
 ];
 
 export interface Problem {
