@@ -20,6 +20,7 @@ catalog:
   "@peculiar/x509": 3.1.0
   "@seriousme/openapi-schema-validator": 2.11.0
   "@types/node": ^20.19.0
+  "@types/react": 19.3.4
   "@types/ws": 8.18.2
   ajv: 8.20.0
   axe-core: 4.14.1
@@ -27,6 +28,7 @@ catalog:
   dockerfile-utils: 0.16.3
   express-session: 1.19.0
   fast-check: 4.10.2
+  idb: 8.0.4
   jose: 6.3.1
   knip: 6.44.2
   koffi: 3.3.4
@@ -43,6 +45,7 @@ catalog:
   playwright-core: 1.65.1
   preact: 11.2.0
   publint: 0.3.25
+  react: 19.3.1
   recheck: 4.5.0
   reflect-metadata: 0.2.2
   rolldown: 1.2.19

@@ -40,7 +40,7 @@ export function ensureBuilt() {
   if (isBuilt && existsSync(stampFile) && readFileSync(stampFile, "utf8") === wanted) return;
 
   console.error("Building; the first time takes about half a minute.");
-  const ends = ["cli", "driver", "keyv", "nats", "unstorage"];
+  const ends = ["cli", "driver", "keyv", "local", "nats", "unstorage"];
   const args = ["run", "build", ...ends.map((name) => `--filter=@vclock/${name}`)];
   const { status, stdout, stderr, error } = tool("turbo", [...args, "--output-logs=errors-only"]);
   if (status !== 0) {

@@ -6,7 +6,7 @@
 //   clock <- checker <- simulation, driver
 //   clock <- trace <- server, cli, driver, dashboard
 //   replica <- nats
-//   sdk <- keyv, unstorage
+//   sdk <- keyv, local, unstorage
 //   toolkit <- cli, driver, dashboard; tests of all
 //
 // Examples import what is published, whatever it is, and nothing imports them.
@@ -42,6 +42,7 @@ const allowed = {
   "@vclock/nats": ["@vclock/clock", "@vclock/protocol", "@vclock/replica"],
   "@vclock/sdk": ["@vclock/clock", "@vclock/protocol"],
   "@vclock/keyv": ["@vclock/sdk"],
+  "@vclock/local": ["@vclock/clock", "@vclock/protocol", "@vclock/sdk"],
   "@vclock/unstorage": ["@vclock/sdk"],
   "@vclock/simulation": ["@vclock/checker", "@vclock/clock", "@vclock/protocol", "@vclock/replica"],
   "@vclock/server": [

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { publicPackages, root, runTool } from "./lib.mjs";
 
 /** A program shares clients and errors with these, and npm never merges a bundled copy of the SDK with the program's. */
-const adapters = new Set(["@vclock/keyv", "@vclock/unstorage"]);
+const adapters = new Set(["@vclock/keyv", "@vclock/local", "@vclock/unstorage"]);
 
 /**
  * A package and those of this repository that it needs, directly or not.

@@ -11,6 +11,7 @@ import type { ConflictRead } from "./keys/read-result.js";
  *
  * - `connection-refused`: nothing listens at the address.
  * - `no-answer`: the server did not complete the connection in time.
+ * - `device-full`: a local copy has no room on its device.
  * - `not-signed-in`: the server requires a token, or another one.
  * - `token-failed`: a server answers, but the `token` function failed. Its error is the `cause`.
  * - `no-permission`: the user may not make this request.
@@ -22,6 +23,7 @@ export type ErrorDetailCode =
   | DetailCode
   | "connection-refused"
   | "no-answer"
+  | "device-full"
   | "not-signed-in"
   | "no-permission"
   | "no-tls"

@@ -78,3 +78,5 @@ export class Cache {
 export function hasCode(error: unknown, code: string): boolean {
   return error instanceof Error && "code" in error && error.code === code;
 }
+
+export * from "./for-local.js";

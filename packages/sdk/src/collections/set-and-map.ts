@@ -1,39 +1,42 @@
 /**
  * Sets and maps: each member is a key of its own. So a member that one client adds stays, although another removes it at the same time.
  */
-import type { Access } from "../client.js";
 import type { MemberOptions, MembersOptions, StoredMap, StoredSet } from "./collections.js";
 import { InvalidKeyError, InvalidOptionError } from "../errors.js";
-import type { Requester } from "../keys/requests.js";
+import type { Settings } from "../options/settings.js";
 import type { GetOptions, Storable } from "../options/options.js";
 import { keyOf } from "../keys/plans.js";
-import { pagesOf } from "../keys/read-many.js";
-import type { Entry } from "../keys/read-result.js";
+import type { Entry, ReadResult } from "../keys/read-result.js";
 import { resolverOf, resolveValue } from "../values/resolve-value.js";
+
+/** Where the members are: at the servers, or in a local copy. */
+export interface MemberStore {
+  readonly settings: Settings;
+  readonly keys: {
+    read(key: string, options?: MembersOptions): Promise<ReadResult>;
+    get<T>(key: string, options?: GetOptions<T>): Promise<T | undefined>;
+    update(key: string, value: Storable, options?: MemberOptions): Promise<unknown>;
+  };
+  delete(key: string, options?: MemberOptions): Promise<{ readonly deleted: boolean }>;
+  list<T>(prefix: string, options: MembersOptions): AsyncIterable<Entry<T>>;
+}
 
 /** What sets and maps have in common. */
 class Members {
   readonly prefix: string;
-  protected readonly access: Access & Requester;
+  protected readonly store: MemberStore;
 
-  constructor(access: Access & Requester, name: string) {
-    this.access = access;
+  constructor(store: MemberStore, name: string) {
+    this.store = store;
     this.prefix = keyOf(name).endsWith("/") ? name : `${name}/`;
   }
 
   async delete(member: string, options?: MemberOptions): Promise<boolean> {
-    return (await this.access.delete(this.keyOf(member), options)).deleted;
+    return (await this.store.delete(this.keyOf(member), options)).deleted;
   }
 
   async has(member: string, options?: MembersOptions): Promise<boolean> {
-    return (await this.access.read(this.keyOf(member), options)).type !== "absent";
-  }
-
-  protected async *list<T>(options: MembersOptions): AsyncGenerator<Entry<T>, void, undefined> {
-    for await (const page of pagesOf<T>(this.access, this.prefix, options)) {
-      if (page === undefined) yield* this.access.entries<T>(this.prefix, options);
-      else for (const entry of page) if (entry.type !== "absent") yield entry;
-    }
+    return (await this.store.keys.read(this.keyOf(member), options)).type !== "absent";
   }
 
   /** What is no text becomes one, such as a number. All plain objects would become the same. */
@@ -56,11 +59,11 @@ export class KeySet extends Members implements StoredSet {
       throw new InvalidOptionError("add takes one member", { hint: "Call it for each member." });
     }
     // Written again if it is there: a delete at the same time elsewhere must not remove it.
-    await this.access.update(this.keyOf(member), true, options);
+    await this.store.keys.update(this.keyOf(member), true, options);
   }
 
   async *values(options: MembersOptions = {}): AsyncGenerator<string, void, undefined> {
-    for await (const entry of this.list(options)) yield this.nameOf(entry);
+    for await (const entry of this.store.list(this.prefix, options)) yield this.nameOf(entry);
   }
 
   [Symbol.asyncIterator](): AsyncIterableIterator<string> {
@@ -70,18 +73,18 @@ export class KeySet extends Members implements StoredSet {
 
 export class KeyMap<T> extends Members implements StoredMap<T> {
   async get(name: string, options?: GetOptions<T>): Promise<T | undefined> {
-    return this.access.get<T>(this.keyOf(name), options);
+    return this.store.keys.get<T>(this.keyOf(name), options);
   }
 
   async set(name: string, value: T & Storable, options?: MemberOptions): Promise<void> {
-    await this.access.update(this.keyOf(name), value, options);
+    await this.store.keys.update(this.keyOf(name), value, options);
   }
 
   async *entries(
     options: GetOptions<T> = {},
   ): AsyncGenerator<readonly [string, T], void, undefined> {
-    const resolver = resolverOf(options, this.access.shared.settings);
-    for await (const entry of this.list<T>(options)) {
+    const resolver = resolverOf(options, this.store.settings);
+    for await (const entry of this.store.list<T>(this.prefix, options)) {
       yield [this.nameOf(entry), (await resolveValue(entry, resolver)) as T];
     }
   }

@@ -24,7 +24,9 @@ export function checkKeys(keys: readonly string[]): void {
 }
 
 /** @throws {InvalidOptionError | InvalidKeyError | TooLargeError} */
-export function checkChanges(changes: readonly KeyChange[]): void {
+export function checkChanges(
+  changes: readonly { key: string; value?: KeyChange["value"] }[],
+): void {
   const keys = changes.map(({ key }) => key);
   checkKeys(keys);
   const seen = new Set<string>();

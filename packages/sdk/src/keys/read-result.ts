@@ -26,6 +26,8 @@ export interface Sibling<T = Data> {
   readonly writtenAt?: Date;
   /** The user who wrote it. Absent if the servers have no users, or if an older release wrote it. */
   readonly user?: string;
+  /** Only in `@vclock/local`: the servers have not confirmed it yet, and its dot is temporary. */
+  readonly pending?: boolean;
 }
 
 /**

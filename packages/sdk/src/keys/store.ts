@@ -20,18 +20,18 @@ import type {
   UpdateOptions,
   WriteOptions,
 } from "../options/options.js";
-import type { Counter, StoredMap, StoredSet } from "../collections/collections.js";
+import type { Counter, MembersOptions, StoredMap, StoredSet } from "../collections/collections.js";
 import { type CounterParts, KeyCounter } from "../collections/counter.js";
 import { throwToCaller } from "../connection/throw-to-caller.js";
 import { InvalidOptionError } from "../errors.js";
 import { changeMany } from "./update-many.js";
 import { KeyRequests } from "./requests.js";
 import { checkKeys } from "./many.js";
-import { KeyMap, KeySet } from "../collections/set-and-map.js";
 import { contextOf, keysPlan, pageSizeOf, prefixOf, statusPlan, writerOf } from "./plans.js";
+import { KeyMap, KeySet, type MemberStore } from "../collections/set-and-map.js";
 import type { Pool } from "../routing/pool.js";
 import type { Entry, ReadResult } from "./read-result.js";
-import { readEach, readMany } from "./read-many.js";
+import { pagesOf, readEach, readMany } from "./read-many.js";
 import { readModifyWrite, readResolved, type KeyAccess } from "./read-modify-write.js";
 import { OneServer, type Route } from "../routing/route.js";
 import { SessionState } from "./session-state.js";
@@ -120,12 +120,12 @@ export class RoutedAccess implements Access {
 
   set(name: string, ...more: unknown[]): StoredSet {
     checkNoValue("set", name, more);
-    return new KeySet(this, name);
+    return new KeySet(membersOf(this), name);
   }
 
   map<T>(name: string, ...more: unknown[]): StoredMap<T> {
     checkNoValue("map", name, more);
-    return new KeyMap<T>(this, name);
+    return new KeyMap<T>(membersOf(this), name);
   }
 
   update<T>(
@@ -266,4 +266,18 @@ class SessionAccess extends RoutedAccess implements Session {
   protected override withRoute(route: Route): SessionAccess {
     return new SessionAccess(this.shared, route, this.state);
   }
+}
+
+function membersOf(access: RoutedAccess): MemberStore {
+  return {
+    keys: access,
+    settings: access.shared.settings,
+    delete: (key, options) => access.delete(key, options),
+    async *list<T>(prefix: string, options: MembersOptions) {
+      for await (const page of pagesOf<T>(access, prefix, options)) {
+        if (page === undefined) yield* access.entries<T>(prefix, options);
+        else for (const entry of page) if (entry.type !== "absent") yield entry;
+      }
+    },
+  };
 }

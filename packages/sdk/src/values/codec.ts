@@ -83,7 +83,7 @@ function faultOf({ message, path }: Invalid): string {
  * Copies a value without the properties that are `undefined`, as JSON does. Elements of arrays stay: without them, others would
  * have another position. What is not an array or a plain object, or nested too deeply to be stored, is returned as it is.
  */
-function omitUndefined(value: unknown, depth = 0): unknown {
+export function omitUndefined(value: unknown, depth = 0): unknown {
   if (typeof value !== "object" || value === null || depth > VALUE_DEPTH_MAX) return value;
   if (Array.isArray(value)) return Array.from(value, (item) => omitUndefined(item, depth + 1));
   const prototype: unknown = Object.getPrototypeOf(value);

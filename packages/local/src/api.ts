@@ -1,0 +1,146 @@
+/** The public interfaces of a local copy. */
+import type { CausalContext } from "@vclock/clock";
+import type {
+  ConnectOptions,
+  ContextOption,
+  Data,
+  Entry,
+  ReadResult,
+  remove,
+  Resolver,
+  Storable,
+  StoredMap,
+  StoredSet,
+} from "@vclock/sdk";
+import type { Failure } from "./device/state.js";
+import type { DeviceStorage } from "./storage/storage.js";
+
+type Shared = "cluster" | "tls" | "resolver" | "schema" | "omitUndefined" | "valueBytesMax";
+
+/** Options of `openLocal`. Those that `connect` of the SDK has, too, mean the same. */
+export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> {
+  /** Names the database in the browser's IndexedDB. Put the user's id into it. Pass either this or `storage`. */
+  readonly name?: string | undefined;
+  /** Where to keep the data, if not in IndexedDB. `close` closes it. */
+  readonly storage?: DeviceStorage | undefined;
+  /** In a browser, `"wss://host"` or `"ws://host:port"` of the servers' HTTP ports. */
+  readonly servers: string | readonly string[];
+  /** The keys to copy: 1 to 16 prefixes. The user must be allowed to read all of each. */
+  readonly prefixes: readonly string[];
+  /** The user's token. A function is called for each new connection, and again before a JWT expires. */
+  readonly token?: string | (() => string | undefined | Promise<string | undefined>) | undefined;
+  /** The limit for each request to a server; default 10,000 ms. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export interface LocalWriteOptions {
+  /** The context of the read that the user saw when they began to edit. By default, the change replaces what the local copy shows now. */
+  readonly context?: ContextOption | undefined;
+  /** Deletes the value after this time, unless it was replaced. */
+  readonly ttlMs?: number | undefined;
+}
+
+/** The result of a change that is stored on this device. */
+export interface LocalWritten {
+  readonly key: string;
+  /** What the writer has seen, this change included. Pass it to the next change of the same edit. */
+  readonly context: CausalContext;
+}
+
+export interface LocalStatus {
+  /** Whether the copy is following a server. */
+  readonly online: boolean;
+  /** How many changes are waiting for the servers. */
+  readonly pending: number;
+  /** How many changes `rejected()` lists. */
+  readonly rejected: number;
+  /** When the copy was last current; `undefined` before the first sync. */
+  readonly syncedAt: Date | undefined;
+  /** Why the last attempt to sync failed. The device keeps trying. */
+  readonly error: Failure | undefined;
+}
+
+/** A change that the servers will not accept. Reads do not show it. */
+export interface RejectedChange {
+  readonly id: number;
+  readonly type: "update" | "delete" | "increment";
+  readonly key: string;
+  /** The value, or the amount of an increment. */
+  readonly value: unknown;
+  readonly writtenAt: Date;
+  readonly error: Failure;
+}
+
+/**
+ * - `status`: `status` has changed.
+ * - `rejected`: the servers rejected a change. The device keeps it until you discard it, and continues with the others.
+ * - `signed-out`: the token is missing, invalid or expired. Changes wait until the `token` function returns a good one.
+ * - `storage-full`: the device has no room. The change that failed has also rejected its promise.
+ * - `evicted`: the storage was cleared while the copy was open. The copy has stored its changes again.
+ * - `reset`: the servers lost updates that this device had seen, as when a backup is restored. The copy now shows what they have.
+ */
+export type LocalEvent =
+  | { readonly type: "status"; readonly status: LocalStatus }
+  | { readonly type: "rejected"; readonly change: RejectedChange }
+  | { readonly type: "signed-out" | "storage-full"; readonly error: Failure }
+  | { readonly type: "evicted" | "reset" };
+
+/** A counter that devices can add to while they are offline. Each increment counts once. */
+export interface LocalCounter {
+  /** Adds an integer, by default 1. With `ttlMs`, the first increment decides when the counter expires. */
+  add(amount?: number, options?: Pick<LocalWriteOptions, "ttlMs">): Promise<void>;
+  /** @returns 0 if the key is absent */
+  value(): Promise<number>;
+}
+
+/**
+ * A copy of some prefixes that works without a network. Only `synced` waits for a server. Changes resolve when they are on this device's disk,
+ * and reject with a `StoreFullError` or a `StoreFailedError` if they are not.
+ */
+export interface Local {
+  /** A new object after each change. */
+  readonly status: LocalStatus;
+  /** As in the SDK. A version that the servers have not confirmed yet has `pending: true`. */
+  read<T = Data>(key: string): Promise<ReadResult<T>>;
+  /** The value, or `undefined`. @throws {ConflictError} for siblings that differ, without a resolver */
+  get<T = Data>(
+    key: string,
+    options?: { readonly resolver?: Resolver<T> | false | undefined },
+  ): Promise<T | undefined>;
+  /** The keys that start with `prefix`, in the order of their UTF-8 bytes, as they were at one moment. */
+  entries<T = Data>(prefix?: string): AsyncIterableIterator<Entry<T>>;
+  update(key: string, value: Storable, options?: LocalWriteOptions): Promise<LocalWritten>;
+  delete(key: string, options?: Pick<LocalWriteOptions, "context">): Promise<LocalWritten>;
+  /** Changes up to 999 keys atomically. `remove` deletes a key. In a site, the keys must be in one part. */
+  updateMany(
+    updates: Iterable<readonly [string, Storable | typeof remove, LocalWriteOptions?]>,
+  ): Promise<readonly LocalWritten[]>;
+  counter(key: string): LocalCounter;
+  /** As in the SDK. Of its options, only `ttlMs` applies here. */
+  set(name: string): StoredSet;
+  /** As in the SDK. Of its options, only `ttlMs` and `resolver` apply here. */
+  map<T = Data>(name: string): StoredMap<T>;
+  /**
+   * Calls the listener with all entries of a prefix, and then with the keys that change: here, in another tab, or at a server. A deleted key is
+   * `absent`. Atomic changes arrive in one call.
+   *
+   * @returns ends the subscription
+   */
+  subscribe<T = Data>(
+    prefix: string,
+    listener: (changed: readonly ReadResult<T>[]) => void,
+  ): () => void;
+  /** @returns removes the listener */
+  onEvent(listener: (event: LocalEvent) => void): () => void;
+  /** The changes that the servers have rejected, oldest first. To try one again, make it again. */
+  rejected(): Promise<readonly RejectedChange[]>;
+  /** Forgets a rejected change. */
+  discard(id: number): Promise<void>;
+  /**
+   * Resolves when no change is pending, and the copy has everything that servers acknowledged at `quorum` before the call. It makes the device
+   * try at once, and then waits for as long as it is offline.
+   */
+  synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
+  /** Pending changes stay in the storage. */
+  close(): Promise<void>;
+}

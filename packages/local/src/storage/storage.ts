@@ -1,0 +1,43 @@
+/**
+ * Where a device keeps its data: a list of entries, each with a position. Positions are positive integers, and grow.
+ *
+ * Several tabs or processes may use one storage at the same time. `@vclock/local/conformance` tests an implementation.
+ */
+export interface DeviceStorage {
+  /** The position of the last entry; 0 if there is none. */
+  last(): Promise<number>;
+  /** The entries after a position, in order, as they were at one moment. */
+  read(after: number): Promise<readonly Uint8Array[]>;
+  /**
+   * Adds an entry in one atomic step, and resolves when it is on disk. Rejects with an error named `QuotaExceededError` if there is no room.
+   *
+   * @returns `false`, and changes nothing, if the last position is not `entry.after`
+   */
+  append(entry: StorageEntry): Promise<boolean>;
+  close(): Promise<void>;
+}
+
+export interface StorageEntry {
+  readonly after: number;
+  readonly position: number;
+  readonly bytes: Uint8Array;
+  /** Whether to remove all earlier entries, in the same step. */
+  readonly replaces: boolean;
+}
+
+/** A storage that lasts as long as the object does. You can open it again after `close`. */
+export function memoryStorage(): DeviceStorage {
+  const entries: StorageEntry[] = [];
+  const last = (): number => entries.at(-1)?.position ?? 0;
+  return {
+    last: async () => last(),
+    read: async (after) => entries.flatMap((each) => (each.position > after ? [each.bytes] : [])),
+    async append(entry) {
+      if (entry.after !== last()) return false;
+      if (entry.replaces) entries.length = 0;
+      entries.push(entry);
+      return true;
+    },
+    async close() {},
+  };
+}

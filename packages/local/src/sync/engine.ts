@@ -1,0 +1,98 @@
+/** Connects the storage, the tabs and the sync. */
+import { AbortedError, ClosedError } from "@vclock/sdk";
+import { onAbort, pause, type Settings } from "@vclock/sdk/internal";
+import { Database } from "../storage/database.js";
+import { indexedDbStorage } from "../storage/indexed-db.js";
+import type { DeviceStorage } from "../storage/storage.js";
+import { Monitor } from "./monitor.js";
+import { failureOf, Syncer } from "./syncer.js";
+import { Tabs } from "./tabs.js";
+
+/** How long `synced` waits after an attempt that failed. */
+const RETRY_MS = 1_000;
+
+export class Engine {
+  readonly database: Database;
+  readonly monitor: Monitor = new Monitor();
+  /** Called with the keys of each stored change. */
+  readonly watchers: Set<(keys: readonly string[]) => void> = new Set();
+  readonly #name: string | undefined;
+  readonly #syncer: Syncer;
+  readonly #closed = new AbortController();
+  #tabs: Tabs | undefined;
+
+  /** @param storage or the name of a database in IndexedDB, which tabs share */
+  constructor(storage: DeviceStorage | string, settings: Settings) {
+    const isShared = typeof storage === "string";
+    this.#name = isShared ? storage : undefined;
+    const opened = isShared ? indexedDbStorage(storage, () => this.#refresh()) : storage;
+    this.database = new Database(opened, {
+      changed: (keys, isOwn) => {
+        if (isOwn) this.#tabs?.post("stored");
+        this.#syncer.wake();
+        this.monitor.update(this.database.state);
+        for (const watcher of this.watchers) watcher(keys);
+      },
+      evicted: () => this.monitor.emit({ type: "evicted" }),
+    });
+    this.#syncer = new Syncer(this.database, settings, (link) => {
+      this.#tabs?.post(link);
+      this.monitor.update(this.database.state, link);
+    });
+  }
+
+  start(): void {
+    const { signal } = this.#closed;
+    if (this.#name === undefined) return void this.#syncer.run(signal);
+    addEventListener("online", () => this.#syncer.retryNow(), { signal });
+    this.#tabs = new Tabs(this.#name, {
+      lead: (turn) => this.#syncer.run(turn),
+      stored: () => this.#refresh(),
+      retry: () => this.#syncer.retryNow(),
+      link: (link) => this.monitor.update(this.database.state, link),
+    });
+    // Another tab may have stored something before this one listened.
+    this.#refresh();
+  }
+
+  async synced(given: AbortSignal | undefined): Promise<void> {
+    const signal = AbortSignal.any([this.#closed.signal, ...(given ? [given] : [])]);
+    this.#syncer.retryNow();
+    this.#tabs?.post("retry");
+    await this.database.idle;
+    const isSettled = (): boolean =>
+      this.monitor.status.online && this.monitor.status.pending === 0;
+    while (!signal.aborted) {
+      if (!isSettled()) await this.#nextEvent(signal);
+      else if (await this.#syncer.catchUp(signal).catch(failureOf)) await pause(RETRY_MS, signal);
+      else return;
+    }
+    if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
+    throw new AbortedError("The caller aborted the wait", { cause: signal.reason });
+  }
+
+  async close(): Promise<void> {
+    if (this.#closed.signal.aborted) return;
+    this.#closed.abort();
+    // The other tabs must learn of the last changes.
+    const stored = this.database.close().finally(() => this.#tabs?.close());
+    await Promise.all([stored, this.#syncer.close()]);
+  }
+
+  #nextEvent(signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      const end = (): void => {
+        this.monitor.listeners.delete(end);
+        forget();
+        resolve();
+      };
+      const forget = onAbort(signal, end);
+      this.monitor.listeners.add(end);
+    });
+  }
+
+  /** If this fails, so does the next step, which reports it. */
+  #refresh(): void {
+    this.database.refresh().catch(failureOf);
+  }
+}

@@ -1,0 +1,90 @@
+/**
+ * Lets one tab sync, and tells the others what it does. This only saves work: two tabs that sync at once are harmless.
+ *
+ * @see SPEC.md D-8
+ */
+import type { Link } from "./syncer.js";
+
+/** A tab takes over if the syncing one has not answered for so long, because it is frozen. */
+const ASK_EVERY_MS = 3_000;
+
+type Message = "stored" | "ask" | "retry" | Link;
+
+export interface TabEvents {
+  /** This tab syncs until the signal fires. */
+  lead(signal: AbortSignal): Promise<void>;
+  /** Another tab has added an entry to the storage. */
+  stored(): void;
+  retry(): void;
+  link(link: Link): void;
+}
+
+export class Tabs {
+  readonly #name: string;
+  readonly #events: TabEvents;
+  readonly #channel: BroadcastChannel;
+  readonly #timer: ReturnType<typeof setInterval>;
+  /** Ends the request for the lock, or the use of it. */
+  #turn = new AbortController();
+  #isLeading = false;
+  #isAnswered = true;
+  #link: Link = { online: false, error: undefined };
+
+  constructor(name: string, events: TabEvents) {
+    this.#name = name;
+    this.#events = events;
+    this.#channel = new BroadcastChannel(name);
+    this.#channel.addEventListener("message", ({ data }) => this.#receive(data as Message));
+    this.#timer = setInterval(() => this.#ask(), ASK_EVERY_MS);
+    this.#queue(false);
+    this.#ask();
+  }
+
+  post(message: Message): void {
+    if (typeof message === "object") this.#link = message;
+    // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
+    this.#channel.postMessage(message);
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+    this.#turn.abort();
+    this.#channel.close();
+  }
+
+  #receive(message: Message): void {
+    if (message === "stored") this.#events.stored();
+    else if (message === "retry") this.#events.retry();
+    else if (message === "ask" && this.#isLeading) this.post(this.#link);
+    else if (message !== "ask" && !this.#isLeading) {
+      this.#isAnswered = true;
+      this.#events.link(message);
+    }
+  }
+
+  #ask(): void {
+    if (!this.#isLeading && !this.#isAnswered) this.#queue(true);
+    this.#isAnswered = this.#isLeading;
+    if (!this.#isLeading) this.post("ask");
+  }
+
+  #queue(steal: boolean): void {
+    this.#turn.abort();
+    this.#turn = new AbortController();
+    const { signal } = this.#turn;
+    const lead = async (): Promise<void> => {
+      if (signal.aborted) return;
+      this.#isLeading = true;
+      await this.#events.lead(signal);
+    };
+    // A page that is not served securely has no locks.
+    if (navigator.locks === undefined) return void lead();
+    navigator.locks.request(this.#name, steal ? { steal } : { signal }, lead).catch((error) => {
+      if ((error as Error).name !== "AbortError") throw error;
+      if (signal.aborted) return;
+      // Another tab took the lock.
+      [this.#isLeading, this.#isAnswered] = [false, true];
+      this.#queue(false);
+    });
+  }
+}
