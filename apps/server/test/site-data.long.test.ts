@@ -1,5 +1,5 @@
 /** Where new workers get the data of their parts. */
-import { mkdir, readdir, readlink, rm, symlink } from "node:fs/promises";
+import { mkdir, readdir, readlink, rename, rm, stat, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { TestClient } from "./support/client.js";
@@ -41,6 +41,38 @@ describe.skipIf(!hasNats)(`the data of a worker${skipped}`, () => {
     const found = await readdir(site.dir);
     expect(found.filter((name) => name.startsWith("w2.set-aside"))).toHaveLength(1);
   });
+
+  it("shrinks if its folder is replaced after a snapshot, as the guide says", async () => {
+    const site = await TestSite.start();
+    const dir = join(site.dir, "w1");
+    const bytes = async (): Promise<number> => (await stat(join(dir, "data.mdb"))).size;
+    const large = Array.from({ length: 40 }, (_, i) => `large-${i}`);
+    const first = await site.worker("w1");
+    const writer = await clientOf(first);
+    for (const key of large) await writer.update(key, "x".repeat(250_000));
+    await first.stop();
+    const second = await site.worker("w1");
+    const client = await clientOf(second);
+    for (const key of large) await client.delete(key);
+    await second.stop();
+    const deletedMs = Date.now();
+    const saving = await site.worker("w1", undefined, { snapshotMs: 1 });
+    await site.snapshotSince(deletedMs);
+    await saving.stop();
+    // These are only in the log.
+    const last = await site.worker("w1");
+    await write(await clientOf(last), "kept");
+    await last.stop();
+    expect(await bytes()).toBeGreaterThan(10_000_000);
+
+    await rename(dir, `${dir}.old`);
+    const rebuilt = await site.worker("w1");
+    const reader = await clientOf(rebuilt);
+    await expectAll(reader, "kept");
+    expect(await reader.texts("large-0")).toEqual([]);
+    await rebuilt.stop();
+    expect(await bytes()).toBeLessThan(2_500_000);
+  }, 120_000);
 
   it("is not set aside a sixth time, and none of the five folders is deleted", async () => {
     const site = await TestSite.start();
