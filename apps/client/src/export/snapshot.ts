@@ -75,7 +75,7 @@ async function collect(
     else conflicts.delete(key);
     if (versions.length === 0) spool.delete(key);
     else spool.set(key, fileLine(key, versions.map(toFileVersion)));
-    progress(spool.size);
+    if (spool.size % 100 === 0) progress(spool.size);
   }
   return conflicts.size;
 }

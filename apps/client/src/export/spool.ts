@@ -11,6 +11,7 @@ import { FileError, UsageError } from "../cli/errors.js";
 /** About a gigabyte of memory. */
 const KEYS_MAX = 5_000_000;
 const BUFFER_BYTES = 1 << 20;
+const READ_BYTES = 1 << 16;
 
 interface Place {
   readonly at: number;
@@ -58,23 +59,33 @@ export class Spool {
     this.#places.delete(key);
   }
 
-  /** The header, and then all lines in the order of their keys. */
+  /** The header, and then all lines in the order of their keys. Lines that follow each other in the file are read at once. */
   *lines(header: string): Generator<string, void> {
     yield header;
     this.#flush();
+    let [from, to] = [0, 0];
     for (const key of [...this.#places.keys()].sort()) {
       const { at, bytes } = this.#places.get(key) as Place;
-      const line = Buffer.allocUnsafe(bytes);
-      for (let read = 0; read < bytes;) {
-        read += readSync(this.#file, line, read, bytes - read, at + read);
+      if (at !== to || to - from >= READ_BYTES) {
+        yield this.#read(from, to);
+        from = at;
       }
-      yield line.toString();
+      to = at + bytes;
     }
+    yield this.#read(from, to);
   }
 
   close(): void {
     closeSync(this.#file);
     this.#remove();
+  }
+
+  #read(from: number, to: number): string {
+    const text = Buffer.allocUnsafe(to - from);
+    for (let read = 0; read < text.length;) {
+      read += readSync(this.#file, text, read, text.length - read, from + read);
+    }
+    return text.toString();
   }
 
   #flush(): void {
