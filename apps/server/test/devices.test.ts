@@ -41,6 +41,15 @@ it("denies a device unless its user may watch all of each prefix", async () => {
     expect(await pull(ann, prefixes)).toMatchObject({ reason: "not-allowed" });
 });
 
+it("accepts as many streams of changes as clients", async () => {
+  const { adminPort } = await alone({ limits: { clientsMax: 2 } });
+  const leaving = new AbortController();
+  const open = () => fetch(`http://127.0.0.1:${adminPort}/v1/changes`, { signal: leaving.signal });
+  const responses = [await open(), await open(), await open()];
+  expect(responses.map(({ status }) => status)).toEqual([200, 200, 503]);
+  leaving.abort();
+});
+
 describe.skipIf(!hasNats)(`at a site${skipped}`, () => {
   it("a device gets the changes of prefixes at different workers, and a receipt wakes it", async () => {
     const site = await TestSite.start();

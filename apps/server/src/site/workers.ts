@@ -9,7 +9,7 @@ import {
   type ErrorReply,
   type WorkerReply,
 } from "@vclock/protocol";
-import { hasPart, isWrite, withTimeLeft } from "@vclock/protocol/internal";
+import { hasPart, isWrite, needsReceipts, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 import { UNRESTRICTED } from "../access/user.js";
 import { codeOf, messageOf } from "../errors.js";
@@ -72,6 +72,9 @@ const SILENCE_MS = 2_000;
 const TRAVEL_MS = 250;
 /** The request itself is too large for NATS, so no worker got it. */
 const TOO_LARGE = "VC_NATS_MESSAGE_TOO_LARGE";
+
+/** Workers exchange no hellos, and one that cannot decode a request stays silent. */
+const OLDER_WORKER = ". If it runs a release without ids and devices, upgrade it";
 
 export class Workers {
   readonly name: string;
@@ -155,13 +158,14 @@ export class Workers {
 
   #failure(request: ClientRequest, error: unknown): FailedRequest {
     const isTooLarge = codeOf(error) === TOO_LARGE;
+    const isSilent = codeOf(error) === "VC_WORKER_UNAVAILABLE";
+    const mayBeOlder = isSilent && needsReceipts(request);
     const reply = failure(this.name, {
       id: request.id,
       code: isTooLarge ? "too-large" : "unavailable",
       applied: isTooLarge || !isWrite(request) ? "no" : (appliedOf(error) ?? "unknown"),
-      message: messageOf(error),
+      message: messageOf(error) + (mayBeOlder ? OLDER_WORKER : ""),
     });
-    const isSilent = codeOf(error) === "VC_WORKER_UNAVAILABLE";
     return new FailedRequest(isSilent ? { ...reply, detail: "part-unavailable" } : reply);
   }
 }
