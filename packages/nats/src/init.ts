@@ -10,7 +10,7 @@ import {
 import { Objm } from "@nats-io/obj";
 import { nanos } from "@nats-io/transport-node";
 import { type Attempts, attemptsWithin, isNoStream } from "./attempts.js";
-import { takesBatches, withBatches } from "./batches.js";
+import { type Feature, FEATURES, takes, withFeature } from "./features.js";
 import { hasVersion, type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, copiersOf, enrol, missingCopies, setCopier } from "./copies.js";
 import {
@@ -48,6 +48,8 @@ export interface InitOptions extends NatsOptions {
    * at the sites that copy this one. By default, a new log takes batches if NATS allows it, and another one stays as it is.
    */
   readonly batches?: boolean | undefined;
+  /** Whether versions get a time and a user. Like `batches`, but it stops workers of release 8f84eff, too. */
+  readonly stamps?: boolean | undefined;
   /** The names of sites that are gone for good. The log of this site keeps no entries for them. */
   readonly drop?: readonly string[] | undefined;
   /** Only tells what is missing. */
@@ -88,7 +90,7 @@ const CONNECT_MS = 3_000;
 
 /**
  * Creates the log of a site, the copies of other sites' logs, and the object store for snapshots. What exists already is kept, and
- * only its number of replicas and `batches` are changed, and a limit on the age of its entries removed.
+ * only its number of replicas, `batches` and `stamps` are changed, and a limit on the age of its entries removed.
  *
  * @throws {NatsUnavailableError}, {NatsRefusedError}
  * @throws {SiteOptionError}
@@ -146,28 +148,36 @@ class Plan {
       });
     }
     const isPossible = hasVersion(this.#nats.connection.info, 10);
-    const { batches } = this.#options;
-    if (batches === true && !isPossible)
-      throw new NatsRefusedError("batches need NATS 2.10 or later", { hint: "upgrade NATS first" });
+    let features: Partial<StreamConfig> = {};
+    for (const feature of FEATURES) {
+      if (isPossible) features = withFeature(feature, this.#options[feature] ?? true, features);
+      else if (this.#options[feature] === true)
+        throw new NatsRefusedError(`${feature} need NATS 2.10 or later`, {
+          hint: "upgrade NATS first",
+        });
+    }
     await this.#ensureLog(`log of site ${name}, ${parts} parts`, found?.info, {
       name: stream,
       description: describe({ site, parts }),
       subjects: [logSubjects(name)],
       duplicate_window: nanos(DUPLICATES_MS),
-      ...(isPossible && withBatches(batches ?? true)),
+      ...features,
     });
-    if (found !== undefined && batches !== undefined) await this.#batches(found.info, batches);
+    for (const feature of found === undefined ? [] : FEATURES) await this.#switch(stream, feature);
     return { site, parts };
   }
 
-  async #batches({ config }: StreamInfo, isOn: boolean): Promise<void> {
-    if (takesBatches(config) === isOn) return;
-    const { isDryRun = false, onStep, replicas = config.num_replicas } = this.#options;
+  async #switch(name: string, feature: Feature): Promise<void> {
+    const isOn = this.#options[feature];
+    if (isOn === undefined) return;
     const { streams } = this.#nats.manager;
-    const { name } = config;
-    if (!isDryRun) await this.#attempt(() => streams.update(name, withBatches(isOn, config)));
+    const { config } = await this.#attempt(() => streams.info(name));
+    if (takes(feature, config) === isOn) return;
+    const { isDryRun = false, onStep, replicas = config.num_replicas } = this.#options;
+    if (!isDryRun)
+      await this.#attempt(() => streams.update(name, withFeature(feature, isOn, config)));
     const state = isDryRun ? "outdated" : "changed";
-    const step = { name, what: `batches ${isOn ? "on" : "off"}`, state, replicas } as const;
+    const step = { name, what: `${feature} ${isOn ? "on" : "off"}`, state, replicas } as const;
     this.steps.push(step);
     onStep?.(step);
   }

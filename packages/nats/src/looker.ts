@@ -10,7 +10,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { StreamInfo } from "@nats-io/jetstream";
 import { hasLeader } from "./attempts.js";
-import { batchBytesMax } from "./batches.js";
+import { batchBytesMax, takes } from "./features.js";
 import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject } from "./names.js";
@@ -90,6 +90,7 @@ export class Looker {
     // A new consumer makes the reader check the log.
     if (info.state.last_seq < sequence) reader.restart();
     put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
+    put({ type: "stamps", isOn: takes("stamps", info.config) });
     return info;
   }
 

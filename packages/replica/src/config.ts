@@ -24,6 +24,8 @@ export interface ReplicaConfig {
   readonly epochMs?: number | undefined;
   /** How siblings are merged for readers, by the prefix of the key. Give all servers the same rules. */
   readonly mergeRules?: MergeRules | undefined;
+  /** Whether new versions get a time and a user, once all members have listed the capability `stamps`. Default false. */
+  readonly stamps?: boolean | undefined;
   /** Whether each step reports what it did, in `Effects.events`. Costs an object for each operation. */
   readonly events?: boolean | undefined;
 }

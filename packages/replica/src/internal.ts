@@ -4,3 +4,5 @@ export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/stamps.js";
 export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-entries.js";
 export { removable } from "./site/trimming/removable.js";
+export { ALL_RULES } from "./values/merge-rules.js";
+export { bare, timeOf } from "./values/stamp.js";

@@ -10,7 +10,13 @@ export type ClientHandle = number;
 
 export type Input =
   /** A request of a client. It is answered exactly once, or not at all after `clientGone`. */
-  | { readonly type: "request"; readonly client: ClientHandle; readonly request: ClientRequest }
+  | {
+      readonly type: "request";
+      readonly client: ClientHandle;
+      readonly request: ClientRequest;
+      /** Whose name its values get: at most 255 bytes. */
+      readonly user?: string | undefined;
+    }
   /** The client does not wait for answers any more. Its writes may still be made. */
   | { readonly type: "clientGone"; readonly client: ClientHandle }
   /** These requests of a client must not take effect. Each fails with `stopped`, unless it is a write that may have been made. */

@@ -142,7 +142,7 @@ export default class Serve extends VcCommand {
       multiple: true,
       helpValue: "PREFIX=RULE",
       description:
-        "merge conflicting values of keys with this prefix when they are read. Rules: largest, smallest, union (of lists), fields (of objects)",
+        "merge conflicting values of keys with this prefix when they are read. Rules: largest, smallest, union (of lists), fields (of objects), latest",
     }),
     "trace-events": Flags.integer({
       helpValue: "N",

@@ -82,13 +82,13 @@ export function planServers(
   });
 }
 
-const MERGE_RULES: readonly MergeRule[] = ["largest", "smallest", "union", "fields"];
+const MERGE_RULES: readonly string[] = ["largest", "smallest", "union", "fields", "latest"];
 
 /** The prefix may have equals signs, too. */
 function mergeRuleOf(text: string): [prefix: string, rule: MergeRule] {
   const at = text.lastIndexOf("=");
   const rule = MERGE_RULES.find((name) => name === text.slice(at + 1));
-  if (at >= 0 && rule !== undefined) return [text.slice(0, at), rule];
+  if (at >= 0 && rule !== undefined) return [text.slice(0, at), rule as MergeRule];
   throw new UsageError(
     `--merge: ${JSON.stringify(text)} is not a prefix and a rule`,
     `Give them as PREFIX=RULE, such as cart:=union. The rules are ${MERGE_RULES.join(", ")}.`,

@@ -42,6 +42,7 @@ export class Session {
   readonly #server: string;
   readonly #caller: Caller | undefined;
   readonly #isUnfiltered: boolean;
+  readonly #checkedName: string | undefined;
   #user: User;
   #state: "same" | "changed" | "gone" = "same";
 
@@ -49,6 +50,7 @@ export class Session {
   constructor(access: Access, server: string, asker: SessionUser) {
     const { user, caller, isUnfiltered = false, account = user.name } = asker;
     this.account = account;
+    this.#checkedName = asker.account;
     this.#access = access;
     this.#server = server;
     this.#caller = caller;
@@ -58,6 +60,11 @@ export class Session {
 
   get user(): User {
     return this.#user;
+  }
+
+  /** The user's name, even if another worker has checked the user. `undefined` without an access file. */
+  get userName(): string | undefined {
+    return this.#user === UNRESTRICTED ? this.#checkedName : this.#user.name;
   }
 
   /** Whether the access file has stopped knowing the client, or its token has expired. */

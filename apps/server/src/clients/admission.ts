@@ -77,11 +77,6 @@ export class Admission {
     return this.#requestPools[0].used;
   }
 
-  /** The name under which a client holds its shares, also at other workers. */
-  accountOf(handle: ClientHandle): string | undefined {
-    return this.#clients.get(handle)?.session.account;
-  }
-
   /** Starts to serve a client. Call {@link close} when it leaves. */
   open(user: SessionUser, transport: Transport): Client {
     const client: Client = {
@@ -302,7 +297,8 @@ export class Admission {
       const answer = (reply: ClientReply): void => this.reply({ client: handle, reply });
       waiting.giveUp = this.#parts.traces.ask(request, answer);
     } else {
-      const input = { type: "request", client: handle, request, at: waiting.at } as const;
+      const { userName: user } = session;
+      const input = { type: "request", client: handle, request, at: waiting.at, user } as const;
       this.#put(client, input);
     }
   }

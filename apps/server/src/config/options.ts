@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { formatAddress } from "@vclock/protocol/internal";
-import { DEFAULT_TUNING, MERGE_RULES, type MergeRules, type Tuning } from "@vclock/replica";
+import { DEFAULT_TUNING, type MergeRules, type Tuning } from "@vclock/replica";
+import { ALL_RULES } from "@vclock/replica/internal";
 import * as v from "valibot";
 import * as check from "./checks.js";
 import { InvalidOptionsError } from "../errors.js";
@@ -149,7 +150,7 @@ const RULES = v.pipe(
   check.record,
   v.rawTransform(({ dataset: { value: rules }, addIssue }) => {
     for (const [prefix, rule] of Object.entries(rules)) {
-      const problem = check.problemOf(check.oneOf(MERGE_RULES), rule);
+      const problem = check.problemOf(check.oneOf(ALL_RULES), rule);
       if (problem !== undefined) addIssue({ message: `${JSON.stringify(prefix)}: ${problem}` });
     }
     return { ...rules } as MergeRules;

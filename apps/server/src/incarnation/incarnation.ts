@@ -212,6 +212,7 @@ function incarnationOn(
     storeWentBack: store.lostBatch !== undefined || isRestored(dataDir),
     events: traceEvents > 0,
     mergeRules,
+    stamps: true,
   };
   const replica = Replica.open(config, store);
   if (replica.node === fresh) forgetRestored(dataDir);

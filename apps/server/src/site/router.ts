@@ -5,7 +5,6 @@
 import type { ClientReply, ClientRequest, ReadReply, ReadRequest } from "@vclock/protocol";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";
 import type { PartRange, SiteInput } from "@vclock/replica/site";
-import type { Admission } from "../clients/admission.js";
 import { appliedIfLost, failure } from "../clients/failure.js";
 import type { Front, Loop } from "../incarnation/loop.js";
 import { changesTogether } from "./scatter-gather/changes-together.js";
@@ -18,7 +17,6 @@ export interface RouterParts {
   readonly range: PartRange;
   readonly loop: Loop<SiteInput>;
   readonly workers: Workers;
-  readonly admission: Pick<Admission, "accountOf">;
   readonly isServing: () => boolean;
   /** Takes the replies that do not come from the replica. */
   readonly reply: (reply: Reply) => void;
@@ -98,15 +96,13 @@ export class Router implements Front {
   }
 
   #route(input: RequestInput): void {
-    const { client, request } = input;
-    const place = this.#placeOf(request);
+    const place = this.#placeOf(input.request);
     if (place === "here") this.#parts.loop.put(input);
-    else void this.#ask(client, request, place);
+    else void this.#ask(input, place);
   }
 
   async #ask(
-    client: ClientHandle,
-    request: ClientRequest,
+    { client, request, user }: RequestInput,
     place: Exclude<Place, "here">,
   ): Promise<void> {
     const asking = new AbortController();
@@ -114,7 +110,6 @@ export class Router implements Front {
     this.#asking.set(client, all.set(asking, request));
     const { signal } = asking;
     const untilMs = performance.now() + ("timeoutMs" in request ? request.timeoutMs : 0);
-    const user = this.#parts.admission.accountOf(client);
     try {
       const reply = await this.#answer({ request, untilMs, signal, user }, place);
       this.#parts.reply({ client, reply });

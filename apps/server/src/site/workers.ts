@@ -11,7 +11,6 @@ import {
 } from "@vclock/protocol";
 import { hasPart, isWrite, needsReceipts, withTimeLeft } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
-import { UNRESTRICTED } from "../access/user.js";
 import { codeOf, messageOf } from "../errors.js";
 import { failure } from "../clients/failure.js";
 import type { ReplyOf } from "../clients/operations.js";
@@ -106,7 +105,8 @@ export class Workers {
     for (;;) {
       const request = withTimeLeft(asked.request, Math.ceil(asked.untilMs - performance.now()));
       if (this.#answers(part)) {
-        return successful({ ...this.range, reply: await askOwn(request, signal, at) });
+        const from = isWrite(request) ? { user: asked.user, bytes: 0 } : undefined;
+        return successful({ ...this.range, reply: await askOwn(request, signal, at, from) });
       }
       try {
         return successful(await this.#send(part, request, asked));
@@ -151,7 +151,7 @@ export class Workers {
       timeoutMs: silenceMs + TRAVEL_MS,
       signal: waitMs > 0 ? signal : undefined,
       cancel: signal,
-      user: user === UNRESTRICTED.name ? undefined : user,
+      user,
     };
     return decodeWorkerReply(await this.#parts.post.ask(part, bytes, options));
   }

@@ -10,6 +10,7 @@ import { KEY_BYTES_MAX } from "../limits.js";
 import { decodeText } from "../msgpack/marked-texts.js";
 import type { CarriedContainer, Pulled } from "../messages/peer-messages.js";
 import { utf8Fault } from "../msgpack/utf8.js";
+import { STAMPED } from "../values/marked-values.js";
 
 /** Containers of a reply to a pull, in msgpack. */
 export interface PackedContainers {
@@ -149,7 +150,7 @@ export class ContainerReader {
     this.valueStart = this.#at;
     this.tag = this.#integer();
     const type = bytes[this.#at++] as number;
-    if (!(this.tag >= 0 && this.tag <= 255 && type >= 0xc4 && type <= 0xc6)) return false;
+    if (!(this.tag >= 0 && this.tag < 2 * STAMPED && type >= 0xc4 && type <= 0xc6)) return false;
     this.valueBytes = this.#unsigned(1 << (type - 0xc4));
     this.#at += this.valueBytes;
     this.valueEnd = this.#at;

@@ -3,6 +3,7 @@ import { supports, type Capability } from "../messages/capabilities.js";
 import type { ClientReply, ClientRequest } from "../messages/client-messages.js";
 import { FULL_CREDENTIALS_VERSION } from "../messages/credentials.js";
 import type { Hello, Refusal } from "../messages/hello.js";
+import type { Version } from "../values/value.js";
 
 /**
  * The capabilities of the other side of a client's connection. If its hello lists none, they follow from the credentials.
@@ -19,13 +20,26 @@ export function capabilitiesOf(hello: Hello, version: number | undefined): reado
 
 /** Removes from a reply what its reader does not understand. */
 export function replyFor(reply: ClientReply, listed: readonly string[] | undefined): ClientReply {
-  if (reply.type !== "errorReply") return reply;
+  if (reply.type !== "errorReply") return supports(listed, "stamps") ? reply : withoutStamps(reply);
   const { reason, detail, ...plain } = reply;
   return {
     ...plain,
     ...(reason !== undefined && supports(listed, "denials") && { reason }),
     ...(detail !== undefined && supports(listed, "details") && { detail }),
   };
+}
+
+function withoutStamps(reply: ClientReply): ClientReply {
+  if (reply.type === "changesReply") return { ...reply, changes: reply.changes.map(unstamp) };
+  if (reply.type !== "readReply" && reply.type !== "writeReply") return reply;
+  const others = reply.others?.map(unstamp);
+  return (others === undefined ? unstamp(reply) : { ...unstamp(reply), others }) as ClientReply;
+}
+
+function unstamp<T extends { readonly versions: readonly Version[] | undefined }>(entry: T): T {
+  if (entry.versions?.some(({ writtenAtMs }) => writtenAtMs !== undefined) !== true) return entry;
+  const versions = entry.versions.map(({ dot, value, ttlMs }) => ({ dot, value, ttlMs }));
+  return { ...entry, versions };
 }
 
 /** Removes from a refusal what its reader does not understand. */

@@ -14,8 +14,9 @@ export const LISTING_CREDENTIALS_VERSION = 4;
  * - `full`: the messages whose names end in `Full`, also when they are forwarded.
  * - `parts`: the `workerHello`.
  * - `receipts`: requests with a `writer` or a `device`, their replies, and the keys of receipts.
+ * - `stamps`: the time and user of versions in replies, and stamped values between servers.
  */
-export const CAPABILITIES = ["denials", "details", "full", "parts", "receipts"] as const;
+export const CAPABILITIES = ["denials", "details", "full", "parts", "receipts", "stamps"] as const;
 
 export type Capability = (typeof CAPABILITIES)[number];
 

@@ -14,7 +14,7 @@ import { ENTRY_CHANGES_MAX, SERVER_SCAN } from "../limits.js";
 import { MessageSet } from "../schema/message-set.js";
 import { pack } from "../msgpack/msgpack.js";
 import { fieldList, record } from "../schema/record.js";
-import { value } from "../schema/shared.js";
+import { storedValue } from "../schema/shared.js";
 import type { Value } from "../values/value.js";
 
 /** One entry of a site's log: what one request changes. All keys are in one part. */
@@ -38,7 +38,7 @@ export interface LogChange {
 
 const change = record<LogChange>("log change", {
   key,
-  value: optional(value),
+  value: optional(storedValue),
   context: optional(causalContext),
 });
 const fieldsWith = (changesMin: number) =>

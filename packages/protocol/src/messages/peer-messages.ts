@@ -147,6 +147,8 @@ export interface Forward {
   readonly type: "forward";
   readonly forward: number;
   readonly request: ClientRequest;
+  /** The user who sent it. Only for servers with the capability `stamps`. */
+  readonly user?: string | undefined;
 }
 
 export interface Forwarded {

@@ -7,6 +7,7 @@ import type {
   CarriedContainer,
   CarriedDelete,
   CarriedVersion,
+  Forward,
   KnownOfYou,
   Operation,
   PeerMessage,
@@ -16,11 +17,11 @@ import type {
 import { record, type MessageTable } from "./record.js";
 import { CLIENT_REQUESTS } from "./requests.js";
 import { CLIENT_REPLIES } from "./replies.js";
-import { count, phase, value } from "./shared.js";
+import { count, name, phase, storedValue } from "./shared.js";
 
 const run = text(0, RUN_BYTES_MAX);
 
-const maybeValue = optional(value);
+const maybeValue = optional(storedValue);
 const dots = list(dot);
 const maybeVector = optional(versionVector);
 
@@ -94,7 +95,10 @@ export const CONTAINERS: Kind<readonly CarriedContainer[]> = list(CONTAINER);
 
 const carriedDelete = record<CarriedDelete>("carried delete", { dot, key });
 
-const messages: MessageTable<PeerMessage> = {
+/** Without the optional fields. */
+type PlainMessage = Exclude<PeerMessage, Forward> | Omit<Forward, "user">;
+
+const messages: MessageTable<PlainMessage> = {
   greet: {
     code: 64,
     fields: {
@@ -165,13 +169,17 @@ const messages: MessageTable<PeerMessage> = {
       closed: versionVector,
     },
   },
-  forward: { code: 70, fields: { forward: count, request: message(CLIENT_REQUESTS) } },
+  forward: {
+    code: 70,
+    fields: { forward: count, request: message(CLIENT_REQUESTS) },
+    optional: { user: name },
+  },
   forwarded: { code: 71, fields: { forward: count, reply: message(CLIENT_REPLIES) } },
   twin: { code: 72, fields: {} },
 };
 
 /** The messages between servers. */
-const PEER_MESSAGES: MessageSet<PeerMessage> = messageSet("peer message", messages);
+const PEER_MESSAGES: MessageSet<PeerMessage> = messageSet<PlainMessage>("peer message", messages);
 
 const stamp = vectorClock(STAMP_ENTRIES_MAX);
 
@@ -191,7 +199,7 @@ const traced: MessageTable<Traced> = {
 };
 
 /** The frames between servers: a message, or a message with a stamp. */
-export const PEER_FRAMES: MessageSet<PeerMessage | Traced> = messageSet<PeerMessage | Traced>(
+export const PEER_FRAMES: MessageSet<PeerMessage | Traced> = messageSet<PlainMessage | Traced>(
   "peer message",
   { ...messages, ...traced },
 );

@@ -30,6 +30,7 @@ import {
   version,
   type FullSpec,
   shortName,
+  withStamp,
 } from "./shared.js";
 import type { Version } from "../values/value.js";
 import { EVENT_KINDS, type TracedEvent } from "../messages/traced-event.js";
@@ -195,9 +196,9 @@ const timedVersion = record<Omit<Version, "writtenAtMs" | "user">>(
     }),
   },
 );
-const timedVersions = list(timedVersion);
+const timedVersions = list(withStamp(timedVersion));
 
-const timedKey = record<ChangedKey>("timed key", { key, versions: list(timedVersion) });
+const timedKey = record<ChangedKey>("timed key", { key, versions: timedVersions });
 
 const timedKeys = optional(list(timedKey));
 const maybeKey = optional(key);

@@ -1,10 +1,13 @@
 /** Kinds that several messages use. */
 import { PHASES, type Phase } from "../messages/client-messages.js";
 import type { DetailCode } from "../messages/detail.js";
-import { binary, integer, oneOf, sharedBinary, text, type Kind } from "./kind.js";
+import { binary, integer, oneOf, optional, sharedBinary, text, type Kind } from "./kind.js";
 import { dot } from "./kind-causal.js";
 import { NAME_BYTES_MAX } from "../limits.js";
 import { record, type MessageSpec } from "./record.js";
+import { type ArrayShape, tuple } from "./shape.js";
+import type { Plain } from "../msgpack/msgpack.js";
+import { STAMPED } from "../values/marked-values.js";
 import type { Value, Version } from "../values/value.js";
 
 /** 0 or more: numbers of requests, keys, versions, milliseconds. */
@@ -24,13 +27,41 @@ export const value: Kind<Value> = valueKind(sharedBinary);
 /** A value that a client receives. Its bytes may have a buffer of their own, which programs may give away. */
 export const receivedValue: Kind<Value> = valueKind(binary);
 
-export const version: Kind<Version> = record<Pick<Version, "dot" | "value">>("version", {
-  dot,
-  value: receivedValue,
-});
+/** A value on its way from store to store. */
+export const storedValue: Kind<Value> = valueKind(sharedBinary, 2 * STAMPED - 1);
 
-function valueKind(bytes: Kind<Uint8Array>): Kind<Value> {
-  const tag = integer(0, 255);
+export const version: Kind<Version> = withStamp(
+  record<Pick<Version, "dot" | "value">>("version", { dot, value: receivedValue }),
+);
+
+/** The same versions, with two more items if they have a stamp: the time, and the user or nil. */
+export function withStamp(plain: Kind<Version>): Kind<Version> {
+  const shape = plain.shape as ArrayShape;
+  const { length } = shape.items;
+  const user = optional(name);
+  return {
+    ...plain,
+    shape: { ...shape, extended: tuple(...shape.items, undefined, undefined) },
+    encode: (sent) => {
+      const items = plain.encode(sent) as Plain[];
+      if (sent.writtenAtMs !== undefined)
+        items.push(count.encode(sent.writtenAtMs), user.encode(sent.user));
+      return items;
+    },
+    decode: (items) => {
+      if (!Array.isArray(items) || items.length !== length + 2) return plain.decode(items);
+      const found: Version & { writtenAtMs?: number; user?: string } = plain.decode(
+        items.slice(0, length),
+      );
+      found.writtenAtMs = count.decode(items[length]);
+      if (items[length + 1] !== null) found.user = name.decode(items[length + 1]);
+      return found;
+    },
+  };
+}
+
+function valueKind(bytes: Kind<Uint8Array>, tagMax = 255): Kind<Value> {
+  const tag = integer(0, tagMax);
   return record<Value>(
     "value",
     { tag, bytes },

@@ -13,11 +13,13 @@ import { type Container, dotsSeen } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import type { Members } from "../members/members.js";
 import type { Operations } from "./transfer/operations.js";
+import { stampedLike } from "../values/stamp.js";
 import { partValue } from "../values/stored-value.js";
 import type { Change } from "../requests/changes-of.js";
 import { roomFor } from "../requests/limits.js";
 import type { Coordinated, Excess } from "../requests/outcome.js";
 import { type NewReceipt, receiptAt } from "../requests/receipts.js";
+import { type Author, withStamp } from "../requests/stamping.js";
 import { contextOf, type Increment, nextPart, type Owner } from "../requests/stored.js";
 
 export class Coordinator {
@@ -43,12 +45,14 @@ export class Coordinator {
    * Applies an update, or a delete without a value, and sends it to the other servers once it is durable.
    *
    * @param given what the writer has seen, which this server's clock covers; this server's clock if it is left out
+   * @param author of a client's update, for its stamp
    * @param before the key's container now
    */
   coordinate(
     key: string,
     value: Value | undefined,
     given: CausalContext | undefined,
+    author?: Author,
     before: Container = this.#core.state.container(key),
   ): Coordinated | Excess {
     const deps = this.#visible(this.#core.state.open.clock);
@@ -59,9 +63,12 @@ export class Coordinator {
     }
     const room = value && roomFor(this.#core, key, before, supersedes, value);
     if (room !== undefined && "code" in room) return room;
-    const done = this.#issue({ key, value, supersedes, deps }, context, before);
+    const stored =
+      value && author ? withStamp(this.#core, value, before, supersedes, author) : value;
+    const done = this.#issue({ key, value: stored, supersedes, deps }, context, before);
     // An operation of its own: the writer's context must not cover what the writer has not seen.
-    if (room !== undefined) this.coordinate(key, room.value, room.context, done.container);
+    if (room !== undefined)
+      this.coordinate(key, room.value, room.context, undefined, done.container);
     return done;
   }
 
@@ -95,7 +102,10 @@ export class Coordinator {
   }
 
   /** Applies several changes of different keys, or none. They become durable, and reach each server, together. */
-  coordinateAll(changes: readonly Change[]): Coordinated | Excess {
+  coordinateAll(
+    changes: readonly Change[],
+    authorAt: (at: number) => Author,
+  ): Coordinated | Excess {
     const { state } = this.#core;
     // Once: reading the store may fail, and then nothing must have happened.
     const containers = new Map(changes.map(({ key }) => [key, state.container(key)]));
@@ -108,8 +118,8 @@ export class Coordinator {
         return { ...room, message: `${key}: ${room.message}` };
     }
     const begin = state.batch.operations.length;
-    const outcomes = changes.map(({ key, value, context }) => {
-      const outcome = this.coordinate(key, value, context, containers.get(key));
+    const outcomes = changes.map(({ key, value, context }, at) => {
+      const outcome = this.coordinate(key, value, context, authorAt(at), containers.get(key));
       assert("container" in outcome, () => `${key} passed the check of its group, and failed`);
       return { ...outcome, key };
     });
@@ -144,12 +154,14 @@ export class Coordinator {
     for (const operation of batch.operations.slice(begin + 1)) batch.joined.add(operation);
   }
 
-  /** Adds to a counter. */
-  add(key: string, increment: Increment): Coordinated | Excess {
+  /** Adds to a counter. Without an author, the counter keeps its stamp. */
+  add(key: string, increment: Increment, author?: Author): Coordinated | Excess {
     const before = this.#core.state.container(key);
     const next = nextPart(this.#core, before, increment, this.#owner(before));
     if ("code" in next) return next;
-    const outcome = this.coordinate(key, partValue(next.part, next.expiry), next.context, before);
+    const part = partValue(next.part, next.expiry);
+    const value = author === undefined ? stampedLike(part, before) : part;
+    const outcome = this.coordinate(key, value, next.context, author, before);
     // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.
     return "code" in outcome ? outcome : { ...outcome, context: contextOf(outcome.container) };
   }

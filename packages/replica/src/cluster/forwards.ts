@@ -43,7 +43,8 @@ export class Forwards {
     this.#out.set(forward, { peer, waiting });
     waiting.wait = { type: "forwarded", peer, forward };
     whenDone(waiting, () => this.#out.delete(forward));
-    this.#core.outbox.send(peer, { type: "forward", forward, request });
+    const user = supports(target.connection?.capabilities, "stamps") && waiting.origin.user;
+    this.#core.outbox.send(peer, { type: "forward", forward, request, ...(user && { user }) });
     return true;
   }
 

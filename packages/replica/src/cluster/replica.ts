@@ -19,6 +19,7 @@ import { FinalisedIds } from "./members/finalised-ids.js";
 import type { Member } from "../members/member.js";
 import { Members } from "../members/members.js";
 import { RetiredIds } from "./members/retired-ids.js";
+import { StampSupport } from "./members/stamp-support.js";
 import { Requests } from "./requests.js";
 import { describeStatus } from "../requests/replies/status.js";
 import { addBoot } from "../state/boot-ids.js";
@@ -43,6 +44,7 @@ import { Transfer } from "./transfer/transfer.js";
 export class Replica {
   readonly #core: Core;
   readonly #members: Members;
+  readonly #stampSupport: StampSupport;
   readonly #retiredIds: RetiredIds;
   readonly #finalisedIds: FinalisedIds;
   readonly #announcements: Announcements;
@@ -75,6 +77,7 @@ export class Replica {
     this.#core = core;
     const members = new Members(core);
     this.#members = members;
+    this.#stampSupport = new StampSupport(core);
     const retiredIds = new RetiredIds(core, members);
     this.#retiredIds = retiredIds;
     this.#finalisedIds = new FinalisedIds(core);
@@ -179,13 +182,15 @@ export class Replica {
   }
 
   readonly #inputs: Handlers<Input> = {
-    request: ({ client, request }) => this.#requests.accept({ type: "client", client }, request),
+    request: ({ client, request, user }) =>
+      this.#requests.accept({ type: "client", client, user }, request),
     clientGone: ({ client }) => this.#requests.table.clientGone(client),
     cancel: ({ client, ids }) => this.#requests.table.cancel(client, ids),
     peerUp: ({ peer, node, run, capabilities = [] }) => {
       this.#peerGone(peer);
       this.#operations.dropNode(node);
       this.#announcements.connected(peer, node, run, capabilities);
+      if (this.#members.get(peer) !== undefined) this.#stampSupport.met(peer, capabilities);
     },
     peerDown: ({ peer }) => {
       this.#core.outbox.note("debug", "peer gone", { peer });
@@ -225,10 +230,10 @@ export class Replica {
     askClock: (member, { round }) => this.#announcements.sendClock(member, round),
     pull: (member, pull) => this.#pullAnswers.add(member.name, pull),
     pulled: (member, pulled) => this.#transfer.pulled(member, pulled),
-    forward: (member, { forward, request }) => {
+    forward: (member, { forward, request, user }) => {
       const { name: peer, connection } = member;
       if (connection?.forwards.take(forward) !== true) return;
-      this.#requests.accept({ type: "peer", peer, boot: connection.boot, forward }, request);
+      this.#requests.accept({ type: "peer", peer, boot: connection.boot, forward, user }, request);
     },
     forwarded: ({ name }, { forward, reply }) =>
       this.#requests.forwardAnswered(name, forward, reply),

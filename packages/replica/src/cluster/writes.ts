@@ -17,6 +17,7 @@ import { acknowledgedBy, storeFull, stuck } from "../requests/replies/failures.j
 import type { Coordinated, Excess } from "../requests/outcome.js";
 import { decide, type NewReceipt, type Repeat, repeated } from "../requests/receipts.js";
 import type { RequestTable } from "../requests/request-table.js";
+import { authorOf } from "../requests/stamping.js";
 import { storedUpdate } from "../requests/stored.js";
 import type { WaitingRequest } from "../requests/waiting-request.js";
 import { nothingDeleted, writeReply } from "../requests/replies/write-reply.js";
@@ -60,7 +61,7 @@ export class Writes {
       table.park(waiting, { type: "confirmation", missing: () => confirmation.missing() });
       return;
     }
-    const outcome = decided ? this.#coordinateOnce(request, decided) : this.#coordinate(request);
+    const outcome = decided ? this.#coordinateOnce(waiting, request, decided) : this.#coordinate(waiting, request);
     if ("code" in outcome) {
       table.fail(waiting, { applied: "no", ...outcome });
     } else if (outcome.dot === undefined) {
@@ -76,19 +77,22 @@ export class Writes {
     this.#acknowledgements.check();
   }
 
-  #coordinate(request: WriteRequest): Coordinated | Excess {
+  #coordinate(waiting: WaitingRequest, request: WriteRequest): Coordinated | Excess {
     const { core, coordinator } = this.#deps;
     const { key, context, others } = request;
     const { value, ttlMs, add } = request.type === "update" ? request : DELETION;
     const fault = faultOf(request);
     if (fault !== undefined) return fault;
-    if (add !== undefined) return coordinator.add(key, { add, ttlMs, isRetry: isRetry(request) });
-    if (others === undefined)
-      return coordinator.coordinate(key, value && storedUpdate(core, key, value, ttlMs), context);
-    return coordinator.coordinateAll(changesOf(core, request));
+    const author = authorOf(waiting);
+    if (add !== undefined)
+      return coordinator.add(key, { add, ttlMs, isRetry: isRetry(request) }, author);
+    if (others !== undefined)
+      return coordinator.coordinateAll(changesOf(core, request), (at) => authorOf(waiting, at));
+    const stored = value && storedUpdate(core, key, value, ttlMs);
+    return coordinator.coordinate(key, stored, context, author);
   }
 
-  #coordinateOnce(request: WriteRequest, next: NewReceipt | Excess): Coordinated | Excess {
+  #coordinateOnce(waiting: WaitingRequest, request: WriteRequest, next: NewReceipt | Excess): Coordinated | Excess {
     if ("code" in next) return next;
     const { members, coordinator } = this.#deps;
     const older = members.others.find((member) => member.lacks("receipts"));
@@ -96,7 +100,7 @@ export class Writes {
       const message = `${older.name} runs a release that does not support requests with an id: upgrade all servers first`;
       return { code: "bad-request", detail: "no-receipts", message };
     }
-    return coordinator.withReceipt(next, () => this.#coordinate(request));
+    return coordinator.withReceipt(next, () => this.#coordinate(waiting, request));
   }
 
   /** Until its receipts are on enough disks, a repeat is decided again in each step: their batch may be refused. */

@@ -2,6 +2,7 @@ import type { Value } from "@vclock/protocol";
 import { type Container, isWhole } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { partsOf } from "../values/counter.js";
+import { stampedLike } from "../values/stamp.js";
 import type { Change } from "./changes-of.js";
 import { shown, unhidden } from "./replies/shown.js";
 import { contextOf, stored } from "./stored.js";
@@ -24,7 +25,7 @@ export function foldSiblings(core: Core, key: string, container: Container): Fol
   if (merged === undefined || others.length > 0) return undefined;
   return {
     key,
-    value: stored(core, merged.value, merged.ttlMs),
+    value: stampedLike(stored(core, merged.value, merged.ttlMs), siblings),
     context: contextOf(siblings),
   };
 }

@@ -5,7 +5,7 @@ import type { ClientHandle } from "../io.js";
 import type { Coordinated, Failure } from "./outcome.js";
 
 /** Where the answer goes: to a client of this server, or to a peer that forwarded the request of one of its own. */
-export type Origin =
+export type Origin = { readonly user?: string | undefined } & (
   | { readonly type: "client"; readonly client: ClientHandle }
   | {
       readonly type: "peer";
@@ -13,7 +13,8 @@ export type Origin =
       /** The boot id of its process: the next one starts to number its forwards again. */
       readonly boot: string;
       readonly forward: number;
-    };
+    }
+);
 
 /** What a request waits for. It decides what the client is told when the time is up. */
 export type Wait =

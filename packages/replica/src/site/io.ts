@@ -91,6 +91,8 @@ export type LogInput =
     }
   /** The site's log takes batches of up to so many bytes from now on. With 0, as at the start, it takes none. */
   | { readonly type: "batches"; readonly bytesMax: number }
+  /** Whether new versions get a time and a user from now on. At the start they do not. */
+  | { readonly type: "stamps"; readonly isOn: boolean }
   /** An entry was not published. If it was, nothing tells so but the entry itself. */
   | {
       readonly type: "notPublished";

@@ -180,6 +180,9 @@ export class SiteReplica {
     batches: ({ bytesMax }) => {
       this.#writes.batcher.bytesMax = bytesMax;
     },
+    stamps: ({ isOn }) => {
+      this.#core.isStamping = isOn;
+    },
     notPublished: (input) => this.#writes.notPublished(input),
     durable: () => {
       this.#core.state.settle();

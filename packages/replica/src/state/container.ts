@@ -95,7 +95,7 @@ export function hasDot(container: Container, dot: Dot): boolean {
   return false;
 }
 
-function includesDot(dots: readonly Dot[], dot: Dot): boolean {
+export function includesDot(dots: readonly Dot[], dot: Dot): boolean {
   for (const each of dots) if (dotsEqual(each, dot)) return true;
   return false;
 }

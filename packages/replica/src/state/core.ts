@@ -23,6 +23,8 @@ export interface Core {
   epochSinceMs: number;
   /** How far the wall clock is ahead of the slowest member's. */
   leadMs: number;
+  /** Whether all servers understand stamps (SPEC.md R-18). */
+  isStamping: boolean;
   phase: Phase;
   /** The time of the last step. */
   steppedAtMs: number;
@@ -49,6 +51,7 @@ export function openCore(config: ReplicaConfig, store: Store): Core {
     epochMs,
     epochSinceMs: 0,
     leadMs: 0,
+    isStamping: false,
     phase: "catching-up",
     steppedAtMs: Number.NEGATIVE_INFINITY,
   };

@@ -7,6 +7,7 @@
 import { formatDot, type NodeId } from "@vclock/clock";
 import type { Addition, Value, Version } from "@vclock/protocol";
 import { isMark, type NamesKept, RETRIED, withoutOld } from "./kept-names.js";
+import { bare } from "./stamp.js";
 import { type Expiry, interpret, type Part, unpacked } from "./stored-value.js";
 
 /** A server's part as it is stored. */
@@ -47,7 +48,7 @@ export function beginningOf(container: readonly Version[]): StoredPart | undefin
   if (version === undefined || others.length > 0) return undefined;
   const found = interpret(version.value);
   if (found?.type === "part") return undefined;
-  const sum = integerOf(found?.value ?? version.value);
+  const sum = integerOf(found?.value ?? bare(version.value));
   if (sum === undefined) return undefined;
   const part = { sum, recent: new Map<string, number>() };
   return { name: formatDot(version.dot), version, part, expiry: found?.expiry };

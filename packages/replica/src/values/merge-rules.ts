@@ -12,6 +12,7 @@ import {
 } from "@vclock/protocol";
 import { checkPacked, isDate, isObject, longestTtlMs } from "@vclock/protocol/internal";
 import { compareBytes } from "../compare-bytes.js";
+import { latestOf } from "./stamp.js";
 import { unionOfPacked } from "./union.js";
 
 /**
@@ -22,12 +23,16 @@ import { unionOfPacked } from "./union.js";
 export const MERGE_RULES = ["largest", "smallest", "union", "fields"] as const;
 export type MergeRule = (typeof MERGE_RULES)[number];
 
+/** `latest` picks the sibling that was written last, whatever it holds. @see SPEC.md R-18 */
+export const ALL_RULES: readonly Rule[] = [...MERGE_RULES, "latest"];
+export type Rule = MergeRule | "latest";
+
 /** A rule for each prefix. The longest prefix that fits a key decides. */
 export type MergeRules = Readonly<Record<string, MergeRule>>;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export function ruleFor(rules: MergeRules, key: string): MergeRule | undefined {
+export function ruleFor(rules: MergeRules, key: string): Rule | undefined {
   let found: string | undefined;
   for (const prefix in rules) {
     if (key.startsWith(prefix) && prefix.length >= (found?.length ?? 0)) found = prefix;
@@ -57,17 +62,22 @@ const PARTS_MAX = 250_000;
 
 /** Whether a rule would take so long for these siblings that they must be folded before another joins them. */
 export function isCostly(rules: MergeRules, key: string, siblings: readonly Version[]): boolean {
-  if (siblings.length < 2 || !canMerge(rules, key, siblings)) return false;
+  if (siblings.length < 2 || ruleFor(rules, key) === "latest") return false;
+  if (!canMerge(rules, key, siblings)) return false;
   return siblings.reduce((sum, sibling) => sum + knownOf(sibling).parts, 0) > PARTS_MAX;
 }
 
 /** The siblings as one version, or as they are if they are not all of the kind that the rule merges. O(bytes). */
-export function merge(rule: MergeRule, siblings: readonly Version[]): readonly Version[] {
+export function merge(rule: Rule, siblings: readonly Version[]): readonly Version[] {
+  const latest = latestOf(siblings);
+  if (rule === "latest") return [latest];
   if (!fits(rule, siblings)) return siblings;
   const { dot } = siblings.at(-1) as Version;
   const value = mergeOnce(rule, siblings);
   const ttlMs = longestTtlMs(siblings);
-  return [ttlMs === undefined ? { dot, value } : { dot, value, ttlMs }];
+  const { writtenAtMs, user } = latest;
+  const stamp = { ...(writtenAtMs !== undefined && { writtenAtMs }), ...(user && { user }) };
+  return [ttlMs === undefined ? { dot, value, ...stamp } : { dot, value, ttlMs, ...stamp }];
 }
 
 /** What is known of a sibling's value. Each change and each read of a key would otherwise go through all its siblings again. */
@@ -103,7 +113,8 @@ function kindOf(type: number): Known["kind"] {
   return type >> 4 === 0x8 || type === 0xde || type === 0xdf ? "map" : "scalar";
 }
 
-function fits(rule: MergeRule, siblings: readonly Version[]): boolean {
+function fits(rule: Rule, siblings: readonly Version[]): boolean {
+  if (rule === "latest") return true;
   return siblings.every((sibling) => {
     const { kind } = knownOf(sibling);
     if (rule === "union") return kind === "array";

@@ -11,7 +11,8 @@ import {
   type Value,
   ValueTag,
 } from "@vclock/protocol";
-import { RESERVED_MARK as MARK, RESERVED_TAG as TAG } from "@vclock/protocol/internal";
+import { RESERVED_MARK as MARK, RESERVED_TAG as TAG, STAMPED } from "@vclock/protocol/internal";
+import { bare, LONG_BYTES } from "./stamp.js";
 
 /** When a value expires, by the clock of the server that coordinated the update. */
 export interface Expiry {
@@ -32,7 +33,7 @@ export type Interpreted =
 
 /** Whether servers interpret the value. */
 export function isSpecial({ tag, bytes }: Value): boolean {
-  return tag === TAG && bytes.length > MARK.length && MARK.every((byte, i) => byte === bytes[i]);
+  return mayExpire(tag) && bytes.length > MARK.length && MARK.every((byte, i) => byte === bytes[i]);
 }
 
 export function expiring(value: Value, { atMs, ttlMs }: Expiry): Value {
@@ -48,7 +49,6 @@ const latest = new Map<Value, Interpreted>();
 const LATEST_MAX = 32;
 /** Long values that expire. Each is unwrapped to the same object every time, by which the merge rules recognize it. */
 const long = new WeakMap<Value, Interpreted>();
-const LONG_BYTES = 1_024;
 
 /** `undefined` for an ordinary value. */
 export function interpret(value: Value): Interpreted | undefined {
@@ -67,7 +67,7 @@ export function interpret(value: Value): Interpreted | undefined {
 }
 
 function read(value: Value): Interpreted | undefined {
-  const [atMs, ttlMs, number, content] = contentOf(value.bytes.subarray(MARK.length));
+  const [atMs, ttlMs, number, content] = contentOf(bare(value).bytes.subarray(MARK.length));
   if (typeof number !== "number") return undefined;
   const expiry =
     typeof atMs === "number" && typeof ttlMs === "number" ? { atMs, ttlMs } : undefined;
@@ -79,17 +79,9 @@ function read(value: Value): Interpreted | undefined {
   return { type: "part", expiry, part: { sum: number, recent } };
 }
 
-/** To search a longer container takes more time than to decode it. */
-const SEARCH_BYTES_MAX = 1_024;
-
-/** Whether an encoded container can have a value that servers interpret. */
-export function mayInterpret(record: Uint8Array): boolean {
-  return record.length > SEARCH_BYTES_MAX || record.includes(TAG);
-}
-
 /** Whether values with this tag can expire. */
 export function mayExpire(tag: number): boolean {
-  return tag === TAG;
+  return tag === TAG || tag === STAMPED + TAG;
 }
 
 /** Cheap for ordinary values: every change of a key asks. */

@@ -3,6 +3,7 @@ import { packValue, ValueTag, type Version } from "@vclock/protocol";
 import type { Dot, NodeId } from "@vclock/clock";
 import { compareDots, dotsEqual } from "@vclock/clock";
 import { expiryOfParts, partsOf, total } from "./counter.js";
+import { latestOf, unstamped } from "./stamp.js";
 import { type Expiry, expiryOf, interpret, isSpecial, mayExpire } from "./stored-value.js";
 
 /** The number of a counter, in a reply of the replica. Messages to clients do not carry `nodes`. */
@@ -32,14 +33,14 @@ export function unexpired(
 
 /** @param wallMs the time by the clock that values expire by */
 export function view(container: readonly Version[], wallMs: number): readonly Version[] {
-  if (!container.some(({ value }) => isSpecial(value))) return container;
+  if (!container.some(({ value }) => isSpecial(value))) return container.map(unstamped);
   const parts = partsOf(container);
   const values = container.flatMap((version): Version[] => {
     const found = interpret(version.value);
-    if (found === undefined) return [version];
+    if (found === undefined) return [unstamped(version)];
     if (found.type === "part") return [];
     const { value, expiry } = found;
-    return [{ dot: version.dot, value, ttlMs: remainingMs(expiry, wallMs) }];
+    return [{ ...unstamped(version), value, ttlMs: remainingMs(expiry, wallMs) }];
   });
   const last = parts.at(-1);
   if (last === undefined) return values;
@@ -48,7 +49,14 @@ export function view(container: readonly Version[], wallMs: number): readonly Ve
   const expiry = expiryOfParts(parts);
   const ttlMs = expiry && remainingMs(expiry, wallMs);
   const nodes = parts.map(({ version }) => version.dot.node);
-  const counter: CounterVersion = { dot, value, nodes, ...(ttlMs === undefined ? {} : { ttlMs }) };
+  const latest = latestOf(parts.map(({ version }) => unstamped(version)));
+  const counter: CounterVersion = {
+    ...latest,
+    dot,
+    value,
+    nodes,
+    ...(ttlMs === undefined ? {} : { ttlMs }),
+  };
   return [...values, counter].sort((a, b) => compareDots(a.dot, b.dot));
 }
 

@@ -53,26 +53,31 @@ export class Codec {
     key: string,
     versions: readonly WireVersion[],
   ): readonly Version<T>[] | Promise<readonly Version<T>[]> {
-    const decoded = versions.map((version) => timed(decodeVersion<T>(version), version.ttlMs));
+    const decoded = versions.map((version) => described(decodeVersion<T>(version), version));
     const { schema } = this.#options;
     if (schema === undefined) return decoded;
     return Promise.all(
       decoded.map(async (version, index): Promise<Version<T>> => {
         if (version.type !== "value") return version;
-        const { dot, ttlMs } = version;
         const validated = await validate(schema, key, version.value);
-        if (validated.type === "valid")
-          return timed({ type: "value", value: validated.value as T, dot }, ttlMs);
+        if (validated.type === "valid") return { ...version, value: validated.value as T };
+        const sent = versions[index] as WireVersion;
         const reason = faultOf(validated);
-        const raw = (versions[index] as WireVersion).value;
-        return timed({ type: "undecodable", dot, raw, reason }, ttlMs);
+        return described({ type: "undecodable", dot: sent.dot, raw: sent.value, reason }, sent);
       }),
     );
   }
 }
 
-function timed<T>(version: Version<T>, ttlMs: number | undefined): Version<T> {
-  return ttlMs === undefined ? version : { ...version, ttlMs };
+/** Adds the TTL and the stamp to a new version, in place: a copy takes several times as long. */
+function described<T>(
+  version: Version<T> & { ttlMs?: number | undefined; writtenAt?: Date; user?: string },
+  { ttlMs, writtenAtMs, user }: WireVersion,
+): Version<T> {
+  if (ttlMs !== undefined) version.ttlMs = ttlMs;
+  if (writtenAtMs !== undefined) version.writtenAt = new Date(writtenAtMs);
+  if (user !== undefined) version.user = user;
+  return version;
 }
 
 function faultOf({ message, path }: Invalid): string {

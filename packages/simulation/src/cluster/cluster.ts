@@ -177,6 +177,7 @@ export class SimulatedCluster {
       run: instance.run,
       tuning: this.tuning,
       events: true,
+      stamps: true,
       epochMs,
     };
     const process = guard(instance, () => this.#system.open(config, instance.disk));
@@ -227,7 +228,13 @@ export class SimulatedCluster {
     this.#note("note", one, () => `connected to ${b}`);
     for (const [to, { name, process, run }] of pairs)
       if (process !== undefined && network.isConnected(a, b))
-        this.input(to, { type: "peerUp", peer: name, node: process.node, run });
+        this.input(to, {
+          type: "peerUp",
+          peer: name,
+          node: process.node,
+          run,
+          capabilities: ["stamps"],
+        });
     return true;
   }
 

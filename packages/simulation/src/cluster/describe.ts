@@ -13,6 +13,7 @@ import type {
 import { unpackValue, ValueTag } from "@vclock/protocol";
 import type { ReplicaEvent } from "@vclock/replica";
 import { interpret } from "@vclock/replica/inspect";
+import { bare } from "@vclock/replica/internal";
 
 /** Begins with the message's type. */
 export function describeMessage(message: PeerMessage): string {
@@ -97,7 +98,7 @@ export function describeReply(reply: ClientReply): string {
 
 /** Values of the simulation are short ASCII texts, also if they expire, and the numbers of a counter. */
 export function textOf(value: Value): string {
-  const { tag, bytes } = value;
+  const { tag, bytes } = bare(value);
   if (tag === ValueTag.msgpack) return String(unpackValue(bytes));
   const found = interpret(value);
   if (found === undefined) return String.fromCharCode(...bytes);

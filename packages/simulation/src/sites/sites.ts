@@ -272,6 +272,7 @@ export class SimulatedSites {
     const passed = next === undefined || next > last;
     if (log === this.#logOf(worker))
       this.input(worker, { type: "epoch", epochMs: EPOCH_MS - (this.#inputs % (LAG_MS + 1)) });
+    if (log === this.#logOf(worker)) this.input(worker, { type: "stamps", isOn: true });
     if (bytesMax !== undefined) this.input(worker, { type: "batches", bytesMax });
     const timeMs = log.timeOf(last);
     this.input(worker, { type: "looked", site: log.site, last, timeMs, first, passed });

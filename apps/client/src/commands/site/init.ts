@@ -60,6 +60,12 @@ export default class SiteInit extends VcCommand {
       description:
         "let workers put several updates into one entry of the log, which is much faster. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
     }),
+    stamps: Flags.boolean({
+      allowNo: true,
+      helpGroup: "SITE",
+      description:
+        "let workers record when each value was written, and by which user. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
+    }),
     drop: Flags.string({
       multiple: true,
       helpGroup: "SITE",
@@ -72,7 +78,7 @@ export default class SiteInit extends VcCommand {
 
   async run(): Promise<void> {
     const { flags } = await this.parse(SiteInit);
-    const { site, parts, replicas, batches, copy = [], drop } = flags;
+    const { site, parts, replicas, batches, stamps, copy = [], drop } = flags;
     const copies = copy.map((text) => {
       const [name = "", domain] = text.split("@", 2);
       return { site: name, domain };
@@ -87,6 +93,7 @@ export default class SiteInit extends VcCommand {
       parts,
       replicas,
       batches,
+      stamps,
       copies,
       drop,
     };

@@ -12,7 +12,7 @@ import type { Core } from "../../state/core.js";
 import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
 import { decodeContainer } from "../../state/layout/records.js";
 import { readable, soundRange } from "../../state/salvage.js";
-import { isOnePlainVersion } from "../../state/layout/single-version.js";
+import { plainTag } from "../../state/layout/single-version.js";
 import type { Store } from "../../store.js";
 import { countValues } from "../../values/view.js";
 import { countPresented, pageBytes, unhidden } from "./shown.js";
@@ -91,7 +91,7 @@ function* listed(
 /** Most keys have one version that cannot expire: only others are decoded. @param record `undefined` if it is damaged */
 function countSiblings(core: Core, key: string, record: Uint8Array | undefined): number {
   if (record === undefined) return countValues(core.state.container(key));
-  if (isOnePlainVersion(record)) return 1;
+  if (plainTag(record) !== undefined) return 1;
   const container = decodeContainer(record);
   return countPresented(
     core,

@@ -15,6 +15,7 @@ import type { Container } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
 import { expiryOfParts, partsOf, type StoredPart } from "../../values/counter.js";
 import { type NamesKept, withoutOld } from "../../values/kept-names.js";
+import { stampedLike } from "../../values/stamp.js";
 import { type Part, partValue } from "../../values/stored-value.js";
 import type { SiteCore } from "../core.js";
 
@@ -64,9 +65,10 @@ export function foldOf(
   if (mine.length < (isForced ? 1 : FOLDED_MIN)) return undefined;
   // If another part stays, so does the counter.
   const expiry = expiryOfParts(all) && expiryOfParts(mine);
-  const context = contextOf(mine.map(({ version }) => version));
+  const folded = mine.map(({ version }) => version);
   const others = all.filter(({ version }) => version.dot.node !== site);
-  return { key, value: partValue(sumOf(mine, others, namesKept(core, mine)), expiry), context };
+  const sum = partValue(sumOf(mine, others, namesKept(core, mine)), expiry);
+  return { key, value: stampedLike(sum, folded), context: contextOf(folded) };
 }
 
 /**

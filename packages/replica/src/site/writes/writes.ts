@@ -19,6 +19,7 @@ import { roomFor } from "../../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../../requests/outcome.js";
 import { decide, type NewReceipt, printOf, receiptAt, repeated } from "../../requests/receipts.js";
 import type { RequestTable } from "../../requests/request-table.js";
+import { authorOf, withStamp } from "../../requests/stamping.js";
 import { contextOf } from "../../requests/stored.js";
 import type { Wait, WaitingRequest } from "../../requests/waiting-request.js";
 import { nothingDeleted, writeReply } from "../../requests/replies/write-reply.js";
@@ -109,7 +110,7 @@ export class SiteWrites implements Publisher {
       this.batcher.add(waiting, withReceipt(plan, receipt), receipt.entryId);
     } else if (plan.found.includes(true)) {
       waiting.wait = this.#waitForLog;
-      this.batcher.add(waiting, plan.changes);
+      this.batcher.add(waiting, this.#stamped(waiting, plan));
     } else if (isFresh) {
       this.#answerNothingDeleted(waiting, request, plan);
     } else return false;
@@ -261,6 +262,19 @@ export class SiteWrites implements Publisher {
     }
     for (const fold of folds) this.#publishFold(fold);
     return { changes, containers, found };
+  }
+
+  #stamped(waiting: WaitingRequest, { changes, containers }: Plan): readonly LogChange[] {
+    return changes.map(({ key, value, context }, at) => {
+      const before = containers[at] ?? [];
+      const supersedes = dotsSeen(before, context ?? this.#core.state.open.clock);
+      const author = authorOf(waiting, at);
+      return {
+        key,
+        value: value && withStamp(this.#core, value, before, supersedes, author),
+        context,
+      };
+    });
   }
 
   /** Keys that change together are in one entry, and so in one part. */

@@ -35,7 +35,8 @@ export function encodeContainer(versions: readonly CarriedVersion[]): Uint8Array
     for (let i = 0; i < id.length; i++) record[at++] = id[i] as number;
     if (dot.counter > SHORT_INTEGER_MAX) at = writeSized(record, at, UINT8, dot.counter);
     else record[at++] = dot.counter;
-    record[at++] = value.tag;
+    if (value.tag > SHORT_INTEGER_MAX) at = writeSized(record, at, UINT8, value.tag);
+    else record[at++] = value.tag;
     at = writeSized(record, at, BIN8, value.bytes.length);
     record.set(value.bytes, at);
     at += value.bytes.length;
@@ -57,10 +58,11 @@ function packed(versions: readonly CarriedVersion[]): Uint8Array {
 /** What a version takes up; infinite for one that is left to `pack`. */
 function bytesOf({ dot: { node, counter }, value }: CarriedVersion): number {
   if (value === undefined || value === MISSING) return Infinity;
-  if (value.tag > SHORT_INTEGER_MAX || counter > UINT32_MAX) return Infinity;
+  if (counter > UINT32_MAX) return Infinity;
   const counterBytes = counter > SHORT_INTEGER_MAX ? sizedBytes(counter) : 1;
+  const tagBytes = value.tag > SHORT_INTEGER_MAX ? sizedBytes(value.tag) : 1;
   const { length } = value.bytes;
-  return 1 + packedId(node).length + counterBytes + 1 + sizedBytes(length) + length;
+  return 1 + packedId(node).length + counterBytes + tagBytes + sizedBytes(length) + length;
 }
 
 /** How many bytes {@link writeSized} writes. */

@@ -6,9 +6,11 @@
  */
 import { RECEIPTS_PREFIX } from "@vclock/protocol/internal";
 import { compareBytes } from "../../compare-bytes.js";
-import { interpret, type Interpreted, mayInterpret } from "../../values/stored-value.js";
+import { isStamped } from "../../values/stamp.js";
+import { interpret, type Interpreted } from "../../values/stored-value.js";
 import { Table, textKey } from "./keyspace.js";
 import { viewCarried } from "./records.js";
+import { plainTag } from "./single-version.js";
 
 export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
   containers: 1,
@@ -29,6 +31,8 @@ export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
 export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
 const BATCHES_FORMAT = 3;
 
+const STAMPS_FORMAT = 4;
+
 /** A release without receipts would show them as keys. */
 const RECEIPTS_FORMAT = 5;
 const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
@@ -38,6 +42,7 @@ export const FORMAT_MAX: number = Math.max(
   ...Object.values(TABLE_FORMATS),
   ...Object.values(VALUE_FORMATS),
   BATCHES_FORMAT,
+  STAMPS_FORMAT,
   RECEIPTS_FORMAT,
 );
 
@@ -50,7 +55,7 @@ const formatOfTable = new Map<number | undefined, number>(
 
 /**
  * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for the record that a worker's logs have
- * batches, 5 for receipts, otherwise 1. Accepts any bytes.
+ * batches, 4 for stamped values, 5 for receipts, otherwise 1. Accepts any bytes.
  *
  * A durable store records the number before it writes the pair, and refuses to open with a number above {@link FORMAT_MAX}.
  */
@@ -58,10 +63,13 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
   const table = key[0];
   if (table === Table.meta && compareBytes(key, BATCHES_KEY) === 0) return BATCHES_FORMAT;
   let format = formatOfTable.get(table) ?? 1;
-  if ((table !== Table.containers && table !== Table.stage) || !mayInterpret(record)) return format;
+  if (table !== Table.containers && table !== Table.stage) return format;
   if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return RECEIPTS_FORMAT;
+  const tag = plainTag(record);
+  if (tag !== undefined) return isStamped({ tag }) ? STAMPS_FORMAT : format;
   try {
     for (const { value } of viewCarried(record)) {
+      if (value !== undefined && isStamped(value)) return STAMPS_FORMAT;
       const type = value && interpret(value)?.type;
       if (type !== undefined) format = Math.max(format, VALUE_FORMATS[type]);
     }

@@ -33,6 +33,11 @@ export function sharedBytes(length: number): Uint8Array {
   return forBatches.take(length);
 }
 
+/** The same for an array that may be kept for long: its block is small. */
+export function keptBytes(length: number): Uint8Array {
+  return forValues.take(length);
+}
+
 /** A copy of the bytes from `start` on. It may be kept for long: its block is small. */
 export function copyFrom(source: Uint8Array, start: number): Uint8Array {
   const copy = forValues.take(source.length - start);

@@ -57,10 +57,11 @@ export function singleVersion(record: Uint8Array): Version | undefined {
   };
 }
 
-/** Whether a record has one version, whose value servers do not interpret. Copies nothing. */
-export function isOnePlainVersion(record: Uint8Array): boolean {
+/** The tag of a record with one version, whose value servers do not interpret; `undefined` for any other. Copies nothing. */
+export function plainTag(record: Uint8Array): number | undefined {
   const places = placesIn(record);
-  return places !== undefined && !mayExpire(integer(record, places.tagAt));
+  const tag = places && integer(record, places.tagAt);
+  return tag === undefined || mayExpire(tag) ? undefined : tag;
 }
 
 function integer(record: Uint8Array, at: number): number {

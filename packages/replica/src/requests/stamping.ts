@@ -1,0 +1,51 @@
+/**
+ * Stamps new values by a hybrid logical clock. Each key has its own, in its versions, so a wrong time does not spread to other keys.
+ *
+ * @see SPEC.md R-18; Kulkarni et al. 2014, Logical physical clocks and consistent snapshots in globally distributed databases
+ */
+import type { Dot } from "@vclock/clock";
+import type { Value } from "@vclock/protocol";
+import type { WriteRequest } from "@vclock/protocol/internal";
+import { type Container, includesDot } from "../state/container.js";
+import { type Core, slowestWallMs } from "../state/core.js";
+import { stamped, timeOf } from "../values/stamp.js";
+import type { WaitingRequest } from "./waiting-request.js";
+
+/** Who makes a change, and how long ago a device that was offline made it. */
+export interface Author {
+  readonly user: string | undefined;
+  readonly ageMs: number | undefined;
+}
+
+/** As long as a device may be away. */
+const AGE_MS_MAX = 90 * 24 * 3_600_000;
+
+/** More than 1,000 updates per second would drive a key's time ever further ahead. From this lead to twice as much, their dots order them. */
+const LEAD_MS = 1_000;
+
+/** @param at which of the request's changes */
+export function authorOf({ origin, request }: WaitingRequest, at = 0): Author {
+  return { user: origin.user, ageMs: (request as WriteRequest).writer?.agesMs?.[at] };
+}
+
+/** A client's value with its stamp, if servers may store one. */
+export function withStamp(
+  core: Core,
+  value: Value,
+  before: Container,
+  supersedes: readonly Dot[],
+  author: Author,
+): Value {
+  const nowMs = Math.floor(slowestWallMs(core));
+  let atMs = Math.max(0, nowMs - Math.min(author.ageMs ?? 0, AGE_MS_MAX));
+  let mayStamp = core.isStamping;
+  for (const { dot, value: earlier } of before) {
+    const earlierMs = timeOf(earlier);
+    if (earlierMs === undefined) continue;
+    mayStamp = true;
+    if (!includesDot(supersedes, dot)) continue;
+    const isRacing = earlierMs >= nowMs + LEAD_MS && earlierMs < nowMs + 2 * LEAD_MS;
+    atMs = Math.max(atMs, earlierMs + (isRacing && dot.node === core.state.identity.node ? 0 : 1));
+  }
+  return mayStamp ? stamped(value, atMs, author.user) : value;
+}

@@ -1,0 +1,85 @@
+/**
+ * The stamp of a stored value: when it was written, and by which user. It is part of the value, so it replicates with it.
+ *
+ * A stamped value has `STAMPED` added to its tag. After its bytes come the user's name in UTF-8, one byte with the length of that
+ * name, and six with the time.
+ *
+ * @see SPEC.md R-18
+ */
+import type { Value, Version } from "@vclock/protocol";
+import { STAMPED } from "@vclock/protocol/internal";
+import { fromUtf8, utf8 } from "../state/layout/keyspace.js";
+import { keptBytes } from "../state/layout/shared-bytes.js";
+
+const TIME_BYTES = 6;
+const NO_USER = new Uint8Array(0);
+
+/** Long values are unwrapped to the same object every time, by which the merge rules recognize them. */
+const long = new WeakMap<Value, Value>();
+export const LONG_BYTES = 1_024;
+
+export function isStamped({ tag }: Pick<Value, "tag">): boolean {
+  return tag >= STAMPED;
+}
+
+/** @param user at most 255 bytes, like every name */
+export function stamped({ tag, bytes }: Value, atMs: number, user: string | undefined): Value {
+  const name = user === undefined ? NO_USER : utf8(user);
+  const timeAt = bytes.length + name.length + 1;
+  const all = keptBytes(timeAt + TIME_BYTES);
+  all.set(bytes);
+  all.set(name, bytes.length);
+  all[timeAt - 1] = name.length;
+  for (let at = all.length - 1, rest = atMs; at >= timeAt; at--, rest = Math.floor(rest / 256))
+    all[at] = rest;
+  return { tag: tag + STAMPED, bytes: all };
+}
+
+/** When a stored value was written; `undefined` if it has no stamp. */
+export function timeOf(value: Value): number | undefined {
+  if (!isStamped(value)) return undefined;
+  const { bytes } = value;
+  let atMs = 0;
+  for (let at = bytes.length - TIME_BYTES; at < bytes.length; at++)
+    atMs = 256 * atMs + (bytes[at] as number);
+  return atMs;
+}
+
+/** A stored value without its stamp. Copies nothing. */
+export function bare(value: Value): Value {
+  if (!isStamped(value)) return value;
+  const { tag, bytes } = value;
+  const isLong = bytes.length > LONG_BYTES;
+  const known = isLong ? long.get(value) : undefined;
+  if (known !== undefined) return known;
+  const end = bytes.length - TIME_BYTES - 1 - userBytes(bytes);
+  const found = { tag: tag - STAMPED, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, end) };
+  if (isLong) long.set(value, found);
+  return found;
+}
+
+/** A stored version with its stamp as fields. */
+export function unstamped(version: Version): Version {
+  const { dot, value } = version;
+  const writtenAtMs = timeOf(value);
+  if (writtenAtMs === undefined) return version;
+  const plain = bare(value);
+  if (userBytes(value.bytes) === 0) return { dot, value: plain, writtenAtMs };
+  const user = fromUtf8(value.bytes.subarray(plain.bytes.length, -TIME_BYTES - 1));
+  return { dot, value: plain, writtenAtMs, user };
+}
+
+/** Of unstamped versions in the order of their dots, the one that was written last. One without a time is older than any with one. */
+export function latestOf(versions: readonly Version[]): Version {
+  return versions.reduce((a, b) => ((a.writtenAtMs ?? -1) > (b.writtenAtMs ?? -1) ? a : b));
+}
+
+/** A value that a server has made of stored versions, with the stamp of the latest. So it wins against no version that they would lose to. */
+export function stampedLike(value: Value, sources: readonly Version[]): Value {
+  const last = sources.length === 0 ? undefined : latestOf(sources.map(unstamped));
+  return last?.writtenAtMs === undefined ? value : stamped(value, last.writtenAtMs, last.user);
+}
+
+function userBytes(bytes: Uint8Array): number {
+  return bytes[bytes.length - TIME_BYTES - 1] as number;
+}
