@@ -51,7 +51,7 @@ export type {
   TraceItem,
   TraceOptions,
 } from "./routing/server-info.js";
-export { maximum, mergeObjects, union } from "./values/resolvers.js";
+export { latest, maximum, mergeObjects, union } from "./values/resolvers.js";
 export { raw, RawValue } from "./values/raw-value.js";
 export type {
   AbsentRead,

@@ -1,9 +1,12 @@
 /** What the adapters for caches share, but users do not need. It can change in any minor release. */
+import { CausalContext, VersionVector } from "@vclock/clock";
 import { TTL_MS_MAX } from "@vclock/protocol";
 import type { Client, ClientOptions } from "./client.js";
 import { connect } from "./connect.js";
 import type { ConflictError } from "./errors.js";
+import type { Sibling } from "./keys/read-result.js";
 import { remove, type Resolver, type Storable } from "./options/options.js";
+import { latestSibling } from "./values/resolvers.js";
 
 type CacheOptions = ClientOptions & { readonly client?: Client | undefined };
 
@@ -31,8 +34,8 @@ export class Cache {
   }
 
   /**
-   * Resolves a conflict with the resolver of the options, or else that of the client. Without one, it picks the sibling that expires
-   * last, so that the choice stands when the others expire. Of several, the one with the last dot.
+   * Resolves a conflict with the resolver of the options, or else that of the client. Without one, it picks the sibling that was
+   * written last. Of several, the one that expires last, and then the one with the last dot.
    */
   async get(key: string): Promise<unknown> {
     const resolver = this.#options().resolver as Resolver<unknown> | undefined;
@@ -40,9 +43,16 @@ export class Cache {
       return await (await this.open()).get(key, { resolver });
     } catch (error) {
       if (!hasCode(error, "VC_CONFLICT")) throw error;
-      return (error as ConflictError).read.siblings.reduce((best, next) =>
-        (next.ttlMs ?? Infinity) >= (best.ttlMs ?? Infinity) ? next : best,
-      ).value;
+      const { siblings } = (error as ConflictError).read;
+      const winner = latestSibling(siblings.toSorted((a, b) => staysMs(a) - staysMs(b)));
+      // Older values must not come back when it expires. A reader that may not delete them still gets its value.
+      const outliving = siblings.filter((each) => staysMs(each) > staysMs(winner));
+      const context = CausalContext.of(
+        VersionVector.empty,
+        outliving.map(({ dot }) => dot),
+      );
+      if (outliving.length > 0) await (await this.open()).delete(key, { context }).catch(() => {});
+      return winner.value;
     }
   }
 
@@ -72,6 +82,10 @@ export class Cache {
     await (await this.#connecting)?.close();
     this.#connecting = undefined;
   }
+}
+
+function staysMs({ ttlMs = Number.MAX_SAFE_INTEGER }: Sibling<unknown>): number {
+  return ttlMs;
 }
 
 /** Unlike `instanceof`, this also works if the client comes from another copy of the SDK. */

@@ -34,7 +34,7 @@ export default class Read extends VcCommand {
   ];
   static override documents = {
     "--json":
-      '{"key", "found", "values", "versions": [{"dot": {"node", "counter"}, "value", "ttlMs"?}], "conflict", "context": TOKEN, "clock": {node: counter}, "server", "answered": [names], "unreachable": [names]}; the value is values[0], and a conflict has several. ttlMs is the time left of a value that expires, in milliseconds',
+      '{"key", "found", "values", "versions": [{"dot": {"node", "counter"}, "value", "writtenAt"?, "user"?, "ttlMs"?}], "conflict", "context": TOKEN, "clock": {node: counter}, "server", "answered": [names], "unreachable": [names]}; the value is values[0], and a conflict has several. ttlMs is the time left of a value that expires, in milliseconds',
     "--prefix": "per line: the same as read",
   };
   static override synonyms = ["get", "ttl"];

@@ -6,7 +6,7 @@ import type { Readable, Writable } from "node:stream";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { INTERRUPTED, interrupted } from "../cli/errors.js";
-import { writtenAt } from "./reports/siblings.js";
+import { withStamp, writtenAt } from "./reports/siblings.js";
 import { showValueInLine } from "../values/value.js";
 import { isForJson, typedValue, type Choice, type Conflict } from "./resolve.js";
 
@@ -34,7 +34,7 @@ export async function askForChoice(
       ...versions.map((version, i) => ({
         value: `${i + 1}`,
         label: `${i + 1}  ${showValueInLine(version, columns)}`,
-        hint: writtenAt(version),
+        hint: withStamp(writtenAt(version), version),
       })),
       { value: "value", label: "Write a new value" },
       { value: "delete", label: "Delete the key" },

@@ -1,11 +1,12 @@
 /**
  * Prints changes as they arrive.
  */
-import type { Change, Changes, Client, KeyChange } from "@vclock/sdk";
+import type { Change, Changes, Client, KeyChange, Version } from "@vclock/sdk";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { commandLine } from "../cli/suggestions.js";
 import { changeDocument } from "./reports/documents.js";
+import { withStamp } from "./reports/siblings.js";
 import type { View } from "../cli/style.js";
 import type { Ui } from "../cli/ui.js";
 import { showValueInLine, wholeValueInLine } from "../values/value.js";
@@ -65,8 +66,10 @@ export function changeLine(
   const name = escapeInLine(key);
   if (versions.length === 0) return `${name}\t${out.dim("deleted")}`;
   const room = Math.max(12, Math.floor(Math.max(20, columns - KEY_COLUMNS) / versions.length));
+  const isStamped = terminal && versions.length > 1;
   const values = versions
     .map((version) => (terminal ? showValueInLine(version, room) : wholeValueInLine(version)))
+    .map((text, i) => (isStamped ? withStamp(text, versions[i] as Version) : text))
     .join(" | ");
   if (versions.length === 1) return `${name}\t${values}`;
   return `${name}\t${out.yellow(`conflict (${versions.length} values):`)} ${values}`;

@@ -111,6 +111,9 @@ export interface Version {
   readonly value: RawValue;
   /** How long the value stayed when the server answered; left out if it does not expire. */
   readonly ttlMs?: number;
+  /** When it was written, and by which user, as far as the servers have recorded it. */
+  readonly writtenAtMs?: number;
+  readonly user?: string;
   /** Of a counter: the servers that additions went through. Servers of earlier releases leave it out. */
   readonly countedBy?: readonly string[];
   /** When it expires, by the browser's clock. */

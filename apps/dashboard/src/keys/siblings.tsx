@@ -8,7 +8,7 @@ import type { Version } from "../api/types.js";
 import { Button } from "../ui/controls.js";
 import { ErrorNote } from "../ui/error-note.js";
 import { hostClass, ServerName, ServerNames, serverOf } from "../ui/hosts.js";
-import { untilText } from "../ui/time.js";
+import { timeText, untilText } from "../ui/time.js";
 import { documentsOf } from "../values/documents.js";
 import { isWhole, quote, quoteApart, show } from "../values/show.js";
 import { ChangedNote } from "./edit/changed-note.js";
@@ -117,7 +117,7 @@ function isLong({ value }: Version): boolean {
 }
 
 function SiblingCard({
-  version: { node, counter, dot, value, countedBy, expiresAtMs },
+  version: { node, counter, dot, value, countedBy, expiresAtMs, writtenAtMs, user },
   merged,
   number,
   children,
@@ -159,6 +159,11 @@ function SiblingCard({
             </span>
           </p>
         )}
+        {writtenAtMs === undefined ? null : (
+          <p class="small">
+            {user === undefined ? "" : `by ${user} `}at {timeText(writtenAtMs)}
+          </p>
+        )}
         {/* Counts down, because the page is drawn again whenever the server says how it is: every second. */}
         {expiresAtMs === undefined ? null : <p class="small">expires {untilText(expiresAtMs)}</p>}
         <div class="row">{children}</div>
@@ -170,15 +175,21 @@ function SiblingCard({
 /** Live versions are always concurrent: one that another's writer had seen would be gone. */
 function Relation({ versions }: { versions: readonly Version[] }) {
   const dots = versions.map(({ node, counter }) => `${serverOf(node)}:${counter}`);
+  const quoted = quoteApart(versions.map(({ value }) => value));
+  const writes = versions.map(({ node, user, writtenAtMs }, i) => {
+    const when = writtenAtMs === undefined ? "" : ` at ${timeText(writtenAtMs)}`;
+    return `${user ?? `a client of ${serverOf(node)}`} wrote ${quoted[i]}${when}`;
+  });
   return (
-    <p class="note warn">
-      <strong>
+    <div class="note warn">
+      <strong>Conflict: {list(writes)}.</strong> {dots.length === 2 ? "Neither" : "No"} writer had
+      seen the {dots.length === 2 ? "other's" : "others'"} update, so every value is kept. The value
+      that you keep or merge replaces exactly the values shown here.
+      <details>
+        <summary>Details</summary>
         {list(dots)} are concurrent ({dots.join(" ∥ ")}).
-      </strong>{" "}
-      {dots.length === 2 ? "Neither" : "No"} writer had seen the{" "}
-      {dots.length === 2 ? "other's" : "others'"} update, so neither came first, and every value is
-      kept. The value that you keep or merge replaces exactly the values shown here.
-    </p>
+      </details>
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 /**
- * Resolvers for simple cases. None picks a winner by time or by dot: concurrent updates have no order, and inventing one
+ * Resolvers for simple cases. Only `latest` picks a winner by time: concurrent updates have no order, and inventing one
  * loses an update.
  */
 import { isEqual } from "#platform";
@@ -71,6 +71,21 @@ export function maximum(siblings: readonly Sibling<unknown>[], key: string): num
 }
 
 /**
+ * Picks the value that was written last, and drops the others. For caches and sessions, where a lost update does no harm.
+ *
+ * A sibling without a time is older than any with one. Of several with the same time, the last dot wins, so all clients pick the same.
+ */
+export function latest<T = Data>(siblings: readonly Sibling<T>[]): T {
+  return latestSibling(siblings).value;
+}
+
+/** Of several with the same time, the last in the array. */
+export function latestSibling<T>(siblings: readonly Sibling<T>[]): Sibling<T> {
+  const timeOf = ({ writtenAt }: Sibling<T>): number => writtenAt?.getTime() ?? -1;
+  return siblings.reduce((a, b) => (timeOf(a) > timeOf(b) ? a : b));
+}
+
+/**
  * Merges plain objects: every property of any sibling. `property` merges those that differ.
  *
  * It sees only the siblings, not the value that they were made from. So a property or element that one side removed and the
@@ -91,13 +106,13 @@ export function mergeObjects<P = Data>(
   property: Resolver<P>,
 ): <T = Data>(siblings: readonly Sibling<unknown>[], key: string) => Promise<T> {
   return async <T>(siblings: readonly Sibling<unknown>[], key: string) => {
-    const objects = siblings.map(({ value, dot }) => ({ value: objectOf(value, key), dot }));
+    const objects = siblings.map((each) => ({ ...each, value: objectOf(each.value, key) }));
     const names = new Set(objects.flatMap(({ value }) => Object.keys(value)));
     const merged: [string, P][] = [];
     for (const name of names) {
       const having = objects
         .filter(({ value }) => Object.hasOwn(value, name))
-        .map(({ value, dot }) => ({ type: "value" as const, value: value[name] as P, dot }));
+        .map((each) => ({ ...each, value: each.value[name] as P }));
       const first = having[0]?.value as P;
       const agree = having.every(({ value }) => isEqual(value, first));
       merged.push([

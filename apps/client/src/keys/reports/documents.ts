@@ -10,7 +10,9 @@ function dotDocument({ node, counter }: Dot) {
 }
 
 function versionDocument(version: Version) {
-  return { dot: dotDocument(version.dot), value: versionToJson(version) };
+  const { dot, writtenAt, user } = version;
+  const stamp = { ...(writtenAt && { writtenAt: writtenAt.toISOString() }), ...(user && { user }) };
+  return { dot: dotDocument(dot), value: versionToJson(version), ...stamp };
 }
 
 function versionsDocument(versions: readonly Version[]) {

@@ -2,7 +2,7 @@
  * Conflicting values as people see them.
  */
 import type { Version } from "@vclock/sdk";
-import { indent } from "@vclock/toolkit/text";
+import { escapeInLine, indent } from "@vclock/toolkit/text";
 
 import { commandLine } from "../../cli/suggestions.js";
 import { dotText, serverOfNode } from "../../cli/report.js";
@@ -15,6 +15,14 @@ const VALUE_CHARACTERS_MAX = 2_000;
 /** `s1~k3q9x7…:12  written at s1 as JSON` */
 export function writtenBy(version: Version): string {
   return `${dotText(version.dot)}  ${writtenAt(version)}`;
+}
+
+/** Adds `(by ann, 2026-03-01 14:05:09)` to a text about a version that has a stamp, in the local time zone. */
+export function withStamp(text: string, { writtenAt: date, user }: Version): string {
+  if (date === undefined) return text;
+  const local = new Date(date.getTime() - 60_000 * date.getTimezoneOffset());
+  const time = local.toISOString().slice(0, 19).replace("T", " ");
+  return `${text} (${user === undefined ? "" : `by ${escapeInLine(user)}, `}${time})`;
 }
 
 /** `written at s1 as JSON` */
@@ -44,7 +52,7 @@ export function siblingList(key: string, versions: readonly Version[], view: Vie
     const line = showValueInLine(version, columns - 5);
     const whole = shortenMiddle(showValue(version, terminal), VALUE_CHARACTERS_MAX);
     const value = whole.includes("\n") && terminal ? indent(whole, "     ").trimStart() : line;
-    return `${number}  ${value}\n     ${out.dim(writtenBy(version))}`;
+    return `${number}  ${value}\n     ${out.dim(withStamp(writtenBy(version), version))}`;
   });
   return [out.yellow(`${name} has ${versions.length} conflicting values:`), ...entries].join("\n");
 }

@@ -267,12 +267,12 @@ function visibleKeys(user: User, { keys, after }: KeysDocument): KeysDocument {
 }
 
 function versionDocument(
-  { dot, value, ttlMs, nodes }: Version & Partial<CounterVersion>,
+  { dot, value, ttlMs, nodes, writtenAtMs, user }: Version & Partial<CounterVersion>,
   known: ReadonlySet<string>,
 ): unknown {
   const { node, counter } = dot;
   const countedBy = nodes && [...new Set(nodes.map(nameOfNode))];
-  const document = { dot: formatDot(dot), node, counter, ttlMs, countedBy };
+  const document = { dot: formatDot(dot), node, counter, ttlMs, countedBy, writtenAtMs, user };
   if (known.has(document.dot) && value.bytes.length > COUNTER_BYTES_MAX) return document;
   return { ...document, value: { tag: value.tag, base64: base64(value.bytes) } };
 }

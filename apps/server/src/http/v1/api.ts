@@ -107,7 +107,7 @@ function allowOrigin({ services, request: { headers }, response }: Exchange): vo
   response.setHeader("access-control-allow-origin", origin);
   response.setHeader(
     "access-control-expose-headers",
-    "Vclock-Context, Vclock-Session, Vclock-Ttl, Retry-After",
+    "Vclock-Context, Vclock-Session, Vclock-Ttl, Vclock-Written-At, Vclock-User, Retry-After",
   );
   if (headers["access-control-request-method"] === undefined) return;
   response.setHeader("access-control-allow-methods", "GET, HEAD, PUT, DELETE, POST");

@@ -84,8 +84,7 @@ export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
     }
     const { type, body } = acceptedContentOf(version.value, request.headers.accept);
     headers["content-type"] = type;
-    if (version.ttlMs !== undefined) headers["vclock-ttl"] = String(version.ttlMs);
-    return { status: 200, headers, body };
+    return { status: 200, headers: Object.assign(headers, versionHeaders(version)), body };
   },
 });
 

@@ -44,7 +44,14 @@ export const versions: Schema = listOf(
     "Version",
     object(
       { dot: string, type: string, value: {} },
-      { ttlMs: about(count, "How long the value stays, if it expires.") },
+      {
+        ttlMs: about(count, "How long the value stays, if it expires."),
+        writtenAt: about(
+          string,
+          "When it was written, as in RFC 3339. Older releases did not record it.",
+        ),
+        user: about(string, "The user who wrote it, if the servers have users."),
+      },
     ),
     `A value: text if its type is ${TEXT}, JSON if it is ${JSON_TYPE}, otherwise base64.`,
   ),
