@@ -46,6 +46,8 @@ export class World {
   nowMs = 0;
   /** What servers list when they next connect. */
   capabilities: readonly string[] = [];
+  /** What single servers list instead. */
+  readonly capabilitiesOf = new Map<string, readonly string[]>();
   readonly #servers: Map<string, Server>;
   readonly #observes: boolean;
   readonly #links = new Map<string, number>();
@@ -151,9 +153,8 @@ export class World {
     ] as const) {
       const { replica, run } = this.#server(from);
       if (replica === undefined) continue;
-      this.step(to, [
-        { type: "peerUp", peer: from, node: replica.node, run, capabilities: this.capabilities },
-      ]);
+      const capabilities = this.capabilitiesOf.get(from) ?? this.capabilities;
+      this.step(to, [{ type: "peerUp", peer: from, node: replica.node, run, capabilities }]);
     }
   }
 
@@ -189,9 +190,9 @@ export class World {
     this.step(name, [{ type: "storeFull" }]);
   }
 
-  request(name: string, request: ClientRequest): number {
+  request(name: string, request: ClientRequest, user?: string): number {
     const client = ++this.#lastClient;
-    this.step(name, [{ type: "request", client, request }]);
+    this.step(name, [{ type: "request", client, request, user }]);
     return client;
   }
 

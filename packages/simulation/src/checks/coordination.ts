@@ -2,6 +2,7 @@
 import { CausalContext, compareDots, type Dot, formatDot } from "@vclock/clock";
 import type { ReplicaEvent } from "@vclock/replica";
 import { interpret } from "@vclock/replica/inspect";
+import { timeOf } from "@vclock/replica/internal";
 import { textOf } from "../cluster/describe.js";
 import type { Instance } from "../cluster/instance.js";
 import { COUNTER, LEASE } from "../cluster/requests.js";
@@ -49,7 +50,14 @@ export function checkCoordinated(
     throw new Violation("R-1", `${at} to a delete of ${key} that deletes nothing`);
   if (value !== undefined) checkOrigin(knowledge, event, value, at);
   const expiresAtMs = event.value && interpret(event.value)?.expiry?.atMs;
-  return { key, dot, value, context, deps, expiresAtMs };
+  const writtenAtMs = event.value && timeOf(event.value);
+  for (const earlier of value === undefined ? [] : supersedes) {
+    const earlierMs = model.get(earlier)?.writtenAtMs ?? Number.NEGATIVE_INFINITY;
+    const leastMs = earlierMs + (earlier.node === dot.node ? 0 : 1);
+    if ((writtenAtMs ?? Number.NEGATIVE_INFINITY) < leastMs)
+      throw new Violation("R-18", `${at} a time that is not after that of ${formatDot(earlier)}`);
+  }
+  return { key, dot, value, context, deps, expiresAtMs, writtenAtMs };
 }
 
 /** An update is the one that a client requested, happens once, and has the context that the client had seen. */

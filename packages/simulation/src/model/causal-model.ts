@@ -28,6 +28,8 @@ export interface KnownOperation {
   readonly deps: VersionVector;
   /** When its value expires, by the wall clock of its coordinator. */
   readonly expiresAtMs?: number | undefined;
+  /** The time in its stamp. */
+  readonly writtenAtMs?: number | undefined;
   /** The additions that a part of a counter names. */
   readonly additions?: readonly string[] | undefined;
 }

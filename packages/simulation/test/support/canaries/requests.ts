@@ -3,6 +3,7 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ClientRequest } from "@vclock/protocol";
 import type { Input } from "@vclock/replica";
 import type { System } from "../../../src/system.js";
+import { timeOf } from "@vclock/replica/internal";
 import { broken, cutOf } from "./broken.js";
 
 type Read = Extract<ClientRequest, { type: "read" }>;
@@ -96,4 +97,17 @@ export const FORWARDED_TWICE: System = broken(() => ({
       : [input],
   leaving: (message) =>
     message.type === "forwarded" && message.forward > TWICE ? undefined : message,
+}));
+
+/** Its clock stands still, and nothing moves a stamp past those that it supersedes. */
+export const TIMES_NOT_RAISED = broken(() => ({
+  effects: (effects) => ({
+    ...effects,
+    events: effects.events.map((event) => {
+      if (event.type !== "coordinated" || !event.value || timeOf(event.value) === undefined)
+        return event;
+      const bytes = event.value.bytes.slice().fill(0, -6);
+      return { ...event, value: { ...event.value, bytes } };
+    }),
+  }),
 }));

@@ -23,6 +23,12 @@ export const CLIENTS: readonly Canary[] = [
     system: requests.CONTEXT_CUT,
   },
   {
+    name: "times not raised",
+    breaks: "R-18",
+    what: "Gives a version a time that is not later than those of the versions that it supersedes.",
+    system: requests.TIMES_NOT_RAISED,
+  },
+  {
     name: "sessions ignored",
     breaks: "P-4",
     what: "Answers a session without the data that the session has seen.",
