@@ -63,6 +63,7 @@ async function expectCountersAndTtls(client: Client): Promise<void> {
 
 it.each([
   ["stopped", (client: Client) => client.counter("visits").add()],
+  ["stopped", (client: Client) => client.update("color", "stamped")],
   ["killed", (client: Client) => client.update("session", "token", { ttlMs: 60_000 })],
 ])(
   "c742ba8, %s: opens, and keeps its format until it gets a new kind of data",
@@ -70,7 +71,6 @@ it.each([
     const dataDir = unpacked(`c742ba8-${how}`);
     const client = await serve(dataDir);
     await expectPlainValues(client);
-    await client.update("color", new Uint8Array(100).fill(0xff));
     await client.delete("user");
     expect(formatIn(dataDir)).toBe(1);
     await use(client);

@@ -129,7 +129,9 @@ it("--existing replace sets the time back, too", async () => {
   expect(await load(cluster)).toEqual({ ...none, kept: 1 });
   expect(await load(cluster, "--existing", "replace")).toEqual({ ...none, written: 1 });
   const { document } = await cluster.json("read", "whole:again");
-  expect(document.versions).toEqual([{ dot: expect.anything(), value: "same" }]);
+  expect(document.versions).toEqual([
+    { dot: expect.anything(), value: "same", writtenAt: expect.any(String) },
+  ]);
 });
 
 it("counters, which count on and are never doubled", async () => {

@@ -36,6 +36,7 @@ async function print(command: string): Promise<string> {
   return stdout
     .replaceAll("\r", "")
     .replaceAll(/^(?:answered by|context) .*\n/gm, "")
+    .replaceAll(/\(\d{4}-\d\d-\d\d [\d:]{8}\)/g, "(2026-03-01 11:45:09)")
     .replaceAll(/\bs1~\w{16}/g, "s1~k3q9x7h2m4n6p5ra")
     .replaceAll(/\bs2~\w{16}/g, "s2~m8c2v6b4n1k7j3h9");
 }

@@ -100,12 +100,13 @@ describe.each(kinds)("%s", (_, open, firstPrefix) => {
     await expect.poll(storedKeys).toEqual([`${prefix}:c`]);
   });
 
-  it("resolves a conflict in favour of the value that expires last, and then by dot", async () => {
+  it("resolves a conflict in favour of the value that was written last, and deletes those that would outlive it", async () => {
     const cache = open("user");
     await cache.set("k", "long", 600_000);
     const [key = ""] = await storedKeys();
     await client.update(key, '{"value":"short"}', { ttlMs: 60_000, context: "none" });
-    expect(await cache.get("k")).toBe("long");
+    expect(await cache.get("k")).toBe("short");
+    expect(await client.get(key)).toBe('{"value":"short"}');
     for (const value of [1, 2]) await client.update(key, `{"value":${value}}`, { context: "none" });
     expect(await contents(cache)).toEqual({ k: 2 });
     await cache.clear();

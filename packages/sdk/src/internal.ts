@@ -35,7 +35,7 @@ export class Cache {
 
   /**
    * Resolves a conflict with the resolver of the options, or else that of the client. Without one, it picks the sibling that was
-   * written last. Of several, the one that expires last, and then the one with the last dot.
+   * written last, as `latest` does. If none has a time, the one that expires last stands in for it.
    */
   async get(key: string): Promise<unknown> {
     const resolver = this.#options().resolver as Resolver<unknown> | undefined;
@@ -44,7 +44,10 @@ export class Cache {
     } catch (error) {
       if (!hasCode(error, "VC_CONFLICT")) throw error;
       const { siblings } = (error as ConflictError).read;
-      const winner = latestSibling(siblings.toSorted((a, b) => staysMs(a) - staysMs(b)));
+      const isTimed = siblings.some(({ writtenAt }) => writtenAt !== undefined);
+      const winner = latestSibling(
+        isTimed ? siblings : siblings.toSorted((a, b) => staysMs(a) - staysMs(b)),
+      );
       // Older values must not come back when it expires. A reader that may not delete them still gets its value.
       const outliving = siblings.filter((each) => staysMs(each) > staysMs(winner));
       const context = CausalContext.of(

@@ -100,10 +100,10 @@ it("reads and writes several items", async () => {
   ]);
 });
 
-it("resolves a conflict in favour of the value that expires last, or with a resolver", async () => {
+it("resolves a conflict in favour of the value that was written last, or with a resolver", async () => {
   await client.update("app:c", "1", { ttlMs: 600_000 });
   await client.update("app:c", "2", { ttlMs: 60_000, context: "none" });
-  expect(await storage.getItem("c")).toBe(1);
+  expect(await storage.getItem("c")).toBe(2);
   expect(await storage.hasItem("c")).toBe(true);
   for (const value of ["3", "4"]) await client.update("app:c", value, { context: "none" });
   expect(await storage.getItemRaw("c")).toBe("4");

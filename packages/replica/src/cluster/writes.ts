@@ -61,7 +61,9 @@ export class Writes {
       table.park(waiting, { type: "confirmation", missing: () => confirmation.missing() });
       return;
     }
-    const outcome = decided ? this.#coordinateOnce(waiting, request, decided) : this.#coordinate(waiting, request);
+    const outcome = decided
+      ? this.#coordinateOnce(waiting, request, decided)
+      : this.#coordinate(waiting, request);
     if ("code" in outcome) {
       table.fail(waiting, { applied: "no", ...outcome });
     } else if (outcome.dot === undefined) {
@@ -92,7 +94,11 @@ export class Writes {
     return coordinator.coordinate(key, stored, context, author);
   }
 
-  #coordinateOnce(waiting: WaitingRequest, request: WriteRequest, next: NewReceipt | Excess): Coordinated | Excess {
+  #coordinateOnce(
+    waiting: WaitingRequest,
+    request: WriteRequest,
+    next: NewReceipt | Excess,
+  ): Coordinated | Excess {
     if ("code" in next) return next;
     const { members, coordinator } = this.#deps;
     const older = members.others.find((member) => member.lacks("receipts"));

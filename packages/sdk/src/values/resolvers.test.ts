@@ -2,7 +2,7 @@ import { nodeId } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { UnresolvableError } from "../errors.js";
 import type { Data, Sibling } from "../keys/read-result.js";
-import { maximum, mergeObjects, union } from "./resolvers.js";
+import { latest, maximum, mergeObjects, union } from "./resolvers.js";
 
 const siblings = <T>(...values: T[]): Sibling<T>[] =>
   values.map((value, index) => ({
@@ -84,5 +84,29 @@ describe("mergeObjects", () => {
         UnresolvableError,
       );
     }
+  });
+});
+
+describe("latest", () => {
+  const at = (value: string, atMs?: number) =>
+    ({
+      type: "value",
+      value,
+      dot: { node: nodeId("s1"), counter: 1 },
+      ...(atMs !== undefined && { writtenAt: new Date(atMs) }),
+    }) as const;
+
+  it("picks the latest time, then the last sibling, and takes one without a time for the oldest", () => {
+    expect(latest([at("late", 2), at("early", 1), at("unknown")])).toBe("late");
+    expect(latest([at("first", 0), at("last", 0), at("unknown")])).toBe("last");
+    expect(latest([at("first"), at("last")])).toBe("last");
+  });
+
+  it("gets the times of the objects whose properties it resolves", async () => {
+    const siblings = [at("late", 2), at("early", 1)].map((each) => ({
+      ...each,
+      value: { name: each.value },
+    }));
+    expect(await mergeObjects(latest)(siblings, "k")).toEqual({ name: "late" });
   });
 });

@@ -13,7 +13,7 @@ import {
   type AnswerOptions,
   type Report,
 } from "../../cli/report.js";
-import { conflictLesson, showKey, siblingList, writtenBy } from "./siblings.js";
+import { conflictLesson, showKey, siblingList, withStamp, writtenBy } from "./siblings.js";
 import type { View } from "../../cli/style.js";
 import { timeLeft } from "./time-left.js";
 import { showValue, showValueInLine } from "../../values/value.js";
@@ -24,7 +24,11 @@ const CLOCKS_MS = 5_000;
 /** After a resolution: also says which value was kept, and which ones it replaced. */
 export function resolvedReport(resolved: Resolved, options: AnswerOptions, view: View): Report {
   const { written, kept, merged, replaced } = resolved;
-  const line = (done: string, version: Version, how = writtenBy(version)): string => {
+  const line = (
+    done: string,
+    version: Version,
+    how = withStamp(writtenBy(version), version),
+  ): string => {
     const value = showValueInLine(version, Math.max(20, view.columns - 60));
     return `${done} ${value}  ${view.out.dim(how)}`;
   };

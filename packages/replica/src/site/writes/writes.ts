@@ -107,7 +107,8 @@ export class SiteWrites implements Publisher {
       this.#table.fail(waiting, { applied: "no", ...plan });
     } else if (receipt !== undefined) {
       waiting.wait = this.#waitForLog;
-      this.batcher.add(waiting, withReceipt(plan, receipt), receipt.entryId);
+      const changes = this.#stamped(waiting, plan);
+      this.batcher.add(waiting, withReceipt({ ...plan, changes }, receipt), receipt.entryId);
     } else if (plan.found.includes(true)) {
       waiting.wait = this.#waitForLog;
       this.batcher.add(waiting, this.#stamped(waiting, plan));
