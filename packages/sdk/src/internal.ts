@@ -6,7 +6,7 @@ import { connect } from "./connect.js";
 import type { ConflictError } from "./errors.js";
 import type { Sibling } from "./keys/read-result.js";
 import { remove, type Resolver, type Storable } from "./options/options.js";
-import { latestSibling } from "./values/resolvers.js";
+import { latest } from "./values/resolvers.js";
 
 type CacheOptions = ClientOptions & { readonly client?: Client | undefined };
 
@@ -45,16 +45,12 @@ export class Cache {
       if (!hasCode(error, "VC_CONFLICT")) throw error;
       const { siblings } = (error as ConflictError).read;
       const isTimed = siblings.some(({ writtenAt }) => writtenAt !== undefined);
-      const winner = latestSibling(
-        isTimed ? siblings : siblings.toSorted((a, b) => staysMs(a) - staysMs(b)),
-      );
+      const ordered = isTimed ? siblings : siblings.toSorted((a, b) => staysMs(a) - staysMs(b));
+      const winner = latest(ordered.map((each) => ({ ...each, value: each })));
       // Older values must not come back when it expires. A reader that may not delete them still gets its value.
-      const outliving = siblings.filter((each) => staysMs(each) > staysMs(winner));
-      const context = CausalContext.of(
-        VersionVector.empty,
-        outliving.map(({ dot }) => dot),
-      );
-      if (outliving.length > 0) await (await this.open()).delete(key, { context }).catch(() => {});
+      const dots = siblings.filter((each) => staysMs(each) > staysMs(winner)).map(({ dot }) => dot);
+      const context = CausalContext.of(VersionVector.empty, dots);
+      if (dots.length > 0) await (await this.open()).delete(key, { context }).catch(() => {});
       return winner.value;
     }
   }

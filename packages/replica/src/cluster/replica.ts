@@ -19,7 +19,7 @@ import { FinalisedIds } from "./members/finalised-ids.js";
 import type { Member } from "../members/member.js";
 import { Members } from "../members/members.js";
 import { RetiredIds } from "./members/retired-ids.js";
-import { StampSupport } from "./members/stamp-support.js";
+import { followStampSupport } from "./members/stamp-support.js";
 import { Requests } from "./requests.js";
 import { describeStatus } from "../requests/replies/status.js";
 import { addBoot } from "../state/boot-ids.js";
@@ -44,7 +44,7 @@ import { Transfer } from "./transfer/transfer.js";
 export class Replica {
   readonly #core: Core;
   readonly #members: Members;
-  readonly #stampSupport: StampSupport;
+  readonly #noteStampSupport: ReturnType<typeof followStampSupport>;
   readonly #retiredIds: RetiredIds;
   readonly #finalisedIds: FinalisedIds;
   readonly #announcements: Announcements;
@@ -77,7 +77,7 @@ export class Replica {
     this.#core = core;
     const members = new Members(core);
     this.#members = members;
-    this.#stampSupport = new StampSupport(core);
+    this.#noteStampSupport = followStampSupport(core);
     const retiredIds = new RetiredIds(core, members);
     this.#retiredIds = retiredIds;
     this.#finalisedIds = new FinalisedIds(core);
@@ -190,7 +190,7 @@ export class Replica {
       this.#peerGone(peer);
       this.#operations.dropNode(node);
       this.#announcements.connected(peer, node, run, capabilities);
-      if (this.#members.get(peer) !== undefined) this.#stampSupport.met(peer, capabilities);
+      this.#noteStampSupport(peer, capabilities);
     },
     peerDown: ({ peer }) => {
       this.#core.outbox.note("debug", "peer gone", { peer });

@@ -76,8 +76,8 @@ export function merge(rule: Rule, siblings: readonly Version[]): readonly Versio
   const value = mergeOnce(rule, siblings);
   const ttlMs = longestTtlMs(siblings);
   const { writtenAtMs, user } = latest;
-  const stamp = { ...(writtenAtMs !== undefined && { writtenAtMs }), ...(user && { user }) };
-  return [ttlMs === undefined ? { dot, value, ...stamp } : { dot, value, ttlMs, ...stamp }];
+  const stamp = writtenAtMs === undefined ? {} : { writtenAtMs, ...(user && { user }) };
+  return [{ dot, value, ...(ttlMs !== undefined && { ttlMs }), ...stamp }];
 }
 
 /** What is known of a sibling's value. Each change and each read of a key would otherwise go through all its siblings again. */

@@ -18,10 +18,6 @@ const NO_USER = new Uint8Array(0);
 const long = new WeakMap<Value, Value>();
 export const LONG_BYTES = 1_024;
 
-export function isStamped({ tag }: Pick<Value, "tag">): boolean {
-  return tag >= STAMPED;
-}
-
 /** @param user at most 255 bytes, like every name */
 export function stamped({ tag, bytes }: Value, atMs: number, user: string | undefined): Value {
   const name = user === undefined ? NO_USER : utf8(user);
@@ -37,7 +33,7 @@ export function stamped({ tag, bytes }: Value, atMs: number, user: string | unde
 
 /** When a stored value was written; `undefined` if it has no stamp. */
 export function timeOf(value: Value): number | undefined {
-  if (!isStamped(value)) return undefined;
+  if (value.tag < STAMPED) return undefined;
   const { bytes } = value;
   let atMs = 0;
   for (let at = bytes.length - TIME_BYTES; at < bytes.length; at++)
@@ -47,7 +43,7 @@ export function timeOf(value: Value): number | undefined {
 
 /** A stored value without its stamp. Copies nothing. */
 export function bare(value: Value): Value {
-  if (!isStamped(value)) return value;
+  if (value.tag < STAMPED) return value;
   const { tag, bytes } = value;
   const isLong = bytes.length > LONG_BYTES;
   const known = isLong ? long.get(value) : undefined;

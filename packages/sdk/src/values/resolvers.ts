@@ -76,13 +76,8 @@ export function maximum(siblings: readonly Sibling<unknown>[], key: string): num
  * A sibling without a time is older than any with one. Of several with the same time, the last dot wins, so all clients pick the same.
  */
 export function latest<T = Data>(siblings: readonly Sibling<T>[]): T {
-  return latestSibling(siblings).value;
-}
-
-/** Of several with the same time, the last in the array. */
-export function latestSibling<T>(siblings: readonly Sibling<T>[]): Sibling<T> {
   const timeOf = ({ writtenAt }: Sibling<T>): number => writtenAt?.getTime() ?? -1;
-  return siblings.reduce((a, b) => (timeOf(a) > timeOf(b) ? a : b));
+  return siblings.reduce((a, b) => (timeOf(a) > timeOf(b) ? a : b)).value;
 }
 
 /**

@@ -226,15 +226,10 @@ export class SimulatedCluster {
         if (instances.get(peer)?.name === name) this.disconnect(peer, label);
     network.connect(a, b);
     this.#note("note", one, () => `connected to ${b}`);
+    const capabilities = ["stamps"];
     for (const [to, { name, process, run }] of pairs)
       if (process !== undefined && network.isConnected(a, b))
-        this.input(to, {
-          type: "peerUp",
-          peer: name,
-          node: process.node,
-          run,
-          capabilities: ["stamps"],
-        });
+        this.input(to, { type: "peerUp", peer: name, node: process.node, run, capabilities });
     return true;
   }
 

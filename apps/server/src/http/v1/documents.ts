@@ -7,10 +7,9 @@ import { type Problem, problem } from "./problem.js";
 export interface VersionDocument extends Embedded {
   readonly dot: string;
   /** How long the value stays. Left out if it does not expire. */
-  readonly ttlMs?: number;
-  /** In the form of RFC 3339. */
-  readonly writtenAt?: string;
-  readonly user?: string;
+  readonly ttlMs?: number | undefined;
+  readonly writtenAt?: string | undefined;
+  readonly user?: string | undefined;
 }
 
 export function versionDocument({
@@ -20,22 +19,8 @@ export function versionDocument({
   writtenAtMs,
   user,
 }: Version): VersionDocument {
-  return {
-    dot: formatDot(dot),
-    ...embed(value),
-    ...(ttlMs !== undefined && { ttlMs }),
-    ...(writtenAtMs !== undefined && { writtenAt: new Date(writtenAtMs).toISOString() }),
-    ...(user !== undefined && { user }),
-  };
-}
-
-/** The same facts for a response whose body is the value. */
-export function versionHeaders({ ttlMs, writtenAtMs, user }: Version): Record<string, string> {
-  const headers: Record<string, string> = {};
-  if (ttlMs !== undefined) headers["vclock-ttl"] = String(ttlMs);
-  if (writtenAtMs !== undefined) headers["vclock-written-at"] = new Date(writtenAtMs).toISOString();
-  if (user !== undefined) headers["vclock-user"] = user;
-  return headers;
+  const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs).toJSON();
+  return { dot: formatDot(dot), ...embed(value), ttlMs, writtenAt, user };
 }
 
 /** The context of a key's versions. The workers of a site may show a key newer than the clock that all of them have. */

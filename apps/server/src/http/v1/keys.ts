@@ -84,7 +84,10 @@ export const readKey: PublicRoute = publicRoute("GET /v1/keys/{key}", {
     }
     const { type, body } = acceptedContentOf(version.value, request.headers.accept);
     headers["content-type"] = type;
-    return { status: 200, headers: Object.assign(headers, versionHeaders(version)), body };
+    if (version.ttlMs !== undefined) headers["vclock-ttl"] = String(version.ttlMs);
+    if (version.writtenAtMs) headers["vclock-written-at"] = new Date(version.writtenAtMs).toJSON();
+    if (version.user !== undefined) headers["vclock-user"] = version.user;
+    return { status: 200, headers, body };
   },
 });
 

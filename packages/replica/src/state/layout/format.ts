@@ -4,9 +4,8 @@
  *
  * A new kind of data gets the next number, and so does a new encoding that a release would misread.
  */
-import { RECEIPTS_PREFIX } from "@vclock/protocol/internal";
+import { RECEIPTS_PREFIX, STAMPED } from "@vclock/protocol/internal";
 import { compareBytes } from "../../compare-bytes.js";
-import { isStamped } from "../../values/stamp.js";
 import { interpret, type Interpreted } from "../../values/stored-value.js";
 import { Table, textKey } from "./keyspace.js";
 import { viewCarried } from "./records.js";
@@ -66,10 +65,10 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
   if (table !== Table.containers && table !== Table.stage) return format;
   if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return RECEIPTS_FORMAT;
   const tag = plainTag(record);
-  if (tag !== undefined) return isStamped({ tag }) ? STAMPS_FORMAT : format;
+  if (tag !== undefined) return tag >= STAMPED ? STAMPS_FORMAT : format;
   try {
     for (const { value } of viewCarried(record)) {
-      if (value !== undefined && isStamped(value)) return STAMPS_FORMAT;
+      if (value !== undefined && value.tag >= STAMPED) return STAMPS_FORMAT;
       const type = value && interpret(value)?.type;
       if (type !== undefined) format = Math.max(format, VALUE_FORMATS[type]);
     }

@@ -34,9 +34,7 @@ export function sharedBytes(length: number): Uint8Array {
 }
 
 /** The same for an array that may be kept for long: its block is small. */
-export function keptBytes(length: number): Uint8Array {
-  return forValues.take(length);
-}
+export const keptBytes = (length: number): Uint8Array => forValues.take(length);
 
 /** A copy of the bytes from `start` on. It may be kept for long: its block is small. */
 export function copyFrom(source: Uint8Array, start: number): Uint8Array {
