@@ -8,7 +8,7 @@ import {
 } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
 import { TestAccess } from "./support/access.js";
-import { defaults, TestClient } from "./support/client.js";
+import { TestClient } from "./support/client.js";
 import { startMember } from "./support/cluster.js";
 import { alone } from "./support/http.js";
 import { RawConnection } from "./support/raw-connection.js";
@@ -31,7 +31,16 @@ async function read(port: number, token: string, key: string): Promise<ReadReply
     encodeHello({ ...hello, capabilities: ["stamps"] }),
   );
   await raw.next("a hello");
-  raw.send(encodeClientRequest({ ...defaults({}), type: "read", id: 1, key, consistency: "all" }));
+  raw.send(
+    encodeClientRequest({
+      type: "read",
+      id: 1,
+      key,
+      consistency: "all",
+      session: undefined,
+      timeoutMs: 30_000,
+    }),
+  );
   return (decodeClientReply(await raw.next("a reply")) as ReadReply).versions;
 }
 

@@ -1,6 +1,6 @@
 /** SPEC.md R-18: a version says when it was written, and by which user. */
 import { CausalContext } from "@vclock/clock";
-import type { ClientRequest, Version } from "@vclock/protocol";
+import type { ClientRequest } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
 import { additionOf, groupOf, numbers, readOf, updateOf } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
@@ -42,7 +42,7 @@ function stamps(
   cluster: Cluster,
   key = "k",
   server = "s1",
-): Pick<Version, "writtenAtMs" | "user">[] {
+): { writtenAtMs: number | undefined; user: string | undefined }[] {
   const client = cluster.world.request(server, { ...readOf([key]), unmerged: true });
   const { versions } = cluster.answered(client, "readReply");
   return versions.map(({ writtenAtMs, user }) => ({ writtenAtMs, user }));
