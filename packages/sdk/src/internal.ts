@@ -6,7 +6,7 @@ import { connect } from "./connect.js";
 import type { ConflictError } from "./errors.js";
 import type { Sibling } from "./keys/read-result.js";
 import { remove, type Resolver, type Storable } from "./options/options.js";
-import { latest } from "./values/resolvers.js";
+import { holding, latest } from "./values/resolvers.js";
 
 type CacheOptions = ClientOptions & { readonly client?: Client | undefined };
 
@@ -46,7 +46,7 @@ export class Cache {
       const { siblings } = (error as ConflictError).read;
       const isTimed = siblings.some(({ writtenAt }) => writtenAt !== undefined);
       const ordered = isTimed ? siblings : siblings.toSorted((a, b) => staysMs(a) - staysMs(b));
-      const winner = latest(ordered.map((each) => ({ ...each, value: each })));
+      const winner = latest(ordered.map((each) => holding(each, each)));
       // Older values must not come back when it expires. A reader that may not delete them still gets its value.
       const dots = siblings.filter((each) => staysMs(each) > staysMs(winner)).map(({ dot }) => dot);
       const context = CausalContext.of(VersionVector.empty, dots);

@@ -84,8 +84,7 @@ export class Worker implements Incarnation {
     const isServing = (): boolean => this.#replica.isServing;
     const post = site.requests;
     const workers = new Workers({ name: settings.name, range, askOwn, post, isServing });
-    const { admission, output } = edge;
-    this.front = new Router({ ...output, range, loop, workers, isServing });
+    this.front = new Router({ ...edge.output, range, loop, workers, isServing });
     const everyMs = settings.site?.snapshotMs ?? SNAPSHOT_MS;
     const damaged = (error: Error): void => this.#failed(error);
     this.#saver = new SnapshotSaver({ site, range, store, everyMs, output: edge.output, damaged });

@@ -60,7 +60,7 @@ export class Codec {
       decoded.map(async (version, index): Promise<Version<T>> => {
         if (version.type !== "value") return version;
         const validated = await validate(schema, key, version.value);
-        if (validated.type === "valid") return { ...version, value: validated.value as T };
+        if (validated.type === "valid") return Object.assign(version, { value: validated.value });
         const sent = versions[index] as WireVersion;
         const reason = faultOf(validated);
         return described({ type: "undecodable", dot: sent.dot, raw: sent.value, reason }, sent);

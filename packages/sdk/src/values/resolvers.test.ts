@@ -2,7 +2,7 @@ import { nodeId } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { UnresolvableError } from "../errors.js";
 import type { Data, Sibling } from "../keys/read-result.js";
-import { latest, maximum, mergeObjects, union } from "./resolvers.js";
+import { holding, latest, maximum, mergeObjects, union } from "./resolvers.js";
 
 const siblings = <T>(...values: T[]): Sibling<T>[] =>
   values.map((value, index) => ({
@@ -103,10 +103,9 @@ describe("latest", () => {
   });
 
   it("gets the times of the objects whose properties it resolves", async () => {
-    const siblings = [at("late", 2), at("early", 1)].map((each) => ({
-      ...each,
-      value: { name: each.value },
-    }));
+    const siblings = [at("late", 2), at("early", 1)].map((each) =>
+      holding(each, { name: each.value }),
+    );
     expect(await mergeObjects(latest)(siblings, "k")).toEqual({ name: "late" });
   });
 });

@@ -101,13 +101,13 @@ export function mergeObjects<P = Data>(
   property: Resolver<P>,
 ): <T = Data>(siblings: readonly Sibling<unknown>[], key: string) => Promise<T> {
   return async <T>(siblings: readonly Sibling<unknown>[], key: string) => {
-    const objects = siblings.map((each) => ({ ...each, value: objectOf(each.value, key) }));
+    const objects = siblings.map((each) => holding(each, objectOf(each.value, key)));
     const names = new Set(objects.flatMap(({ value }) => Object.keys(value)));
     const merged: [string, P][] = [];
     for (const name of names) {
       const having = objects
         .filter(({ value }) => Object.hasOwn(value, name))
-        .map((each) => ({ ...each, value: each.value[name] as P }));
+        .map((each) => holding(each, each.value[name] as P));
       const first = having[0]?.value as P;
       const agree = having.every(({ value }) => isEqual(value, first));
       merged.push([
@@ -117,6 +117,11 @@ export function mergeObjects<P = Data>(
     }
     return Object.fromEntries(merged) as T;
   };
+}
+
+/** The same sibling with another value. */
+export function holding<T>(sibling: Sibling<unknown>, value: T): Sibling<T> {
+  return { ...sibling, value };
 }
 
 function objectOf(value: unknown, key: string): Record<string, unknown> {
