@@ -13,9 +13,10 @@ describe("reading and writing", () => {
     const red = await post(s1, "/api/update", { ...blind, value: value("red"), server: "s2" });
     expect(red.body).toMatchObject({ dot: `${s2.node}:1`, siblings: 2, server: "s2" });
     const { body: read } = await ask(s1, "/api/key?key=color");
+    const writtenAtMs: unknown = expect.any(Number);
     expect(read.versions).toEqual([
-      { dot: `${s1.node}:1`, node: s1.node, counter: 1, value: value("blue") },
-      { dot: `${s2.node}:1`, node: s2.node, counter: 1, value: value("red") },
+      { dot: `${s1.node}:1`, node: s1.node, counter: 1, value: value("blue"), writtenAtMs },
+      { dot: `${s2.node}:1`, node: s2.node, counter: 1, value: value("red"), writtenAtMs },
     ]);
     expect((await ask(s1, "/api/keys?conflicts=1")).body.keys).toEqual([
       { key: "color", siblings: 2 },
