@@ -75,7 +75,13 @@ describe("a value", () => {
       key: "document",
       found: true,
       values: [{ a: [1, { $binary: "AAE=" }] }],
-      versions: [{ dot: written.document.dot, value: { a: [1, { $binary: "AAE=" }] } }],
+      versions: [
+        {
+          dot: written.document.dot,
+          writtenAt: expect.stringMatching(/Z$/),
+          value: { a: [1, { $binary: "AAE=" }] },
+        },
+      ],
       conflict: false,
       server: "s1",
     });

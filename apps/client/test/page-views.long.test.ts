@@ -84,6 +84,10 @@ describe.skipIf(chromiumPath === undefined)(`the page in a real Chromium${skippe
     await picture(page, "playground-conflict");
     const tour = page.locator(".tour");
     await says(tour, /Neither writer had seen the other's update/);
+    await says(
+      tour,
+      /Conflict: a client of s\d wrote .+ at .*\d\d:\d\d:\d\d and a client of s\d wrote /,
+    );
     await tour
       .getByRole("article", { name: "Value written at s3" })
       .getByRole("button", { name: "Keep this one" })

@@ -56,7 +56,14 @@ describe("a listing", () => {
         {
           key: "a/3",
           siblings: 1,
-          versions: [{ dot: expect.any(String), type: "text/plain", value: "at a%2F3" }],
+          versions: [
+            {
+              dot: expect.any(String),
+              type: "text/plain",
+              value: "at a%2F3",
+              writtenAt: expect.any(String),
+            },
+          ],
           context: expect.stringMatching(/^vc1\./),
         },
       ],

@@ -14,10 +14,6 @@ import { keptBytes } from "../state/layout/shared-bytes.js";
 const TIME_BYTES = 6;
 const NO_USER = new Uint8Array(0);
 
-/** Long values are unwrapped to the same object every time, by which the merge rules recognize them. */
-const long = new WeakMap<Value, Value>();
-export const LONG_BYTES = 1_024;
-
 /** @param user at most 255 bytes, like every name */
 export function stamped({ tag, bytes }: Value, atMs: number, user: string | undefined): Value {
   const name = user === undefined ? NO_USER : utf8(user);
@@ -45,13 +41,8 @@ export function timeOf(value: Value): number | undefined {
 export function bare(value: Value): Value {
   if (value.tag < STAMPED) return value;
   const { tag, bytes } = value;
-  const isLong = bytes.length > LONG_BYTES;
-  const known = isLong ? long.get(value) : undefined;
-  if (known !== undefined) return known;
   const end = bytes.length - TIME_BYTES - 1 - userBytes(bytes);
-  const found = { tag: tag - STAMPED, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, end) };
-  if (isLong) long.set(value, found);
-  return found;
+  return { tag: tag - STAMPED, bytes: new Uint8Array(bytes.buffer, bytes.byteOffset, end) };
 }
 
 /** A stored version with its stamp as fields. */

@@ -12,7 +12,7 @@ import {
   ValueTag,
 } from "@vclock/protocol";
 import { RESERVED_MARK as MARK, RESERVED_TAG as TAG, STAMPED } from "@vclock/protocol/internal";
-import { bare, LONG_BYTES } from "./stamp.js";
+import { bare } from "./stamp.js";
 
 /** When a value expires, by the clock of the server that coordinated the update. */
 export interface Expiry {
@@ -49,6 +49,7 @@ const latest = new Map<Value, Interpreted>();
 const LATEST_MAX = 32;
 /** Long values that expire. Each is unwrapped to the same object every time, by which the merge rules recognize it. */
 const long = new WeakMap<Value, Interpreted>();
+const LONG_BYTES = 1_024;
 
 /** `undefined` for an ordinary value. */
 export function interpret(value: Value): Interpreted | undefined {

@@ -33,11 +33,12 @@ export function unexpired(
 
 /** @param wallMs the time by the clock that values expire by */
 export function view(container: readonly Version[], wallMs: number): readonly Version[] {
-  if (!container.some(({ value }) => isSpecial(value))) return container.map(unstamped);
+  if (!container.some(({ value }) => isSpecial(value)))
+    return container.map(container.length > 1 ? sibling : unstamped);
   const parts = partsOf(container);
   const values = container.flatMap((version): Version[] => {
     const found = interpret(version.value);
-    if (found === undefined) return [unstamped(version)];
+    if (found === undefined) return [sibling(version)];
     if (found.type === "part") return [];
     const { value, expiry } = found;
     return [{ ...unstamped(version), value, ttlMs: remainingMs(expiry, wallMs) }];
@@ -58,6 +59,15 @@ export function view(container: readonly Version[], wallMs: number): readonly Ve
     ...(ttlMs === undefined ? {} : { ttlMs }),
   };
   return [...values, counter].sort((a, b) => compareDots(a.dot, b.dot));
+}
+
+const siblings = new WeakMap<Version, Version>();
+
+/** A version without its stamp: the same object every time, by which the merge rules recognize it. */
+function sibling(version: Version): Version {
+  const found = siblings.get(version) ?? unstamped(version);
+  siblings.set(version, found);
+  return found;
 }
 
 /** Never more than the whole TTL, even by a clock that is behind the coordinator's. */

@@ -27,6 +27,7 @@ export const CLIENTS: readonly Canary[] = [
     breaks: "R-18",
     what: "Gives a version a time that is not later than those of the versions that it supersedes.",
     system: requests.TIMES_NOT_RAISED,
+    outside: { unseen: "Histories record no stamps." },
   },
   {
     name: "sessions ignored",

@@ -38,7 +38,7 @@ export const DISKS: readonly Canary[] = [
     breaks: "trap: a local read error taken for not found",
     what: "Treats a failed read, one in twenty, as an absent key.",
     system: disks.FAILURE_IS_ABSENCE,
-    outside: 17,
+    outside: 22,
   },
   {
     name: "index with gaps",
