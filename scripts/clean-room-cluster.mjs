@@ -41,7 +41,7 @@ export async function tryCluster(cwd, stop, program) {
   const ports = await freePorts(6);
   const [clients, admin] = [ports.slice(0, 3), ports.slice(3)];
   const env = { ...plainEnv(), VC_SERVERS: clients.map((port) => `localhost:${port}`).join(",") };
-  const args = ["vc", "serve", "--data", "data", "--log-level", "warn", "--admin-ports", ...admin];
+  const args = ["vc", "serve", "--data", "data", "--log-level", "warn", "--http-ports", ...admin];
   const serving = spawn("npx", args, {
     cwd,
     env,

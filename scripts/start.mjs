@@ -8,7 +8,8 @@ const args = process.argv.slice(2);
 const isGiven = (...flags) => args.some((arg) => flags.some((flag) => arg.startsWith(flag)));
 const level = isGiven("--log-level") ? [] : ["--log-level", "warn"];
 // The playground needs all servers.
-const playground = isGiven("--only", "--playground", "--admin-ports") ? [] : ["--playground"];
+const isPlain = isGiven("--only", "--playground", "--http-ports", "--admin-ports");
+const playground = isPlain ? [] : ["--playground"];
 
 ensureBuilt();
 process.chdir(root);

@@ -39,9 +39,9 @@ const commandLoaders = {
   transform(code, id) {
     if (id !== join(dir, "src/start.ts")) return undefined;
     const { commands } = JSON.parse(readFileSync(join(dir, "oclif.manifest.json"), "utf8"));
-    const rows = Object.keys(commands).map((command) => {
-      const words = command.split(":");
-      return `"${words.join(" ")}": () => import("./commands/${words.join("/")}.js")`;
+    const rows = Object.values(commands).flatMap(({ id, aliases }) => {
+      const load = `() => import("./commands/${id.replace(":", "/")}.js")`;
+      return [id.replace(":", " "), ...aliases].map((name) => `"${name}": ${load}`);
     });
     return { code: `${code}\nexport const loaders = { ${rows.join(", ")} };`, map: null };
   },

@@ -32,7 +32,7 @@ import Watch from "./commands/watch.js";
 
 export { commandNotFound } from "./help/command-not-found.js";
 
-/** Every command, by name. The manual lists their JSON documents in this order. */
+/** Every command, by name. The manual lists them in this order. */
 export const COMMANDS: Readonly<Record<string, Command.Class>> = {
   read: Read,
   add: Add,

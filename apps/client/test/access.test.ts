@@ -182,7 +182,7 @@ it.skipIf(process.platform !== "linux").each([
   const full = openSync("/dev/full", "w");
   const ended = await finished(startVc(["access", ...args, "--access-file", file], {}, full));
   closeSync(full);
-  expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining("all the same") });
+  expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(" anyway.") });
   expect(readFileSync(file, "utf8")).not.toBe(before);
 });
 

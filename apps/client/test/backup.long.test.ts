@@ -91,7 +91,7 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
 
     const nowhere = join(backups, "wednesday");
     const silent = await cluster.vc("backup", nowhere, "--admin-ports", ...cluster.ports);
-    expect([silent.code, silent.stderr]).toEqual([5, expect.stringContaining("--admin-ports")]);
+    expect([silent.code, silent.stderr]).toEqual([5, expect.stringContaining("--http-ports")]);
     expect(existsSync(nowhere)).toBe(false);
   });
 
@@ -102,7 +102,7 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     const { code, stderr } = await cluster.vc("backup", ...args);
     expect(code).toBe(5);
     expect(stderr).toMatch(/To start it: {2}.*vc serve --only s1 .*\n.*vc doctor.*\n.*leave out/);
-    expect(stderr).not.toContain("--admin-ports");
+    expect(stderr).not.toContain("add --http-ports");
   });
 
   it("restore also servers with a data folder each: no newer data stays", async () => {
@@ -126,7 +126,9 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
       ["s2", "s1", "s3"].map((name) => `moved ${join(state, name, name)}`),
     );
     for (const name of names) {
-      expect(restored.stderr).toContain(`vc serve --only ${name} --data ${join(state, name)}\n`);
+      expect(restored.stderr).toContain(
+        `vc serve --http-ports none none none --only ${name} --data ${join(state, name)}\n`,
+      );
     }
   });
 

@@ -328,7 +328,7 @@ describe("errors", () => {
     [["delete", "--json=a"], /^--json does not take a value\.$/],
     [["update", "a", "--parse=1"], /^--parse does not take a value\.$/],
     [["read", "a", "--server"], /^.*--server.*value.*$/],
-    [["read", "a", "--timeout", "soon"], /--timeout: not a whole number/],
+    [["read", "a", "--timeout", "soon"], /--timeout: not a duration/],
     [["read", "a", "--server", "4"], /unknown server "4"/],
     [["update", "a", "{", "--parse"], /VALUE is not JSON/],
     [["update", "a", "b", "--context", "vc1.nonsense"], /Invalid context token/],
@@ -359,7 +359,7 @@ describe("errors", () => {
   });
 
   it.each([
-    [["get", "a"], "Unknown command: get", "vc read"],
+    [["write", "a"], "Unknown command: write", "vc update"],
     [["help", "raed"], "Unknown command: raed", "vc read"],
     [["--timeout", "5"], "Missing command before --timeout.", "Put flags after the command"],
     [["keys", "--conflict"], "Unknown flag: --conflict", "Did you mean --conflicts?"],

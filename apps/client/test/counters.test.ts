@@ -60,7 +60,7 @@ describe("vc add", () => {
   });
 
   it.each([
-    [["add", "k", "1.5"], 'AMOUNT must be a whole number, not "1.5"'],
+    [["add", "k", "1.5"], 'AMOUNT must be an integer, not "1.5"'],
     [["add", "k", "9007199254740992"], "and 9007199254740991, not 9007199254740992"],
     [["add", "k", "--id", "short"], "id must have 8 to 64 ASCII characters"],
     [["add", "word"], "not a whole number"],

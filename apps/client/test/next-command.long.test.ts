@@ -110,11 +110,12 @@ it("a start without the data that the servers had: vc suggests the command with 
     `vc serve ${flags} ${data}`,
   );
   const ports = flags.replace(/ --admin.*/, "");
+  const asBefore = `vc serve ${ports} ${data} ${flags.replace(/.* --admin/, "--http")}`;
   const { stderr } = await run(`vc read color ${ports}`);
-  expect(commands(stderr, "vc serve")).toEqual([`vc serve ${ports} ${data}`]);
+  expect(commands(stderr, "vc serve")).toEqual([asBefore]);
   for (const command of ["status", "shell"]) {
     const down = await run(`vc ${command} ${ports}`);
-    expect(commands(down.stderr, "vc serve")).toEqual([`vc serve ${ports} ${data}`]);
+    expect(commands(down.stderr, "vc serve")).toEqual([asBefore]);
   }
 });
 
@@ -212,7 +213,9 @@ it("protected data: every suggested start names the files that protect it", asyn
   const data = join(folder, ".vclock");
   const protectedStart = `--data ${data} --config ${config}`;
   const down = await run(`${servers} vc read color`, elsewhere);
-  expect(commands(down.stderr, "vc serve")).toEqual([`vc serve ${protectedStart}`]);
+  expect(commands(down.stderr, "vc serve")).toEqual([
+    `vc serve ${protectedStart} --http-ports none none`,
+  ]);
   const examined = await run(`${servers} vc doctor`, elsewhere);
   expect(examined.stdout).toContain(`vc serve --only s1 ${protectedStart}`);
   const empty = start(`${servers} vc serve --log-level warn --admin-ports none`, elsewhere);
@@ -239,7 +242,7 @@ it("a later cluster on the same ports: vc suggests none of the old data, also af
   await stop(later);
   const down = await run(`vc read color ${clients}`);
   expect(commands(down.stderr, "vc serve")).toEqual([
-    `vc serve ${clients} --data ${join(dir, "later")}`,
+    `vc serve ${clients} --data ${join(dir, "later")} --http-ports ${admin.join(" ")}`,
   ]);
 
   const { stderr } = await run(`vc restore saved --data new ${clients}`);

@@ -64,7 +64,8 @@ it("tells its version", async () => {
 
 it("loads every command by its name", async () => {
   const { loaders } = createRequire(import.meta.url)(join(ROOT, "bundle/vc.cjs"));
-  expect(Object.keys(loaders).sort()).toEqual(Object.keys(COMMANDS).sort());
+  const names = Object.entries(COMMANDS).flatMap(([name, { aliases }]) => aliases.concat(name));
+  expect(Object.keys(loaders).sort()).toEqual(names.sort());
   for (const [name, { summary }] of Object.entries(COMMANDS)) {
     expect((await loaders[name]()).default.summary).toBe(summary);
   }
@@ -116,12 +117,11 @@ it("with its dependencies: helps, completes, suggests, and starts servers", asyn
   symlinkSync(join(ROOT, "node_modules"), join(dir, "node_modules"));
   const help = await run(["help"]);
   expect(help).toMatchObject({ code: 0, stderr: "" });
-  for (const part of ["COMMANDS\n", "  doctor ", "VC_SERVERS", "vclock.json", "EXIT CODES\n"]) {
-    expect(help.stdout).toContain(part);
-  }
+  for (const part of ["KEYS\n", "  doctor ", "TOPICS\n"]) expect(help.stdout).toContain(part);
+  expect((await run(["help", "settings"])).stdout).toMatch(/vclock\.json[^]*VC_SERVERS/);
   const command = await run(["doctor", "--help"]);
-  expect(command.stdout).toMatch(/--strict[^]*EXIT CODES\n[^]*SEE ALSO\n {2}vc status, vc serve/);
-  expect(command.stdout).toMatch(/JSON\n {2}--json [^]*\n {2}after an error /);
+  expect(command.stdout).toMatch(/--strict[^]*SEE ALSO\n {2}vc status, vc serve/);
+  expect((await run(["help", "json", "doctor"])).stdout).toMatch(/ {2}doctor [^]*\n {2}errors /);
   expect((await run(["completion", "bash"])).stdout).toContain("doctor");
   expect(await run(["docter"])).toMatchObject({
     code: 2,

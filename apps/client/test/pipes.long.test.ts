@@ -115,13 +115,13 @@ it.skipIf(!existsSync("/dev/full"))(
 );
 
 it.skipIf(!existsSync("/dev/full")).each([
-  [["update", "full:a", "1"], 1, /carried out all the same\. Its result: {2}updated full:a /],
+  [["update", "full:a", "1"], 1, /carried out anyway\. Its result: {2}updated full:a /],
   [["update", "full:a", "2", "--json"], 1, /Its result: {2}updated full:a /],
   [["add", "full:n", "7"], 1, /Its result: {2}7\n$/],
   [["delete", "full:a"], 1, /Its result: {2}deleted full:a/],
   [["delete", "full:a", "--json"], 4, /Its result: {2}There is no key full:a\.\n$/],
   [["import", "-"], 1, /Its result: {2}imported 1 key\n$/],
-  [["shell"], 1, /The commands are carried out all the same\.\n$/],
+  [["shell"], 1, /The commands are carried out anyway\.\n$/],
   [["update", "full:a", "{", "--parse", "--json"], 2, /VALUE is not JSON/],
   [["read", "full:n"], 1, /^error: Standard output cannot be written: .*\n$/],
 ])("with a full output, %s says what was done", async (args, code, stderr) => {

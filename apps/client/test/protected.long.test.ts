@@ -190,7 +190,9 @@ describe("doctor", () => {
     expect(stdout).toContain(
       "Encryption: TLS. Servers: cluster secret. Users: from an access file.",
     );
-    expect(stdout).toContain(`s1 has its page and metrics at https://localhost:${adminPorts[0]}`);
+    expect(stdout).toContain(
+      `s1 has its dashboard and metrics at https://localhost:${adminPorts[0]}`,
+    );
     expect(stdout).not.toMatch(/^ {2}problem/m);
     expect(code).toBe(0);
   });
@@ -209,7 +211,7 @@ describe("doctor", () => {
     expect(code).toBe(6);
     expect(JSON.parse(stdout)).toMatchObject({ ok: false, totals: { problem: 0 } });
     const text = await vc(ciToken, ["doctor"]);
-    expect(text.stdout).toMatch(/passed, \d left out because you may not see the state/);
+    expect(text.stdout).toMatch(/passed, \d skipped because you may not see the state/);
   });
 
   it("causes no refusals in the servers' metrics", async () => {

@@ -140,7 +140,7 @@ describe.skipIf(natsVersion === undefined)(`moving to a site${skipped}`, () => {
     const [before, after] = [old, now].map((client) => client?.counter("late"));
     await before?.add(7);
     const first = await runCommand(["site migrate", ...words()]);
-    expect(first.stderr).toContain("1 whole number copied as an ordinary value: late\n");
+    expect(first.stderr).toContain("1 integer copied as an ordinary value: late\n");
     await before?.add(1);
     await after?.add(1);
     expect(await migrate("--counters", "late")).toMatchObject({ conflicts: 1 });

@@ -115,7 +115,9 @@ export type ServerReport =
       readonly server: ServerInfo;
       readonly status: ServerStatus;
       /** What a worker says of its site, in JSON. @internal */
-      readonly site?: string;
+      readonly site?: string | undefined;
+      /** Its version and capabilities. @internal */
+      readonly release?: string | undefined;
     }
   | { readonly type: "down"; readonly server: ServerInfo; readonly error: VclockError };
 

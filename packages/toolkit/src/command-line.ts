@@ -33,8 +33,6 @@ interface Definition {
   readonly required?: boolean;
   readonly exclusive?: readonly string[];
   readonly dependsOn?: readonly string[];
-  /** With the type `all`, the flag needs these. */
-  readonly relationships?: readonly { readonly type: string; readonly flags: readonly unknown[] }[];
   readonly multiple?: boolean;
   readonly multipleNonGreedy?: boolean;
   readonly min?: number;
@@ -201,7 +199,7 @@ function unknownFlags(
   const takesArguments = Object.keys(args).length > 0;
   return {
     message,
-    hint: takesArguments ? "Put arguments that begin with - after --." : undefined,
+    hint: takesArguments ? "Put arguments that start with - after --." : undefined,
   };
 }
 
@@ -231,14 +229,11 @@ function brokenRelation(
     (name) => flags[name]?.required === true && given[name] === undefined,
   );
   if (missing.length > 0) return `Missing ${list(missing.map((name) => `--${name}`))}.`;
-  for (const [name, { exclusive = [], dependsOn = [], relationships = [] }] of Object.entries(
-    flags,
-  )) {
+  for (const [name, { exclusive = [], dependsOn = [] }] of Object.entries(flags)) {
     if (!isGiven(name)) continue;
     const excluded = exclusive.find(isGiven);
     if (excluded !== undefined) return `--${name} and --${excluded} cannot be used together.`;
-    const all = relationships.flatMap((each) => (each.type === "all" ? each.flags : []));
-    const needed = [...dependsOn, ...all.map(String)].find((other) => given[other] === undefined);
+    const needed = dependsOn.find((other) => given[other] === undefined);
     if (needed !== undefined) return `--${name} needs --${needed}.`;
   }
   return undefined;

@@ -1,8 +1,8 @@
-import { clusterFlags, jsonFlag, protectionFlags, requiredArg } from "../cli/flags.js";
+import { clusterFlags, jsonFlag, option, requiredArg } from "../cli/flags.js";
 
 /** The flags of every command for access. */
 export const accessFlags = {
-  "access-file": protectionFlags["access-file"],
+  "access-file": option("FILE", "the file with users and their permissions"),
   config: clusterFlags.config,
   ...jsonFlag,
 };

@@ -100,8 +100,8 @@ async function firstAnswer(
   throw new RequestFailedError(
     "VC_NO_SERVER",
     ExitCode.unavailable,
-    `no server sends a backup.\n  ${failures.join("\n  ")}`,
-    "The backup comes from the port of the servers' page. If it is not 1000 below each port, add --admin-ports.",
+    `No server sent a backup.\n  ${failures.join("\n  ")}`,
+    "Backups use the HTTP ports. If these are not the default (each port minus 1000), add --http-ports.",
   );
 }
 

@@ -14,7 +14,7 @@ export interface About {
   readonly exits?: readonly Exit[];
   /** What it prints with `--json`, and with flags that change that document. */
   readonly documents?: Readonly<Record<string, string>>;
-  /** Its names in other programs. They are not aliases: `vc` only suggests the command. */
+  /** Its names in other programs. Unlike aliases, they only make `vc` suggest the command. */
   readonly synonyms?: readonly string[];
   /** The commands under "see also". */
   readonly related?: readonly string[];
@@ -32,7 +32,7 @@ export const EXIT = {
   backupFailed: { code: 1, when: "the backup was not saved or restored" },
   failOnConflict: {
     code: 3,
-    when: "conflict, with --fail-on-conflict; writes are made nevertheless",
+    when: "conflict, with --fail-on-conflict; the write still takes effect",
   },
   conflictInPipe: {
     code: 3,
@@ -46,7 +46,7 @@ export const EXIT = {
 export const REQUEST_EXITS: readonly Exit[] = [
   {
     code: 5,
-    when: "unavailable: too few servers answered, or none has caught up with the context; a write may still take effect, as the message says",
+    when: "unavailable: too few servers answered, or none has caught up with the context; the message says whether a write may still take effect",
   },
   {
     code: 6,
@@ -56,4 +56,4 @@ export const REQUEST_EXITS: readonly Exit[] = [
 
 /** The JSON document of the commands that write one key. */
 export const WRITE_DOCUMENT =
-  '{"key", "dot", "conflict", "values", "context", "clock", "server", "answered", "unreachable"}; dot is null if nothing was written. add adds "ttlMs" if the counter expires: the time left, in milliseconds. resolve adds "kept": {"dot", "value"} or null, and "replaced": [{"dot", "value"}]';
+  '{"key", "dot", "conflict", "values", "context", "clock", "server", "answered", "unreachable"}; dot is null if nothing was written. add adds "ttlMs" if the counter expires: the remaining TTL in milliseconds. resolve adds "kept": {"dot", "value"} or null, and "replaced": [{"dot", "value"}]';

@@ -5,6 +5,7 @@ import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
 
 import type { Config } from "@oclif/core/config";
+import type { Input, ParserOutput } from "@oclif/core/interfaces";
 import type { Client } from "@vclock/sdk";
 import { CheckedCommand } from "@vclock/toolkit/command-line";
 
@@ -29,7 +30,7 @@ import { toCliError } from "./failure.js";
 import { advice, linesOf, suggests, vc, type Hint } from "./hint.js";
 import { startProgress, withProgress } from "./progress.js";
 import type { Report } from "./report.js";
-import { callOf, type Call } from "./suggestions.js";
+import { callOf, furtherPorts, type Call } from "./suggestions.js";
 import { failIfOutputFails, Ui } from "./ui.js";
 
 /** After SIGTERM, the reader of a pipe has this long to take the last lines. */
@@ -46,6 +47,8 @@ export interface RequestScope extends Scope {
   /** Runs a question to the user without the progress line. */
   readonly asking: <T>(question: () => Promise<T>) => Promise<T>;
 }
+
+type Values = Record<string, unknown>;
 
 export type VcCommandClass = (new (argv: string[], config: Config) => VcCommand) & typeof VcCommand;
 
@@ -85,6 +88,24 @@ export abstract class VcCommand extends CheckedCommand {
     failIfOutputFails(() => this.ifOutputFails);
     checkArguments(this.argv);
     await super.init();
+  }
+
+  /** Lets arguments follow a list of ports. oclif would take them for ports, too. */
+  protected override parse<F extends Values, B extends Values, A extends Values>(
+    options: Input<F, B, A> = this.ctor as Input<F, B, A>,
+    argv: string[] = this.argv,
+  ): Promise<ParserOutput<F, B, A>> {
+    const ports = furtherPorts(argv);
+    const hasArguments = Object.keys(options.args ?? {}).length > 0;
+    if (!hasArguments || ports.has(argv.length - 1)) return super.parse(options, argv);
+    const flags = Object.entries(options.flags ?? {}).map(([name, flag]) => [
+      name,
+      name.endsWith("ports") ? { ...flag, multipleNonGreedy: true } : flag,
+    ]);
+    const words = argv.flatMap((word, at) => (ports.has(at) ? `${ports.get(at)}=${word}` : word));
+    // oclif keeps the words that it parses, but suggested commands need the user's.
+    const parsed = super.parse({ ...options, flags: Object.fromEntries(flags) }, words);
+    return parsed.finally(() => (this.argv = argv));
   }
 
   protected get ui(): Ui {
@@ -165,7 +186,7 @@ export abstract class VcCommand extends CheckedCommand {
   protected print(report: Report): void {
     const { text, notes: [note] = [] } = report;
     if (this.isWrite || this.changesFiles) {
-      this.ifOutputFails = `The command was carried out all the same. Its result:  ${text || note}`;
+      this.ifOutputFails = `The command was carried out anyway. Its result:  ${text || note}`;
     }
     this.ui.report(report);
     process.exitCode = report.exitCode ?? ExitCode.done;
@@ -230,7 +251,7 @@ export abstract class VcCommand extends CheckedCommand {
       const isFlag = !(error instanceof ConfigError) || error.isOfFlag;
       return isFlag
         ? `For help:  ${call.vc} ${id} --help`
-        : `To see all settings:  ${call.vc} help`;
+        : `To see all settings:  ${call.vc} help settings`;
     }
     if (asked?.server === undefined || asked.servers.length === 1) return error.hint;
     // The other servers may be running.

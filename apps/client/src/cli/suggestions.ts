@@ -49,7 +49,7 @@ export const DEFAULT_CALL: Call = { vc: "vc", flags: [], env: [] };
 const CLUSTER = ["hosts", "ports", "cluster", "config"];
 const TLS = ["tls-ca", "tls-cert", "tls-key"];
 const CLIENT = [...CLUSTER, ...TLS, "token-file"];
-const SERVER = ["cluster-secret-file", "access-file", "data", "admin-ports"];
+const SERVER = ["cluster-secret-file", "access-file", "data", "http-ports"];
 const SITE = ["nats", "site", "nats-creds", "nats-ca", "nats-cert", "nats-key"];
 /** The flags that a suggested command takes over from this call. Most commands read or write keys. */
 const KEY_COMMAND = [...CLIENT, "server", "consistency"];
@@ -57,7 +57,7 @@ const KEY_COMMAND = [...CLIENT, "server", "consistency"];
 const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["access", ["config", "access-file"]],
   ["add", [...KEY_COMMAND, "id", "ttl"]],
-  ["backup", [...CLIENT, "admin-ports"]],
+  ["backup", [...CLIENT, "http-ports"]],
   ["certs", CLUSTER],
   ["doctor", [...CLIENT, ...SERVER]],
   ["restore", [...CLUSTER, "data"]],
@@ -68,7 +68,7 @@ const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["trace", CLIENT],
 ]);
 export const TAKEN_OVER: ReadonlySet<string> = new Set([...OTHER_COMMANDS.values()].flat());
-const WITH_MANY_VALUES = new Set(["hosts", "ports", "only", "merge", "admin-ports"]);
+const WITH_MANY_VALUES = new Set(["hosts", "only", "merge"]);
 
 /** Never the token itself: it would be on the screen, and in the history of a shell. */
 const CLUSTER_VARIABLES = ["VC_SERVERS", "VC_CLUSTER"];
@@ -82,6 +82,24 @@ const SERVE_VARIABLES = [
 const FILE_FLAG =
   /^--(?:config|tls-ca|tls-cert|tls-key|token-file|cluster-secret-file|access-file|nats-\w+)$/;
 
+/**
+ * The flag of each port after the first, by its position. A list of ports ends at the first other word, so arguments can follow it.
+ *
+ * @example
+ * furtherPorts(["--ports", "1", "2", "color", "3"]) //=> Map { 2 => "--ports" }
+ */
+export function furtherPorts(argv: readonly string[]): ReadonlyMap<number, string> {
+  const found = new Map<number, string>();
+  for (let at = 0; at < argv.length && argv[at] !== "--"; at += 1) {
+    const [, flag, equals] = /^(--(?:http-|admin-)?ports)(=|$)/.exec(argv[at] ?? "") ?? [];
+    if (flag === undefined) continue;
+    const port = flag === "--ports" ? /^\d+\r?$/ : /^(?:\d+\r?|none)$/;
+    if (!equals) at += 1;
+    while (port.test(argv[at + 1] ?? "")) found.set((at += 1), flag);
+  }
+  return found;
+}
+
 /** @param argv the words after the command's name */
 export function callOf(
   argv: readonly string[],
@@ -89,14 +107,18 @@ export function callOf(
 ): Call {
   const flags: { name: string; text: string }[] = [];
   let room = 0;
-  for (const word of argv) {
+  const ports = furtherPorts(argv);
+  for (const [at, word] of argv.entries()) {
     if (word === "--") break;
     if (word.startsWith("--")) {
-      const [name = "", value] = word.slice(2).split("=", 2);
+      const [name = "", value] = word
+        .replace(/^--admin-/, "--http-")
+        .slice(2)
+        .split("=", 2);
       const isKnown = TAKEN_OVER.has(name);
       if (isKnown) flags.push({ name, text: shellWord(word) });
       room = WITH_MANY_VALUES.has(name) ? Infinity : Number(isKnown && value === undefined);
-    } else if (room > 0) {
+    } else if (room > 0 || ports.has(at)) {
       const last = flags.at(-1);
       if (last !== undefined) last.text += ` ${shellWord(word)}`;
       room -= 1;

@@ -1,10 +1,16 @@
-import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { MAY_COUNT_TWICE } from "../cli/failure.js";
-import { clientFlags, failOnConflictFlag, keyArg, ttlFlag, optionalArg } from "../cli/flags.js";
+import {
+  clientFlags,
+  failOnConflictFlag,
+  keyArg,
+  option,
+  optionalArg,
+  ttlFlag,
+} from "../cli/flags.js";
 import type { Hint } from "../cli/hint.js";
 import { commandLine } from "../cli/suggestions.js";
 import * as actions from "../keys/actions.js";
@@ -13,13 +19,13 @@ import { ttlOption } from "../keys/ttl.js";
 
 /** `vc add KEY [AMOUNT]` */
 export default class Add extends VcCommand {
-  static override summary = "Add to a counter, and print its value.";
+  static override summary = "Increment a counter, and print its value.";
   static override description =
-    "A counter is a key with a whole number. A key that does not exist counts from 0. Several clients can add at the same time, also through servers that cannot reach each other: no addition is lost, and there is no conflict. To set a counter, use vc update.";
+    "A missing key starts at 0. Concurrent increments never conflict and are never lost, even during a partition. To set a counter, use vc update.";
   static override examples = examples({
     "Count a visit": "vc add visits",
     "Subtract 5": "vc add stock -5",
-    "Count within a minute: the first addition starts the time": "vc add requests:ann --ttl 1m",
+    "Count for one minute from the first increment": "vc add requests:ann --ttl 1m",
     "Count an order once, even if a script runs the command again": "vc add sold 3 --id order-1017",
   });
   static override exits = [EXIT.failOnConflict, ...REQUEST_EXITS, EXIT.notAdded];
@@ -28,17 +34,15 @@ export default class Add extends VcCommand {
   static override related = ["update", "read"];
   static override args = {
     key: keyArg,
-    amount: optionalArg("a whole number; a negative one subtracts [default: 1]"),
+    amount: optionalArg("an integer; negative to subtract [default: 1]"),
   };
   static override flags = {
     ...clientFlags,
     ...ttlFlag,
-    id: Flags.string({
-      helpGroup: "REQUEST",
-      helpValue: "TEXT",
-      description:
-        "name of the addition, with 8 to 64 characters: it counts once, if you repeat it within the counter's next 256 ids",
-    }),
+    id: option(
+      "TEXT",
+      "idempotency key of 8 to 64 characters: a retry counts only once, within the counter's next 256 ids",
+    ),
     ...failOnConflictFlag,
   };
   protected override isWrite = true;

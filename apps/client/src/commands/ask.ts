@@ -10,7 +10,7 @@ const { json: _, ...flags } = clientFlags;
 export default class Ask extends VcCommand {
   static override summary = "Read and update keys by answering questions.";
   static override description =
-    "Asks which server to use, what to do, and with which key. It shows conflicts and helps to resolve them. After each answer, it prints the command that does the same.";
+    "It asks for a server, an action and a key, and helps you resolve conflicts. It also prints the equivalent command for each step.";
   static override examples = examples({
     "Start with the first question": "vc ask",
     "Use server 2": "vc ask --server 2",

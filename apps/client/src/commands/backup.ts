@@ -1,6 +1,5 @@
 import { resolve } from "node:path";
 
-import * as Flags from "@oclif/core/flags";
 import { byteCount, duration } from "@vclock/toolkit/text";
 
 import { fetchBackup, type SavedBackup } from "../backup/fetch.js";
@@ -12,7 +11,14 @@ import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { RequestFailedError, UsageError } from "../cli/errors.js";
 import { FIND_CAUSE } from "../cli/failure.js";
-import { clusterFlags, jsonFlag, requestFlags, signInFlags, requiredArg } from "../cli/flags.js";
+import {
+  clusterFlags,
+  httpPortsFlag,
+  jsonFlag,
+  requestFlags,
+  signInFlags,
+  requiredArg,
+} from "../cli/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import { startProgress } from "../cli/progress.js";
 import { adminPortsOf } from "../serve/plan.js";
@@ -21,10 +27,10 @@ import { adminPortsOf } from "../serve/plan.js";
 export default class Backup extends VcCommand {
   static override summary = "Copy the data of a running server into a new folder.";
   static override description =
-    "The copy has everything that the server had on disk at one moment. Meanwhile, the server takes updates. Without --server, the first server that answers is copied: each has all data.";
+    "The backup is a consistent snapshot, and the server keeps accepting writes. Every server has all data, so the first one that answers is copied, unless you use --server.";
   static override examples = examples({
     "Back up the cluster": "vc backup /backup/monday",
-    "Copy a certain server": "vc backup /backup/monday --server s2",
+    "Back up a specific server": "vc backup /backup/monday --server s2",
   });
   static override exits = [EXIT.backupFailed, ...REQUEST_EXITS];
   static override documents = { "--json": '{"server", "path", "bytes"}' };
@@ -35,13 +41,7 @@ export default class Backup extends VcCommand {
   static override flags = {
     ...clusterFlags,
     server: requestFlags.server,
-    "admin-ports": Flags.string({
-      multiple: true,
-      helpGroup: "CLUSTER",
-      helpValue: "PORT",
-      description:
-        "ports of the servers' pages, which send backups [default: 1000 below each port]",
-    }),
+    ...httpPortsFlag,
     timeout: requestFlags.timeout,
     ...signInFlags,
     ...jsonFlag,
@@ -55,7 +55,7 @@ export default class Backup extends VcCommand {
     this.asked = settings;
     const beganAt = performance.now();
     const dir = resolve(args.folder);
-    const saved = await this.fetch(settings, flags["admin-ports"], dir);
+    const saved = await this.fetch(settings, flags["http-ports"], dir);
     const took = duration(performance.now() - beganAt);
     const { view } = this.ui;
     const restore = view.err.bold(commandLine(view.call, "restore", [dir]));
@@ -82,7 +82,7 @@ export default class Backup extends VcCommand {
       if (port === undefined || (server !== undefined && each !== server)) return [];
       return [{ ...each, port }];
     });
-    if (sources.length === 0) throw new UsageError("--admin-ports has no port for a backup");
+    if (sources.length === 0) throw new UsageError("--http-ports has no port for a backup");
     const progress = startProgress("asking for a backup", process.stderr);
     try {
       return await fetchBackup(sources, dir, {

@@ -6,6 +6,7 @@ import { COMMANDS } from "../index.js";
 /** What scripts rely on: names of arguments and flags, what they take, what they exclude. */
 function surface(command: Command.Class): unknown {
   return {
+    ...(command.aliases.length > 0 && { aliases: command.aliases }),
     args: Object.entries(command.args).map(([name, arg]) => ({
       name,
       required: arg.required === true,
@@ -22,7 +23,7 @@ function surface(command: Command.Class): unknown {
             : {}),
           ...(flag.exclusive === undefined ? {} : { exclusive: flag.exclusive }),
           ...(flag.dependsOn === undefined ? {} : { dependsOn: flag.dependsOn }),
-          ...(flag.relationships === undefined ? {} : { relationships: flag.relationships }),
+          ...(flag.aliases === undefined ? {} : { aliases: flag.aliases }),
         },
       ]),
     ),

@@ -8,7 +8,7 @@ import { contextReport } from "../keys/reports/context-report.js";
 export default class Context extends VcCommand {
   static override summary = "Explain a context token.";
   static override description =
-    "Lists the updates that a context covers. An update with this context replaces their values. The command needs no server.";
+    "It lists the updates that the context covers. An update with this context replaces their values. No server is needed.";
   static override examples = examples({
     "Explain the context of a read": 'vc context "$(vc read color --json | jq -r .context)"',
   });

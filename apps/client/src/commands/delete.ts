@@ -1,10 +1,17 @@
-import * as Flags from "@oclif/core/flags";
 import { count, escapeInLine, list } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ExitCode, interrupted, UsageError } from "../cli/errors.js";
-import { clientFlags, contextFlag, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
+import {
+  clientFlags,
+  contextFlag,
+  failOnConflictFlag,
+  hasPrefix,
+  keyArg,
+  option,
+  toggle,
+} from "../cli/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import * as actions from "../keys/actions.js";
 import { deleteKeys, type KeysToDelete, listToDelete } from "../keys/delete-keys.js";
@@ -21,11 +28,11 @@ const DELETE_ALL = "To delete all keys, run the command on a terminal, without -
 export default class Delete extends VcCommand {
   static override summary = "Delete a key.";
   static override description =
-    "Deletes the values that the context covers. Without --context, these are the values that the answering server has. A value that is written elsewhere at the same time stays. With --prefix, the command lists the keys, asks, and deletes what they had when it listed them. If there is no such key, the exit code is 4. If the context covers none of its values, nothing is deleted, and the exit code is 0.";
+    "It deletes the values that the server has, or only those that --context covers. A concurrent update is kept. With --prefix, it lists the keys and asks for confirmation first. The exit code is 4 if the key does not exist, and 0 if the context covers none of its values.";
   static override examples = examples({
     "Delete a key, with all its values": "vc delete color",
     "Delete only the values that a read returned": "vc delete color --context vc1.…",
-    "Delete all keys that begin with tmp:, without a question": "vc delete --prefix tmp: --yes",
+    "Delete all keys that start with tmp:, without confirmation": "vc delete --prefix tmp: --yes",
   });
   static override exits = [EXIT.failOnConflict, EXIT.noSuchKey, ...REQUEST_EXITS];
   static override documents = {
@@ -33,19 +40,18 @@ export default class Delete extends VcCommand {
       '{"prefix", "deleted", "kept"}; kept is the number of keys with a value that was written meanwhile',
     "--json": WRITE_DOCUMENT,
   };
-  static override synonyms = ["del", "remove", "rm"];
+  static override aliases = ["del", "rm"];
+  static override synonyms = ["remove"];
   static override related = ["update", "resolve"];
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,
     ...contextFlag,
     ...failOnConflictFlag,
-    prefix: Flags.string({
-      helpValue: "TEXT",
-      description: "instead of KEY: delete all keys that begin with this text",
+    prefix: option("TEXT", "instead of KEY: delete all keys with this prefix", {
       exclusive: ["context", "fail-on-conflict"],
     }),
-    yes: Flags.boolean({ description: "with --prefix: delete without a question" }),
+    yes: toggle("with --prefix: do not ask for confirmation"),
   };
   protected override isWrite = true;
 

@@ -1,14 +1,12 @@
 import { setTimeout as delay } from "node:timers/promises";
 
-import * as Flags from "@oclif/core/flags";
-
 import type { Call } from "../cli/suggestions.js";
 import { checkLocalData } from "../doctor/local-data.js";
 import type { Settings } from "../settings/settings.js";
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { checkServerCertificates, checkShownCertificates } from "../doctor/certificates.js";
-import { checkCluster } from "../doctor/cluster.js";
+import { checkCluster, checkReleases } from "../doctor/cluster.js";
 import { checkConfiguration, type Configuration } from "../doctor/configuration.js";
 import type { Finding } from "../doctor/finding.js";
 import { checkMachine, machineFacts } from "../doctor/machine.js";
@@ -19,10 +17,13 @@ import { checkSecurityFiles } from "../doctor/security-files.js";
 import { checkServers } from "../doctor/servers.js";
 import {
   clusterFlags,
+  httpPortsFlag,
   jsonFlag,
+  option,
   protectionFlags,
   requestFlags,
   signInFlags,
+  toggle,
 } from "../cli/flags.js";
 import { isSdkError } from "../cli/failure.js";
 import {
@@ -44,16 +45,16 @@ const CATCH_UP_MS = 1_000;
 export default class Doctor extends VcCommand {
   static override summary = "Check this machine and the cluster for problems.";
   static override description =
-    "Checks this machine (Node, config file, data folder, limits, clock), each server (whether it is up, ready, and the right one) and the cluster (members, connections, data, protection). For each problem, prints what to do next. Changes nothing.";
+    "It checks this machine (Node, config file, data folder, limits, clock), each server, and the cluster (members, connections, releases, data, security). For each problem, it prints what to do next. It changes nothing.";
   static override examples = examples({
     "Check the cluster on this machine": "vc doctor",
     "Before you start servers: check their data folder and ports":
       "vc doctor --data /var/lib/vclock",
-    "In a script: fail also if there is a warning": "vc doctor --strict --json",
+    "In a script: fail on warnings, too": "vc doctor --strict --json",
   });
   static override exits = [
-    { code: 1, when: "there is a problem, or with --strict a warning" },
-    { code: 6, when: "you may not see the state of the cluster" },
+    { code: 1, when: "vc doctor found a problem, or with --strict a warning" },
+    { code: 6, when: "vc doctor has no permission to see the state of the cluster" },
   ];
   static override documents = {
     "--json":
@@ -65,23 +66,10 @@ export default class Doctor extends VcCommand {
     ...clusterFlags,
     ...signInFlags,
     ...protectionFlags,
-    data: Flags.string({
-      helpGroup: "CLUSTER",
-      helpValue: "DIR",
-      description:
-        "data folder of vc serve; checked if a server is on this machine [default: .vclock]",
-    }),
-    "admin-ports": Flags.string({
-      multiple: true,
-      helpGroup: "CLUSTER",
-      helpValue: "PORT|none",
-      description: "ports of the page, /healthz and /metrics [default: 1000 below each port]",
-    }),
+    data: option("DIR", "data folder of the local servers [default: .vclock]"),
+    ...httpPortsFlag,
     timeout: requestFlags.timeout,
-    strict: Flags.boolean({
-      helpGroup: "OUTPUT",
-      description: "exit with code 1 also if there is a warning",
-    }),
+    strict: toggle("exit with code 1 on warnings, too"),
     ...jsonFlag,
   };
 
@@ -94,7 +82,7 @@ export default class Doctor extends VcCommand {
     const { findings, call } =
       settings === undefined
         ? { findings: [], call: view.call }
-        : await this.examine(settings, configuration, flags["admin-ports"]);
+        : await this.examine(settings, configuration, flags["http-ports"]);
     const examined = { cluster: settings?.cluster, configFile, strict: flags.strict };
     this.print(doctorReport([...machine, ...findings], examined, { ...view, call }));
   }
@@ -134,6 +122,7 @@ export default class Doctor extends VcCommand {
       ...(isSite
         ? checkSites(state, listed, { ...call, workers })
         : checkCluster(servers, before, after, isProtected(security, pages), pages)),
+      ...checkReleases(after),
       ...checkMergeRules(pages),
       ...(isUp ? checkProtection(pages) : []),
     ];

@@ -1,10 +1,9 @@
 import * as Args from "@oclif/core/args";
-import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { clientFlags, failOnConflictFlag } from "../cli/flags.js";
+import { clientFlags, failOnConflictFlag, toggle } from "../cli/flags.js";
 import { conflictExit } from "../cli/report.js";
 import { listKeys, remarkOn } from "../keys/list-keys.js";
 
@@ -12,30 +11,31 @@ import { listKeys, remarkOn } from "../keys/list-keys.js";
 export default class Keys extends VcCommand {
   static override summary = "List the keys, and mark conflicts.";
   static override description =
-    "Prints one key per line, in byte order, as the answering server has them: --consistency has no effect. To ask more servers, use vc read --prefix. A terminal also shows which keys have conflicting values; in a program, use --conflicts or --json. A line break in a key is printed as \\n, like a backslash and an n: use --json for such keys.";
+    "It prints one key per line, in byte order, from one server: --consistency has no effect. For a quorum, use vc read --prefix. Only a terminal shows the marks; in a script, use --conflicts or --json. Also use --json for keys that contain newlines.";
   static override examples = examples({
     "List all keys": "vc keys",
-    "List the keys that begin with user:": "vc keys user:",
+    "List the keys that start with user:": "vc keys user:",
     "List the keys in conflict, as JSON": "vc keys --conflicts --json",
-    "Print the keys that begin with user:, with their values": "vc read --prefix user:",
+    "Print the keys that start with user:, with their values": "vc read --prefix user:",
     "List the first ten keys": "vc keys | head",
-    "Run a command for each key, also for keys with spaces":
+    "Run a command for each key, even if it has spaces":
       "vc keys | tr '\\n' '\\0' | xargs -0 -n 1 vc read --",
   });
   static override exits = [EXIT.failOnConflict, ...REQUEST_EXITS];
   static override documents = { "--json": 'per line: {"key", "siblings", "conflict"}' };
-  static override synonyms = ["list", "ls", "scan"];
+  static override aliases = ["ls"];
+  static override synonyms = ["list", "scan"];
   static override related = ["read", "watch"];
   static override args = {
     prefix: Args.string({
       ignoreStdin: true,
       default: "",
-      description: "list only keys that begin with this text",
+      description: "list only keys that start with PREFIX",
     }),
   };
   static override flags = {
     ...clientFlags,
-    conflicts: Flags.boolean({ description: "list only keys in conflict" }),
+    conflicts: toggle("list only keys in conflict"),
     ...failOnConflictFlag,
   };
 

@@ -1,9 +1,15 @@
-import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
-import { clientFlags, failOnConflictFlag, hasPrefix, keyArg } from "../cli/flags.js";
+import {
+  clientFlags,
+  failOnConflictFlag,
+  hasPrefix,
+  keyArg,
+  option,
+  toggle,
+} from "../cli/flags.js";
 import { conflictExit } from "../cli/report.js";
 import * as actions from "../keys/actions.js";
 import { contextOption } from "../keys/input.js";
@@ -11,19 +17,16 @@ import type { ClusterFlags } from "../settings/settings.js";
 
 /** `vc read KEY` */
 export default class Read extends VcCommand {
-  static override summary = "Print the value of a key, or all values if they conflict.";
+  static override summary = "Print a value, or all values if they conflict.";
   static override description =
-    "A terminal also shows where the value was written, when it expires, and the context for a later update. In a pipe or file, a conflict is an error with exit code 3, so that no program mistakes a list for a value; --json prints all values instead.";
+    "A terminal also shows where the value was written, its TTL and its context. In a pipe, a conflict is an error with exit code 3, unless you use --json.";
   static override examples = examples({
     "Print a value": "vc read color",
-    "Print all values, their dots and the context as JSON": "vc read color --json",
     "Print what server 2 has, without asking the others":
       "vc read color --server 2 --consistency one",
-    "Wait until server 2 has everything that an earlier answer showed":
-      "vc read color --server 2 --context vc1.…",
-    "Copy a stored file, byte for byte": "vc read photo -o copy.jpg",
-    "Print all keys that begin with user:, with their values": "vc read --prefix user:",
-    "Read a key that begins with a dash": "vc read -- -x",
+    "Save a stored file, byte for byte": "vc read photo -o copy.jpg",
+    "Print all keys that start with user:, with their values": "vc read --prefix user:",
+    "Read a key that starts with a dash": "vc read -- -x",
   });
   static override exits = [
     EXIT.fileFailed,
@@ -34,45 +37,22 @@ export default class Read extends VcCommand {
   ];
   static override documents = {
     "--json":
-      '{"key", "found", "values", "versions": [{"dot": {"node", "counter"}, "value", "writtenAt"?, "user"?, "ttlMs"?}], "conflict", "context": TOKEN, "clock": {node: counter}, "server", "answered": [names], "unreachable": [names]}; the value is values[0], and a conflict has several. ttlMs is the time left of a value that expires, in milliseconds',
+      '{"key", "found", "values", "versions": [{"dot": {"node", "counter"}, "value", "writtenAt"?, "user"?, "ttlMs"?}], "conflict", "context": TOKEN, "clock": {node: counter}, "server", "answered": [names], "unreachable": [names]}; the value is values[0], and a conflict has several. ttlMs is the remaining TTL in milliseconds',
     "--prefix": "per line: the same as read",
   };
-  static override synonyms = ["get", "ttl"];
+  static override aliases = ["get"];
+  static override synonyms = ["ttl"];
   static override related = ["resolve", "context", "keys"];
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,
-    context: Flags.string({
-      helpGroup: "REQUEST",
-      helpValue: "TOKEN|none",
-      description:
-        "wait until the server has every update that this context covers [default: none]",
-    }),
+    context: option("TOKEN|none", "wait until the server has caught up with this context"),
     ...failOnConflictFlag,
-    raw: Flags.boolean({
-      helpGroup: "OUTPUT",
-      description: "print only the bytes of the value, without a line break at the end",
-      exclusive: ["json"],
-    }),
-    output: Flags.string({
-      char: "o",
-      helpGroup: "OUTPUT",
-      helpValue: "FILE",
-      description: "save the bytes of the value in this file",
-      exclusive: ["json"],
-    }),
-    quiet: Flags.boolean({
-      helpGroup: "OUTPUT",
-      description: "print only the value; the exit code tells the rest",
-    }),
-    versions: Flags.boolean({
-      helpGroup: "OUTPUT",
-      description:
-        "print the conflicting values that the servers merge, if the key has a merge rule",
-    }),
-    prefix: Flags.string({
-      helpValue: "TEXT",
-      description: "instead of KEY: read all keys that begin with this text",
+    raw: toggle("print the exact bytes, without a final newline", { exclusive: ["json"] }),
+    output: option("FILE", "save the value in this file", { char: "o", exclusive: ["json"] }),
+    quiet: toggle("print only the value"),
+    versions: toggle("print conflicting values even if a rule merges them"),
+    prefix: option("TEXT", "instead of KEY: read all keys with this prefix", {
       exclusive: ["raw", "output", "context", "versions"],
     }),
   };

@@ -1,10 +1,9 @@
-import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
-import { clientFlags, failOnConflictFlag, keyArg } from "../cli/flags.js";
+import { clientFlags, failOnConflictFlag, keyArg, option, toggle } from "../cli/flags.js";
 import { dotText } from "../cli/report.js";
 import { PLAIN_VIEW } from "../cli/style.js";
 import { commandLine } from "../cli/suggestions.js";
@@ -31,7 +30,7 @@ interface ChoiceFlags {
 export default class Resolve extends VcCommand {
   static override summary = "Resolve a conflict: keep one value, or write a new one.";
   static override description =
-    "Shows the conflicting values, asks which one to keep, and replaces exactly the values that it showed. With --keep, --value or --delete it does not ask, and replaces all values that the key has at that moment, or with --context only those that you have seen. If the servers merge the values by a rule, it writes the merged value without a question. A kept value keeps its TTL, and a new one expires with the last of those that it replaces. A key without a conflict does not change.";
+    "It shows the conflicting values, asks which to keep, and replaces exactly those that it showed. With --keep, --value or --delete, it replaces all current values without asking, or only those that --context covers. If the key has a merge rule, it writes the merged value. A kept value keeps its TTL, and a new one gets the longest TTL of those it replaces. A key without a conflict does not change.";
   static override examples = examples({
     "See the values and choose": "vc resolve color",
     "Keep the second value": "vc resolve color --keep 2",
@@ -46,24 +45,13 @@ export default class Resolve extends VcCommand {
   static override args = { key: keyArg };
   static override flags = {
     ...clientFlags,
-    context: Flags.string({
-      helpGroup: "REQUEST",
-      helpValue: "TOKEN",
-      description: "replace only values that this context covers [default: all values of the key]",
-    }),
-    keep: Flags.string({
-      helpValue: "N|DOT",
-      description:
-        "keep this value: its number, from 1, or its dot, as vc read shows it; with --context, only its dot",
+    context: option("TOKEN", "replace only the values that this context covers"),
+    keep: option("N|DOT", "keep this value; with --context, give its dot", {
       exclusive: ["value", "delete"],
     }),
-    value: Flags.string({
-      helpValue: "VALUE",
-      description: "write this value; - reads standard input",
-      exclusive: ["delete"],
-    }),
-    parse: Flags.boolean({ description: "parse --value as JSON", dependsOn: ["value"] }),
-    delete: Flags.boolean({ description: "delete the key" }),
+    value: option("VALUE", "write this value; - reads standard input", { exclusive: ["delete"] }),
+    parse: toggle("parse --value as JSON", { dependsOn: ["value"] }),
+    delete: toggle("delete the key"),
     ...failOnConflictFlag,
   };
   protected override isWrite = true;

@@ -1,6 +1,5 @@
 import { join, resolve } from "node:path";
 
-import * as Flags from "@oclif/core/flags";
 import type { RestoreStep } from "@vclock/server/backup";
 import { areOrIs, list } from "@vclock/toolkit/text";
 
@@ -21,7 +20,7 @@ import type { Settings } from "../settings/settings.js";
 import { examples, EXIT } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
-import { clusterFlags, jsonFlag, requiredArg } from "../cli/flags.js";
+import { clusterFlags, jsonFlag, option, requiredArg } from "../cli/flags.js";
 import { withProgress } from "../cli/progress.js";
 import { dataOf, lastStartIn } from "../settings/local-servers/former-data.js";
 import { readRecords, writeRecords } from "../settings/local-servers/records.js";
@@ -29,9 +28,9 @@ import { startOf } from "../settings/local-servers/start-call.js";
 
 /** `vc restore` */
 export default class Restore extends VcCommand {
-  static override summary = "Put a backup back, while all servers are stopped.";
+  static override summary = "Restore a backup, while all servers are stopped.";
   static override description =
-    "Resets the whole cluster to a backup: later updates are lost. Run it on the machine of the server that the backup is from. It puts the copy in place, moves the data of this machine's other servers away, and prints the commands for the other machines. The other servers then fetch the data from the restored one. Old data is renamed, never deleted. Nothing changes if a server of the cluster still runs.";
+    "This resets the whole cluster: later updates are lost. Run it on the machine of the server that was backed up. It installs the backup, moves the data of other local servers aside, and prints the commands for the other machines. Those servers then copy the restored data. Old data is renamed, never deleted. Nothing changes if a server is still running.";
   static override examples = examples({
     "Restore a backup": "vc restore /backup/monday",
     "Restore a server that systemd starts": "vc restore /backup/monday --data /var/lib/vclock",
@@ -45,11 +44,7 @@ export default class Restore extends VcCommand {
   static override args = { folder: requiredArg("the folder that vc backup has made") };
   static override flags = {
     ...clusterFlags,
-    data: Flags.string({
-      helpGroup: "CLUSTER",
-      helpValue: "DIR",
-      description: "data folder of vc serve [default: .vclock]",
-    }),
+    data: option("DIR", "data folder of vc serve [default: .vclock]"),
     ...jsonFlag,
   };
 

@@ -8,7 +8,18 @@ import { list } from "@vclock/toolkit/text";
 import { examples } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { ServeError } from "../cli/errors.js";
-import { clusterFlags, jsonFlag, natsFlags, protectionFlags, tlsFlags } from "../cli/flags.js";
+import {
+  clusterFlags,
+  httpPortsFlag,
+  jsonFlag,
+  listOption,
+  natsFlags,
+  option,
+  protectionFlags,
+  SECURITY,
+  tlsFlags,
+  toggle,
+} from "../cli/flags.js";
 import { callOf, inAnyFolder, variablesElsewhere } from "../cli/suggestions.js";
 import { checkNotRunning } from "../serve/already-running.js";
 import { chooseData, rememberStart, type ChosenData } from "../serve/choose-data.js";
@@ -20,7 +31,13 @@ import { checkProtection, signInCommand } from "../serve/protection.js";
 import { stopSignals } from "../serve/stop-signals.js";
 import { firstCommands, forClients, howToSeeMore, restartCommand } from "../serve/suggest.js";
 import { Supervisor } from "../serve/supervise.js";
-import { checkSite, planWorker, withPort, type WorkerFlags } from "../serve/worker.js";
+import {
+  checkSite,
+  checkWorkerName,
+  planWorker,
+  withPort,
+  type WorkerFlags,
+} from "../serve/worker.js";
 import { findConfigFile } from "../settings/config-file.js";
 import { namedConfigFile } from "../settings/layers.js";
 import type { ClusterFlags } from "../settings/settings.js";
@@ -30,24 +47,17 @@ import { NATS, SITE, WITH_NATS } from "../site/flags.js";
 export default class Serve extends VcCommand {
   static override summary = "Start the servers, and run them until Ctrl-C.";
   static override description =
-    "Starts one process per server. Each server keeps its data in its own folder, DIR/NAME, and continues with that data at the next start. Without --access-file, anyone who can connect to a port can read and write.";
+    "Each server is a process with its own data folder. Without --access-file, anyone who can connect can read and write.";
   static override examples = examples({
     "Start three servers on this machine": "vc serve",
-    "Start five servers": "vc serve --ports 9920 9950 9990 9980 9999",
-    "Start three servers for a test, on any free ports": "vc serve --ports 0 0 0 --memory --json",
-    "Start the second server of three, on its own machine":
-      "vc serve --hosts a.example b.example c.example --ports 9990 --only s2 --data /var/lib/vclock",
-    "Start servers with encryption and users":
-      "vc serve --tls-cert 'certs/{name}.crt' --tls-key 'certs/{name}.key' --tls-ca certs/ca.crt --access-file access.json",
-    "Start one of eight workers of a site on NATS, which vc site init has created":
-      "vc serve --nats nats://localhost:4222 --site eu --worker 2/8",
-    "Try out partitions and failures on the servers' page, without keeping data":
-      "vc serve --memory --playground",
+    "Start three servers for a test, on free ports": "vc serve --ports 0 0 0 --memory --json",
+    "Start the second of three servers, on its own machine":
+      "vc serve --hosts a.example b.example c.example --ports 9990 --only s2",
   });
   static override exits = [
     {
       code: 1,
-      when: "no server could start, all stopped unexpectedly, or one did not stop in time; if others still ran until you stopped them, the code is 0",
+      when: "vc serve: no server could start, all stopped unexpectedly, or one did not stop in time; the code is 0 if you stopped the last one",
     },
   ];
   static override documents = {
@@ -58,116 +68,71 @@ export default class Serve extends VcCommand {
   static override related = ["doctor", "status", "trace"];
   static override flags = {
     ...clusterFlags,
-    ports: Flags.string({
-      multiple: true,
-      helpGroup: "CLUSTER",
-      helpValue: "PORT",
-      description:
-        "the servers' ports, s1 first; 0: any free port [default: 9990 9980 9999 on localhost]",
+    ports: listOption("PORT", "one port per server; 0 for any free port [default: 9990 9980 9999]"),
+    nats: Flags.string({
+      ...NATS,
+      helpGroup: "nats",
+      dependsOn: ["site"],
+      exclusive: ["only", "playground"],
     }),
-    nats: Flags.string({ ...NATS, dependsOn: ["site"], exclusive: ["only", "playground"] }),
-    site: Flags.string({ ...SITE, dependsOn: ["nats"] }),
+    site: Flags.string({ ...SITE, ...WITH_NATS }),
     ...natsFlags,
-    worker: Flags.string({
-      helpGroup: "SITE",
-      helpValue: "N/COUNT",
+    worker: option("N/COUNT", "serve one of COUNT equal shares of the keys, such as 2/8", {
       ...WITH_NATS,
       exclusive: ["serve-parts"],
-      description:
-        "serve one of several equal shares of the keys, such as 2/8 for the second of eight [default: all keys]",
     }),
-    "skip-lost-entries": Flags.boolean({
-      helpGroup: "SITE",
-      ...WITH_NATS,
-      description: "continue without updates that neither a log nor a snapshot has",
-    }),
-    "serve-parts": Flags.string({
-      helpGroup: "SITE",
-      helpValue: "FIRST-LAST",
-      ...WITH_NATS,
-      description: "serve these parts of the keys, such as 0-15",
-    }),
+    "serve-parts": option("FIRST-LAST", "serve these parts of the keys, such as 0-15", WITH_NATS),
+    "skip-lost-entries": toggle("skip updates that no log or snapshot has", WITH_NATS),
     ...tlsFlags,
     ...protectionFlags,
-    "allow-unprotected": Flags.boolean({
-      helpGroup: "SECURITY",
-      description:
-        "also accept connections without TLS, and servers without a secret or certificate: only while you protect a running cluster",
-    }),
-    "allow-host": Flags.string({
-      multiple: true,
-      helpGroup: "SECURITY",
-      helpValue: "HOST",
-      description:
-        "also accept HTTP requests for this host name, such as that of a load balancer [default: IP addresses, localhost, the servers' hosts and the names in the certificate]",
-    }),
-    "allow-origin": Flags.string({
-      multiple: true,
-      helpGroup: "SECURITY",
-      helpValue: "ORIGIN",
-      description:
-        "let web pages from this origin use the HTTP API, such as https://app.example [default: only the servers' own page]",
-    }),
-    ...jsonFlag,
-    only: Flags.string({
-      multiple: true,
-      helpValue: "N|NAME",
-      description: "start only these servers: their numbers, from 1, or names",
-    }),
-    data: Flags.string({
-      helpValue: "DIR",
-      description: "folder for the data, with one folder per server [default: .vclock]",
-    }),
-    memory: Flags.boolean({
-      description: "keep data in memory only: a server that stops loses it",
-    }),
-    playground: Flags.boolean({
-      description: "let users of the page disconnect, pause and restart servers",
-    }),
-    bind: Flags.string({
-      helpValue: "ADDRESS",
-      description: "address to listen on [default: the server's host]",
-    }),
-    "admin-ports": Flags.string({
-      multiple: true,
-      helpValue: "PORT|none",
-      description:
-        "ports for the page, the HTTP API, /healthz and /metrics; 0: any free port [default: 1000 below each port]",
-    }),
-    "admin-bind": Flags.string({
-      helpValue: "ADDRESS",
-      description: "address for the admin ports, such as 127.0.0.1 [default: as for the servers]",
-    }),
-    merge: Flags.string({
-      multiple: true,
-      helpValue: "PREFIX=RULE",
-      description:
-        "merge conflicting values of keys with this prefix when they are read. Rules: largest, smallest, union (of lists), fields (of objects), latest",
-    }),
+    "allow-unprotected": toggle(
+      "also accept connections without TLS or a cluster secret; use this only while you secure a running cluster",
+      SECURITY,
+    ),
+    "allow-host": listOption(
+      "HOST",
+      "also accept HTTP requests for this host name, such as that of a load balancer [default: IP addresses, localhost, the servers' hosts and the names in the certificate]",
+      SECURITY,
+    ),
+    "allow-origin": listOption("ORIGIN", "let pages from this origin use the HTTP API", SECURITY),
+    only: listOption("N|NAME", "start only these servers, by number or name"),
+    data: option("DIR", "folder for the servers' data [default: .vclock]"),
+    memory: toggle("keep data in memory only"),
+    playground: toggle("let the dashboard partition and restart servers"),
+    bind: option("ADDRESS", "address to listen on [default: the server's host]"),
+    ...httpPortsFlag,
+    "http-bind": option("ADDRESS", "as --bind, for the HTTP ports", { aliases: ["admin-bind"] }),
+    merge: listOption(
+      "PREFIX=RULE",
+      "merge conflicts under this prefix on read: largest, smallest, latest, union (arrays) or fields (objects)",
+    ),
     "trace-events": Flags.integer({
       helpValue: "N",
       min: 0,
       max: 1_000_000,
-      description: "how many events each server keeps for vc trace; 0: none [default: 8192]",
+      description: "events to keep for vc trace [default: 8192]",
     }),
+    ...jsonFlag,
     "log-level": Flags.string({
+      helpValue: "LEVEL",
       options: ["trace", "debug", "info", "warn", "error", "fatal", "silent"],
-      default: "info",
-      helpGroup: "OUTPUT",
-      description: "the lowest level that the servers log",
+      description:
+        "trace, debug, info, warn, error, fatal or silent [default: warn on a terminal, otherwise info]",
     }),
     "log-format": Flags.string({
+      helpValue: "FORMAT",
       options: ["pretty", "json"],
       default: "pretty",
-      helpGroup: "OUTPUT",
-      description: "format of the servers' logs, which go to standard error",
+      description: "pretty or json",
     }),
   };
 
   async run(): Promise<void> {
     this.argv = await withFreePorts(this.argv);
-    const { flags } = await this.parse(Serve);
+    const { flags: given } = await this.parse(Serve);
     const { ui } = this;
+    const isWatched = process.stderr.isTTY && !ui.json && given["log-format"] === "pretty";
+    const flags = { ...given, "log-level": given["log-level"] ?? (isWatched ? "warn" : "info") };
     const { nats, memory } = flags;
     const argv = this.wordsAnywhere(flags);
     const restart = (names: readonly string[]): string =>
@@ -178,6 +143,7 @@ export default class Serve extends VcCommand {
     const { data, security } = settings;
     const planned =
       nats === undefined ? planServers(settings, flags) : planWorker(settings, nats, flags);
+    checkWorkerName(settings, planned, process.env, presenter.warnOf("name-ignored"));
     if (flags.playground) checkPlayground(flags, planned);
     const protection = await checkProtection(security, planned);
     await checkPorts(planned);

@@ -22,7 +22,7 @@ import { ShellSession, type Ask } from "../shell/session.js";
 export default class Shell extends VcCommand {
   static override summary = "Open an interactive shell.";
   static override description =
-    "The shell has the commands read, update, add, delete, resolve, keys and status, over one connection. It remembers what you have seen of each key: your next write to that key replaces exactly that. Flags such as --json belong to vc shell, not to its commands. Commands can also come from standard input; the exit code is then that of the last command that failed.";
+    "It runs read, update, add, delete, resolve, keys and status over one connection. It remembers the context of each key, so a write replaces exactly the values you have seen. Give flags such as --json to vc shell itself. With commands from standard input, the exit code is that of the last one that failed.";
   static override examples = examples({
     "Open a shell": "vc shell",
     "Use only server 2": "vc shell --server 2",
@@ -32,7 +32,7 @@ export default class Shell extends VcCommand {
   static override documents = { "--json": "per command: the same as that command" };
   static override related = ["read", "update", "status"];
   static override flags = clientFlags;
-  protected override ifOutputFails = "The commands are carried out all the same.";
+  protected override ifOutputFails = "The commands are carried out anyway.";
 
   async run(): Promise<void> {
     const { flags } = await this.parse(Shell);

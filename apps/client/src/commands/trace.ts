@@ -7,7 +7,15 @@ import type { ClusterFlags } from "../settings/settings.js";
 import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { UsageError } from "../cli/errors.js";
-import { clusterFlags, jsonFlag, requestFlags, signInFlags } from "../cli/flags.js";
+import {
+  clusterFlags,
+  jsonFlag,
+  listOption,
+  option,
+  requestFlags,
+  signInFlags,
+  toggle,
+} from "../cli/flags.js";
 import { withProgress } from "../cli/progress.js";
 import { wantsColour } from "../cli/style.js";
 import { whileRead } from "../cli/while-read.js";
@@ -26,28 +34,22 @@ import { labelsOf, summaryOf, warningsOf } from "../trace/remarks.js";
 import { type Source, eventCount } from "../trace/source.js";
 import { parseDuration } from "../trace/times.js";
 
-const OUTPUT = { helpGroup: "OUTPUT" };
-const LOG = { helpGroup: "LOG" };
+/** Files may follow such a flag. */
+const ONE_WORD = { multipleNonGreedy: true };
 
 /** `vc trace [FILE]` */
 export default class Trace extends VcCommand {
-  static override summary = "Draw events and their causal order, from the cluster or from a log.";
+  static override summary = "Draw events and their causal order.";
   static override description =
-    "Prints a space–time diagram: a line for each host, an arrow for each message, and time from top to bottom. Without FILE, it shows the latest events of the servers. FILE is a log with vector timestamps, as ShiViz, GoVector, TSViz and TLC write it, or JSON lines; the format is detected. Several files are read as one log. Filters hide events, and the order of the others stays the same.";
+    "Without FILE, it shows the servers' latest events. Several files are read as one log.";
   static override examples = examples({
-    "Show what the servers did lately": "vc trace",
-    "Draw a log": "vc trace shiviz.log",
-    "Draw the logs of two processes together": "vc trace alice-Log.txt bob-Log.txt",
-    "Write a picture, and a page with search": "vc trace shiviz.log --svg run.svg --html run.html",
-    "Check whether the clocks of a log are consistent": "vc trace shiviz.log --check",
-    "Show which of two events came first, and how it can have caused the other":
-      "vc trace shiviz.log --between alice:3 bob:7",
+    "Show the latest events of the servers": "vc trace",
     "Export the last minute of one key for ShiViz":
       "vc trace --key color --since 1m --format shiviz",
-    "Read a log from standard input": "vc trace - --check < govector.log",
+    "Show which of two events in a log came first": "vc trace shiviz.log --between alice:3 bob:7",
   });
   static override exits = [
-    { code: 1, when: "with --check: a clock is inconsistent, or the log has no events" },
+    { code: 1, when: "vc trace --check found an inconsistent clock, or no events" },
     ...REQUEST_EXITS,
   ];
   static override documents = {
@@ -63,97 +65,45 @@ export default class Trace extends VcCommand {
     file: Args.string({
       ignoreStdin: true,
       multiple: true,
-      description: "files of a log; - reads standard input [default: the running cluster]",
+      description: "ShiViz, GoVector, TSViz, TLC or JSON lines; - reads standard input",
     }),
   };
   static override flags = {
     ...clusterFlags,
     ...signInFlags,
     server: requestFlags.server,
-    timeout: Flags.string({
-      helpGroup: "CLUSTER",
-      helpValue: "MS",
-      description: "time limit for each server, in milliseconds [default: 5000]",
-    }),
-    key: Flags.string({ helpValue: "KEY", description: "show only events of this key" }),
-    host: Flags.string({
-      multiple: true,
-      multipleNonGreedy: true,
-      helpValue: "HOST",
-      description: "show only events of this host; can be repeated",
-    }),
-    since: Flags.string({
-      helpValue: "DURATION",
-      description:
-        "show only events of the last 30s, 5m or 2h; in a log, counted back from its newest event",
-    }),
-    search: Flags.string({
-      helpValue: "TEXT",
-      description: "show only events that contain this text, in upper or lower case",
-    }),
-    execution: Flags.string({
-      helpValue: "N|LABEL",
-      description: "show only this execution of the log: its number, from 1, or its label",
-    }),
-    all: Flags.boolean({
-      description: "show all events on a terminal, not only the newest",
-    }),
-    follow: Flags.boolean({
-      description: "continue with new events of the servers until Ctrl-C",
-    }),
-    check: Flags.boolean({
-      description: "list inconsistent clocks, and exit with code 1 if there are any",
-    }),
-    between: Flags.string({
-      multiple: true,
-      multipleNonGreedy: true,
-      helpValue: "A B",
-      description: "show which of two events came first, and the events that connect them",
-    }),
-    svg: Flags.string({
-      ...OUTPUT,
-      helpValue: "[FILE.svg]",
-      description: "write a picture to this file, or to standard output",
-    }),
-    html: Flags.string({
-      ...OUTPUT,
-      helpValue: "[FILE.html]",
-      description: "write a page with search to this file, or to standard output",
-    }),
+    timeout: requestFlags.timeout,
+    key: option("KEY", "show only events of this key"),
+    host: listOption("HOST", "show only this host; can be repeated", ONE_WORD),
+    since: option("TIME", "show only the last 30s, 5m or 2h"),
+    search: option("TEXT", "show only events with this text, ignoring case"),
+    execution: option("N|LABEL", "show only this execution of the log"),
+    all: toggle("show all events, not only the newest"),
+    follow: toggle("keep printing new events until Ctrl-C"),
+    check: toggle("list inconsistent clocks, and exit with code 1 if any"),
+    between: listOption("A B", "show the causal order of two events", ONE_WORD),
+    svg: option("[FILE.svg]", "write an image to this file or standard output"),
+    html: option("[FILE.html]", "write a searchable page to this file or standard output"),
     format: Flags.string({
-      ...OUTPUT,
+      helpValue: "FORMAT",
       options: [...FORMATS],
-      description: "format to print [default: text]",
+      description: `${FORMATS.join(", ")} [default: text]`,
     }),
-    fold: Flags.boolean({
-      ...OUTPUT,
-      allowNo: true,
-      description: "draw a stretch without messages as one item [default: only in text]",
-    }),
+    fold: toggle("collapse runs without messages; --no-fold shows them", { allowNo: true }),
     width: Flags.integer({
-      ...OUTPUT,
       min: 20,
       max: 100_000,
       helpValue: "N",
-      description: "width in characters, or in pixels for pictures [default: what fits]",
+      description: "width in characters, or in pixels for images",
     }),
-    ascii: Flags.boolean({ ...OUTPUT, description: "draw with ASCII characters only" }),
+    ascii: toggle("draw with ASCII characters only"),
     ...jsonFlag,
-    parser: Flags.string({
-      ...LOG,
-      helpValue: "NAME|REGEX",
-      description: `format of the log: ${LOG_FORMATS.join(", ")}, or a regular expression for one event with the named groups host, clock and event [default: detected]`,
-    }),
-    delimiter: Flags.string({
-      ...LOG,
-      helpValue: "REGEX",
-      description:
-        "regular expression for the text between two executions; its named group trace is the label",
-    }),
-    partial: Flags.boolean({
-      ...LOG,
-      description: "the log lacks events at its beginning and end: do not report them as missing",
-    }),
+    parser: option(
+      "NAME|REGEX",
+      `${LOG_FORMATS.join(", ")}, or a regular expression with the groups host, clock and event`,
+    ),
+    delimiter: option("REGEX", "separates executions; the group trace is the label"),
+    partial: toggle("the log is an excerpt: do not report missing events"),
   };
 
   async run(): Promise<void> {

@@ -1,4 +1,3 @@
-import * as Flags from "@oclif/core/flags";
 import { escapeInLine } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS, WRITE_DOCUMENT } from "../cli/about.js";
@@ -8,8 +7,9 @@ import {
   contextFlag,
   failOnConflictFlag,
   keyArg,
-  ttlFlag,
   requiredArg,
+  toggle,
+  ttlFlag,
 } from "../cli/flags.js";
 import * as actions from "../keys/actions.js";
 import { contextOption, standardInput, valueFrom } from "../keys/input.js";
@@ -21,34 +21,30 @@ const EMPTY_INPUT = "Standard input was empty, and so is the value.";
 export default class Update extends VcCommand {
   static override summary = "Write a value.";
   static override description =
-    "An update replaces the values that its context covers, and no others. Without --context, these are the values that the answering server has. With the context of a read, they are the values that the read returned. With --context none, the update replaces nothing and conflicts with the values that exist.";
+    "It replaces the values that the server has. With the context of a read, it replaces only the values that the read returned, so a concurrent update is kept as a conflict. With --context none, it replaces nothing.";
   static override examples = examples({
-    "Write text": "vc update color blue",
+    "Write a string": "vc update color blue",
     "Write JSON": "vc update --parse prices '{\"tea\": 3}'",
     "Write a file": "vc update photo - < photo.jpg",
-    "Write a value that is deleted after 30 minutes": "vc update session:17 ann --ttl 30m",
-    "Change that value, and keep its TTL": "vc update session:17 bob --keep-ttl",
-    "Write as if you had not seen the existing value: this causes a conflict":
-      "vc update color red --context none",
-    "Write a value that begins with a dash": "vc update -- temperature -x",
+    "Write a value that expires in 30 minutes": "vc update session:17 ann --ttl 30m",
+    "Cause a conflict: write as if you had not seen blue": "vc update color red --context none",
+    "Write a value that starts with a dash": "vc update -- temperature -x",
   });
   static override exits = [EXIT.failOnConflict, ...REQUEST_EXITS];
   static override documents = { "--json": WRITE_DOCUMENT };
-  static override synonyms = ["expire", "put", "set", "write"];
+  static override aliases = ["set", "put"];
+  static override synonyms = ["expire", "write"];
   static override related = ["read", "resolve", "context", "add"];
   static override args = {
     key: keyArg,
-    value: requiredArg("the text to write, in quotes if it has spaces; - reads standard input"),
+    value: requiredArg("the string to write; - reads standard input"),
   };
   static override flags = {
     ...clientFlags,
     ...contextFlag,
     ...ttlFlag,
-    "keep-ttl": Flags.boolean({
-      helpGroup: "REQUEST",
-      description: "keep the key's TTL; --ttl then applies only if the key has no value",
-    }),
-    parse: Flags.boolean({ helpGroup: "REQUEST", description: "parse VALUE as JSON" }),
+    "keep-ttl": toggle("keep the key's TTL; --ttl then applies only if the key has no value"),
+    parse: toggle("parse VALUE as JSON"),
     ...failOnConflictFlag,
   };
   protected override isWrite = true;

@@ -1,4 +1,3 @@
-import * as Flags from "@oclif/core/flags";
 import type { Changes } from "@vclock/sdk";
 import { count, escapeInLine } from "@vclock/toolkit/text";
 
@@ -6,7 +5,7 @@ import { examples, REQUEST_EXITS } from "../cli/about.js";
 import { VcCommand } from "../cli/command.js";
 import { RequestFailedError } from "../cli/errors.js";
 import { toCliError } from "../cli/failure.js";
-import { clientFlags, optionalArg } from "../cli/flags.js";
+import { clientFlags, option, optionalArg, toggle } from "../cli/flags.js";
 import { commandLine } from "../cli/suggestions.js";
 import { whileRead } from "../cli/while-read.js";
 import { reportOutages, watchChanges } from "../keys/watch.js";
@@ -18,14 +17,12 @@ const USELESS_TOKEN: ReadonlySet<string> = new Set(["VC_INVALID_CONTEXT", "VC_LO
 export default class Watch extends VcCommand {
   static override summary = "Print changes as they happen, until Ctrl-C.";
   static override description =
-    "Prints a line for each key that changes: its value, all its values if they conflict, or that it was deleted. A program needs --json to tell a deleted key or a conflict from a text that looks like it. The changes are those of one server: --consistency has no effect. Updates in quick succession may appear as one. If a server fails, the watch continues at another one; it may then repeat changes, but it never misses one. To continue later, at any server, pass --since the token that the watch prints at its end, on a terminal or with --json. After an error, too: with --json, the line with the token comes before the line with the error. Without --since, changes made while the command starts can be missing. A script that must see them gets a token first, with --once --json.";
+    "Each line has a key and its new value, its conflicting values, or a note that it was deleted. Scripts should use --json. Rapid updates may appear as one, and --consistency has no effect.\n\nIf a server fails, the watch resumes at another one: it may repeat changes, but never misses one. When it stops, even after an error, it prints a token for --since, on a terminal or with --json. Without --since, changes made while it starts can be missed.";
   static override examples = examples({
-    "Watch all keys": "vc watch",
-    "Watch the keys that begin with user:": "vc watch user:",
+    "Watch the keys that start with user:": "vc watch user:",
     "Print every key first, then the changes, as JSON": "vc watch --since beginning --json",
-    "Print what has changed since an earlier watch, then end": "vc watch --since vc1.… --once",
-    "Print a token for --since: a later watch then prints every change from now on":
-      "vc watch --once --json",
+    "Get a token, so that a later watch misses nothing": "vc watch --once --json",
+    "Print what has changed since that token, then exit": "vc watch --since vc1.… --once",
   });
   static override exits = REQUEST_EXITS;
   static override documents = {
@@ -35,15 +32,12 @@ export default class Watch extends VcCommand {
   static override synonyms = ["subscribe"];
   static override related = ["keys", "trace"];
   static override args = {
-    prefix: optionalArg("watch only keys that begin with this text"),
+    prefix: optionalArg("watch only keys that start with PREFIX"),
   };
   static override flags = {
     ...clientFlags,
-    since: Flags.string({
-      helpValue: "TOKEN|beginning",
-      description: "continue an earlier watch, or print every key first [default: start now]",
-    }),
-    once: Flags.boolean({ description: "end when there are no more changes to print" }),
+    since: option("TOKEN|beginning", "resume an earlier watch, or print every key first"),
+    once: toggle("exit when there are no more changes"),
   };
 
   async run(): Promise<void> {
@@ -61,7 +55,7 @@ export default class Watch extends VcCommand {
           if (!ui.json) void reportOutages(client, ui, whileSignal);
           if (!ui.json && !once) {
             const which =
-              prefix === "" ? "all keys" : `keys that begin with ${escapeInLine(prefix)}`;
+              prefix === "" ? "all keys" : `keys that start with ${escapeInLine(prefix)}`;
             ui.remark(ui.view.err.dim(`Watching ${which}. Press Ctrl-C to stop.`));
           }
           return watchChanges(changes, ui);

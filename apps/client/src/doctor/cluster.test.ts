@@ -3,9 +3,9 @@ import { nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 
 import { printed } from "../../test/support/hints.js";
-import { describeReports, type ClusterState } from "../status/status.js";
+import { canServe, describeReports, type ClusterState } from "../status/status.js";
 import { S1, S2, statusOf } from "../../test/support/fixtures.js";
-import { checkCluster } from "./cluster.js";
+import { checkCluster, checkReleases } from "./cluster.js";
 
 const configured = [
   { name: "s1", host: "localhost", port: 1 },
@@ -168,4 +168,31 @@ describe("checkCluster", () => {
       ["answers", "problem", "No server answers."],
     ]);
   });
+});
+
+it.each<[string, Partial<PeerStatus>[], quorum: boolean, all: boolean]>([
+  ["all are connected", [{}, {}], true, true],
+  ["one of three is cut off", [{}, { up: false }], true, false],
+  ["one is cut off, and one catches up", [{ up: false }, { phase: "applying" }], false, false],
+  ["two of four are cut off", [{}, { up: false }, { up: false }], false, false],
+  ["a server is alone", [], true, true],
+])("the levels that can be served if %s", (_, changes, quorum, all) => {
+  const peers = changes.map((change, i) => peer(`s${i + 2}`, S2, change));
+  const state = { cluster: "vclock", servers: stateOf({ peers }).servers.slice(0, 1) };
+  expect([canServe(state, "quorum"), canServe(state, "all")]).toEqual([quorum, all]);
+});
+
+it.each([
+  [undefined, "0.0.0+full"],
+  ["0.9.0+full", "0.10.0+full"],
+  ["0.1.0+full", "0.1.0+full.parts"],
+])("an upgrade from %s to %s is unfinished until both servers have it", (older, newer) => {
+  const check = (...releases: readonly (string | undefined)[]): readonly string[] => {
+    const servers = stateOf().servers.map((server, i) =>
+      Object.assign(server, { release: releases[i] }),
+    );
+    return checkReleases({ cluster: "vclock", servers }).map(({ message }) => message);
+  };
+  expect(check(newer, older)).toEqual([expect.stringMatching(/older release still runs on s2\.$/)]);
+  expect([...check(older, older), ...check(newer, newer)]).toEqual([]);
 });

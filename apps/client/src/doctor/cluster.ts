@@ -6,7 +6,7 @@ import { count, list } from "@vclock/toolkit/text";
 import { advice, vc, vcForKey } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
 import { isOnThisMachine } from "../settings/locality.js";
-import { lagOf, type ClusterState, type UpServer } from "../status/status.js";
+import { lagOf, outdated, type ClusterState, type UpServer } from "../status/status.js";
 import { findingsOf, groupBy, groupsText, type Finding } from "./finding.js";
 import type { PageReport } from "./pages.js";
 
@@ -141,6 +141,15 @@ function lag(before: ClusterState, after: ClusterState): Finding {
     );
   }
   return finding.ok("lag", "The servers have the same data");
+}
+
+/** Reports a half-finished upgrade. */
+export function checkReleases(state: ClusterState): Finding[] {
+  const names = outdated(state);
+  if (names.length === 0) return [];
+  const message = `The upgrade is not finished: an older release still runs on ${list(names)}.`;
+  const hint = "Install the new release there, and restart one server at a time.";
+  return [finding.warning("releases", message, hint)];
 }
 
 /** @param keys how many are in conflict */

@@ -27,7 +27,7 @@ describe("checkMachine", () => {
     [{ node: "20.18.3" }, "node", "problem", /20\.18\.3 is too old: vc needs 20\.19/],
     [{ node: "18.99.0" }, "node", "problem", /18\.99\.0 is too old/],
     [{ openFilesMax: 256 }, "open-files", "warning", /256 files/],
-    [{ openFilesMax: undefined }, "open-files", "skipped", /does not tell/],
+    [{ openFilesMax: undefined }, "open-files", "skipped", /does not report/],
     [{ nowMs: 0 }, "clock", "warning", /1970-01-01/],
     [{ columns: 40 }, "terminal", "warning", /40 columns/],
   ] as const)("%j", (facts, check, verdict, message) => {

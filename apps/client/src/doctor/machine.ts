@@ -67,7 +67,7 @@ function nodeVersion({ node }: MachineFacts): Finding {
 
 function openFiles({ openFilesMax }: MachineFacts): Finding {
   if (openFilesMax === undefined) {
-    return finding.skipped("open-files", "The system does not tell the limit of open files.");
+    return finding.skipped("open-files", "The system does not report its limit on open files.");
   }
   const message = `A process can open ${openFilesMax.toLocaleString("en-US")} files and sockets`;
   if (openFilesMax >= OPEN_FILES_MIN) return finding.ok("open-files", message);

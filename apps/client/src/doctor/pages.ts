@@ -48,19 +48,19 @@ async function checkPage(
   const answer = await askPage({ host, port }, credentials);
   const only = (found: Finding): PageReport => ({ name, findings: [found] });
   if (answer === undefined) {
-    if (!isGiven) return only(finding.skipped("page", `has no page at ${url}`));
-    const hint = "To reach the page from other machines, start the server with --bind.";
-    return only(finding.problem("page", `has no page at ${url}.`, hint));
+    if (!isGiven) return only(finding.skipped("page", `has no HTTP port at ${url}`));
+    const hint = "To reach it from other machines, start the server with --bind.";
+    return only(finding.problem("page", `has no HTTP port at ${url}.`, hint));
   }
   if (answer.status.node !== status.node) {
-    const hint = "Give the right ports with --admin-ports, or none to skip this check.";
-    return only(finding.warning("page", `is not the server whose page is at ${url}.`, hint));
+    const hint = "Give the right ports with --http-ports, or none to skip this check.";
+    return only(finding.warning("page", `is not the server that answers at ${url}.`, hint));
   }
   const { apartMs } = answer;
   const which = apartMs > 0 ? "ahead of" : "behind";
   const apart = `has a clock at least ${duration(Math.abs(apartMs))} ${which} this machine's.`;
   const findings = [
-    finding.ok("page", `has its page and metrics at ${url}`),
+    finding.ok("page", `has its dashboard and metrics at ${url}`),
     Math.abs(apartMs) <= APART_MS_MAX
       ? finding.ok("server-clock", "has the same time as this machine")
       : finding.warning("server-clock", apart, SET_CLOCK),

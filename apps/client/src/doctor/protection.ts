@@ -25,9 +25,14 @@ export function checkProtection(pages: readonly PageReport[]): Finding[] {
   );
   const [first] = all;
   if (first === undefined) {
-    const hint =
-      "To check it, give the pages' ports with --admin-ports. Servers of the first release do not tell it.";
-    return [finding.skipped("protection", "No page tells how the cluster is protected.", hint)];
+    const hint = "To check it, add --http-ports. Servers of the first release do not report it.";
+    return [
+      finding.skipped(
+        "protection",
+        "No server reports over HTTP how the cluster is protected.",
+        hint,
+      ),
+    ];
   }
   const { encryption, servers, access } = first[1];
   const line = protectionLine({

@@ -82,7 +82,7 @@ function summary(
     ...(problem === 0 ? [] : [out.red(count(problem, "problem"))]),
     ...(warning === 0 ? [] : [out.yellow(count(warning, "warning"))]),
     `${count(ok, "check")} passed`,
-    ...(skipped === 0 ? [] : [`${skipped} left out${isBlind ? WITHOUT_PERMISSION : ""}`]),
+    ...(skipped === 0 ? [] : [`${skipped} skipped${isBlind ? WITHOUT_PERMISSION : ""}`]),
   ];
   return `${parts.join(", ")}.`;
 }

@@ -10,6 +10,7 @@ import { advice, vc, type Hint } from "../cli/hint.js";
 import { callOf } from "../cli/suggestions.js";
 import { Ui } from "../cli/ui.js";
 import { nameOf, type Described } from "./tables.js";
+import { TOPICS } from "./topics.js";
 
 /** oclif's `command_not_found` hook. */
 export const commandNotFound: Hook.CommandNotFound = async ({ id, argv = [], config }) =>
@@ -40,6 +41,8 @@ function hintFor(word: string, commands: readonly Described[]): Hint {
   if (word.startsWith("-"))
     return advice`Put flags after the command, for example:  vc read KEY --json\nTo list the commands:  ${vc("help")}`;
   if (word === "version") return "Did you mean this?\n  vc --version";
+  if (TOPICS.some(({ name }) => name === word))
+    return advice`Did you mean this?\n  ${vc("help", word)}`;
   const known = commands.find(({ synonyms }) => synonyms?.includes(word));
   const names = commands.map(({ id }) => nameOf(id));
   const like = known === undefined ? closest(word, names) : nameOf(known.id);

@@ -1,75 +1,115 @@
 /**
- * `vc help` and `--help`: oclif's help, with environment variables, files and exit codes.
+ * `vc help` and `--help`. Each page fits on one screen: what several commands share is in a topic.
  */
 import { Help, type Command } from "@oclif/core";
 
-import { reportUnknown } from "./command-not-found.js";
 import { failIfOutputFails } from "../cli/ui.js";
-import { ENVIRONMENT, FILES } from "./facts.js";
-import { exitTable, JSON_ERROR, type Described } from "./tables.js";
+import { reportUnknown } from "./command-not-found.js";
+import { argRow, flagRow, nameOf, usageOf, type Described, type Row } from "./tables.js";
+import { TOPICS, topicOf } from "./topics.js";
 
-type Rows = [string, string][];
+/** The commands on the first page, by heading. The rest follow under "OTHER". */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  KEYS: ["read", "update", "delete", "add", "resolve", "keys", "watch", "shell", "ask"],
+  SERVERS: ["serve", "status", "doctor", "trace", "access", "certs", "site"],
+  DATA: ["backup", "restore", "export", "import"],
+};
 
-/** For `vc help` itself, which comes from a plugin. */
-const RELATED_TO_HELP = ["doctor", "completion"];
+const FIRST_STEPS: readonly Row[] = [
+  ["vc serve", "Start here: run three servers on this machine."],
+  ["vc help COMMAND", "Show the flags and examples of a command."],
+  ["vc help TOPIC", "Show one of the topics below."],
+];
+
+/** A longer label gets a line of its own. */
+const LABEL_WIDTH = 22;
 
 export default class VcHelp extends Help {
-  /** Reports an unknown command as `vc` does. */
   override async showHelp(argv: string[]): Promise<void> {
     failIfOutputFails();
-    const words = argv.filter((arg) => !arg.startsWith("-"));
-    const [word] = words;
-    const id = words.slice(0, 2).join(":");
-    const isKnown = [word, id].some(
-      (each) => each !== undefined && this.config.findCommand(each) !== undefined,
-    );
-    if (word === undefined || isKnown || this.config.findTopic(id) !== undefined) {
-      await super.showHelp(argv);
-    } else reportUnknown(id, argv, this.config);
+    const { config } = this;
+    const [word, ...more] = argv.filter((arg) => !arg.startsWith("-"));
+    const id = [word, ...more].slice(0, 2).join(":");
+    const topic = TOPICS.find(({ name }) => name === word);
+    if (topic !== undefined) {
+      const command = config.findCommand(more.join(":"));
+      if (more.length > 0 && !command) return reportUnknown(more.join(":"), argv, config);
+      const rows = topic.rows(command ? [command] : this.commands);
+      const width = Math.min(LABEL_WIDTH, Math.max(0, ...rows.map(([{ length }]) => length + 2)));
+      const table = this.table(topic.name.toUpperCase(), rows, width);
+      return this.print(this.wrap(topic.introduction), table);
+    }
+    const isKnown = word === undefined || config.findCommand(word) || config.findTopic(id);
+    if (isKnown || config.findCommand(id)) await super.showHelp(argv);
+    else reportUnknown(id, argv, config);
   }
 
   override async showRootHelp(): Promise<void> {
-    await super.showRootHelp();
-    const rows = (entries: typeof FILES): Rows => entries.map(({ name, about }) => [name, about]);
-    this.say("ENVIRONMENT", rows(ENVIRONMENT));
-    this.say("FILES", rows(FILES));
-    this.say(
-      "EXIT CODES",
-      exitTable(this.config.commands).map(({ code, when, of }) => [
-        String(code),
-        of.length === 1 ? `${of.join()}: ${when}` : when,
-      ]),
+    const rows = new Map<string, Row>();
+    for (const { id, aliases, summary } of this.commands) {
+      const [name = id] = id.split(":");
+      const about = name === id ? summary : this.config.findTopic(name)?.description;
+      if (about !== undefined) rows.set(name, [[name, ...aliases].join(", "), about]);
+    }
+    const grouped = new Set(Object.values(GROUPS).flat());
+    const groups = { ...GROUPS, OTHER: [...rows.keys()].filter((name) => !grouped.has(name)) };
+    const rowOf = (name: string): Row => rows.get(name) as Row;
+    const topics = TOPICS.map(({ name, summary }): Row => [name, summary]);
+    this.print(
+      "vc is the command line of vclock, a key-value store that keeps conflicts.",
+      this.table("USAGE", FIRST_STEPS),
+      ...Object.entries(groups).map(([heading, names]) => this.table(heading, names.map(rowOf))),
+      this.table("TOPICS", topics),
     );
-    this.say("SEE ALSO", [
-      ["vc help COMMAND", "flags and examples of a command"],
-      ["vc doctor", "problems of this machine and the cluster"],
-      ["man vc", "everything on one page"],
-    ]);
   }
 
   override async showCommandHelp(command: Command.Loadable): Promise<void> {
-    await super.showCommandHelp(command);
-    this.say(
-      "EXIT CODES",
-      exitTable([command]).map(({ code, when }) => [String(code), when]),
+    const { id, summary = "", description = "", aliases, args, examples = [] } = command;
+    const { documents, related = ["doctor"] }: Described = command;
+    const name = nameOf(this.commands.find((each) => each.aliases.includes(id))?.id ?? id);
+    const flags = Object.values(command.flags);
+    const own = flags.filter((flag) => topicOf(flag) === undefined);
+    const shared = TOPICS.flatMap((topic): Row[] => {
+      const names = flags.filter((flag) => topicOf(flag) === topic).map((flag) => `--${flag.name}`);
+      return names.length === 0 ? [] : [[`vc help ${topic.name}`, names.join(", ")]];
+    });
+    own.sort((a, b) => Number(a.name === "json") - Number(b.name === "json"));
+    const pages = `vc help exit-codes ${name}${documents ? `, vc help json ${name}` : ""}`;
+    const also = aliases.length === 0 ? "" : `    (or vc ${aliases.join(", vc ")})`;
+    const samples = examples.map((each) =>
+      typeof each === "string" ? each : `# ${each.description}\n${each.command}`,
     );
-    const { documents, related = RELATED_TO_HELP }: Described = command;
-    if (documents) this.say("JSON", [...Object.entries(documents), ["after an error", JSON_ERROR]]);
-    const others = related.map((name) => `${this.config.bin} ${name}`);
-    this.say("SEE ALSO", [
-      [others.join(", "), ""],
-      [`${this.config.bin} help`, "environment variables, config file, all exit codes"],
-    ]);
+    this.print(
+      this.wrap(`${summary} ${description}`.trim()),
+      this.part("USAGE", `${usageOf({ id: name, args })} [FLAGS]${also}`),
+      this.table("ARGUMENTS", Object.values(args).map(argRow)),
+      this.table("FLAGS", own.map(flagRow)),
+      this.table("SHARED FLAGS", shared),
+      this.part("EXAMPLES", samples.join("\n")),
+      this.part("SEE ALSO", `vc ${related.join(", vc ")}\n${pages}`),
+    );
   }
 
-  /** oclif leaves blanks where a flag has no value or alternative: `[--parse ]`. */
-  protected override formatCommand(command: Command.Loadable): string {
-    return super.formatCommand(command).replaceAll(/(?<! ) +\]/g, "]");
+  /** Without the copies that oclif makes for aliases. */
+  private get commands(): readonly Command.Loadable[] {
+    return this.sortedCommands.filter(({ id, aliases }) => !aliases.includes(id));
   }
 
-  private say(heading: string, rows: Rows): void {
-    const body = this.renderList(rows, { indentation: 2, spacer: "\n" });
-    this.log(this.section(heading, body));
-    this.log("");
+  private table(heading: string, rows: readonly Row[], width = LABEL_WIDTH): string {
+    const lines = rows.map(([label, about]) => {
+      const text = this.indent(this.wrap(about, width + 2), width);
+      const fits = label.length + 2 <= width;
+      return fits ? label + text.slice(label.length) : `${label}\n${text}`;
+    });
+    return this.part(heading, lines.join("\n"));
+  }
+
+  /** Unlike oclif's `section`, this does not wrap lines: commands can be copied. */
+  private part(heading: string, body: string): string {
+    return body && `${heading}\n${this.indent(body)}`;
+  }
+
+  private print(...parts: readonly string[]): void {
+    this.log(parts.filter((part) => part !== "").join("\n\n"));
   }
 }

@@ -59,7 +59,7 @@ describe("the manual page", () => {
   });
 
   it("ends what an example is for in one colon", () => {
-    expect(read).toContain("begin with user:");
+    expect(read).toContain("start with user:");
     expect(read).not.toContain("::");
   });
 

@@ -1,18 +1,16 @@
 /**
- * The tables of exit codes and JSON documents, derived from what each command says about itself.
+ * The tables of flags, exit codes and JSON documents, derived from what each command says about itself.
  */
+import type { Command } from "@oclif/core";
+
 import type { About, Exit } from "../cli/about.js";
-import { takes } from "../cli/suggestions.js";
 
 /** A command in oclif's manifest. */
 export interface Described extends About {
   readonly id: string;
 }
 
-export interface ExitRow extends Exit {
-  /** The commands that use this code; empty: all. */
-  readonly of: readonly string[];
-}
+export type Row = readonly [label: string, about: string];
 
 export interface DocumentRow {
   /** The commands, some with a flag: `read --prefix`. */
@@ -24,14 +22,8 @@ const COMMON_EXITS: readonly Exit[] = [
   { code: 0, when: "success" },
   { code: 1, when: "unexpected error: a bug" },
   { code: 2, when: "invalid flag, key, token, JSON or configuration" },
-  { code: 130, when: "interrupted by Ctrl-C; serve, watch and trace --follow end with 0" },
-  { code: 143, when: "ended by SIGTERM, which `timeout` and CI systems send; serve ends with 0" },
-];
-
-/** Rows are sorted by code. These, each named by its code and one of its commands, have a fixed order after the common row. */
-const FIXED_ORDER = [
-  ["1 doctor", "1 trace", "1 serve", "1 export", "1 backup"],
-  ["6 add", "5 site init", "6 site init", "6 import", "6 site migrate", "6 access test"],
+  { code: 130, when: "interrupted by Ctrl-C; serve, watch and trace --follow exit with 0" },
+  { code: 143, when: "stopped by SIGTERM; serve exits with 0" },
 ];
 
 /** Any command that fails. */
@@ -43,30 +35,42 @@ export function nameOf(id: string): string {
   return id.replaceAll(":", " ");
 }
 
+/** `vc read KEY` */
+export function usageOf({ id, args }: Pick<Command.Cached, "id" | "args">): string {
+  const words = Object.values(args).map(({ name, required }) =>
+    required === true ? name.toUpperCase() : `[${name.toUpperCase()}]`,
+  );
+  return ["vc", nameOf(id), ...words].join(" ");
+}
+
+export function argRow({ name, description = "", options }: Command.Arg.Cached): Row {
+  return [name.toUpperCase(), options ? `${description}: ${options.join(", ")}` : description];
+}
+
+export function flagRow(flag: Command.Flag.Cached): Row {
+  const { char, name, description = "" } = flag;
+  const label = `${char === undefined ? "" : `-${char}, `}--${name}${placeholder(flag)}`;
+  const note = flag.required
+    ? " [required]"
+    : flag.default
+      ? ` [default: ${String(flag.default)}]`
+      : "";
+  return [label, description + note];
+}
+
+export function placeholder(flag: Command.Flag.Cached): string {
+  if (flag.type === "boolean") return "";
+  const { helpValue, options, multiple, name } = flag;
+  const value = helpValue ?? options?.join("|") ?? name.toUpperCase();
+  return ` ${String(value)}${multiple === true ? "..." : ""}`;
+}
+
 /** The exit codes of these commands. A code with the same meaning in several of them has one row. */
-export function exitTable(commands: readonly Described[]): readonly ExitRow[] {
-  const rows = new Map(COMMON_EXITS.map((exit) => [exit.when, { ...exit, of: [] as string[] }]));
-  for (const { id, exits = [] } of commands.toSorted(keyCommandsFirst)) {
-    for (const exit of exits) {
-      rows.set(exit.when, { ...exit, of: [...(rows.get(exit.when)?.of ?? []), nameOf(id)] });
-    }
-  }
-  return [...rows.values()].sort((a, b) => placeOf(a) - placeOf(b));
-}
-
-function keyCommandsFirst(a: Described, b: Described): number {
-  const group = ({ id }: Described): number => (takes(nameOf(id), "consistency") ? 0 : 1);
-  return group(a) - group(b) || a.id.localeCompare(b.id);
-}
-
-/** The code, plus a fraction for the order among rows with that code. */
-function placeOf({ code, of }: ExitRow): number {
-  if (of.length === 0) return code;
-  for (const order of FIXED_ORDER) {
-    const at = order.findIndex((row) => of.some((name) => row === `${code} ${name}`));
-    if (at !== -1) return Number.parseInt(order[0] ?? "", 10) + (at + 1) / 100;
-  }
-  return code + 0.5;
+export function exitTable(commands: readonly Described[]): readonly Exit[] {
+  const all = [...COMMON_EXITS, ...commands.flatMap(({ exits = [] }) => exits)];
+  return [...new Map(all.map((exit) => [exit.when, exit])).values()].sort(
+    (a, b) => a.code - b.code,
+  );
 }
 
 /** What these commands print with `--json`, in their order. A shared document follows the last command that has it. */

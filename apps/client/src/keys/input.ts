@@ -68,7 +68,7 @@ export function standardInput(): NodeJS.ReadStream & { fd: 0 } {
 /** @throws UsageError unless it is a whole number that counters can hold */
 export function parseAmount(text = "1"): number {
   if (!/^[+-]?\d+$/.test(text)) {
-    throw new UsageError(`AMOUNT must be a whole number, not ${JSON.stringify(text)}`);
+    throw new UsageError(`AMOUNT must be an integer, not ${JSON.stringify(text)}`);
   }
   const amount = Number(text);
   if (Number.isSafeInteger(amount)) return amount;

@@ -42,8 +42,8 @@ export function migrationReport(
   }
   if (numbers > 0) {
     notes.push(
-      `${count(numbers, "whole number")} copied as ${numbers === 1 ? "an ordinary value" : "ordinary values"}: ${namesOf(shown.numbers, numbers)}`,
-      "If these are counters, name them with --counters before applications add to them in the site. Otherwise, additions can be lost.",
+      `${count(numbers, "integer")} copied as ${numbers === 1 ? "an ordinary value" : "ordinary values"}: ${namesOf(shown.numbers, numbers)}`,
+      "If these are counters, name them with --counters before applications add to them in the site. Otherwise, increments can be lost.",
     );
   }
   if (rejected.size > 0) {

@@ -163,6 +163,9 @@ export function rememberStart(
       isDoubtful: doubtful.includes(name),
       protection: protectionByFlag(settings.security),
       mergeRules,
+      httpPorts: hasFlag(call, "http-ports")
+        ? Object.fromEntries(members.map((m) => [formatAddress(m), String(m.adminPort ?? "none")]))
+        : undefined,
       site: site && { name: site.name, parts: site.parts, argv, env: call.env },
     }));
   writeRecords(servers, env);

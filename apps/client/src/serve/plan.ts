@@ -14,8 +14,8 @@ import { protectionOf } from "./protection.js";
 export interface ServeFlags {
   readonly only?: readonly string[] | undefined;
   readonly memory: boolean;
-  readonly "admin-ports"?: readonly string[] | undefined;
-  readonly "admin-bind"?: string | undefined;
+  readonly "http-ports"?: readonly string[] | undefined;
+  readonly "http-bind"?: string | undefined;
   readonly bind?: string | undefined;
   readonly "log-level": string;
   readonly "trace-events"?: number | undefined;
@@ -34,7 +34,7 @@ export interface ServerPlan {
   readonly options: ServerOptions;
 }
 
-/** How far the admin port of a server is below its port, unless it is given. */
+/** How far the HTTP port of a server is below its port, unless it is given. */
 export const ADMIN_PORT_BELOW = 1_000;
 
 /**
@@ -47,7 +47,7 @@ export function planServers(
   site?: ServerOptions["site"],
 ): readonly ServerPlan[] {
   const { servers, cluster } = settings;
-  const adminPorts = adminPortsOf(servers, flags["admin-ports"]);
+  const adminPorts = adminPortsOf(servers, flags["http-ports"]);
   const allowedOrigins = flags["allow-origin"]?.map(checkOrigin);
   const mergeRules = flags.merge && Object.fromEntries(flags.merge.map(mergeRuleOf));
   const members = servers.map((server, i) => ({
@@ -60,7 +60,7 @@ export function planServers(
     const { name, host, port } = server;
     const listen = { host: flags.bind ?? host, port };
     const adminPort = adminPorts[index];
-    const adminHost = flags["admin-bind"] ?? listen.host;
+    const adminHost = flags["http-bind"] ?? listen.host;
     const admin = adminPort === undefined ? null : { host: adminHost, port: adminPort };
     const dataDir = flags.memory ? null : join(settings.data, name);
     const options: ServerOptions = {
@@ -99,14 +99,14 @@ function checkOrigin(origin: string): string {
   if (URL.canParse(origin) && new URL(origin).origin === origin) return origin;
   throw new UsageError(
     `--allow-origin: ${JSON.stringify(origin)} is not an origin`,
-    "Give the beginning of the page's address, up to the path, such as https://app.example.",
+    "An origin is a URL without a path, such as https://app.example.",
   );
 }
 
 /**
- * The admin port of each server, by default 1000 below the port of the server.
+ * The HTTP port of each server, by default 1000 below the port of the server.
  *
- * @param flag the values of `--admin-ports`
+ * @param flag the values of `--http-ports`
  * @throws UsageError when they do not fit the servers
  */
 export function adminPortsOf(
@@ -123,11 +123,14 @@ export function adminPortsOf(
     if (text === "none") return undefined;
     const port = parsePort(text);
     if (port !== undefined) return port;
-    throw new UsageError(`--admin-ports: ${JSON.stringify(text)} is not a port, and not none`);
+    throw new UsageError(
+      `--http-ports: ${JSON.stringify(text)} is not a port`,
+      "Use a number from 1 to 65535, or none.",
+    );
   });
   if (ports.length !== servers.length) {
     throw new UsageError(
-      `--admin-ports has ${ports.length} values for ${servers.length} servers`,
+      `--http-ports has ${ports.length} values for ${servers.length} servers`,
       "Give a port or none for each server, or a single none for all.",
     );
   }

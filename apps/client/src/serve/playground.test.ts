@@ -81,6 +81,6 @@ describe("a playground", () => {
     expect(() => checkPlayground({ ...flags, only: ["s1"] }, plans)).toThrow("--only");
     const [plan] = plans;
     if (plan === undefined) throw new Error("none");
-    expect(() => checkPlayground(flags, [{ ...plan, admin: null }])).toThrow("admin ports");
+    expect(() => checkPlayground(flags, [{ ...plan, admin: null }])).toThrow("HTTP ports");
   });
 });

@@ -18,8 +18,8 @@ export function checkPlayground(flags: ServeFlags, plans: readonly ServerPlan[])
   }
   if (plans.every(({ admin }) => admin === null)) {
     throw new UsageError(
-      "--playground needs admin ports.",
-      "The playground is part of the page on these ports: remove --admin-ports none.",
+      "--playground needs HTTP ports.",
+      "The playground is part of the dashboard: remove --http-ports none.",
     );
   }
 }

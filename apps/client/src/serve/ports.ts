@@ -10,7 +10,7 @@ import { ServeError } from "../cli/errors.js";
 import { ADMIN_PORT_BELOW, type ServerPlan } from "./plan.js";
 
 /**
- * Replaces each 0 after `--ports` and `--admin-ports` by a free port. So everything else, such as the commands that
+ * Replaces each 0 after `--ports` and `--http-ports` by a free port. So everything else, such as the commands that
  * `vc serve` suggests, sees ports as if the user had chosen them.
  *
  * @param argv the words after `vc serve`
@@ -19,14 +19,14 @@ export async function withFreePorts(argv: readonly string[]): Promise<string[]> 
   const words: string[] = [];
   let isPort = false;
   for (const word of argv) {
-    if (word.startsWith("-")) isPort = /^--(?:admin-)?ports(?:=|$)/.test(word);
+    if (word.startsWith("-")) isPort = /^--(?:http-|admin-)?ports(?:=|$)/.test(word);
     const isAny = isPort && /^(?:--[a-z-]+=)?0$/.test(word);
     words.push(isAny ? word.replace(/0$/, String(await freePort())) : word);
   }
   return words;
 }
 
-/** Its admin port, if that is not given, is free, too. */
+/** Its HTTP port, if that is not given, is free, too. */
 async function freePort(): Promise<number> {
   for (;;) {
     const [port = 0] = await freePorts(1);
@@ -39,7 +39,7 @@ async function freePort(): Promise<number> {
 export async function checkPorts(plans: readonly ServerPlan[]): Promise<void> {
   for (const { name, listen, admin } of plans) {
     await checkPort(name, "", listen);
-    if (admin !== null) await checkPort(name, "admin ", admin);
+    if (admin !== null) await checkPort(name, "HTTP ", admin);
   }
 }
 
@@ -62,7 +62,7 @@ async function checkPort(
       `${where}: another program uses it.`,
       purpose === ""
         ? advice`To see whether this cluster is already running:  ${vc("status")}\nTo use other ports, add --ports.`
-        : "To use other ports, add --admin-ports; for none, add --admin-ports none.",
+        : "To use other ports, add --http-ports; for none, add --http-ports none.",
     );
   }
   if (code === "EACCES") {

@@ -116,7 +116,7 @@ export class ServePresenter {
     const rows = commands.map(({ line, what }) => [{ text: `  ${line}` }, { text: what }]);
     const page = plans.map((plan) => pageOf(plan)).find((address) => address !== undefined);
     const lines = [
-      ...(page === undefined ? [] : [`To see the servers at work, open ${page}`, ""]),
+      ...(page === undefined ? [] : [`To see the dashboard, open ${page}`, ""]),
       `${areOrIs(names)} ready. In another terminal, try:`,
       "",
       ...first.map((line) => `  ${line}`),

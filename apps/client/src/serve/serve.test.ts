@@ -82,7 +82,7 @@ describe("the plan", () => {
     const [plan] = planServers(settings, {
       ...flags,
       bind: "0.0.0.0",
-      "admin-ports": ["none"],
+      "http-ports": ["none"],
     });
     expect(plan?.options.listen).toEqual({ host: "0.0.0.0", port: 9990 });
     expect(plan?.options.admin).toBeNull();
@@ -90,29 +90,29 @@ describe("the plan", () => {
   });
 
   it("keeps the page on an address of its own", () => {
-    const binds = { bind: "0.0.0.0", "admin-bind": "127.0.0.1" };
+    const binds = { bind: "0.0.0.0", "http-bind": "127.0.0.1" };
     const [plan] = planServers(settings, { ...flags, ...binds });
     expect(plan?.options.listen).toEqual({ host: "0.0.0.0", port: 9990 });
     expect(plan?.options.admin).toEqual({ host: "127.0.0.1", port: 8990 });
   });
 
   it.each([[["none"]], [["none", "none", "none"]]])("gives no admin port for %j", (words) => {
-    const plans = planServers(settings, { ...flags, "admin-ports": words });
+    const plans = planServers(settings, { ...flags, "http-ports": words });
     expect(plans.map(({ admin }) => admin)).toEqual([null, null, null]);
   });
 
   it("gives one server an admin port and another none", () => {
     const words = ["8001", "none", "8003"];
-    const plans = planServers(settings, { ...flags, "admin-ports": words });
+    const plans = planServers(settings, { ...flags, "http-ports": words });
     expect(plans.map(({ admin }) => admin?.port)).toEqual([8001, undefined, 8003]);
   });
 
   it.each<[Partial<ServeFlags>, RegExp]>([
     [{ only: ["s4"] }, /--only: unknown server "s4"/],
     [{ only: ["0"] }, /--only: unknown server "0"/],
-    [{ "admin-ports": ["1"] }, /--admin-ports has 1 values for 3 servers/],
-    [{ "admin-ports": ["none", "none"] }, /--admin-ports has 2 values for 3 servers/],
-    [{ "admin-ports": ["1", "nine", "2"] }, /"nine" is not a port/],
+    [{ "http-ports": ["1"] }, /--http-ports has 1 values for 3 servers/],
+    [{ "http-ports": ["none", "none"] }, /--http-ports has 2 values for 3 servers/],
+    [{ "http-ports": ["1", "nine", "2"] }, /"nine" is not a port/],
   ])("refuses %j", (more, message) => {
     expect(() => planServers(settings, { ...flags, ...more })).toThrow(message);
   });
@@ -124,7 +124,7 @@ it("a port that is taken is one clear error", async () => {
   const { port } = other.address() as AddressInfo;
   try {
     const taken = resolveSettings({ hosts: ["127.0.0.1"], ports: [String(port)] }, {}, "/");
-    const plans = planServers(taken, { ...flags, "admin-ports": ["none"] });
+    const plans = planServers(taken, { ...flags, "http-ports": ["none"] });
     await expect(checkPorts(plans)).rejects.toThrow(
       `s1 cannot listen on its port, 127.0.0.1:${port}: another program uses it.`,
     );

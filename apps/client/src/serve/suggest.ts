@@ -15,11 +15,11 @@ export function firstCommands(
     { line: commandLine(call, "update", [FIRST_KEY, "blue"]), what: "writes a value" },
     {
       line: commandLine(call, "update", [FIRST_KEY, "red"], ["--context", "none"]),
-      what: "writes another one, as if you had not seen blue",
+      what: "writes a concurrent value",
     },
     {
       line: commandLine(call, "read", [FIRST_KEY]),
-      what: "shows both values, and how to resolve the conflict",
+      what: "shows the conflict",
     },
   ];
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 
 import { resolveSettings } from "../settings/settings.js";
 import { DEFAULT_CALL } from "../cli/suggestions.js";
-import { planWorker, withPort, type WorkerFlags } from "./worker.js";
+import { checkWorkerName, planWorker, withPort, type WorkerFlags } from "./worker.js";
 
 const NATS = "nats://localhost:4222";
 
@@ -55,6 +55,20 @@ describe("a worker", () => {
     const { nats = NATS, ...others } = flags as Partial<WorkerFlags>;
     const all = { memory: true, "log-level": "info", ...others };
     expect(() => planWorker(resolveSettings({}, {}, "/"), nats, all)).toThrow(flag);
+  });
+
+  it.each([
+    ["s5=h:1001", "the name s5 is ignored. This worker is s2"],
+    ["s1=h:1001", "the name s1 is ignored. This worker is s2"],
+    ["s2=h:1001", undefined],
+    ["w5=h:1001", undefined],
+    ["h:1001", undefined],
+    ["s5=h:1001,s6=h:1002", undefined],
+  ])("has the name in %s, or warns", (VC_SERVERS, warning) => {
+    const { settings, worker } = plan({ worker: "2/2" }, { VC_SERVERS });
+    const warnings: string[] = [];
+    checkWorkerName(settings, [worker], { VC_SERVERS }, (message) => warnings.push(message));
+    expect(warnings).toEqual(warning ? [expect.stringContaining(warning)] : []);
   });
 
   it("that is not in the default list: suggested commands have its port", () => {

@@ -12,6 +12,7 @@ import { advice, vc } from "../cli/hint.js";
 import type { ServerAddress } from "../settings/address.js";
 import { natsFilesOf } from "../settings/security.js";
 import { FROM_DEFAULT, type Settings } from "../settings/settings.js";
+import type { Env } from "../settings/table.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
 import { asSentence } from "../cli/failure.js";
 import { withFlag, type Call } from "../cli/suggestions.js";
@@ -135,7 +136,7 @@ function numbersIn(text: string, separator: string): number[] {
 /** Below the port of the third server of the default list. */
 const FOURTH_PORT = 9_970;
 const PORTS_APART = 10;
-/** More would need the admin ports of others. */
+/** More would need the HTTP ports of others. */
 const PLACES_MAX = 99;
 
 /** The only server that the user lists, or the one at this place in the list. The default list goes on without end. */
@@ -153,6 +154,23 @@ function addressOf({ servers, serversSource }: Settings, place: number): ServerA
   throw new UsageError(
     `${serversSource}: there is no server ${place} in the list, for the worker with that number`,
     "Choose the worker's port with --ports, such as --ports 9990.",
+  );
+}
+
+/** Warns if a worker does not get the name in its address. It cannot: its data folder and certificate go by its number. */
+export function checkWorkerName(
+  { servers: [listed, ...others], serversSource }: Settings,
+  [plan]: readonly ServerPlan[],
+  env: Env,
+  warn: Warn,
+): void {
+  if (!listed || !plan || others.length > 0 || listed.name === plan.name) return;
+  // An address without a name is called s1, too.
+  const isNamed = listed.name !== "s1" || env[serversSource]?.includes("=") === true;
+  if (!isNamed) return;
+  warn(
+    `${serversSource}: the name ${listed.name} is ignored. This worker is ${plan.name}: names such as s1 and s2 follow from --worker or --serve-parts.`,
+    "To name the worker yourself, use another kind of name, such as w1. It then gets a new data folder.",
   );
 }
 

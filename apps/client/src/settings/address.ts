@@ -25,7 +25,7 @@ export const DEFAULT_SERVERS: readonly ServerAddress[] = [
   { name: "s3", host: "localhost", port: 9999 },
 ];
 
-/** @returns `undefined` unless `text` is a whole number from 1 to 65535; the end of a Windows line may follow */
+/** @returns `undefined` unless `text` is an integer from 1 to 65535; the end of a Windows line may follow */
 export function parsePort(text: string): number | undefined {
   if (!/^\d{1,5}\r?$/.test(text)) return undefined;
   const port = Number(text);
@@ -92,7 +92,7 @@ export function joinHostsAndPorts(
     if (port !== undefined) return port;
     throw new UsageError(
       `--ports: ${JSON.stringify(text)} is not a port`,
-      "A port is a number from 1 to 65535. Put other arguments before --ports, or after --.",
+      "A port is a number from 1 to 65535.",
     );
   });
   if (numbers === undefined) {

@@ -99,5 +99,5 @@ function checkTimeout(picked: Picked<"timeoutMs"> | undefined): number {
   if (picked === undefined) return 5_000;
   const { value, source } = picked;
   if (Number.isSafeInteger(value) && value >= 1 && value <= TIMEOUT_MS_MAX) return value;
-  throw ConfigError.of(source, `not a whole number of milliseconds from 1 to ${TIMEOUT_MS_MAX}`);
+  throw ConfigError.of(source, "not a duration from 1ms to 1h, such as 5s or 500ms");
 }

@@ -1,11 +1,13 @@
 import { expect, it } from "vitest";
 
-import { FILES } from "../help/facts.js";
+import { TOPICS } from "../help/topics.js";
 import { FIELDS, SETTINGS, VARIABLES, type Setting } from "./table.js";
 
 it.each(FIELDS)("the help names the field %s, and its variable", (field) => {
   const { variable }: Setting = SETTINGS[field];
-  expect(FILES[0]?.about).toMatch(new RegExp(`\\b${field}\\b`));
+  expect(TOPICS.find(({ name }) => name === "settings")?.introduction).toMatch(
+    new RegExp(`\\b${field}\\b`),
+  );
   const described = VARIABLES.flatMap(({ name }) => name.split(", "));
   expect(described.filter((name) => name === variable)).toEqual(variable ? [variable] : []);
 });

@@ -4,7 +4,7 @@
 import { list } from "@vclock/toolkit/text";
 
 import { ConfigError } from "../cli/errors.js";
-import { WITH_NATS } from "../site/flags.js";
+import { durationMs } from "../trace/times.js";
 import { checkName, parseAddress, parsePort, type ServerAddress, type Source } from "./address.js";
 
 export type Env = Readonly<Record<string, string | undefined>>;
@@ -34,10 +34,13 @@ const NUMBER_OR_NAME: Type<string> = {
   name: "a number or a name",
   fromJson: (value) => (isString(value) || typeof value === "number" ? String(value) : undefined),
 };
-const NUMBER: Type<number> = {
-  name: "a number",
-  fromJson: (value) => (typeof value === "number" ? value : undefined),
-  fromText: Number,
+const MILLISECONDS: Type<number> = {
+  name: 'a number of milliseconds, or a duration such as "5s"',
+  fromJson: (value) => {
+    if (typeof value === "number") return value;
+    return isString(value) && /[a-z]$/.test(value) ? Math.round(durationMs(value)) : undefined;
+  },
+  fromText: (text) => (Number.isNaN(Number(text)) ? Math.round(durationMs(text)) : Number(text)),
 };
 const BOOLEAN: Type<boolean> = {
   name: "true or false",
@@ -53,14 +56,11 @@ const STRINGS: Type<readonly string[]> = {
   fromText: (text) => text.split(",").map((word) => word.trim()),
 };
 const SERVERS: Type<readonly ServerAddress[]> = {
-  name: "a list",
+  name: "an array",
   fromJson: (value, source) =>
     Array.isArray(value) ? value.map((each, i) => serverIn(each, i, `${source}[${i}]`)) : undefined,
   fromText: (text, source) => text.split(",").map((each, i) => parseAddress(each, i + 1, source)),
 };
-
-const SECURITY = { helpGroup: "SECURITY", helpValue: "FILE" };
-const SITE = { helpGroup: "SITE", helpValue: "FILE", ...WITH_NATS };
 
 /** By field. A flag has no `help` here if commands describe it in different words. */
 export const SETTINGS = {
@@ -68,12 +68,8 @@ export const SETTINGS = {
     type: STRING,
     variable: "VC_CLUSTER",
     flag: "cluster",
-    help: {
-      helpGroup: "CLUSTER",
-      helpValue: "NAME",
-      description:
-        "name of the cluster; servers of other clusters reject requests [default: vclock]",
-    },
+    placeholder: "NAME",
+    help: "name of the cluster; servers of other clusters reject requests [default: vclock]",
   },
   /** Two flags give it together: `--hosts` and `--ports`. */
   servers: { type: SERVERS, variable: "VC_SERVERS" },
@@ -81,83 +77,60 @@ export const SETTINGS = {
     type: NUMBER_OR_NAME,
     variable: "VC_SERVER",
     flag: "server",
-    help: {
-      helpGroup: "CLUSTER",
-      helpValue: "N|NAME",
-      description:
-        "use only this server: its number, from 1, or its name [default: the first that answers]",
-    },
+    placeholder: "N|NAME",
+    help: "use only this server: its number, from 1, or its name [default: the first that answers]",
   },
   consistency: {
     type: STRING,
     variable: "VC_CONSISTENCY",
     flag: "consistency",
-    help: {
-      options: CONSISTENCIES,
-      helpGroup: "REQUEST",
-      description: "how many servers must confirm the request [default: quorum]",
-    },
+    options: CONSISTENCIES,
+    help: "how many servers must confirm the request [default: quorum]",
   },
   timeoutMs: {
-    type: NUMBER,
+    type: MILLISECONDS,
     variable: "VC_TIMEOUT_MS",
     flag: "timeout",
-    help: {
-      helpGroup: "REQUEST",
-      helpValue: "MS",
-      description: "time limit in milliseconds [default: 5000]",
-    },
+    placeholder: "TIME",
+    help: "timeout, such as 500ms or 1m; a bare number means milliseconds [default: 5s]",
   },
   data: { type: FOLDER, flag: "data" },
   tlsCert: {
     type: FILE,
     variable: "VC_TLS_CERT",
     flag: "tls-cert",
-    help: {
-      ...SECURITY,
-      description: "certificate; {name} stands for the server's name, or for client",
-    },
+    help: "certificate; {name} is replaced by the server's name, or by client",
   },
   tlsKey: {
     type: FILE,
     variable: "VC_TLS_KEY",
     flag: "tls-key",
-    help: { ...SECURITY, description: "private key of the certificate" },
+    help: "private key of the certificate",
   },
   tlsCa: {
     type: FILE,
     variable: "VC_TLS_CA",
     flag: "tls-ca",
-    help: {
-      ...SECURITY,
-      helpValue: "FILE|system",
-      description:
-        "use TLS, and accept only certificates of this authority; system: those that Node accepts",
-    },
+    placeholder: "FILE|system",
+    help: "use TLS, and trust only this certificate authority; system uses those that Node trusts",
   },
   clusterSecretFile: {
     type: FILE,
     variable: "VC_CLUSTER_SECRET_FILE",
     flag: "cluster-secret-file",
-    help: {
-      ...SECURITY,
-      description: "file with a secret of at least 32 characters, by which servers know each other",
-    },
+    help: "shared secret that authenticates the servers: at least 32 characters",
   },
   accessFile: {
     type: FILE,
     variable: "VC_ACCESS_FILE",
     flag: "access-file",
-    help: {
-      ...SECURITY,
-      description: "file with users and their permissions; vc access writes it",
-    },
+    help: "users and their permissions, as vc access writes them",
   },
   tokenFile: {
     type: FILE,
     variable: "VC_TOKEN_FILE",
     flag: "token-file",
-    help: { ...SECURITY, description: "file with your token, if it is not in VC_TOKEN" },
+    help: "file with your token, if it is not in VC_TOKEN",
   },
   token: { type: STRING, variable: "VC_TOKEN" },
   allowUnprotected: { type: BOOLEAN, variable: "VC_ALLOW_UNPROTECTED", flag: "allow-unprotected" },
@@ -166,29 +139,25 @@ export const SETTINGS = {
     type: FILE,
     variable: "VC_NATS_CREDS",
     flag: "nats-creds",
-    help: {
-      ...SITE,
-      description:
-        "your credentials for NATS: a .creds file, or a line with an nkey seed, user:password or a token",
-    },
+    help: "your credentials for NATS: a .creds file, or a line with an nkey seed, user:password or a token",
   },
   natsCa: {
     type: FILE,
     variable: "VC_NATS_CA",
     flag: "nats-ca",
-    help: { ...SITE, description: "use TLS with NATS, and accept only this authority" },
+    help: "use TLS with NATS, and trust only this authority",
   },
   natsCert: {
     type: FILE,
     variable: "VC_NATS_CERT",
     flag: "nats-cert",
-    help: { ...SITE, description: "client certificate for NATS" },
+    help: "client certificate for NATS",
   },
   natsKey: {
     type: FILE,
     variable: "VC_NATS_KEY",
     flag: "nats-key",
-    help: { ...SITE, description: "private key of that certificate" },
+    help: "private key of that certificate",
   },
 } as const satisfies Readonly<Record<string, Setting>>;
 
@@ -196,8 +165,10 @@ export interface Setting {
   readonly type: Type<unknown>;
   readonly variable?: string;
   readonly flag?: string;
-  /** Options of the flag for oclif. */
-  readonly help?: object;
+  readonly help?: string;
+  /** For the value in the help. By default, its options or `FILE`. */
+  readonly placeholder?: string;
+  readonly options?: readonly string[];
 }
 
 export type Field = keyof typeof SETTINGS;
@@ -220,26 +191,18 @@ export type ClusterFlags = {
 export const VARIABLES: readonly { readonly name: string; readonly about: string }[] = [
   {
     name: SETTINGS.servers.variable,
-    about:
-      "the servers, as host:port,host:port,… or with names as a=host:port,b=host:port,…; like --hosts and --ports",
+    about: "the servers, as host:port,host:port or with names as a=host:port,b=host:port",
   },
   likeFlags("the name of the cluster", SETTINGS.cluster),
   likeFlags("the server to use", SETTINGS.server),
   likeFlags("one, quorum or all", SETTINGS.consistency),
-  likeFlags("the time limit in milliseconds", SETTINGS.timeoutMs),
+  likeFlags("the timeout", SETTINGS.timeoutMs),
   likeFlags("the config file", { variable: "VC_CONFIG", flag: "config" }),
-  {
-    name: SETTINGS.token.variable,
-    about: "the token that says who you are. There is no flag for it, because others can see flags",
-  },
+  { name: SETTINGS.token.variable, about: "your token; a flag would be visible to other users" },
   likeFlags("a file with the token", SETTINGS.tokenFile),
   likeFlags("files for encrypted connections", SETTINGS.tlsCa, SETTINGS.tlsCert, SETTINGS.tlsKey),
-  likeFlags(
-    "files that protect the servers of vc serve",
-    SETTINGS.clusterSecretFile,
-    SETTINGS.accessFile,
-  ),
-  { name: SETTINGS.allowUnprotected.variable, about: "1 has the effect of --allow-unprotected" },
+  likeFlags("files that protect the servers", SETTINGS.clusterSecretFile, SETTINGS.accessFile),
+  { name: SETTINGS.allowUnprotected.variable, about: "1 is the same as --allow-unprotected" },
   likeFlags("host names, separated by commas", SETTINGS.allowedHosts),
   likeFlags("the credentials for NATS", SETTINGS.natsCreds),
   likeFlags("files for TLS with NATS", SETTINGS.natsCa, SETTINGS.natsCert, SETTINGS.natsKey),

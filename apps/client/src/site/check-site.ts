@@ -93,8 +93,8 @@ function withoutNats(addresses: string): Finding {
 function unknownParts(site: string): Finding {
   return finding.skipped(
     "parts",
-    `Not all workers of site ${site} tell which parts they serve.`,
-    "To check it, give the ports of their pages to vc doctor with --admin-ports.",
+    `Not all workers of site ${site} report which parts they serve.`,
+    "To check it, run vc doctor with --http-ports.",
   );
 }
 

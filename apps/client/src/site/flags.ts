@@ -4,20 +4,16 @@ import { UsageError } from "../cli/errors.js";
 
 /** The options of `--nats` and `--site`, which some commands require. */
 export const NATS = {
-  helpGroup: "SITE",
   helpValue: "ADDRESS",
-  description: "a NATS server with JetStream, such as nats://localhost:4222; several with commas",
+  description: "NATS servers with JetStream, separated by commas, such as nats://localhost:4222",
 };
 export const SITE = {
-  helpGroup: "SITE",
   helpValue: "NAME",
   description: "name of the site: letters, digits and hyphens",
 };
 
-/** For flags that need `--nats`. With `dependsOn`, the usage would show `--nats` as if it needed them. */
-export const WITH_NATS: { readonly relationships: { type: "all"; flags: string[] }[] } = {
-  relationships: [{ type: "all", flags: ["nats"] }],
-};
+/** For flags that need `--nats`. */
+export const WITH_NATS = { helpGroup: "nats", dependsOn: ["nats"] };
 
 /** @throws UsageError */
 export function natsServers(text: string): readonly string[] {

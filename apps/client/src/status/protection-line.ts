@@ -23,7 +23,7 @@ export function protectionLine(protection: Protection): string {
   return [
     `Encryption: ${encryption === "tls" ? "TLS" : "none"}.`,
     `Servers: ${SERVERS[servers]}.`,
-    `Users: ${users ?? "none, so everybody who can connect may do everything"}.`,
+    `Users: ${users ?? "none, so every client has full access"}.`,
     ...(allowUnprotected ? ["Unprotected connections are also accepted."] : []),
   ].join(" ");
 }

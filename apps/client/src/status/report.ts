@@ -6,9 +6,16 @@ import { securityHint } from "../cli/failure.js";
 import { hintText, type Hint } from "../cli/hint.js";
 import { howToStart } from "../settings/security-hint.js";
 import type { Security } from "../settings/security.js";
+import { checkReleases } from "../doctor/cluster.js";
 import type { Finding } from "../doctor/finding.js";
 import { ExitCode, OTHER_CLUSTER, SERVERS_ELSEWHERE, START_SERVERS } from "../cli/errors.js";
-import type { ClusterState, ServerState, UpServer } from "./status.js";
+import {
+  canServe,
+  outdated,
+  type ClusterState,
+  type ServerState,
+  type UpServer,
+} from "./status.js";
 import { entryOf, partsText } from "../site/workers.js";
 import { commandLine } from "../cli/suggestions.js";
 import { serverOfNode, type Report } from "../cli/report.js";
@@ -39,7 +46,10 @@ export function statusReport(
       serverTable(state.servers, troubles, view),
       ...(up.length > 0 ? ["", clockTable(up, view)] : []),
     ].join("\n"),
-    notes: [...notes(state, up, troubles, view, security), ...siteNotes(sites, view)],
+    notes: [
+      ...notes(state, up, troubles, view, security),
+      ...findingNotes([...sites, ...checkReleases(state)], view),
+    ],
     remarks: isSame ? [view.err.dim(`${which} have the same data.`)] : [],
     exitCode: up.length > 0 ? ExitCode.done : ExitCode.unavailable,
   };
@@ -49,6 +59,7 @@ export function statusReport(
 function statusDocument(state: ClusterState): unknown {
   return {
     cluster: state.cluster,
+    outdated: outdated(state),
     servers: state.servers.map((server) => {
       const { name, address } = server;
       if (!server.up) {
@@ -213,6 +224,11 @@ function notes(
       notes.push(err.yellow(`The server at the address of ${name} is ${actual}.`));
     }
   }
+  if (up.some(({ status }) => !isWorker(status)) && !canServe(state, "quorum")) {
+    notes.push(
+      err.red("There is no quorum: reads and writes fail at the default consistency level."),
+    );
+  }
   if (down.some(({ code }) => code === "VC_WRONG_CLUSTER")) notes.push(OTHER_CLUSTER);
   else if (troubles.size > 0) {
     notes.push(...new Set([...troubles.values()].map((hint) => hintText(hint, call))));
@@ -226,11 +242,11 @@ function notes(
 }
 
 /** `vc doctor` also shows what NATS reports, and conflicts. */
-const SITE_CHECKS: ReadonlySet<string> = new Set(["parts", "logs", "snapshots"]);
+const SHOWN_CHECKS: ReadonlySet<string> = new Set(["parts", "logs", "snapshots", "releases"]);
 
-function siteNotes(findings: readonly Finding[], { err, call }: View): string[] {
+function findingNotes(findings: readonly Finding[], { err, call }: View): string[] {
   return findings
-    .filter(({ check, verdict }) => verdict !== "ok" && SITE_CHECKS.has(check))
+    .filter(({ check, verdict }) => verdict !== "ok" && SHOWN_CHECKS.has(check))
     .flatMap(({ message, hint }) =>
       hint === undefined ? [err.yellow(message)] : [err.yellow(message), hintText(hint, call)],
     );

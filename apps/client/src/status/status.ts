@@ -22,6 +22,8 @@ export interface UpServer extends Listed {
   readonly lag: number;
   /** What a worker of a site says of it. */
   readonly site?: WorkerSite;
+  /** Its version and capabilities. Older servers do not report them. */
+  readonly release?: string | undefined;
 }
 
 export interface DownServer extends Listed, Trouble {
@@ -100,11 +102,35 @@ export function describeReports(reports: readonly ServerReport[], cluster: strin
     if (report.type === "down") return downServer(report.server, report.error);
     const { server, status } = report;
     const { name, address } = server;
-    const site =
-      "site" in report && ignoringErrors(() => JSON.parse(String(report.site)) as WorkerSite);
-    return { up: true, name, address, status, lag: lagOf(status, statuses), ...(site && { site }) };
+    const { site: json = "", release } = report as { site?: string; release?: string };
+    const site = ignoringErrors(() => JSON.parse(json) as WorkerSite);
+    const lag = lagOf(status, statuses);
+    return { up: true, name, address, status, lag, release, ...(site && { site }) };
   });
   return { cluster, servers };
+}
+
+/** Whether a server is ready, and connected to enough ready members for this consistency level. A worker has no members. */
+export function canServe({ servers }: ClusterState, level: string): boolean {
+  const down = new Set(servers.filter(({ up }) => !up).map(({ name }) => name));
+  if (level === "all" && servers.some((each) => !each.up || each.status.phase !== "serving"))
+    return false;
+  return servers.some((server) => {
+    if (!server.up || server.status.phase !== "serving") return false;
+    const { peers } = server.status;
+    const ready = peers.filter(
+      ({ name, up, phase }) => up && phase === "serving" && !down.has(name),
+    );
+    return ready.length >= (level === "all" ? peers.length : peers.length / 2);
+  });
+}
+
+/** The servers with an older release than another one. */
+export function outdated({ servers }: ClusterState): readonly string[] {
+  const up = servers.filter((server) => server.up);
+  const isOlder = ({ release: own = "" }: UpServer): boolean =>
+    up.some(({ release = "" }) => own.localeCompare(release, "en", { numeric: true }) < 0);
+  return up.filter(isOlder).map(({ name }) => name);
 }
 
 /** How many operations a server lacks that one of the others has. */

@@ -18,21 +18,23 @@ const UNITS: Readonly<Record<string, number>> = {
 export const TIME_FIELDS = ["at", "atMs", "time", "timestamp", "date", "datetime", "ts"];
 
 /**
- * @returns milliseconds; a number without a unit is in seconds
- * @throws UsageError when `text` is not a duration
+ * @returns milliseconds; a number without a unit is in seconds; `NaN` if `text` is not a duration
  * @example
- * parseDuration("1.5m") //=> 90000
+ * durationMs("1.5m") //=> 90000
  */
-export function parseDuration(text: string, flag: string): number {
-  const [, number = "", unit = ""] =
-    /^(\d+(?:\.\d+)?)\s*(ms|s|m|min|h|d|)$/.exec(text.trim()) ?? [];
-  if (number === "") {
-    throw new UsageError(
-      `${flag}: ${JSON.stringify(text)} is not a duration`,
-      "Write a duration as 500ms, 30s, 5m, 2h or 1d.",
-    );
-  }
+export function durationMs(text: string): number {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|min|h|d|)$/.exec(text.trim()) ?? [];
   return Number(number) * (UNITS[unit || "s"] ?? 1_000);
+}
+
+/** @throws UsageError when `text` is not a duration */
+export function parseDuration(text: string, flag: string): number {
+  const ms = durationMs(text);
+  if (!Number.isNaN(ms)) return ms;
+  throw new UsageError(
+    `${flag}: ${JSON.stringify(text)} is not a duration`,
+    "Write a duration as 500ms, 30s, 5m, 2h or 1d.",
+  );
 }
 
 /** The time of an event, in milliseconds since 1970; `undefined` if it has none. */

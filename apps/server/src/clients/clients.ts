@@ -1,4 +1,5 @@
 /** The clients with a socket: decodes their requests for the admission, encodes the replies, and reads only as fast as there is room. */
+import { createRequire } from "node:module";
 import {
   type ClientReply,
   type ClientRequest,
@@ -6,7 +7,7 @@ import {
   encodeClientReply,
   requestFrameBytesMax,
 } from "@vclock/protocol";
-import { replyFor, supports } from "@vclock/protocol/internal";
+import { CAPABILITIES, replyFor, supports } from "@vclock/protocol/internal";
 import { type Access, TOKEN_EXPIRED } from "../access/access.js";
 import { type Guest, USER_GONE } from "../access/session.js";
 import type { User } from "../access/user.js";
@@ -20,6 +21,10 @@ import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { Admission } from "./admission.js";
 import type { Client } from "./client.js";
 import { failure, tooLarge } from "./failure.js";
+
+const own = createRequire(import.meta.url)("@vclock/server/package.json") as { version: string };
+/** The capabilities distinguish builds that have the same version number. */
+const RELEASE = `${own.version}+${CAPABILITIES.join(".")}`;
 import { Pool } from "./pool.js";
 
 export interface ClientsParts {
@@ -170,7 +175,7 @@ export class Clients {
     const { client, connection, guest } = connected;
     // Clients that list no capabilities cannot skip optional fields.
     if (reply.type === "statusReply" && supports(guest.capabilities, "details"))
-      reply = { ...reply, site: JSON.stringify(this.#parts.site?.()) };
+      reply = { ...reply, site: JSON.stringify(this.#parts.site?.()), release: RELEASE };
     let sent = reply;
     try {
       connection.send(encodeClientReply(replyFor(reply, guest.capabilities)));

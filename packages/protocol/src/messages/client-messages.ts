@@ -313,6 +313,8 @@ export interface StatusReply {
   readonly status: ServerStatus;
   /** Only of a worker: the field `site` of its HTTP route `/v1/status`, in JSON. */
   readonly site?: string | undefined;
+  /** The server's version and capabilities, as `1.2.0+denials.details`. Older servers omit it. */
+  readonly release?: string | undefined;
 }
 
 /** A key's state at the reply's clock. */

@@ -90,7 +90,7 @@ const changedKey = record<ChangedKey>("changed key", { key, versions: list(versi
 
 type PlainReply =
   | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply | StatusReply>
-  | Omit<StatusReply, "site">
+  | Omit<StatusReply, "site" | "release">
   | Omit<ChangesReply, "unmerged" | "receipts">
   | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
@@ -152,7 +152,11 @@ const replies: MessageTable<PlainReply> = {
     },
     optional: { detail },
   },
-  statusReply: { code: 36, fields: { id: count, status }, optional: { site: text(0, 2 ** 20) } },
+  statusReply: {
+    code: 36,
+    fields: { id: count, status },
+    optional: { site: text(0, 2 ** 20), release: text(0, 4_096) },
+  },
   traceReply: {
     code: 37,
     fields: {

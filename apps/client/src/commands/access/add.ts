@@ -10,6 +10,7 @@ import { changed, permissionsOf, userDocument, userOf } from "../../access/repor
 import { addUser, type Added } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
+import { listOption, toggle } from "../../cli/flags.js";
 import { OutputError, UsageError } from "../../cli/errors.js";
 import { commandLine } from "../../cli/suggestions.js";
 
@@ -19,30 +20,24 @@ const EVERYTHING: UserEntry = {
 };
 
 function prefixFlag(description: string) {
-  return Flags.string({
-    multiple: true,
-    helpGroup: "PERMISSION",
-    helpValue: "PREFIX",
-    description,
-  });
+  return listOption("PREFIX", description);
 }
 
 function limitFlag(description: string) {
-  return Flags.integer({ min: 1, helpGroup: "LIMIT", helpValue: "N", description });
+  return Flags.integer({ min: 1, helpValue: "N", description });
 }
 
 /** `vc access add NAME` */
 export default class AccessAdd extends VcCommand {
   static override summary = "Add a user, or change what a user may do.";
   static override description =
-    'Creates the access file if there is none, and prints the token of a new user once, alone, on standard output. The file has only its hash. For a user that exists, each given flag replaces that permission or limit; tokens and all else stay. A permission is for the keys that begin with a PREFIX, and "" stands for all keys. The user anonymous has no token: its permissions are for clients without one.';
+    'It creates the access file if needed, and prints a new user\'s token once: the file stores only its hash. For an existing user, each flag replaces that permission or limit. The PREFIX "" matches all keys. The user anonymous stands for clients without a token.';
   static override examples = examples({
-    "Let ci read and write the keys that begin with flags/":
+    "Let ci read and write the keys that start with flags/":
       "vc access add ci --write flags/ --access-file access.json",
     "Add an administrator, and keep the token in a file":
       "vc access add ann --all | (umask 077; cat > ann.token)",
-    "Add a second token, to replace the first one without an interruption":
-      "vc access add ci --new-token",
+    "Add a second token, to rotate tokens without downtime": "vc access add ci --new-token",
   });
   static override documents = {
     "--json":
@@ -54,22 +49,13 @@ export default class AccessAdd extends VcCommand {
     read: prefixFlag("read these keys"),
     write: prefixFlag("read, update and delete these keys"),
     list: prefixFlag("list these keys, without their values"),
-    watch: prefixFlag("follow changes of these keys, with their values"),
-    administer: Flags.boolean({
-      helpGroup: "PERMISSION",
-      description: "see status, metrics and traces, and use the playground",
-    }),
-    monitor: Flags.boolean({
-      helpGroup: "PERMISSION",
-      description: "see status and metrics only",
-    }),
-    all: Flags.boolean({
-      helpGroup: "PERMISSION",
-      description: "everything, on all keys",
-    }),
-    "requests-per-second": limitFlag("slow the user down above this rate"),
+    watch: prefixFlag("watch these keys, with their values"),
+    administer: toggle("see status, metrics and traces, and use the playground"),
+    monitor: toggle("see status and metrics only"),
+    all: toggle("everything, on all keys"),
+    "requests-per-second": limitFlag("throttle the user above this rate"),
     connections: limitFlag("reject connections above this number, at each server"),
-    "new-token": Flags.boolean({ description: "add a token; those that the user has stay valid" }),
+    "new-token": toggle("add a token; existing tokens stay valid"),
     ...accessFlags,
   };
 
@@ -123,7 +109,7 @@ export default class AccessAdd extends VcCommand {
       this.explainMissingToken(name, isChanged);
     }
     const user = userDocument(document, userOf(document, name));
-    if (token === undefined) this.ifOutputFails = "The file is changed all the same.";
+    if (token === undefined) this.ifOutputFails = "The file was changed anyway.";
     this.print({
       document: { user, isNew, token: token ?? null },
       text: token ?? "",
@@ -154,6 +140,6 @@ function noteOn(permission: string, prefix: string): readonly string[] {
   if (!prefix.endsWith("*")) return [];
   const word = shellWord(prefix.replace(/(?<!\*)\*+$/, ""));
   return [
-    `${shellWord(prefix)} covers only keys with the asterisk in them. For all keys that begin with the text before it, use --${permission} ${word}.`,
+    `${shellWord(prefix)} covers only keys with the asterisk in them. For all keys that start with the text before it, use --${permission} ${word}.`,
   ];
 }

@@ -8,7 +8,7 @@ import { VcCommand } from "../../cli/command.js";
 export default class AccessList extends VcCommand {
   static override summary = "List the users and what they may do.";
   static override description =
-    "Shows the access file as a table: each user, the number of its tokens, its limits and its permissions. NAME:* stands for the end users of an issuer.";
+    "It shows each user's tokens, limits and permissions. NAME:* stands for the end users of an issuer.";
   static override examples = examples({
     "List the users of a file": "vc access list --access-file access.json",
   });

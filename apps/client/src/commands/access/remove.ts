@@ -1,4 +1,3 @@
-import * as Flags from "@oclif/core/flags";
 import { count } from "@vclock/toolkit/text";
 
 import { accessPath, editAccess } from "../../access/file.js";
@@ -12,30 +11,28 @@ import {
 } from "../../access/users.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
+import { toggle } from "../../cli/flags.js";
 
 function permissionFlag(description: string) {
-  return Flags.boolean({
-    helpGroup: "PERMISSION",
-    description: `remove only the permission to ${description}`,
-  });
+  return toggle(`remove only the permission to ${description}`);
 }
 
 /** `vc access remove NAME` */
 export default class AccessRemove extends VcCommand {
   static override summary = "Remove a user, old tokens, or permissions.";
   static override description =
-    "Without further flags, removes the user with all tokens. Servers disconnect clients whose token is removed.";
+    "Without flags, it removes the user and all their tokens. Servers disconnect clients that use a removed token.";
   static override examples = examples({
     "Remove a user": "vc access remove ci",
     "Keep only the newest token, when nothing uses the others":
       "vc access remove ci --other-tokens",
-    "Let ci write no keys": "vc access remove ci --write",
+    "Remove ci's permission to write": "vc access remove ci --write",
   });
   static override documents = { "--json": '{"removed", "user"}; user is null if it was removed' };
   static override related = ["access add", "access list"];
   static override args = { name: userArg };
   static override flags = {
-    "other-tokens": Flags.boolean({ description: "remove only the tokens before the newest" }),
+    "other-tokens": toggle("remove all tokens but the newest"),
     read: permissionFlag("read"),
     write: permissionFlag("write"),
     list: permissionFlag("list keys"),

@@ -12,14 +12,14 @@ import { optionalArg, requiredArg } from "../../cli/flags.js";
 
 /** `vc access test NAME PERMISSION KEY` */
 export default class AccessTest extends VcCommand {
-  static override summary = "Tell whether a user may do something.";
+  static override summary = "Check whether a user has a permission.";
   static override description =
-    "Answers from the access file, without a server. The exit code is 0 if the user may, and 6 if not.";
+    "It reads the access file, and needs no server. The exit code is 0 if the user has the permission, and 6 if not.";
   static override examples = examples({
     "May ci write flags/dark?": "vc access test ci write flags/dark",
     "May clients without a token see the status?": "vc access test anonymous monitor",
   });
-  static override exits = [{ code: 6, when: "the user may not do this" }];
+  static override exits = [{ code: 6, when: "vc access test: the user lacks the permission" }];
   static override documents = { "--json": '{"user", "permission", "key", "allowed"}' };
   static override related = ["access list", "access add"];
   static override args = {

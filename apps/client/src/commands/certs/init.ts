@@ -9,16 +9,16 @@ import { namedConfigFile } from "../../settings/layers.js";
 import { allowedHostsOf } from "../../settings/security.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { clusterFlags, jsonFlag } from "../../cli/flags.js";
+import { clusterFlags, jsonFlag, listOption } from "../../cli/flags.js";
 
 /** `vc certs init` */
 export default class CertsInit extends VcCommand {
-  static override summary = "Make certificates for the servers and for clients, or renew them.";
+  static override summary = "Create or renew certificates for servers and clients.";
   static override description =
-    "Creates a small certificate authority for this cluster, one certificate for each server, and one for clients. If the authority exists, it is kept, and all certificates are replaced by new ones. Certificates are valid for 825 days, the authority for 10 years.";
+    "It creates a certificate authority for this cluster, a certificate for each server, and one for clients. If the authority exists, it is kept, and all certificates are renewed. Certificates are valid for 825 days, the authority for 10 years.";
   static override examples = examples({
-    "Make the certificates of the servers in vclock.json": "vc certs init",
-    "Make certificates for servers on other machines":
+    "Create the certificates of the servers in vclock.json": "vc certs init",
+    "Create certificates for servers on other machines":
       "vc certs init --hosts a.example b.example c.example --ports 9990",
   });
   static override documents = {
@@ -32,12 +32,7 @@ export default class CertsInit extends VcCommand {
       helpValue: "FOLDER",
       description: "the folder for certificates and keys",
     }),
-    "allow-host": Flags.string({
-      multiple: true,
-      helpValue: "HOST",
-      description:
-        "add this host name to each server's certificate; {name} stands for the server's name",
-    }),
+    "allow-host": listOption("HOST", "extra name in each certificate, such as {name}.example"),
     ...clusterFlags,
     ...jsonFlag,
   };

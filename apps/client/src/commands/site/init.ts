@@ -3,7 +3,7 @@ import type { InitOptions, InitReport, InitStep } from "@vclock/nats";
 
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { clusterFlags, jsonFlag, natsFlags } from "../../cli/flags.js";
+import { clusterFlags, jsonFlag, listOption, natsFlags, toggle } from "../../cli/flags.js";
 import { withProgress } from "../../cli/progress.js";
 import { natsFilesOf } from "../../settings/security.js";
 import { NATS, natsServers, SITE } from "../../site/flags.js";
@@ -13,13 +13,13 @@ import { initReport, planText } from "../../site/init-report.js";
 export default class SiteInit extends VcCommand {
   static override summary = "Create a site on NATS JetStream, or check it.";
   static override description =
-    "A site keeps its updates in a log on NATS, and its keys are divided into parts, which any number of servers (workers) share. Use it if the keys do not fit on one disk, or if one server is too slow. Creates the log, the copies of other sites' logs, and a store for snapshots. Run it again at any time: it keeps what exists, and creates or changes only what is missing or different.";
+    "A site logs its updates on NATS, and divides its keys into parts that any number of servers (workers) share. Use one if your keys outgrow one machine. This command creates the log, copies of other sites' logs, and a snapshot store. It is safe to run again: it changes only what is missing or different.";
   static override examples = examples({
     "Create a site on the NATS server of this machine":
       "vc site init --nats nats://localhost:4222 --site eu",
     "Store each update on three NATS servers":
       "vc site init --nats nats://a.example,nats://b.example,nats://c.example --site eu --replicas 3",
-    "Let the updates of the site us arrive at the site eu, too":
+    "Replicate the site us to the site eu":
       "vc site init --nats nats://localhost:4222 --site eu --copy us",
   });
   static override exits = [
@@ -37,42 +37,28 @@ export default class SiteInit extends VcCommand {
     ...natsFlags,
     config: clusterFlags.config,
     parts: Flags.integer({
-      helpGroup: "SITE",
       helpValue: "N",
       description:
-        "how many parts the keys are divided into: a power of two, the same for all sites. It limits the number of workers, and cannot be changed later [default: 64]",
+        "number of parts, which limits the number of workers: a power of two, the same for all sites. It cannot be changed later [default: 64]",
     }),
     replicas: Flags.integer({
-      helpGroup: "SITE",
       helpValue: "N",
-      description: "how many NATS servers store each update: 1, 3 or 5 [default: 1, or as it is]",
+      description: "NATS servers that store each update: 1, 3 or 5 [default: 1, or unchanged]",
     }),
-    copy: Flags.string({
-      multiple: true,
-      helpGroup: "SITE",
-      helpValue: "SITE[@DOMAIN]",
-      description:
-        "other sites whose updates arrive here; with the JetStream domain of their NATS servers, if it is another one",
-    }),
-    batches: Flags.boolean({
-      allowNo: true,
-      helpGroup: "SITE",
-      description:
-        "let workers put several updates into one entry of the log, which is much faster. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
-    }),
-    stamps: Flags.boolean({
-      allowNo: true,
-      helpGroup: "SITE",
-      description:
-        "let workers record when each value was written, and by which user. Upgrade the workers of all sites first [default: on for a new site, or as it is]",
-    }),
-    drop: Flags.string({
-      multiple: true,
-      helpGroup: "SITE",
-      helpValue: "SITE",
-      description: "other sites that are gone for good: the log stops keeping entries for them",
-    }),
-    "dry-run": Flags.boolean({ description: "show what is missing, and change nothing" }),
+    copy: listOption(
+      "SITE[@DOMAIN]",
+      "replicate these sites here; DOMAIN is their JetStream domain",
+    ),
+    batches: toggle(
+      "put several updates into one log entry, which is much faster. Upgrade all workers first [default: on for a new site, or unchanged]",
+      { allowNo: true },
+    ),
+    stamps: toggle(
+      "record when each value was written, and by which user. Upgrade all workers first [default: on for a new site, or unchanged]",
+      { allowNo: true },
+    ),
+    drop: listOption("SITE", "stop keeping log entries for these retired sites"),
+    "dry-run": toggle("show what is missing, and change nothing"),
     ...jsonFlag,
   };
 

@@ -12,7 +12,7 @@ import { resolveSettings, type Settings } from "../../settings/settings.js";
 import { examples, EXIT, REQUEST_EXITS } from "../../cli/about.js";
 import { type RequestScope, VcCommand } from "../../cli/command.js";
 import { ExitCode, RequestFailedError, SERVERS_ELSEWHERE, UsageError } from "../../cli/errors.js";
-import { clientFlags, jsonFlag, signInFlags } from "../../cli/flags.js";
+import { clientFlags, jsonFlag, listOption, signInFlags, toggle } from "../../cli/flags.js";
 import { contextOfAll } from "../../keys/context-of-all.js";
 import { commandLine } from "../../cli/suggestions.js";
 import { serverOfNode } from "../../cli/report.js";
@@ -22,7 +22,6 @@ import type { Migration } from "../../migrate/migration.js";
 const SIDE = {
   multiple: true,
   required: true,
-  helpGroup: "CLUSTER",
   helpValue: "HOST:PORT|FILE",
 } as const;
 const COUNTED_TWICE =
@@ -39,7 +38,7 @@ interface RecordFlags {
 export default class SiteMigrate extends VcCommand {
   static override summary = "Copy the keys of a cluster into a site.";
   static override description =
-    "Copies all keys, with conflicting values and the times when values expire, and then compares both sides. Applications can use the cluster meanwhile. Run the command again to carry over what has changed since, also deletes: until little is left to copy, and once more when your applications use the site. What they have changed there stays. If a key has changed on both sides, it has both values then, as a conflict. If the command stops, run it again: it continues.";
+    "It copies all keys, with their conflicts and TTLs, and then compares both sides. Applications can keep using the cluster. Each later run copies what has changed since, including deletes: repeat it until little is left, and once more after your applications have moved to the site. A key that has changed on both sides becomes a conflict. If the command stops, run it again to resume.";
   static override examples = examples({
     "Copy the keys of a cluster on this machine into a site":
       "vc site migrate --from localhost:9990 localhost:9980 localhost:9999 --to localhost:9970",
@@ -56,31 +55,22 @@ export default class SiteMigrate extends VcCommand {
   ];
   static override documents = {
     "--json":
-      '{"site", "copied", "deleted", "conflicts", "same", "changed", "numbers", "rejected", "keys": {"changed": [keys], "conflicts": [keys], "numbers": [keys]}, "errors": [{"key", "message"}], "record"}; the seven numbers are numbers of keys, and the lists have the first 20. same: equal on both sides. changed: other values in the site, because clients changed them there. numbers: whole numbers copied as ordinary values',
+      '{"site", "copied", "deleted", "conflicts", "same", "changed", "numbers", "rejected", "keys": {"changed": [keys], "conflicts": [keys], "numbers": [keys]}, "errors": [{"key", "message"}], "record"}; the seven numbers are numbers of keys, and the lists have the first 20. same: equal on both sides. changed: other values in the site, because clients changed them there. numbers: integers copied as ordinary values',
   };
   static override related = ["site init", "export", "import"];
   static override flags = {
-    from: Flags.string({
-      ...SIDE,
-      description:
-        "the servers of the cluster, or a config file that names them and how to sign in",
-    }),
+    from: Flags.string({ ...SIDE, description: "servers of the cluster, or a config file" }),
     to: Flags.string({ ...SIDE, description: "workers of the site, or a config file" }),
     record: Flags.string({
       default: "migration.jsonl",
       helpValue: "FILE",
-      description: "remembers what was copied. The next run needs it",
+      description: "records what was copied, for the next run",
     }),
-    merge: Flags.boolean({
-      description:
-        "copy into a site that has keys already. Where values differ, both stay, as a conflict",
-    }),
-    counters: Flags.string({
-      multiple: true,
-      helpValue: "PREFIX",
-      description:
-        "keys that begin with this text are counters to which applications may add on both sides: the site's get the sum. Name them in the first run; the record remembers them",
-    }),
+    merge: toggle("copy into a site that already has keys; different values become conflicts"),
+    counters: listOption(
+      "PREFIX",
+      "prefixes of counters that may be incremented on both sides: the site gets the sum. Name them in the first run",
+    ),
     cluster: clientFlags.cluster,
     timeout: clientFlags.timeout,
     ...signInFlags,

@@ -4,6 +4,7 @@
 import type { Command } from "@oclif/core";
 
 import { nameOf } from "../tables.js";
+import { TOPICS } from "../topics.js";
 
 export interface FlagWords {
   readonly name: string;
@@ -47,7 +48,11 @@ export function wordsOf({
 }: {
   readonly commands: readonly TableCommand[];
 }): CommandWords[] {
-  const names = [...new Set(commands.map(({ id }) => id.replace(/:.*/, "")))].sort();
+  const ids = [
+    ...commands.map(({ id }) => id.replace(/:.*/, "")),
+    ...TOPICS.map(({ name }) => name),
+  ];
+  const names = [...new Set(ids)].sort();
   return commands
     .map(({ id, summary, flags, args }) => ({
       name: nameOf(id),

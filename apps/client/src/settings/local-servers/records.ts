@@ -30,6 +30,8 @@ export interface LocalServer {
   readonly protection?: Readonly<Record<string, string>> | undefined;
   /** By prefix. */
   readonly mergeRules?: Readonly<Record<string, string>> | undefined;
+  /** The values of `--http-ports`, by the address of each server. */
+  readonly httpPorts?: Readonly<Record<string, string>> | undefined;
   /** Only a worker has one. */
   readonly site?: LocalSite | undefined;
 }
@@ -87,10 +89,10 @@ function readFiles(env: Env): readonly RecordFile[] {
 
 function isServer(value: unknown): value is LocalServer {
   const server = Object(value) as LocalServer;
-  const { cluster, name, address, data, protection, mergeRules, site } = server;
+  const { cluster, name, address, data, protection, mergeRules, httpPorts, site } = server;
   const lists = [
     [cluster, name, address, data === null ? "" : data],
-    Object.values({ ...protection, ...mergeRules }),
+    Object.values({ ...protection, ...mergeRules, ...httpPorts }),
     ...(site === undefined ? [] : [[site?.name, site?.parts ?? ""], site?.argv, site?.env]),
   ];
   return lists.every((list) => Array.isArray(list) && list.every((v) => typeof v === "string"));

@@ -43,3 +43,18 @@ it("the recorded flags of a server are those that a start lacks", () => {
   rememberStart({ settings }, plans, { call: DEFAULT_CALL, argv: [] }, env);
   expect(former()).toEqual({ flags: [], isProtected: false });
 });
+
+it.each(["--http-ports", "--admin-ports"])("a suggested start keeps the ports of %s", (flag) => {
+  const settings = resolveSettings({}, {}, dir);
+  const ports = ["7001", "none", "7003"];
+  const flags = { memory: false, "log-level": "info", "http-ports": ports };
+  const start = { call: callOf([flag, ...ports], {}), argv: [] };
+  rememberStart({ settings }, planServers(settings, flags), start, env);
+  const former = (call = DEFAULT_CALL, servers = settings.servers): unknown =>
+    formerFlags({ ...settings, servers }, ["s1"], call, readRecords(env)).flags;
+  expect(former()).toEqual([["http-ports", ...ports]]);
+  expect(former(DEFAULT_CALL, settings.servers.slice(0, 2))).toEqual([
+    ["http-ports", "7001", "none"],
+  ]);
+  expect(former(callOf([flag, "none"], {}))).toEqual([]);
+});

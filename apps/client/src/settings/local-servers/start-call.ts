@@ -4,7 +4,7 @@
 import { shellWord } from "@vclock/toolkit/text";
 
 import { commandLine, withFlag, type Call, type WorkerStart } from "../../cli/suggestions.js";
-import type { ServerAddress } from "../address.js";
+import { formatAddress, type ServerAddress } from "../address.js";
 import { isOnThisMachine } from "../locality.js";
 import { protectionByFlag } from "../security.js";
 import { serversToAsk, type Settings } from "../settings.js";
@@ -48,25 +48,29 @@ export function startOf(call: Call, settings: Settings, records: Records = readR
 
 /**
  * The flags that these servers had with their data in `settings.data`: those that protected them, if the present settings protect no
- * server, and their merge rules, if `call` has none.
+ * server, and their merge rules and HTTP ports, if `call` has none.
  */
 export function formerFlags(
-  { data, security }: Settings,
+  { data, security, servers }: Settings,
   names: readonly string[],
   call: Call,
   records: Records,
 ): { readonly flags: readonly Flag[]; readonly isProtected: boolean } {
-  const recorded = (field: "protection" | "mergeRules"): readonly [string, string][] =>
+  const recorded = (
+    field: "protection" | "mergeRules" | "httpPorts",
+  ): readonly [string, string][] =>
     names
       .map((name) => Object.entries(lastStartIn(data, name, records)?.[field] ?? {}))
       .find(({ length }) => length > 0) ?? [];
   const hasOwn = Object.keys(protectionByFlag(security)).length > 0;
   const protection = hasOwn ? [] : recorded("protection");
   const rules = hasFlag(call, "merge") ? [] : recorded("mergeRules").map((rule) => rule.join("="));
-  return {
-    flags: rules.length === 0 ? protection : [...protection, ["merge", ...rules]],
-    isProtected: protection.length > 0,
-  };
+  const portAt = new Map(hasFlag(call, "http-ports") ? [] : recorded("httpPorts"));
+  const ports = servers.flatMap((server) => portAt.get(formatAddress(server)) ?? []);
+  const flags: Flag[] = [...protection];
+  if (rules.length > 0) flags.push(["merge", ...rules]);
+  if (ports.length === servers.length) flags.push(["http-ports", ...ports]);
+  return { flags, isProtected: protection.length > 0 };
 }
 
 /** How to start the workers that ran at the addresses of these settings. */
