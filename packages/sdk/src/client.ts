@@ -290,11 +290,7 @@ export interface Client extends Access {
   readonly servers: readonly ServerInfo[];
   /** The server in use; `undefined` if there is none. */
   readonly using: ServerInfo | undefined;
-  /**
-   * Asks all configured servers at once, in the order of `servers`. Reports servers that fail instead of throwing.
-   *
-   * @throws {NotAllowedError} if no server shows its status, and the user lacks the permission `monitor`
-   */
+  /** Asks all configured servers at once, in the order of `servers`. Reports servers that fail instead of throwing. */
   statusAll(options?: RequestOptions): Promise<readonly ServerReport[]>;
   /**
    * Follows the events of all configured servers, each server's in their order. A server that cannot be reached is reported

@@ -86,14 +86,8 @@ class PooledClient extends RoutedAccess implements Client {
     return this.shared.pool.using;
   }
 
-  async statusAll(options: RequestOptions = {}): Promise<readonly ServerReport[]> {
-    const reports = await Promise.all(
-      this.servers.map(({ index }) => this.#report(index, options)),
-    );
-    const errors = reports.flatMap((report) => (report.type === "down" ? report.error : []));
-    const denial = errors.find(({ detail }) => detail === "no-permission");
-    if (denial !== undefined && errors.length === reports.length) throw denial;
-    return reports;
+  statusAll(options: RequestOptions = {}): Promise<readonly ServerReport[]> {
+    return Promise.all(this.shared.pool.endpoints.map(({ index }) => this.#report(index, options)));
   }
 
   traceAll(options: TraceAllOptions = {}): AsyncIterableIterator<TraceItem> {

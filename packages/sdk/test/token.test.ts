@@ -42,12 +42,12 @@ describe("a token", () => {
     }
   });
 
-  it("without the monitor permission makes statusAll throw, even if another server is down", async () => {
+  it("without the monitor permission gets the denial in the report of statusAll", async () => {
     const [port] = await freePorts(1);
     const client = await connect({ servers: [await startProtected(), `127.0.0.1:${port}`], token });
     onTestFinished(() => client.close());
     const denial = { code: "VC_NOT_ALLOWED", detail: "no-permission", server: "s1" };
-    expect(await errorOf(client.statusAll())).toMatchObject(denial);
+    expect(await client.statusAll()).toMatchObject([{ error: denial }, { type: "down" }]);
   });
 
   it.each([

@@ -50,8 +50,7 @@ export async function areWorkers(
   client: Pick<Client, "statusAll">,
   signal: AbortSignal,
 ): Promise<boolean> {
-  // A user who may not see the status may not see events either, and that error says more.
-  const reports = await client.statusAll({ signal }).catch(() => []);
+  const reports = await client.statusAll({ signal });
   return reports.some((report) => report.type === "up" && isWorker(report.status));
 }
 
