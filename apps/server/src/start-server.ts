@@ -1,5 +1,6 @@
 import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
+import type { MergeRule } from "@vclock/replica";
 import { openLog } from "./telemetry/log.js";
 import { checkOptions, LOOPBACK, type ServerOptions } from "./config/options.js";
 import { type ClosedReason, Server } from "./server.js";
@@ -35,6 +36,11 @@ export interface RunningServer {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
+/** `MergeRule` keeps its members, because programs may list all of them. */
+type WithLatest = Omit<ServerOptions, "mergeRules"> & {
+  readonly mergeRules?: Readonly<Record<string, MergeRule | "latest">> | undefined;
+};
+
 /**
  * Starts a server in this process. Resolves once it listens; `untilServing` resolves once it serves.
  *
@@ -47,8 +53,11 @@ export interface RunningServer {
  * await server.untilServing();
  * await server.stop();
  */
-export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const settings = checkOptions(options);
+export function startServer(options: WithLatest): Promise<RunningServer>;
+/** The same without the merge rule `latest`. `Parameters<typeof startServer>` is that of the last signature. */
+export function startServer(options: ServerOptions): Promise<RunningServer>;
+export async function startServer(options: WithLatest): Promise<RunningServer> {
+  const settings = checkOptions(options as ServerOptions);
   const { name, logLevel: level, logFormat: format } = settings;
   const log = settings.log ?? openLog({ name, level, format }).log;
   const server = new Server(settings, log, false);
