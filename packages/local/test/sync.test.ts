@@ -1,5 +1,5 @@
 /** Devices and a real server. */
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { memoryStorage, remove } from "../src/index.js";
 import { accessFileOf, all, eventually, startWorld, valuesOf } from "./support/world.js";
 
@@ -17,10 +17,24 @@ it("keeps two offline edits as siblings with their authors, and one edit resolve
   await bob.sync();
 
   const read = await bob.local.read("a/1");
-  expect(read.versions).toMatchObject([{ value: "oat milk" }, { value: "soy milk" }]);
+  expect(read.versions).toMatchObject([
+    { value: "oat milk", user: "ann" },
+    { value: "soy milk", user: "bob" },
+  ]);
   expect(read.versions).not.toContainEqual(expect.objectContaining({ pending: true }));
   await bob.local.update("a/1", "both", { context: read.context });
   await eventually(async () => expect(await valuesOf(ann.local, "a/1")).toEqual(["both"]));
+});
+
+it("an offline edit has the time when it was made", async () => {
+  const world = await startWorld();
+  const { local, sync } = await world.device({}, { online: false });
+  const hourMs = 3_600_000;
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.now() - hourMs });
+  await local.update("a/1", 1).finally(() => vi.useRealTimers());
+  await sync();
+  const [version] = (await (await world.client()).read("a/1")).versions;
+  expect((Date.now() - Number(version?.writtenAt)) / hourMs).toBeCloseTo(1, 1);
 });
 
 it("an edit replaces what its author saw, not what arrived while they typed", async () => {
