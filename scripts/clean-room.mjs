@@ -78,7 +78,8 @@ async function tryHere(tarballs) {
   for (const [name, text] of Object.entries(consumerFiles(packages))) {
     writeFileSync(join(cwd, name), text);
   }
-  const install = ["install", ...tarballs, ...typeTools(), ...quiet];
+  // React is an optional peer, which the hooks of `@vclock/local` import.
+  const install = ["install", ...tarballs, "react@19", ...typeTools(), ...quiet];
   await must("npm install of all tarballs", "npm", install, { cwd });
   const program = async () => {
     await must("tsc, nodenext", "npx", ["tsc", "-p", "nodenext.json"], { cwd });

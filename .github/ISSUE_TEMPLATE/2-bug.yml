@@ -28,6 +28,7 @@ body:
         - the page
         - a server
         - "@vclock/sdk"
+        - "@vclock/local"
         - "@vclock/clock"
         - "@vclock/trace"
         - "@vclock/replica, @vclock/store-lmdb, @vclock/protocol"
