@@ -712,6 +712,9 @@ importers:
       '@types/react':
         specifier: 'catalog:'
         version: 19.3.4
+      '@vclock/nats':
+        specifier: workspace:*
+        version: link:../nats
       '@vclock/server':
         specifier: workspace:*
         version: link:../../apps/server
@@ -724,6 +727,9 @@ importers:
       react:
         specifier: 'catalog:'
         version: 19.3.1
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))

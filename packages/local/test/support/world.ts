@@ -88,7 +88,7 @@ export async function open(options: Partial<LocalOptions> = {}): Promise<Local> 
   return local;
 }
 
-async function deadAddress(): Promise<string> {
+export async function deadAddress(): Promise<string> {
   const link = await TcpLink.open();
   onTestFinished(() => link.close());
   return link.address;

@@ -1,0 +1,91 @@
+/** The built package: its size, a killed process, and a site. */
+import { gzipSync } from "node:zlib";
+import { initSite } from "@vclock/nats";
+import { startServer } from "@vclock/server";
+import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
+import { ServerProcess } from "@vclock/toolkit/server-process";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
+import { expect, it, onTestFinished } from "vitest";
+import { diskStorage } from "../src/node.js";
+import { bundle } from "./support/bundle.js";
+import { all, deadAddress, eventually, open, temporaryFolder, valuesOf } from "./support/world.js";
+
+it("the bundle for browsers has less than 43,000 bytes with gzip", async () => {
+  const code = await bundle('export * from "@vclock/local";');
+  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(43_000);
+}, 120_000);
+
+it("a killed process has lost no change that had resolved, and no half of one", async () => {
+  const folder = await temporaryFolder();
+  const built = (file: string): string =>
+    JSON.stringify(new URL(`../dist/${file}`, import.meta.url));
+  const program = `import { openLocal } from ${built("index.js")};
+    import { diskStorage } from ${built("node.js")};
+    const storage = diskStorage(${JSON.stringify(folder)});
+    const local = await openLocal({ storage, prefixes: ["a/"], servers: "${await deadAddress()}" });
+    for (let count = (await local.get("a/1")) ?? 0; ; process.send(count))
+      await local.updateMany([["a/1", ++count], ["a/2", count], ["a/pad", "x".repeat(5000)]]);`;
+  let stored = 0;
+  for (const goal of [30, 100, 200]) {
+    const child = new ServerProcess({
+      name: "device",
+      command: [process.execPath, "--input-type=module", "--eval", program],
+      onMessage: (count) => (stored = count as number),
+    });
+    onTestFinished(async () => void (await child.kill()));
+    await eventually(() => expect(stored).toBeGreaterThan(goal));
+    await child.kill();
+    const local = await open({ storage: diskStorage(folder) });
+    expect(await local.get("a/1")).toBeGreaterThanOrEqual(stored);
+    expect(await local.get("a/2")).toBe(await local.get("a/1"));
+    await local.close();
+  }
+}, 180_000);
+
+it.skipIf(natsVersion === undefined)(
+  `devices sync through two workers of a site${skipped}`,
+  async () => {
+    const nats = await NatsCluster.start();
+    onTestFinished(() => nats.stop());
+    await initSite({ servers: nats.addresses, site: "eu", parts: 4, replicas: 1 });
+    const ports = await freePorts(2);
+    const workers = ports.map(async (port, at) => {
+      const [name, site] = [
+        `w${at + 1}`,
+        { name: "eu", nats: nats.addresses, parts: `${at + 1}/2` },
+      ];
+      const members = [{ name, host: LOOPBACK, port }];
+      const worker = await startServer({
+        name,
+        members,
+        site,
+        admin: null,
+        dataDir: null,
+        logLevel: "silent",
+      });
+      onTestFinished(() => worker.stop());
+    });
+    await Promise.all(workers);
+    const links = await Promise.all(ports.map((port) => TcpLink.open({ host: LOOPBACK, port })));
+    const devices = [];
+    for (const [at, link] of links.entries()) {
+      onTestFinished(() => link.close());
+      link.set("reset");
+      const local = await open({ servers: [link.address] });
+      for (let key = 0; key < 20; key++) await local.update(`a/${key}`, at);
+      await local.counter("a/n").add(at + 1);
+      devices.push(local);
+    }
+    for (const link of links) link.set("pass");
+    for (const local of [...devices, ...devices]) await local.synced();
+    for (const local of devices) {
+      for (let key = 0; key < 20; key++) expect(await valuesOf(local, `a/${key}`)).toEqual([0, 1]);
+      expect(await local.counter("a/n").value()).toBe(3);
+    }
+    for (let key = 0; key < 20; key++) await devices[0]?.delete(`a/${key}`);
+    for (const local of devices) await local.synced();
+    for (const local of devices) expect(await all(local.entries())).toMatchObject([{ key: "a/n" }]);
+  },
+  180_000,
+);

@@ -1,0 +1,25 @@
+import { join } from "node:path";
+import { rolldown } from "rolldown";
+
+/** Bundles a module of this folder as an app's bundler would. Any warning, such as one about a Node module, is an error. */
+export async function bundle(source: string): Promise<string> {
+  const input = join(import.meta.dirname, "app.js");
+  const build = await rolldown({
+    input,
+    platform: "browser",
+    plugins: [
+      {
+        name: "app",
+        resolveId: (id) => (id === input ? id : undefined),
+        load: (id) => (id === input ? source : undefined),
+      },
+    ],
+    checks: { bundlerTimings: false },
+    onLog(_, log) {
+      throw new Error(log.message);
+    },
+  });
+  const { output } = await build.generate({ format: "esm", minify: true, codeSplitting: false });
+  await build.close();
+  return output[0].code;
+}
