@@ -342,7 +342,7 @@ describe("errors", () => {
       /^--(keep|delete) and --(keep|delete) cannot be used together\.$/,
     ],
     [["resolve", "a", "--parse"], /^--parse needs --value\.$/],
-    [["trace", "--width", "5"], /^--width needs a whole number from 20 to 100000, not "5"\.$/],
+    [["trace", "--width", "5"], /^--width needs an integer from 20 to 100000, not "5"\.$/],
     [["trace", tmpdir()], / is a folder\.$/],
     [["completion", "tcsh"], /^Unknown shell "tcsh"\. Use bash, zsh or fish\.$/],
   ])("2: %j", async (args, message) => {

@@ -49,7 +49,7 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     };
     await Promise.all([clicks(), additions()]);
     await says(value(page), /^64$/);
-    // The page shows an addition as soon as one server has it.
+    // The page shows an increment as soon as one server has it.
     await expect.poll(() => counter.value()).toBe(64);
     await button(page, "Add 1").click();
     await says(page.locator(".note.good"), "Added 1.");

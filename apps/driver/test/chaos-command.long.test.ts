@@ -27,11 +27,11 @@ describe("without starting servers", () => {
   test.each<[string[], RegExp]>([
     [["--faults", "kil"], /--faults: unknown fault kil\. Use kill, /],
     [["--servers", "2", "--faults", "partial-partition"], /partial-partition needs 3 servers/],
-    [["--seed", "x"], /--seed needs a whole number from 0 to 2\^64 - 1, not "x"/],
+    [["--seed", "x"], /--seed needs an integer from 0 to 2\^64 - 1, not "x"/],
     [["--duration", "soon"], /--duration needs a time up to 24h, such as 90s or 10m, not "soon"/],
     [["--replay", "nowhere"], /--replay: cannot read nowhere/],
     [["--replay", "nowhere", "--seed", "1"], /--replay and --seed cannot be used together/],
-    [["--replay", schedule], /:1:\d+: expected a whole number from 1 to 16, got 99/],
+    [["--replay", schedule], /:1:\d+: expected an integer from 1 to 16, got 99/],
     [["--out", "."], /--out: \. is not empty/],
   ])("%j is wrong usage", async (args, message) => {
     const { code, stdout, stderr } = await runCommand("chaos", ...args);

@@ -9,10 +9,7 @@ describe("wrong flags and arguments", () => {
   test.each<[string[], string]>([
     [["run", "--port", "1"], "Unknown flag: --port\nDid you mean --ports?"],
     [["show", "--bail"], `Unknown flag: --bail\n${howTo("show")}`],
-    [
-      ["run", "--jobs", "17"],
-      `--jobs needs a whole number from 1 to 16, not "17".\n${howTo("run")}`,
-    ],
+    [["run", "--jobs", "17"], `--jobs needs an integer from 1 to 16, not "17".\n${howTo("run")}`],
     [["run", "--bail=1"], `--bail does not take a value.\n${howTo("run")}`],
     [
       ["simulate", "--seeds", "1", "--minutes", "2"],

@@ -95,7 +95,7 @@ describe("a counter", () => {
     expect((await add(server, "?ttlMs=60000")).body).not.toHaveProperty("ttlMs");
   });
 
-  it("rejects what is not a whole number, and keys that hold something else", async () => {
+  it("rejects what is not an integer, and keys that hold something else", async () => {
     const server = await alone();
     for (const amount of ["1.5", "many", "99999999999999999", ""])
       expect([amount, (await add(server, `?amount=${amount}`)).status]).toEqual([amount, 400]);

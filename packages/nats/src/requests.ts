@@ -34,7 +34,7 @@ export type Answer = (request: Uint8Array, signal: AbortSignal) => Promise<Uint8
 
 /** A worker that takes requests. */
 export interface Serving {
-  /** Takes no more requests, and resolves when those under way are answered. Those that wait for long go to another worker. */
+  /** Takes no more requests, and resolves when those in flight are answered. Those that wait for long go to another worker. */
   close(): Promise<void>;
 }
 

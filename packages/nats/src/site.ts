@@ -138,7 +138,7 @@ export class Site {
     return new Snapshots(nats, site, (once) => once());
   }
 
-  /** What operators should know of NATS. Resolves within seconds, also if NATS does not answer. */
+  /** What operators should know of NATS. Resolves within seconds, even if NATS does not answer. */
   health(): Promise<SiteHealth> {
     return healthOf(this.#nats, this.logs);
   }

@@ -36,7 +36,7 @@ export const TOKEN_BYTES_MAX = 1024;
 /** The longest token of a user. The JWTs of identity providers need this much. */
 export const JWT_BYTES_MAX: number = 8 * KIB;
 
-/** The longest id of an addition to a counter, in bytes of UTF-8. */
+/** The longest id of an increment to a counter, in bytes of UTF-8. */
 export const ADDITION_ID_BYTES_MAX = 64;
 
 /** The longest id of a writer, in bytes of UTF-8. */

@@ -57,9 +57,9 @@ export interface Tuning {
   readonly waitingRequestsMax: number;
   /** Deletes remembered for absent members. If there are more, those members compare key by key when they return. */
   readonly rememberedDeletesMax: number;
-  /** The newest additions to a counter that a server can tell from repetitions. */
+  /** The newest increments to a counter that a server can tell from repetitions. */
   readonly newAdditionsMax?: number;
-  /** For each member that is away, and may have the same additions: so many since it left. */
+  /** For each member that is away, and may have the same increments: so many since it left. */
   readonly awayAdditionsMax?: number;
   /** Siblings that a client's update may leave. Does not limit replication. */
   readonly siblingsMax: number;

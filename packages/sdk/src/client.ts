@@ -229,7 +229,7 @@ export interface Access {
   delete<T = Data>(key: string, options?: WriteOptions): Promise<DeleteResult<T>>;
 
   /**
-   * Lists the keys that begin with `prefix` (default: all), in the order of their UTF-8 bytes. Continues at another server if
+   * Lists the keys that start with `prefix` (default: all), in the order of their UTF-8 bytes. Continues at another server if
    * one fails. This is not a snapshot: keys that are created or deleted meanwhile may be missing.
    */
   keys(prefix?: string, options?: KeysOptions): AsyncIterableIterator<KeyEntry>;
@@ -241,7 +241,7 @@ export interface Access {
   entries<T = Data>(prefix?: string, options?: EntriesOptions): AsyncIterableIterator<Entry<T>>;
 
   /**
-   * Follows the keys that begin with `prefix` (default: all), from now on or from a token. Skips no change when connections
+   * Follows the keys that start with `prefix` (default: all), from now on or from a token. Skips no change when connections
    * break or another server answers, but may repeat some, and tell several updates of a key as one.
    *
    * @throws {LostError} if earlier changes existed only on a lost disk: start again without a token

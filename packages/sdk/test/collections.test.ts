@@ -24,7 +24,7 @@ describe("a counter", () => {
     expect(added.map(({ value }) => value)).toEqual([1, 3, 4, 7, 8]);
   });
 
-  it("goes on from a whole number that was written as a text", async () => {
+  it("goes on from an integer that was written as a text", async () => {
     await client.update("typed", "5");
     expect(await client.counter("typed").value()).toBe(5);
     expect((await client.counter("typed").add(2)).value).toBe(7);
@@ -54,7 +54,7 @@ describe("a counter", () => {
     expect(added).not.toHaveProperty("ttlMs");
   });
 
-  it("is a whole number", async () => {
+  it("is an integer", async () => {
     await client.update("text", "five");
     expect(await errorOf(client.counter("text").add())).toMatchObject({ code: "VC_BAD_REQUEST" });
     expect(await errorOf(client.counter("text").value())).toMatchObject({

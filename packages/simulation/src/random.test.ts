@@ -87,7 +87,7 @@ describe("Random", () => {
     }
   });
 
-  it("spreads whole numbers evenly below the limit", () => {
+  it("spreads integers evenly below the limit", () => {
     const random = new Random(1n);
     for (const limit of [1, 2, 3, 7, 10, 100]) {
       const counts = new Uint32Array(limit);

@@ -37,13 +37,13 @@ export class Random {
   }
 
   /**
-   * A whole number from 0 to `limit` − 1. The probabilities differ by at most `limit` in 2^32.
+   * An integer from 0 to `limit` − 1. The probabilities differ by at most `limit` in 2^32.
    *
-   * @throws RangeError unless the limit is a whole number from 1 to 2^32.
+   * @throws RangeError unless the limit is an integer from 1 to 2^32.
    */
   below(limit: number): number {
     if (!(limit >= 1 && limit <= 2 ** 32 && Number.isInteger(limit))) {
-      throw new RangeError(`limit: ${limit} is not a whole number from 1 to 2^32`);
+      throw new RangeError(`limit: ${limit} is not an integer from 1 to 2^32`);
     }
     // The product is exact only up to 53 bits, but rounding it never reaches the limit.
     return Math.floor((this.#next() / 2 ** 32) * limit);

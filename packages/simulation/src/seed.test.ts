@@ -22,8 +22,7 @@ it("refuses everything else, and says what it wants", () => {
   expect(() => parseSeed("twelve")).toThrow(
     expect.objectContaining({
       code: "VC_SIMULATION_SEED",
-      message:
-        'seed: "twelve" is not a whole number from 0 to 2^64 - 1, decimal or 0x and hexadecimal',
+      message: 'seed: "twelve" is not an integer from 0 to 2^64 - 1, decimal or 0x and hexadecimal',
     }),
   );
   // A long text is not repeated in full.

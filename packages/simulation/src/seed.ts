@@ -9,13 +9,13 @@ import { SimulationError } from "./errors.js";
 /** The largest seed: 64 bits, all set. */
 export const SEED_MAX: bigint = 2n ** 64n - 1n;
 
-/** A seed is not a whole number from 0 to 2^64 − 1. */
+/** A seed is not an integer from 0 to 2^64 − 1. */
 export class InvalidSeedError extends SimulationError {
   readonly code = "VC_SIMULATION_SEED";
   constructor(given: string, options?: ErrorOptions) {
     const shown = given.length > 40 ? `${given.slice(0, 40)}…` : given;
     super(
-      `seed: ${JSON.stringify(shown)} is not a whole number from 0 to 2^64 - 1, decimal or 0x and hexadecimal`,
+      `seed: ${JSON.stringify(shown)} is not an integer from 0 to 2^64 - 1, decimal or 0x and hexadecimal`,
       options,
     );
   }

@@ -78,7 +78,7 @@ const encoder = {
   decode: (source: Uint8Array): Uint8Array => copied(source, 0, source.length),
 };
 
-/** An open environment. Its database is opened apart: that waits for a commit under way in another process. */
+/** An open environment. Its database is opened apart: that waits for a commit in flight in another process. */
 export class Environment {
   readonly #options: object;
   readonly #Database: DatabaseClass;
@@ -119,7 +119,7 @@ export class Environment {
     return this.#database;
   }
 
-  /** To be called when no batch is under way. */
+  /** To be called when no batch is in flight. */
   async close(): Promise<void> {
     // lmdb closes an environment through one of its databases only; this stands in for one that was never opened.
     const database =

@@ -1,6 +1,6 @@
 /**
  * A store beside a map, over thousands of random steps: small batches, long ones and deletes, with segments so small that the
- * journal goes round all the time, and reads at every moment of it, also while a batch is under way.
+ * journal goes round all the time, and reads at every moment of it, also while a batch is in flight.
  */
 import { setImmediate } from "node:timers/promises";
 
@@ -88,7 +88,7 @@ describe.each([8, 24, 64])("a store with segments of %i KiB", { timeout: 300_000
       const next = new Map(twin);
       follow(next, batch);
       const written = store.write(batch);
-      // Reads while it is under way see all of it or nothing.
+      // Reads while it is in flight see all of it or nothing.
       for (let turns = below(random, 3); turns > 0; turns--) {
         check(store, [twin, next], random, `${at}, under way`);
         await setImmediate();

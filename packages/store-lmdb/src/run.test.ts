@@ -7,7 +7,7 @@ import { bytes, follow, pairsIn, pairsOf, type Twin } from "../test/support/twin
 
 const KEYS = 3_000;
 
-/** The keys of a batch, in order, before all that begin with "m". */
+/** The keys of a batch, in order, before all that start with "m". */
 function keysOf(batch: number): string[] {
   return Array.from({ length: KEYS }, (_, i) => `c${String(batch * KEYS + i).padStart(8, "0")}`);
 }

@@ -22,7 +22,7 @@ export interface Run {
 
 const NO_RUN: Run = { run: 0, behind: [] };
 
-/** Finds out whether a batch begins with keys in order that no other key lies between. */
+/** Finds out whether a batch starts with keys in order that no other key lies between. */
 export function findRun(database: Database, puts: Batch["puts"]): Run {
   const start = puts[0]?.[0];
   const middle = puts[RUN_PAIRS_MIN - 1]?.[0];

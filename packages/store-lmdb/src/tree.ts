@@ -143,7 +143,7 @@ export class Tree {
     }
   }
 
-  /** When no commit is under way. */
+  /** When no commit is in flight. */
   async close(): Promise<void> {
     try {
       await this.#environment.close();

@@ -44,7 +44,7 @@ class Example extends CheckedCommand {
 
 test.each<[line: string, message: string, hint?: string]>([
   ["", "Missing argument: KEY"],
-  ["--ports 1 2 a --json", '--ports needs a whole number from 1 to 65535, not "a".', "takes all"],
+  ["--ports 1 2 a --json", '--ports needs an integer from 1 to 65535, not "a".', "takes all"],
   ["--ports 1 2", "Missing argument: KEY", "--ports takes all words that follow it. Put other"],
   ["a bash b c", "Unexpected arguments: b and c"],
   ["a tcsh", 'Unknown shell "tcsh". Use bash, zsh or fish.'],
@@ -56,7 +56,7 @@ test.each<[line: string, message: string, hint?: string]>([
   ["a --parse", "--parse needs --value."],
   ["a --trim", "--trim needs --value."],
   ["a --delete --value x", "--delete and --value cannot be used together."],
-  ["a --width 5", '--width needs a whole number of at least 20, not "5".'],
+  ["a --width 5", '--width needs an integer of at least 20, not "5".'],
   ["a --width", "Flag --width expects a value."],
 ])("%j: %s", async (line, message, hint) => {
   const problem = (await Example.problemOf(line)) as { message: string; hint?: string };

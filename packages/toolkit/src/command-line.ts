@@ -154,11 +154,8 @@ function withOwnErrors<D extends Definition>(definition: D, name: string): D {
 
 /** What `Flags.integer` takes: the only flags of ours that reject a value by themselves. */
 function numberText({ min, max }: Definition): string {
-  if (min === undefined)
-    return max === undefined ? "a whole number" : `a whole number up to ${max}`;
-  return max === undefined
-    ? `a whole number of at least ${min}`
-    : `a whole number from ${min} to ${max}`;
+  if (min === undefined) return max === undefined ? "an integer" : `an integer up to ${max}`;
+  return max === undefined ? `an integer of at least ${min}` : `an integer from ${min} to ${max}`;
 }
 
 /** Whether all words after a flag are its values. */

@@ -58,7 +58,7 @@ export interface NatsHealth {
   readonly unchecked?: { readonly message: string; readonly hint: string };
 }
 
-/** A worker has the id of its site. The id of any other server begins with its name. */
+/** A worker has the id of its site. The id of any other server starts with its name. */
 export function isWorker({ name, node }: Readonly<Record<"name" | "node", string>>): boolean {
   return node !== "" && !node.startsWith(`${name}~`);
 }
@@ -70,7 +70,7 @@ export function coverOf<T extends Pick<WorkerSite, "first" | "last" | "parts">>(
   const workers: T[] = [];
   const gaps: Range[] = [];
   let next = 0;
-  // Of workers that begin with the same part, the one with the most comes first.
+  // Of workers that start with the same part, the one with the most comes first.
   for (const site of [...sites].sort((a, b) => a.first - b.first || b.last - a.last)) {
     if (site.last < next) continue;
     if (site.first > next) gaps.push({ first: next, last: site.first - 1 });

@@ -65,7 +65,7 @@ export const WHICH_ARE_UP = advice`To see which servers are up:  ${vc("status")}
 
 const READ_FIRST = advice`Before you write again, read the key:  ${vcForKey("read")}`;
 
-/** The hint after an addition without an id. */
+/** The hint after an increment without an id. */
 export const MAY_COUNT_TWICE = advice`If you add again, it may count twice. Read the counter first:  ${vcForKey("read")}`;
 
 /** Replace the SDK's hints, which name options of functions, not flags. */
@@ -293,7 +293,7 @@ function unreachableHint(attempts: readonly ServerAttempt[], security?: Security
   return [security ? howToStart(security) : START_SERVERS, FIND_CAUSE, SERVERS_ELSEWHERE];
 }
 
-/** A message or a hint of another package, which begins with a small letter. */
+/** A message or a hint of another package, which starts with a small letter. */
 export function asSentence(message: string): string {
   return sentence(message.charAt(0).toUpperCase() + message.slice(1));
 }

@@ -169,7 +169,7 @@ export function commandLine(
   const quoted = words.map(shellWord);
   const isForShell = flags.length === 0 && call.shellCommands?.includes(command) === true;
   const allFlags = isForShell ? [] : [...flags.map(shellWord), ...flagsFor(call, command)];
-  // An argument that begins with a dash must follow a double dash.
+  // An argument that starts with a dash must follow a double dash.
   const ordered = words.some((word) => word.startsWith("-"))
     ? [...allFlags, "--", ...quoted]
     : [...quoted, ...allFlags];

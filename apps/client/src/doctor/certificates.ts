@@ -70,7 +70,7 @@ export async function checkServerCertificates(
   return findings;
 }
 
-/** Looks at the certificate that each server shows, also if an unknown authority has signed it. */
+/** Looks at the certificate that each server shows, even if an unknown authority has signed it. */
 export async function checkShownCertificates(
   servers: readonly ServerAddress[],
   nowMs: number,

@@ -65,7 +65,7 @@ export function standardInput(): NodeJS.ReadStream & { fd: 0 } {
   return process.stdin;
 }
 
-/** @throws UsageError unless it is a whole number that counters can hold */
+/** @throws UsageError unless it is an integer that counters can hold */
 export function parseAmount(text = "1"): number {
   if (!/^[+-]?\d+$/.test(text)) {
     throw new UsageError(`AMOUNT must be an integer, not ${JSON.stringify(text)}`);

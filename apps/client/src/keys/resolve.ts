@@ -143,5 +143,5 @@ export function isForJson(versions: readonly Version[]): boolean {
 
 /** A value that the user typed to replace these. @throws UsageError when it must be JSON and is not */
 export function typedValue(text: string, versions: readonly Version[]): Data {
-  return isForJson(versions) ? parseJsonValue(text, 'For a text, use quotes: "tea"') : text;
+  return isForJson(versions) ? parseJsonValue(text, 'For a string, use quotes: "tea"') : text;
 }

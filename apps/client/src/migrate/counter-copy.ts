@@ -1,7 +1,7 @@
 /**
  * Copies counters that both sides add to: the site's counter gets what the cluster's has counted since the last copy.
  *
- * The record has an addition before it is sent, with an id. So it counts once, although a copy may be interrupted.
+ * The record has an increment before it is sent, with an id. So it counts once, although a copy may be interrupted.
  */
 import { randomBytes } from "node:crypto";
 
@@ -16,13 +16,13 @@ export interface CounterState {
   readonly sum: number;
   /** When the counter expires. */
   readonly expiresMs?: number | undefined;
-  /** An addition that the site may lack. It is part of `sum`. */
+  /** An increment that the site may lack. It is part of `sum`. */
   readonly pending?: { readonly amount: number; readonly id: string } | undefined;
 }
 
 /** Remembers the counters between copies. */
 export interface CounterRecord extends Copied {
-  /** What the keys of counters begin with, as the first copy was given. None of them was ever copied as a value. */
+  /** What the keys of counters start with, as the first copy was given. None of them was ever copied as a value. */
   readonly prefixes: readonly string[];
   counterOf(key: string): CounterState | undefined;
   setCounter(key: string, state: CounterState): void;
@@ -123,7 +123,7 @@ function beginsWith(key: string, prefixes: readonly string[]): boolean {
   return prefixes.some((prefix) => key.startsWith(prefix));
 }
 
-/** The site also adds to a whole number that is written as text, as `vc resolve` does. */
+/** The site also adds to an integer that is written as text, as `vc resolve` does. */
 function asNumber(version: DottedVersion): DottedVersion {
   const { value } = version;
   const isWritten = typeof value === "string" && /^-?\d+$/.test(value);

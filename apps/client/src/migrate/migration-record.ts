@@ -107,7 +107,7 @@ export class MigrationRecord implements CounterRecord {
   /**
    * Call it before the first `add`.
    *
-   * @param prefixes what the keys of counters begin with. The first copy decides
+   * @param prefixes what the keys of counters start with. The first copy decides
    * @throws FileError
    */
   async begin(prefixes: readonly string[] = []): Promise<void> {

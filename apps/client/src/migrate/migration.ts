@@ -46,7 +46,7 @@ export interface MigrationOptions {
   readonly source: Session;
   readonly site: Client;
   readonly record: MigrationRecord;
-  /** What the keys of counters begin with to which both sides add. */
+  /** What the keys of counters start with to which both sides add. */
   readonly counters: readonly string[];
   readonly signal: AbortSignal;
   /** Receives what is being done, for people. */
@@ -58,7 +58,7 @@ export class Migration {
   readonly written = { copied: 0, deleted: 0, conflict: 0 };
   /** The last comparison: keys with the same values on both sides, and those that clients have changed in the site. */
   readonly compared = { same: 0, changed: 0 };
-  /** How many keys with whole numbers were copied as values. They may be counters. */
+  /** How many keys with integers were copied as values. They may be counters. */
   numbers = 0;
   /** The first keys of each kind. */
   readonly shown = {

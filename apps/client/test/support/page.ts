@@ -51,7 +51,7 @@ export class TestPage {
   }
 }
 
-/** Waits until an element has a text. */
+/** Waits until an element has a string. */
 export async function says(locator: Locator, text: string | RegExp): Promise<void> {
   const first = locator.first();
   await expect.poll(() => first.textContent({ timeout: 1_000 }).catch(() => "")).toMatch(text);

@@ -35,10 +35,10 @@ describe("a mistake is reported with its place", () => {
   const withFault = (change: object): object => ({ faults: [{ ...fault, ...change }] });
   test.each<[object, string]>([
     [{ format: 2 }, "x:1:11: expected 1, got 2"],
-    [{ seed: "-1" }, 'expected a whole number from 0 to 2^64 - 1, got "-1"'],
-    [{ servers: 0 }, "expected a whole number from 1 to 16, got 0"],
+    [{ seed: "-1" }, 'expected an integer from 0 to 2^64 - 1, got "-1"'],
+    [{ servers: 0 }, "expected an integer from 1 to 16, got 0"],
     [{ load: [] }, "expected a load, got a list"],
-    [{ tuning: { graceMs: "1" } }, "expected a whole number from 0 to "],
+    [{ tuning: { graceMs: "1" } }, "expected an integer from 0 to "],
     [{ faults: {} }, "expected a list, got a mapping"],
     [withFault({ kind: "kil" }), 'got "kil" (did you mean `kill`?)'],
     [withFault({ server: 3 }), "expected a server: 0 to 2, or s1 to s3, got 3"],
@@ -63,5 +63,5 @@ describe("a mistake is reported with its place", () => {
 });
 
 test.each(["", "x", "1.5", "-1", "18446744073709551616", "0x10"])("%j is no seed", (text) => {
-  expect(() => seedOf(text, "--seed")).toThrow(/^--seed needs a whole number/);
+  expect(() => seedOf(text, "--seed")).toThrow(/^--seed needs an integer/);
 });

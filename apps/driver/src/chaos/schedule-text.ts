@@ -21,7 +21,7 @@ const SERVERS_MAX = 16;
 const COUNT_MAX = 1_000_000;
 /** The longest time of a timer. */
 const MS_MAX = 2 ** 31 - 1;
-const SEED = "a whole number from 0 to 2^64 - 1";
+const SEED = "an integer from 0 to 2^64 - 1";
 
 export function formatChaosSchedule(schedule: ChaosSchedule): string {
   const { seed, faults, killsMax, ...rest } = schedule;
@@ -45,7 +45,7 @@ export function parseChaosSchedule(json: string, file: string): ChaosSchedule {
   throw new UsageError(new ScenarioSyntaxError(read.problems).message);
 }
 
-/** @throws UsageError unless the text is a whole number from 0 to 2^64 - 1 */
+/** @throws UsageError unless the text is an integer from 0 to 2^64 - 1 */
 export function seedOf(value: string, flag: string): bigint {
   if (isSeed(value)) return BigInt(value);
   throw new UsageError(`${flag} needs ${SEED}, not ${JSON.stringify(value)}.`);

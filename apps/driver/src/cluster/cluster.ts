@@ -54,7 +54,7 @@ export const CLUSTER_NAME = "vc-driver";
 const CONNECT_MS = 5_000;
 /** Short, because a status is asked for again and again. */
 const STATUS_MS = 3_000;
-/** Always the built file, also when this module runs from source, because the process runs in plain Node. */
+/** Always the built file, even when this module runs from source, because the process runs in plain Node. */
 const MAIN = join(
   dirname(createRequire(import.meta.url).resolve("@vclock/server/package.json")),
   "dist/main.js",

@@ -27,7 +27,7 @@ export const SERVERS_MAX = 64;
 export const TIMEOUT_MS_MAX = 600_000;
 
 export const level: Read<Level> = oneOf(["one", "quorum", "all"]);
-export const timeoutMs: Read<number> = integer(1, TIMEOUT_MS_MAX, "milliseconds, a whole number");
+export const timeoutMs: Read<number> = integer(1, TIMEOUT_MS_MAX, "milliseconds, an integer");
 export const key: Read<string> = (spot) => {
   const value = scalar(spot, "a key");
   // A key that looks like a number or a boolean is still text, exactly as written.

@@ -79,7 +79,7 @@ describe("what is wrong is named with its file, line, column and what was expect
     ],
     [
       "{ read: k, timeoutMs: soon }",
-      ['x.yaml:5:27: expected milliseconds, a whole number from 1 to 600000, got "soon"'],
+      ['x.yaml:5:27: expected milliseconds, an integer from 1 to 600000, got "soon"'],
     ],
     [
       "{ read: k, expect: { clock: '1,0' } }",
@@ -181,7 +181,7 @@ describe("what is wrong is named with its file, line, column and what was expect
     [
       "tuning that is no number",
       `tuning: { heartbeatMs: fast }\n${HEAD}  - heal\n`,
-      /^x\.yaml:1:24: expected a whole number/,
+      /^x\.yaml:1:24: expected an integer/,
     ],
     ["no YAML at all", "name: [x\nteaches: y\n", /^x\.yaml:\d+:\d+: /],
     ["a field twice", `name: z\n${HEAD}  - heal\n`, /^x\.yaml:2:1: Map keys must be unique$/],

@@ -53,7 +53,7 @@ function ports(servers: number): Read<readonly number[]> {
 
 /** Names and values of the replica's tuning. */
 export const tuning: Read<Readonly<Record<string, number>>> = (spot) => {
-  const expected = "a mapping of tuning names to whole numbers, such as heartbeatMs: 100";
+  const expected = "a mapping of tuning names to integers, such as heartbeatMs: 100";
   const fields = new Fields(spot, expected);
   const read = integer(0, Number.MAX_SAFE_INTEGER);
   return Object.fromEntries(

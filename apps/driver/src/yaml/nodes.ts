@@ -139,7 +139,7 @@ export function text(expected: string): Read<string> {
   };
 }
 
-export function integer(min: number, max: number, what = "a whole number"): Read<number> {
+export function integer(min: number, max: number, what = "an integer"): Read<number> {
   return number(min, max, what, Number.isInteger);
 }
 

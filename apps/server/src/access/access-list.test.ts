@@ -48,12 +48,9 @@ describe("parseAccess", () => {
     [users({ ci: { administer: "no" } }), "users.ci.administer must be true or false"],
     [
       users({ ci: { requestsPerSecond: 0 } }),
-      "users.ci.requestsPerSecond must be a whole number of at least 1",
+      "users.ci.requestsPerSecond must be an integer of at least 1",
     ],
-    [
-      users({ ci: { connections: 1.5 } }),
-      "users.ci.connections must be a whole number of at least 1",
-    ],
+    [users({ ci: { connections: 1.5 } }), "users.ci.connections must be an integer of at least 1"],
     [
       users({ anonymous: { tokens: [hash] } }),
       "users.anonymous.tokens must be left out: this is the user of clients without a token",

@@ -122,7 +122,7 @@ const SWITCH: Rule = {
   isValid: (value) => typeof value === "boolean",
 };
 const LIMIT: Rule = {
-  allowed: "a whole number of at least 1",
+  allowed: "an integer of at least 1",
   isValid: (value) => Number.isSafeInteger(value) && Number(value) >= 1,
 };
 

@@ -122,7 +122,7 @@ describe("a watch", () => {
     [["flags/"], "flags/"],
     [["flags/a", "flags/b"], "flags/"],
     [["a", "b"], ""],
-    // Two characters that begin with the same half of a pair.
+    // Two characters that start with the same half of a pair.
     [["\u{1F600}", "\u{1F601}"], ""],
   ])("of %j asks for %j", (watch, prefix) => {
     expect(narrow({ ...NOBODY, watch }, changes)).toMatchObject({ prefix });

@@ -46,7 +46,7 @@ export function whyDenied(user: User, request: ClientRequest): string | undefine
   if ("key" in request) {
     const denied = keysOf(request).find((key) => !isAllowed(user, need, key));
     if (denied !== undefined) return denial(user, need, denied);
-    // A page of keys shows all that begin with the request's key.
+    // A page of keys shows all that start with the request's key.
     const lists = request.type === "read" && request.page !== undefined;
     return lists && !isAllowed(user, "list", request.key)
       ? denial(user, "list", request.key)
@@ -144,7 +144,7 @@ export function lastKey(prefix: string): string {
   return prefix + "\u{10FFFF}".repeat(Math.floor(room / 4)) + rest;
 }
 
-/** What all keys that the user may watch begin with. */
+/** What all keys that the user may watch start with. */
 function commonPrefix(user: User, { prefix }: ChangesRequest): string {
   const parts = visibleParts(user, "watch", prefix);
   const [first = prefix] = parts;

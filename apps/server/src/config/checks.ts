@@ -20,7 +20,7 @@ export function wholeNumber(min: number, max: number = Infinity): Schema<number>
   const range = max === Infinity ? `of ${min} or more` : `from ${min} to ${max}`;
   return v.custom<number>(
     (value) => Number.isSafeInteger(value) && Number(value) >= min && Number(value) <= max,
-    ({ input }) => `${String(input)} is not a whole number ${range}`,
+    ({ input }) => `${String(input)} is not an integer ${range}`,
   );
 }
 
@@ -75,7 +75,7 @@ export function fields<Entries extends Record<string, v.GenericSchema>>(
   );
 }
 
-/** An object of whole numbers, each of which has a default. */
+/** An object of integers, each of which has a default. */
 export function numbers<T extends object>(defaults: T, min: number, unknown: string): Schema<T> {
   const entries = Object.entries(defaults).map(
     ([field, usual]) => [field, v.exactOptional(wholeNumber(min), usual)] as const,

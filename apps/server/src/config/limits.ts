@@ -19,7 +19,7 @@ export interface Limits {
   /** Bytes waiting for a client to read them, beyond which it is disconnected. One reply always fits. */
   readonly clientBufferBytesMax: number;
   /**
-   * Bytes of requests under way and of unread replies, of all clients on both ports; what has no room waits. A read of
+   * Bytes of requests in flight and of unread replies, of all clients on both ports; what has no room waits. A read of
    * several keys may take a quarter. An eighth of the memory that the process may use, by default.
    */
   readonly clientBytesMax: number;

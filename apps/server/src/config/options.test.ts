@@ -48,7 +48,7 @@ describe("checkOptions", () => {
     ],
     ["no object", null, "the configuration: not an object"],
     ["an unknown option", { ...good, datadir: "x" }, "datadir: no such option"],
-    ["no name", { ...good, name: undefined }, "name: undefined is not a text"],
+    ["no name", { ...good, name: undefined }, "name: undefined is not a string"],
     [
       "a name that is no member's",
       { ...good, name: "s9" },
@@ -71,7 +71,7 @@ describe("checkOptions", () => {
       { ...good, members: [{ ...members[0], port: "9990" }] },
       'members[0].port: "9990" is not a port',
     ],
-    ["no data directory said", { name: "s1", members }, "dataDir: undefined is not a text"],
+    ["no data directory said", { name: "s1", members }, "dataDir: undefined is not a string"],
     ["an unknown level", { ...good, logLevel: "loud" }, 'logLevel: "loud" is none of trace, debug'],
     ["unknown tuning", { ...good, tuning: { heartbeat: 1 } }, "tuning.heartbeat: no such setting"],
     [

@@ -115,7 +115,7 @@ export const LOOPBACK = "127.0.0.1";
 /** The admin port lies this far below the port that it belongs to. */
 const ADMIN_PORT_BELOW = 1_000;
 
-const text = check.is<string>((value) => typeof value === "string" && value !== "", "a text");
+const text = check.is<string>((value) => typeof value === "string" && value !== "", "a string");
 const path = v.pipe(
   text,
   v.transform((given) => resolve(given)),
@@ -171,7 +171,7 @@ const SITE = check.fields({
   parts: v.optional(v.any()),
   credentialsFile: v.optional(path),
   tls: v.optional(check.fields({ ca: pem, cert: pem, key: pem })),
-  snapshotMs: v.optional(v.custom<number>(isPositive, "expected a whole number of 1 or more")),
+  snapshotMs: v.optional(v.custom<number>(isPositive, "expected an integer of 1 or more")),
   skipsLostEntries: v.optional(v.boolean("expected true or false")),
 } satisfies Record<keyof SiteSettings, unknown>);
 

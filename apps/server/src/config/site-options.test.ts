@@ -24,8 +24,8 @@ describe("the options of a worker", () => {
   it.each([
     ["no address", { nats: [] }, "site.nats: expected a list of at least one address"],
     ["a text for the addresses", { nats: "nats://a" }, "site.nats: expected a list"],
-    ["an empty address", { nats: [""] }, 'site.nats[0]: "" is not a text'],
-    ["no name", { name: undefined }, "site.name: undefined is not a text"],
+    ["an empty address", { nats: [""] }, 'site.nats[0]: "" is not a string'],
+    ["no name", { name: undefined }, "site.name: undefined is not a string"],
     ["no parts", { parts: "all" }, 'site.parts: "all" is neither a share such as 2/8 nor'],
     ["a share of 0", { parts: "0/8" }, 'site.parts: "0/8" is neither'],
     ["more shares than there are", { parts: "9/8" }, 'site.parts: "9/8" is neither'],

@@ -48,7 +48,7 @@ export const OPTIONAL_STRING: Field<string | undefined> = {
   parse(given, name) {
     if (given === undefined || given === null) return undefined;
     if (typeof given === "string") return given;
-    throw HttpError.badRequest(`${name} is not a text`);
+    throw HttpError.badRequest(`${name} is not a string`);
   },
 };
 
@@ -94,7 +94,7 @@ export const TTL: Field<number | undefined> = {
     if (given === undefined) return undefined;
     const ms = typeof given === "string" && /^\d{1,15}$/.test(given) ? Number(given) : given;
     if (typeof ms === "number" && Number.isInteger(ms) && ms >= 1 && ms <= TTL_MS_MAX) return ms;
-    throw HttpError.badRequest(`${name} is not a whole number from 1 to ${TTL_MS_MAX}`);
+    throw HttpError.badRequest(`${name} is not an integer from 1 to ${TTL_MS_MAX}`);
   },
 };
 

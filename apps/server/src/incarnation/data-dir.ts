@@ -67,7 +67,7 @@ export function followLink(dataDir: string): string {
 }
 
 /**
- * Puts a data directory out of the way; the next incarnation begins with an empty one in its place.
+ * Puts a data directory out of the way; the next incarnation starts with an empty one in its place.
  *
  * @returns its new path
  * @throws DataDirectoryError if it cannot be renamed

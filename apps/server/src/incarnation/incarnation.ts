@@ -47,7 +47,7 @@ export interface Incarnation {
   askWorkers?(): Promise<SiteWorkers>;
   /** Hands over what a worker does for others. Called before a planned stop. */
   retire?(graceMs: number): Promise<void>;
-  /** Takes no further step, and releases the store when no batch is under way. */
+  /** Takes no further step, and releases the store when no batch is in flight. */
   close(): Promise<void>;
 }
 

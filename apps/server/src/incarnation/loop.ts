@@ -148,12 +148,12 @@ export class Loop<I extends { readonly type: string } = Input> {
     }
   }
 
-  /** How long the batch under way has been at the store, in milliseconds; 0 when none is. */
+  /** How long the batch in flight has been at the store, in milliseconds; 0 when none is. */
   get writingMs(): number {
     return this.#writingSince === undefined ? 0 : performance.now() - this.#writingSince;
   }
 
-  /** Takes no further step, and resolves when no batch is under way: the store may be closed then. */
+  /** Takes no further step, and resolves when no batch is in flight: the store may be closed then. */
   async halt(): Promise<void> {
     this.#halted = true;
     this.#inputs = [];

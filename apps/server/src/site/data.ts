@@ -36,7 +36,7 @@ export interface WorkerData {
 const FILLING = ".filling";
 /** The worker's own store, as a source of parts. */
 const OWN = "own";
-/** How often to begin again because a newer copy has replaced one that was being loaded. */
+/** How often to start over because a newer copy has replaced one that was being loaded. */
 const ATTEMPTS_MAX = 3;
 const SET_ASIDE_MAX = 5;
 

@@ -1,4 +1,4 @@
-/** Saves snapshots of a worker's store: new workers begin with them, and the logs can then remove old entries. */
+/** Saves snapshots of a worker's store: new workers start with them, and the logs can then remove old entries. */
 import type { Retention, Site } from "@vclock/nats";
 import { DamagedValueError } from "@vclock/replica";
 import { inspectCut } from "@vclock/replica/inspect";

@@ -41,7 +41,7 @@ interface Stranger {
   readonly timer: NodeJS.Timeout;
 }
 
-/** The first byte of a TLS handshake. No frame before a hello is long enough to begin with it, and no HTTP request does. */
+/** The first byte of a TLS handshake. No frame before a hello is long enough to start with it, and no HTTP request does. */
 const TLS_HANDSHAKE = 0x16;
 /** How long sending a rejection may take. */
 const REJECTION_PATIENCE_MS = 1_000;

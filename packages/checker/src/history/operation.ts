@@ -30,8 +30,8 @@ export function readOperation(
 }
 
 function readCommon(fields: Fields, line: number, intern: (text: string) => string): Common {
-  const session = fields.required("session", "a text", text) ?? "";
-  const key = fields.required("key", "a text", text) ?? "";
+  const session = fields.required("session", "a string", text) ?? "";
+  const key = fields.required("key", "a string", text) ?? "";
   const start = fields.required("start", "a time in milliseconds", finite) ?? 0;
   const end = fields.optional("end", "a time in milliseconds", finite);
   if (end !== undefined && end < start) {
@@ -43,7 +43,7 @@ function readCommon(fields: Fields, line: number, intern: (text: string) => stri
   if (outcome === "ok" && end === undefined && !fields.failed) {
     fields.problem("end", "expected a time in milliseconds, as the outcome is ok; found nothing");
   }
-  const server = fields.optional("server", "a text", text);
+  const server = fields.optional("server", "a string", text);
   return {
     session: intern(session),
     key: intern(key),

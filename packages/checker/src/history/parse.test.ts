@@ -191,8 +191,8 @@ describe("parseHistory", () => {
       "operation",
       /"read", "update" or "delete"/,
     ],
-    ["no session", line({ session: undefined }), "session", /a text, found nothing/],
-    ["a key of another type", line({ key: 7 }), "key", /a text, found 7/],
+    ["no session", line({ session: undefined }), "session", /a string, found nothing/],
+    ["a key of another type", line({ key: 7 }), "key", /a string, found 7/],
     ["a time that is none", line({ start: "0" }), "start", /a time in milliseconds, found "0"/],
     ["a time beyond numbers", READ.replace('"end":1', '"end":1e999'), "end", /a time/],
     ["an end before the start", line({ start: 5 }), "end", /not before the start, 5, found 1/],
@@ -260,7 +260,7 @@ describe("parseHistory", () => {
       "before",
       /a clock like .*found an object/,
     ],
-    ["no servers", '{"history":1,"servers":0}', "servers", /a whole number from 1/],
+    ["no servers", '{"history":1,"servers":0}', "servers", /an integer from 1/],
   ])("says what is wrong: %s", (_, text, field, expected) => {
     const [problem] = problemsOf(`\n${text}\n`);
     expect(problem?.line).toBe(2);
@@ -291,7 +291,7 @@ describe("parseHistory", () => {
     expect(error.code).toBe("VC_SIMULATION_HISTORY");
     expect(error.name).toBe("HistorySyntaxError");
     expect(error.message).toBe(
-      "The history cannot be read.\nline 1, key: expected a text, found 1",
+      "The history cannot be read.\nline 1, key: expected a string, found 1",
     );
   });
 

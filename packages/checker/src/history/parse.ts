@@ -157,7 +157,7 @@ export class HistoryParser {
       '"multi-value", "register" or "transactions"',
       oneOf("multi-value", "register", "transactions"),
     );
-    this.#servers = fields.optional("servers", "a whole number from 1", (value) => {
+    this.#servers = fields.optional("servers", "an integer from 1", (value) => {
       const count = finite(value);
       return typeof count === "number" && Number.isSafeInteger(count) && count > 0
         ? count

@@ -18,7 +18,7 @@ export class Facts extends Records {
   readonly lostDisks: boolean;
   readonly newIds: boolean;
   readonly restoredDisks: boolean;
-  /** Learns the dot of a write, also if only a read showed it. */
+  /** Learns the dot of a write, even if only a read showed it. */
   readonly learnKnownDot: Learn = (known, operation) => {
     const dot = this.written.get(operation)?.dot;
     return dot === undefined ? known : withDot(known, dot);

@@ -122,7 +122,7 @@ export function mergeEntries(a: Entries, b: Entries): Entries {
   if (order === "before") return b;
   const common = commonIds(a.ids, b.ids);
   if (common === a.ids.length && common === b.ids.length) shareIds(a, b);
-  // A list that begins with all of the other has the ids of the union.
+  // A list that starts with all of the other has the ids of the union.
   if (common === b.ids.length) return { ids: a.ids, values: raised(a.values, b.values) };
   if (common === a.ids.length) return { ids: b.ids, values: raised(b.values, a.values) };
   return combineEntries(a, b, (x = 0, y = 0) => Math.max(x, y));

@@ -30,7 +30,7 @@ export function sharedIds(ids: readonly NodeId[]): readonly NodeId[] {
   return ids;
 }
 
-/** A known list of this length that begins with this id: likely the one that a decoder reads. O(length of the id). */
+/** A known list of this length that starts with this id: likely the one that a decoder reads. O(length of the id). */
 export function likelyIds(count: number, first: NodeId): readonly NodeId[] | undefined {
   const known = places[placeOf(count, first)];
   return known !== undefined && known.length === count && known[0] === first ? known : undefined;

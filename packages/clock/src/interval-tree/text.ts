@@ -37,7 +37,7 @@ export function textOf(root: Nested): string {
 
 /** Reads `(id, event)`, in normal form or not, with any spaces between. O(length). @throws {InvalidIntervalTreeError} */
 export function readText(text: string): { id: Steps; event: Steps } {
-  if (typeof text !== "string") throw new InvalidIntervalTreeError(`${show(text)} is not a text`);
+  if (typeof text !== "string") throw new InvalidIntervalTreeError(`${show(text)} is not a string`);
   const reader = new TextReader(text);
   reader.expect("(");
   const id = reader.tree(false);

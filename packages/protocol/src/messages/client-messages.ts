@@ -19,7 +19,7 @@ export interface ReadRequest {
   readonly others?: readonly string[] | undefined;
   /** Whether to show the siblings that a merge rule would merge. */
   readonly unmerged?: boolean | undefined;
-  /** Reads a page of the keys that begin with `key`, instead of `key` itself. The reply has them in `others`. */
+  /** Reads a page of the keys that start with `key`, instead of `key` itself. The reply has them in `others`. */
   readonly page?: KeyPage | undefined;
 }
 
@@ -77,16 +77,16 @@ export interface Receipt {
   readonly dots: readonly (Dot | undefined)[];
 }
 
-/** An addition to a counter. */
+/** An increment to a counter. */
 export interface Addition {
   /** A safe integer; negative to subtract. */
   readonly amount: number;
   /**
-   * Names the addition, so that it counts once, however often it is sent and to whichever servers. At least 64 random bits.
+   * Names the increment, so that it counts once, however often it is sent and to whichever servers. At least 64 random bits.
    * `undefined`: it is sent only once.
    */
   readonly id: string | undefined;
-  /** An earlier addition to this key that was sent once, to this server, and answered. The server forgets its id. */
+  /** An earlier increment to this key that was sent once, to this server, and answered. The server forgets its id. */
   readonly settled: string | undefined;
 }
 
@@ -115,7 +115,7 @@ export interface DeleteRequest {
   readonly writer?: Writer | undefined;
 }
 
-/** Asks for one page of the keys that begin with `prefix`, in the order of their UTF-8 bytes. */
+/** Asks for one page of the keys that start with `prefix`, in the order of their UTF-8 bytes. */
 export interface KeysRequest {
   readonly type: "keys";
   readonly id: number;

@@ -53,7 +53,7 @@ const TIMESTAMP = 0xff;
 
 /**
  * Checks that the bytes are exactly one msgpack value within the limits: nil, booleans, integers up to 2^53 - 1, floats,
- * UTF-8 strings, binary, arrays, and the additions of `limits`. O(bytes).
+ * UTF-8 strings, binary, arrays, and the increments of `limits`. O(bytes).
  *
  * Does not compare the keys of a map, so two may be equal.
  *
@@ -69,7 +69,7 @@ export function scanStructure(bytes: Uint8Array, limits: ScanLimits): void {
  * Like `scanStructure`, for a message of known shape. Rejects an unknown message at its code, and an array that the message
  * does not have at that array.
  *
- * @returns whether a long text begins with U+FEFF: see `marked-texts.ts`
+ * @returns whether a long text starts with U+FEFF: see `marked-texts.ts`
  * @throws {UnknownMessageError} if the shape does not know the code.
  * @throws {StructureError}
  */

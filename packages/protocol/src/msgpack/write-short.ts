@@ -8,7 +8,7 @@ import type { Plain } from "./plain.js";
 
 /** Many messages share one buffer. Each begins behind the one before it. */
 const BLOCK_BYTES = 8_192;
-/** For a number that begins within the limit, and ends beyond it. */
+/** For a number that starts within the limit, and ends beyond it. */
 const RESERVE_BYTES = 16;
 
 let block = new ArrayBuffer(0);

@@ -150,7 +150,7 @@ describe("a field of the wrong type is rejected with message, field and expectat
 });
 
 describe("decoding accepts other forms than encoding produces", () => {
-  it("a vector out of order, whole numbers as floats or 64-bit integers", () => {
+  it("a vector out of order, integers as floats or 64-bit integers", () => {
     const vector = pack(having(read, 4, ["s2", 2, "s1", 1]));
     expect(decodeClientRequest(vector)).toMatchObject({
       session: VersionVector.of({ s1: 1, s2: 2 }),

@@ -8,7 +8,7 @@ import { type Value, ValueTag } from "./value.js";
 /** Added to the tag of a stored value that has a stamp. No client can send such a tag, and older servers reject it. */
 export const STAMPED = 256;
 
-/** Clients may use any tag. So the bytes of a reserved value begin with a mark that no value of theirs has by accident. */
+/** Clients may use any tag. So the bytes of a reserved value start with a mark that no value of theirs has by accident. */
 export const RESERVED_TAG = 255;
 export const RESERVED_MARK: readonly number[] = [0xac, 0x6e, 0x8a, 0xaa, 0x1f, 0x00, 0x23, 0x3f];
 /** In stored values, a msgpack array follows the mark. */

@@ -1,4 +1,4 @@
-/** SPEC.md R-15: servers die, also during additions, and come back much later. Clients repeat their additions elsewhere, and each counts once. */
+/** SPEC.md R-15: servers die, also during increments, and come back much later. Clients repeat their increments elsewhere, and each counts once. */
 import { expect, it } from "vitest";
 import { additionOf, numbers } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
@@ -13,7 +13,7 @@ class Run {
   readonly #pick: (count: number) => number;
   readonly #cluster: Cluster;
   readonly #newest: number;
-  /** Whether servers also lose each other. Both sides may then get the same addition at any time, so they must forget none. */
+  /** Whether servers also lose each other. Both sides may then get the same increment at any time, so they must forget none. */
   readonly #isDivided: boolean;
   /** How many messages are on their way all the time. */
   readonly #lag: number;
@@ -30,7 +30,7 @@ class Run {
     });
   }
 
-  /** Also after the next additions, with which servers take out what several have. */
+  /** Also after the next increments, with which servers take out what several have. */
   check(): void {
     const { world } = this.#cluster;
     for (let i = 0; i < 300; i++) this.#act();
@@ -60,7 +60,7 @@ class Run {
     } else this.#add();
   }
 
-  /** Before a server that is back can die again, it has everything, and the others know that. Else additions can count twice (R-15). */
+  /** Before a server that is back can die again, it has everything, and the others know that. Else increments can count twice (R-15). */
   #meet(): void {
     if (this.#isDivided) return;
     const { world } = this.#cluster;
@@ -87,7 +87,7 @@ class Run {
     return world.names.filter((name) => world.isRunning(name));
   }
 
-  /** Makes a new addition, or repeats one of the last. */
+  /** Makes a new increment, or repeats one of the last. */
   #add(): void {
     const isNew = this.#ids.length === 0 || this.#pick(3) > 0;
     if (isNew) this.#ids.push(`addition ${this.#ids.length}`);

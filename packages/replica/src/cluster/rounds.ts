@@ -34,7 +34,7 @@ export class Rounds {
   #next: WaitingRequest[] = [];
   #lastId = 0;
   #latest: Round | undefined;
-  /** The position of the member that is asked first. Each server begins with another one, and leaves one that is slow. */
+  /** The position of the member that is asked first. Each server starts with another one, and leaves one that is slow. */
   #first: number;
 
   /** @param answer replies to a read; `answered` names the members whose clocks arrived */

@@ -238,7 +238,7 @@ describe("whatever happens", () => {
   );
 });
 
-/** Whole numbers below `n`, the same for the same seed. */
+/** Integers below `n`, the same for the same seed. */
 function randomOf(seed: number): (n: number) => number {
   let state = (seed * 2_654_435_761) >>> 0;
   return (n) => {

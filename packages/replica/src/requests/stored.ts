@@ -77,7 +77,7 @@ export interface NextPart {
   readonly context: CausalContext;
 }
 
-/** Whose part an addition changes. */
+/** Whose part an increment changes. */
 export interface Owner {
   readonly node: NodeId;
   /** Whether the next part takes the place of this one. */
@@ -135,7 +135,7 @@ export function contextOf(versions: readonly Pick<Version, "dot">[]): CausalCont
   );
 }
 
-/** The first addition sets the time, or that there is none. A server's own part must not go before the others. */
+/** The first increment sets the time, or that there is none. A server's own part must not go before the others. */
 function expiryOfCounter(
   core: Core,
   mine: readonly StoredPart[],

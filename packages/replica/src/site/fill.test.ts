@@ -1,4 +1,4 @@
-/** SPEC.md S-9: new workers begin with copies of others, of different clocks. */
+/** SPEC.md S-9: new workers start with copies of others, of different clocks. */
 import { CausalContext } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { additionOf, readOf, updateOf } from "../../test/support/changes.js";

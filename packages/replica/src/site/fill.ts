@@ -67,7 +67,7 @@ const INDEXES: ReadonlySet<unknown> = new Set([Table.versions, Table.deletes, Ta
 /**
  * Fills an empty store. Each part comes from the newest copy that has it. A part that no copy has begins empty, with the first entries of the logs.
  *
- * If this fails, begin again with another empty store.
+ * If this fails, start over with another empty store.
  *
  * @param copies stores of workers, of this site or another. Nothing else uses them meanwhile
  * @throws InvalidConfigError if the store is not empty, or a copy is not one of this cluster's workers

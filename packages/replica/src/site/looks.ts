@@ -16,7 +16,7 @@ const AGAIN_MS = 20;
 type Call = (last: number | Failure) => void;
 
 interface Questions {
-  /** Those that the look under way answers; `undefined` if there is none. */
+  /** Those that the look in flight answers; `undefined` if there is none. */
   asked: Call[] | undefined;
   next: Call[];
   /** Whether something waits for an entry of the log, or to hear that it concerns no part of this worker. */

@@ -1,7 +1,7 @@
 /**
  * The parts that a worker serves.
  *
- * The content of a new worker comes from copies of other workers' stores, each with a clock of its own. The worker's clock begins with what
+ * The content of a new worker comes from copies of other workers' stores, each with a clock of its own. The worker's clock starts with what
  * all of them have. Until it has reached each of theirs, the parts are no cut, and entries that a part already has are left out.
  *
  * @see SPEC.md S-9

@@ -62,7 +62,7 @@ export class SiteReplica {
   #writeClockAtMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * Continues from what the store has. An empty store begins with the first entries of the logs; to begin with copies, see `fillStore`.
+   * Continues from what the store has. An empty store starts with the first entries of the logs; to start with copies, see `fillStore`.
    *
    * @throws InvalidConfigError when the configuration is invalid or does not fit the store.
    * @throws StoreReadError, StoreDamagedError

@@ -37,7 +37,7 @@ export type Handlers<Union extends { readonly type: string }, Extra extends unkn
   ) => void;
 };
 
-/** Continues from what the store has, or begins with an empty one. @throws StoreReadError, StoreDamagedError */
+/** Continues from what the store has, or starts with an empty one. @throws StoreReadError, StoreDamagedError */
 export function openCore(config: ReplicaConfig, store: Store): Core {
   const { tuning, mergeRules, epochMs = 0, events = false } = config;
   const { recentBytesMax } = tuning;

@@ -74,7 +74,7 @@ export class State {
   }
 
   /**
-   * Reads what the store has, or begins with `fresh` when it is empty.
+   * Reads what the store has, or starts with `fresh` when it is empty.
    *
    * @throws StoreReadError, StoreDamagedError
    */

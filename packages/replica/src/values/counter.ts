@@ -1,8 +1,8 @@
 /**
- * Counters: each server has one version with the sum of what it added, which only that server supersedes. So no addition is lost, whatever
+ * Counters: each server has one version with the sum of what it added, which only that server supersedes. So no increment is lost, whatever
  * happens at the same time. The counter's value is the sum of all parts.
  *
- * An addition that was sent to two servers is in both parts, and counts once.
+ * An increment that was sent to two servers is in both parts, and counts once.
  */
 import { formatDot, type NodeId } from "@vclock/clock";
 import type { Addition, Value, Version } from "@vclock/protocol";
@@ -30,10 +30,10 @@ export function partsOf(container: readonly Version[]): StoredPart[] {
   return parts;
 }
 
-/** A longer value is no whole number that a counter can hold. */
+/** A longer value is no integer that a counter can hold. */
 const INTEGER_BYTES_MAX = 18;
 
-/** A whole number that a client wrote, also as text. */
+/** An integer that a client wrote, also as text. */
 function integerOf(value: Value): number | undefined {
   if (value.bytes.length > INTEGER_BYTES_MAX) return undefined;
   const content = unpacked(value);
@@ -42,7 +42,7 @@ function integerOf(value: Value): number | undefined {
   return typeof number === "number" && Number.isSafeInteger(number) ? number : undefined;
 }
 
-/** The whole number that a key has, as the beginning of a counter. `undefined` if it has anything else. */
+/** The integer that a key has, as the beginning of a counter. `undefined` if it has anything else. */
 export function beginningOf(container: readonly Version[]): StoredPart | undefined {
   const [version, ...others] = container;
   if (version === undefined || others.length > 0) return undefined;
@@ -76,12 +76,12 @@ export function total(parts: readonly Pick<StoredPart, "name" | "part">[]): numb
 }
 
 /**
- * The server's part after an addition.
+ * The server's part after an increment.
  *
- * @param mine what this server has added so far, also under former ids, or the number that the counter begins with
+ * @param mine what this server has added so far, also under former ids, or the number that the counter starts with
  * @param others the parts of the other servers
  * @param node this server's id
- * @param kept which additions the part names
+ * @param kept which increments the part names
  * @param isRetry whether an earlier request for this increment may still arrive
  */
 export function afterAddition(
@@ -97,7 +97,7 @@ export function afterAddition(
   // What it takes over has a name: another server may take over the same number, or an old disk bring back a former id.
   for (const { name, part } of mine) if (name !== node) recent.set(name, unnamed(part));
   for (const { version, part } of others) {
-    // One of the two servers takes it out again, always the same: ids begin with the server's name.
+    // One of the two servers takes it out again, always the same: ids start with the server's name.
     if (version.dot.node > node) continue;
     for (const repeated of part.recent.keys()) {
       const twice = recent.get(repeated) ?? 0;
@@ -119,7 +119,7 @@ export function afterAddition(
 }
 
 /**
- * The additions that some parts name, the oldest first: those of former ids, then those of this one. Nothing tells which former part is older.
+ * The increments that some parts name, the oldest first: those of former ids, then those of this one. Nothing tells which former part is older.
  * So what comes last in its part comes last among them.
  */
 function recentOf(parts: readonly StoredPart[], node: NodeId): Map<string, number> {
@@ -144,7 +144,7 @@ function recentOf(parts: readonly StoredPart[], node: NodeId): Map<string, numbe
   return recent;
 }
 
-/** What a part has beside the additions that it names. */
+/** What a part has beside the increments that it names. */
 function unnamed({ sum, recent }: Part): number {
   let rest = sum;
   for (const amount of recent.values()) rest -= amount;

@@ -1,5 +1,5 @@
 /**
- * Which additions a server's part of a counter names. It needs a name as long as the same addition may be in a part that is not here yet.
+ * Which increments a server's part of a counter names. It needs a name as long as the same increment may be in a part that is not here yet.
  *
  * Between the names are marks, two for each other server: the last one that the server has passed, and the next. It has seen all names before a
  * mark that it has passed.
@@ -10,7 +10,7 @@
 export interface NamesKept {
   /** How many of the newest. */
   readonly newest: number;
-  /** How many after each mark: clients repeat an addition soon. */
+  /** How many after each mark: clients repeat an increment soon. */
   readonly afterMark: number;
   /** An operation of this server by which all names but the newest had come. */
   readonly before: number;
@@ -18,7 +18,7 @@ export interface NamesKept {
   readonly seen: ReadonlyMap<string, number>;
 }
 
-/** What follows is the server, and the last operation before the mark. Older releases have only the server. No id of an addition has a tab. */
+/** What follows is the server, and the last operation before the mark. Older releases have only the server. No id of an increment has a tab. */
 const MARK = "away~\t";
 
 export function isMark(name: string): boolean {

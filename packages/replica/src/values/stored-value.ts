@@ -23,7 +23,7 @@ export interface Expiry {
 /** What one server has added to a counter. */
 export interface Part {
   readonly sum: number;
-  /** What may also be in other parts: additions by their ids, the oldest first, and the sums of this server's former ids. */
+  /** What may also be in other parts: increments by their ids, the oldest first, and the sums of this server's former ids. */
   readonly recent: ReadonlyMap<string, number>;
 }
 
@@ -44,7 +44,7 @@ export function partValue({ sum, recent }: Part, expiry: Expiry | undefined): Va
   return special([expiry?.atMs ?? null, expiry?.ttlMs ?? null, sum, [...recent].flat()]);
 }
 
-/** The parts that were read last. An addition needs each part of its counter many times, and a part can have hundreds of names. */
+/** The parts that were read last. An increment needs each part of its counter many times, and a part can have hundreds of names. */
 const latest = new Map<Value, Interpreted>();
 const LATEST_MAX = 32;
 /** Long values that expire. Each is unwrapped to the same object every time, by which the merge rules recognize it. */

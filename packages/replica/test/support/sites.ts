@@ -31,7 +31,7 @@ import { textOf } from "./values.js";
 
 type Publish = Extract<LogCommand, { type: "publish" }>;
 
-/** The log of a site. Its entries begin with sequence 1. */
+/** The log of a site. Its entries start with sequence 1. */
 export interface TestLog {
   readonly id: NodeId;
   readonly entries: Publish[];
@@ -214,7 +214,7 @@ export class Sites {
     this.start(name);
   }
 
-  /** The worker begins again with copies of other disks. */
+  /** The worker starts over with copies of other disks. */
   async refill(name: string, copies: readonly TestDisk[]): Promise<void> {
     const worker = this.worker(name);
     this.crash(name);

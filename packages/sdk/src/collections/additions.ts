@@ -11,7 +11,7 @@ import type { WriteFields } from "../keys/plans.js";
 import { Repeats } from "../routing/repeat.js";
 import type { Route } from "../routing/route.js";
 
-/** For how many counters a client remembers its last addition. */
+/** For how many counters a client remembers its last increment. */
 const SETTLED_MAX = 1000;
 
 export const UNKNOWN = {
@@ -26,7 +26,7 @@ export interface Outgoing {
   readonly ttlMs: number | undefined;
 }
 
-/** An addition that was answered, and was sent only once: its server can forget the id. */
+/** An increment that was answered, and was sent only once: its server can forget the id. */
 interface Settled {
   readonly id: string;
   readonly node: NodeId;

@@ -18,28 +18,28 @@ export type MembersOptions = RequestOptions & Pick<EntriesOptions, "consistency"
 /** Options of `counter.add`. */
 export interface AddOptions extends MemberOptions {
   /**
-   * Names the addition, with 8 to 64 characters that no other addition has. It counts once, although your program calls `add` with it again:
-   * after an error, or after a restart. A counter remembers its last 256 ids. By default, each call is a new addition.
+   * Names the increment, with 8 to 64 characters that no other increment has. It counts once, although your program calls `add` with it again:
+   * after an error, or after a restart. A counter remembers its last 256 ids. By default, each call is a new increment.
    */
   readonly id?: string | undefined;
 }
 
-/** The result of an addition. */
+/** The result of an increment. */
 export interface Added extends Written<number> {
   /**
-   * The counter after it, as far as the server that answered knows. Additions of one server get different numbers. Those of two
+   * The counter after it, as far as the server that answered knows. Increments of one server get different numbers. Those of two
    * servers can get the same, so this is no unique number.
    */
   readonly value: number;
   /**
    * How long the counter stays, in milliseconds. `undefined`: until it is replaced. If the counter existed already, the `ttlMs` of this
-   * addition was ignored.
+   * increment was ignored.
    */
   readonly ttlMs?: number | undefined;
 }
 
 /**
- * A whole number that several clients can add to at the same time, also through servers that cannot reach each other. No addition is lost.
+ * An integer that several clients can add to at the same time, also through servers that cannot reach each other. No increment is lost.
  *
  * @example
  * const visits = client.counter("visits");
@@ -49,12 +49,12 @@ export interface Added extends Written<number> {
 export interface Counter {
   readonly key: string;
   /**
-   * Adds a whole number, by default 1. A negative one subtracts. If a reply is lost, the client retries. The retry counts once, or the call
-   * fails with `applied: "unknown"` because the servers cannot tell whether they have counted it. Additions of one client that are made while another is under way are sent together.
+   * Adds an integer, by default 1. A negative one subtracts. If a reply is lost, the client retries. The retry counts once, or the call
+   * fails with `applied: "unknown"` because the servers cannot tell whether they have counted it. Increments of one client that are made while another is in flight are sent together.
    *
-   * With `ttlMs`, the first addition decides when the counter expires.
+   * With `ttlMs`, the first increment decides when the counter expires.
    *
-   * @throws {BadRequestError} if the key has another value than a whole number
+   * @throws {BadRequestError} if the key has another value than an integer
    * @throws {OutdatedServerError} if the server runs an earlier release
    */
   add(amount?: number, options?: AddOptions): Promise<Added>;
@@ -72,7 +72,7 @@ export interface Counter {
  * for await (const member of cart) console.log(member);
  */
 export interface StoredSet extends AsyncIterable<string> {
-  /** What the keys of its members begin with. */
+  /** What the keys of its members start with. */
   readonly prefix: string;
   add(member: string, options?: MemberOptions): Promise<void>;
   /** @returns whether it was a member */
@@ -92,7 +92,7 @@ export interface StoredSet extends AsyncIterable<string> {
  * for await (const [name, count] of cart) console.log(name, count);
  */
 export interface StoredMap<T = Data> extends AsyncIterable<readonly [name: string, value: T]> {
-  /** What the keys of its entries begin with. */
+  /** What the keys of its entries start with. */
   readonly prefix: string;
   /** Does the same as `client.get`. */
   get(name: string, options?: GetOptions<T>): Promise<T | undefined>;

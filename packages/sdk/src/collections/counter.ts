@@ -1,4 +1,4 @@
-/** Counters. Additions that are made while one is under way wait for it, and are then sent as one. */
+/** Counters. Increments that are made while one is in flight wait for it, and are then sent as one. */
 import type { WriteReply } from "@vclock/protocol";
 import { type Additions, UNKNOWN } from "./additions.js";
 import { aborted, Budget, timedOut } from "../time/deadline.js";
@@ -16,7 +16,7 @@ interface Addition {
   readonly amount: number;
 }
 
-/** Additions that are sent as one. */
+/** Increments that are sent as one. */
 interface Batch {
   /** What each caller adds, in their order. */
   readonly additions: Addition[];
@@ -27,7 +27,7 @@ interface Batch {
   readonly settle: (result: Promise<Added>) => void;
 }
 
-/** The waiting additions to each counter. A key is here while one of its additions is under way. */
+/** The waiting increments to each counter. A key is here while one of its increments is in flight. */
 export type Waiting = Map<string, Batch | undefined>;
 
 /** What the counters of one client share. */
@@ -53,7 +53,7 @@ export class KeyCounter implements Counter {
     const access = new KeyRequests<number>(this.#requester, this.key, options);
     if (options.id !== undefined) return this.#send(access, amount, options, access.budget);
     const { waiting } = this.#parts;
-    // Only additions with the same options are sent as one.
+    // Only increments with the same options are sent as one.
     const line = JSON.stringify([this.key, options.consistency, ttlOf(options.ttlMs)]);
     const isFirst = !waiting.has(line);
     const batch = waiting.get(line) ?? newBatch(access.budget);
@@ -71,7 +71,7 @@ export class KeyCounter implements Counter {
     const value = await resolveValue(read, undefined);
     if (value === undefined) return 0;
     if (typeof value === "number") return value;
-    // Such as what `vc update` writes. The next addition makes it a number.
+    // Such as what `vc update` writes. The next increment makes it a number.
     if (typeof value === "string" && /^-?\d{1,15}$/.test(value)) return Number(value);
     throw new UnresolvableError(`${JSON.stringify(this.key)} has a value that is not a number`, {
       server: read.server,
@@ -110,7 +110,7 @@ export class KeyCounter implements Counter {
   }
 }
 
-/** Also if a value that is no number was written at the same time. */
+/** Even if a value that is no number was written at the same time. */
 function counterIn({ versions = [] }: WriteReply): Pick<Added, "value" | "ttlMs"> {
   for (const version of versions) {
     const decoded = decodeVersion<unknown>(version);
@@ -136,9 +136,9 @@ function sumOf(additions: readonly Addition[]): number {
 }
 
 /**
- * Waits for a batch, but not longer than the caller wants. An addition that was not sent yet is taken out of it then.
+ * Waits for a batch, but not longer than the caller wants. An increment that was not sent yet is taken out of it then.
  *
- * @returns the counter as it was after this addition, and before the later ones of its batch
+ * @returns the counter as it was after this increment, and before the later ones of its batch
  */
 async function waitFor(batch: Batch, addition: Addition, budget: Budget): Promise<Added> {
   let isOver = false;
@@ -169,7 +169,7 @@ async function waitFor(batch: Batch, addition: Addition, budget: Budget): Promis
 
 function checkAmount(amount: number): void {
   if (Number.isSafeInteger(amount)) return;
-  throw new InvalidOptionError(`A counter can add only whole numbers, not ${String(amount)}`);
+  throw new InvalidOptionError(`A counter can add only integers, not ${String(amount)}`);
 }
 
 function checkId(id: string | undefined): void {

@@ -43,7 +43,7 @@ class Members {
   protected keyOf(member: string): string {
     const key = this.prefix + member;
     if (typeof member === "string" || !key.endsWith("/[object Object]")) return key;
-    throw new InvalidKeyError("A member of a set, and a name in a map, must be a text", {
+    throw new InvalidKeyError("A member of a set, and a name in a map, must be a string", {
       hint: 'Store the object as a value: map(name).set("its id", object).',
     });
   }

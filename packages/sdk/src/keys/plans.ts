@@ -170,7 +170,7 @@ export function ttlOf(ttlMs: number | undefined): number | undefined {
   if (ttlMs === undefined || (Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= TTL_MS_MAX))
     return ttlMs;
   throw new InvalidOptionError(
-    `ttlMs must be a whole number from 1 to ${TTL_MS_MAX}, not ${String(ttlMs)}`,
+    `ttlMs must be an integer from 1 to ${TTL_MS_MAX}, not ${String(ttlMs)}`,
   );
 }
 

@@ -31,7 +31,7 @@ export async function readMany<T>(
 }
 
 /**
- * Lists the keys that begin with `prefix`, with their values. Each page is from one cut. `undefined` instead of the first page: the server
+ * Lists the keys that start with `prefix`, with their values. Each page is from one cut. `undefined` instead of the first page: the server
  * runs an earlier release.
  */
 export async function* pagesOf<T>(

@@ -36,7 +36,7 @@ export interface Requester {
   readonly state: SessionState | undefined;
 }
 
-/** No method is async: with many requests under way, most memory would hold the state of async functions. */
+/** No method is async: with many requests in flight, most memory would hold the state of async functions. */
 export class KeyRequests<T> implements KeyAccess<T> {
   readonly key: string;
   readonly budget: Budget;

@@ -16,7 +16,7 @@ export class SessionState {
 
   /**
    * Takes the reply to a request that names only what the session has seen. If servers have lost a part of that, the request fails, and the
-   * session begins again with nothing seen. Otherwise, all later ones would fail, too.
+   * session starts over with nothing seen. Otherwise, all later ones would fail, too.
    */
   async guard<R>(reply: Promise<R>): Promise<R> {
     const sent = this.clock;

@@ -82,7 +82,7 @@ export interface UpdateOptions<T = Data> extends RequestOptions {
   /** The most attempts to read and write; default 5. */
   readonly attemptsMax?: number | undefined;
   readonly returnVersions?: boolean | undefined;
-  /** Deletes the value after this time, unless it was replaced. By default, it stays, also if the value before it had a time. */
+  /** Deletes the value after this time, unless it was replaced. By default, it stays, even if the value before it had a time. */
   readonly ttlMs?: number | undefined;
   /** The value expires when the value that was read would have. `ttlMs` then applies only if the key was absent. Default false. */
   readonly keepTtl?: boolean | undefined;

@@ -114,12 +114,10 @@ export function checkConsistency(value: Consistency): Consistency {
   );
 }
 
-/** Checks a whole number of at least 1. @throws {InvalidOptionError} */
+/** Checks an integer of at least 1. @throws {InvalidOptionError} */
 export function checkCount(value: number, name: string): number {
   if (Number.isSafeInteger(value) && value >= 1) return value;
-  throw new InvalidOptionError(
-    `${name} must be a whole number of at least 1, not ${String(value)}`,
-  );
+  throw new InvalidOptionError(`${name} must be an integer of at least 1, not ${String(value)}`);
 }
 
 function checkSchema(schema: SchemaOf | undefined): SchemaOf | undefined {

@@ -9,7 +9,7 @@ export type ServerAddress =
 
 /** What is wrong with a connection, and what to do. */
 export interface Fault {
-  /** Continues a sentence that begins with the server's address. */
+  /** Continues a sentence that starts with the server's address. */
   readonly what: string;
   readonly hint: string;
   readonly detail?: ErrorDetailCode;

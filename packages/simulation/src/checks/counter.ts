@@ -1,4 +1,4 @@
-/** Checks counters: a reader sees the sum of all additions in its cut, each once, however often it was sent (R-15). */
+/** Checks counters: a reader sees the sum of all increments in its cut, each once, however often it was sent (R-15). */
 import { dotsEqual, formatDot, type VersionVector } from "@vclock/clock";
 import type { UpdateRequest, Value, Version } from "@vclock/protocol";
 import { interpret } from "@vclock/replica/inspect";
@@ -9,7 +9,7 @@ import type { KnownOperation } from "../model/causal-model.js";
 import type { Knowledge } from "./knowledge.js";
 import { checkShown, listCarried } from "./shows.js";
 
-/** The additions that a server's part of a counter names. @throws Violation if no client asked for one */
+/** The increments that a server's part of a counter names. @throws Violation if no client asked for one */
 export function additionsIn({ additions }: Knowledge, at: string, value: Value): readonly string[] {
   const found = interpret(value);
   if (found?.type !== "part") throw new Violation("R-15", `${at} to something that is no part`);
@@ -21,7 +21,7 @@ export function additionsIn({ additions }: Knowledge, at: string, value: Value):
   return named.map(([id]) => id);
 }
 
-/** Notes whether an addition is repeated after so many others that its server no longer knows it. It may then count again. */
+/** Notes whether an increment is repeated after so many others that its server no longer knows it. It may then count again. */
 export function noteLate(
   knowledge: Knowledge,
   additions: readonly string[],
@@ -37,7 +37,7 @@ export function noteLate(
   knowledge.hasLateAddition ||= additions.some((id) => known.has(id) && !named.has(id));
 }
 
-/** An addition that is acknowledged counts. @throws Violation */
+/** An increment that is acknowledged counts. @throws Violation */
 export function checkCounted(
   { model }: Knowledge,
   by: string,

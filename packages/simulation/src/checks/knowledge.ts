@@ -27,9 +27,9 @@ export class Knowledge {
   > = new Map();
   /** The values of the requests that change several keys. */
   readonly groups: (readonly string[])[] = [];
-  /** The amounts of additions by their ids. */
+  /** The amounts of increments by their ids. */
   readonly additions: Map<string, number> = new Map();
-  /** Whether an addition was repeated so late that it may count twice. */
+  /** Whether an increment was repeated so late that it may count twice. */
   hasLateAddition = false;
   /** By value, for how long it is to stay, and since when it does. */
   readonly leases: Map<string, { readonly ttlMs: number; readonly sinceMs: number }> = new Map();

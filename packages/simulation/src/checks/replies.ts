@@ -131,7 +131,7 @@ function checkWrite(
       );
     const after = operation.deps.with(dot.node, dot.counter);
     const live = knowledge.model.live(key, after);
-    // The reply to an addition shows the sum of all parts.
+    // The reply to an increment shows the sum of all parts.
     const seen = isAddition
       ? CausalContext.of(
           VersionVector.empty,

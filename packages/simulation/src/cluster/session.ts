@@ -1,7 +1,7 @@
 import { type CausalContext, VersionVector } from "@vclock/clock";
 import type { Addition } from "@vclock/protocol";
 
-/** An addition to the counter that a client can send again. */
+/** An increment to the counter that a client can send again. */
 export interface SentAddition extends Pick<Addition, "amount"> {
   readonly id: string;
   /** The server that got it first. */

@@ -30,7 +30,7 @@ export interface KnownOperation {
   readonly expiresAtMs?: number | undefined;
   /** The time in its stamp. */
   readonly writtenAtMs?: number | undefined;
-  /** The additions that a part of a counter names. */
+  /** The increments that a part of a counter names. */
   readonly additions?: readonly string[] | undefined;
 }
 

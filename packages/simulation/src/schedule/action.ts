@@ -38,7 +38,7 @@ export type Action =
       readonly context: ContextChoice;
       readonly remove: boolean;
     }
-  /** Adds to a counter. With `again`, the client sends its last addition once more, if it has one. */
+  /** Adds to a counter. With `again`, the client sends its last increment once more, if it has one. */
   | {
       readonly type: "add";
       readonly client: string;

@@ -10,7 +10,7 @@ const SERVER = place(name("a server such as s1", /^s[1-9][0-9]{0,3}'?$/));
 const CLIENT = place(name("a client such as c1", /^c[1-9][0-9]{0,5}$/));
 const KEY = place(name("a key such as a", /^[a-z][a-z0-9]{0,15}$/));
 const PREFIX = option<string | undefined>("prefix", name("letters", /^[a-z]{1,16}$/), undefined);
-const MS = place(wholeNumber("milliseconds, a whole number"));
+const MS = place(wholeNumber("milliseconds, an integer"));
 const AT = option("at", wholeNumber("a place in the queue, from 0"), 0);
 const LIMIT = wholeNumber("a number of keys, from 1", 1, 1_000_000);
 const LEVEL = place(oneOf("one", "quorum", "all"));
@@ -38,7 +38,7 @@ const LAYOUTS = {
   updateMany: { ...ASKED, context: CONTEXT, remove: flag("remove") },
   add: {
     ...ASKED,
-    amount: option("amount", wholeNumber("a whole number"), 1),
+    amount: option("amount", wholeNumber("an integer"), 1),
     again: flag("again"),
   },
   lease: {
@@ -51,7 +51,7 @@ const LAYOUTS = {
   lose: { ...LINK, at: AT },
   commit: { server: SERVER },
   refuse: { server: SERVER },
-  limit: { server: SERVER, bytes: place(wholeNumber("bytes, a whole number")) },
+  limit: { server: SERVER, bytes: place(wholeNumber("bytes, an integer")) },
   pass: { ms: MS },
   jump: { server: SERVER, ms: MS },
   connect: PAIR,

@@ -97,7 +97,7 @@ function drawTuning(random: Random): Partial<Tuning> {
   // In a third of all clusters reads always use the disk, in another third nearly always.
   if (dice < 0.2 || dice > 0.9) tuning.recentBytesMax = 0;
   else if (dice < 0.4 || dice > 0.75) tuning.recentBytesMax = 2_000;
-  // Servers forget the ids of additions.
+  // Servers forget the ids of increments.
   if (dice < 0.5) tuning.newAdditionsMax = 2;
   return tuning;
 }

@@ -117,7 +117,7 @@ describe("schedules as text", () => {
     ["setup servers=0 keys=1", 1, 'servers= and a number of servers from 1 to 64, found "0"'],
     ["setup servers=1 keys=99", 1, 'keys= and a number of keys from 1 to 26, found "99"'],
     ["setup servers=1 keys=1 speed=9", 1, 'nothing more, found "speed=9"'],
-    ["setup servers=1 keys=1 graceMs=x", 1, 'graceMs= and a whole number, found "x"'],
+    ["setup servers=1 keys=1 graceMs=x", 1, 'graceMs= and an integer, found "x"'],
     ["setup servers=1 keys=1 __proto__=1", 1, 'nothing more, found "__proto__=1"'],
   ])("says what is wrong with %j", (text, line, message) => {
     expectError(text, line, message);
@@ -136,9 +136,9 @@ describe("schedules as text", () => {
     ["deliver s1 s2 at=-1", 'at= and a place in the queue, from 0, found "-1"'],
     ["deliver s1 s2 at=1 at=2", 'nothing more, found "at=2"'],
     ["lose s1 s2 copy", 'nothing more, found "copy"'],
-    ["pass", "milliseconds, a whole number, found the end of the line"],
-    ["pass 1e3", 'milliseconds, a whole number, found "1e3"'],
-    ["pass 9999999999999999", 'milliseconds, a whole number, found "9999999999999999"'],
+    ["pass", "milliseconds, an integer, found the end of the line"],
+    ["pass 1e3", 'milliseconds, an integer, found "1e3"'],
+    ["pass 9999999999999999", 'milliseconds, an integer, found "9999999999999999"'],
     ["crash s1 batch=half", 'batch= and one of lost, kept, torn, found "half"'],
     ["setup servers=1 keys=1", 'an action such as update, deliver or crash, found "setup"'],
   ])("says what is wrong with the action %j", (line, message) => {

@@ -98,7 +98,7 @@ const SERVERS = wholeNumber(`a number of servers from 1 to ${SERVERS_MAX}`, 1, S
 const KEYS = wholeNumber(`a number of keys from 1 to ${KEYS_MAX}`, 1, KEYS_MAX);
 const SITES = wholeNumber("a number of sites from 1 to 9", 1, 9);
 const PARTS = wholeNumber("a number of parts from 1 to 1024", 1, 1_024);
-const AMOUNT = wholeNumber("a whole number");
+const AMOUNT = wholeNumber("an integer");
 const TUNING_NAMES = Object.keys(DEFAULT_TUNING) as (keyof Tuning)[];
 
 function writeSetup({ servers, keys, connected, sites, parts, batchBytes, tuning }: Setup): string {

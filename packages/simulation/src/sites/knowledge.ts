@@ -22,7 +22,7 @@ interface Requested {
 export class SiteKnowledge {
   readonly sites: SimulatedSites;
   readonly model: CausalModel = new CausalModel();
-  /** The amounts of additions by their ids. */
+  /** The amounts of increments by their ids. */
   readonly additions: Map<string, number> = new Map();
   /** Values whose updates were answered with "not applied". */
   readonly refused: Set<string> = new Set();
@@ -74,7 +74,7 @@ export class SiteKnowledge {
     }
   }
 
-  /** The sum of all additions in a cut. */
+  /** The sum of all increments in a cut. */
   sum(cut: VersionVector): number {
     const ids = new Set(
       this.model.operations(COUNTER, cut).flatMap(({ additions = [] }) => additions),
@@ -125,7 +125,7 @@ export class SiteKnowledge {
 /** A cut with everything. */
 const ALL = { covers: (_: Dot) => true } as VersionVector;
 
-/** The additions that a part of a counter names. Other names begin with `settled` or `folded`. */
+/** The increments that a part of a counter names. Other names start with `settled` or `folded`. */
 function additionsOf({ key, value }: LogChange): readonly string[] | undefined {
   const found = value && interpret(value);
   if (key !== COUNTER || found?.type !== "part") return undefined;

@@ -27,7 +27,7 @@ export const LAG_MS = 2;
 
 export class SimulatedLog {
   readonly site: NodeId;
-  /** The oldest sequence that is left. Sequences begin with 1. */
+  /** The oldest sequence that is left. Sequences start with 1. */
   first = 1;
   /** By the number of a site, the newest sequence that has arrived there. */
   readonly #ends: number[];

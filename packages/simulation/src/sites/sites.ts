@@ -352,7 +352,7 @@ export class SimulatedSites {
     this.#watch?.replies(worker, asked, reply);
   }
 
-  /** A worker cannot go on with its disk. The next process begins with copies. */
+  /** A worker cannot go on with its disk. The next process starts with copies. */
   #end(worker: Worker, reason: string): void {
     this.journal.count("end");
     this.#note("end", worker, () => reason);

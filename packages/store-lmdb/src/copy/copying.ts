@@ -37,7 +37,7 @@ const LAST_BYTES_SHARE = 1 / 16;
 
 /** The store, as far as a copy needs it. */
 export interface CopySource extends Pick<Store, "get" | "range"> {
-  /** Whether a batch is under way. */
+  /** Whether a batch is in flight. */
   readonly isWriting: boolean;
   /** The format of the store now. */
   format(): number;
@@ -54,7 +54,7 @@ export class Copying {
   #changedBytes = 0;
   #memoryBytes = 0;
   #failure: Error | undefined;
-  /** Called when no batch is under way. */
+  /** Called when no batch is in flight. */
   #whenIdle: () => void = () => undefined;
 
   constructor(source: CopySource) {
@@ -69,7 +69,7 @@ export class Copying {
     if (this.#memoryBytes > CHANGED_MEMORY_BYTES_MAX) this.fail(tooSlow());
   }
 
-  /** A batch is no longer under way, whatever became of it. */
+  /** A batch is no longer in flight, whatever became of it. */
   idle(): void {
     this.#whenIdle();
   }
@@ -148,7 +148,7 @@ export class Copying {
     return [...records, this.#writer.end(this.#source.format())];
   }
 
-  /** Runs `read` at a moment when no batch is under way, before another one can begin. */
+  /** Runs `read` at a moment when no batch is in flight, before another one can begin. */
   async #betweenBatches<T>(read: () => T): Promise<T> {
     if (this.#source.isWriting)
       return new Promise((resolve, reject) => {

@@ -29,7 +29,7 @@ export interface CheckpointParts {
   readonly segment: Segment;
   /** The segment that takes batches meanwhile. */
   readonly next: Segment;
-  /** What checksums of the journal's records begin with. */
+  /** What checksums of the journal's records start with. */
   readonly seed: number | undefined;
 }
 

@@ -64,7 +64,7 @@ export class Journal {
   readonly #freshSeed = newSeed();
   /** Of the frozen segment, once it has begun. */
   #checkpoint: Checkpoint | undefined;
-  /** The transaction of it that is under way. */
+  /** The transaction of it that is in flight. */
   #advancing: Promise<void> | undefined;
   #failed: StoreWriteError | undefined;
   #lost: LostBatch | undefined;

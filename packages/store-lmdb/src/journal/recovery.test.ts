@@ -245,7 +245,7 @@ describe("a journal", { timeout: 60_000 }, () => {
 });
 
 /**
- * A power failure: of the write under way, any of the sectors that it goes to may be on the disk, and the others have what
+ * A power failure: of the write in flight, any of the sectors that it goes to may be on the disk, and the others have what
  * was there before. What was acknowledged before is there, and nothing is taken for lost. The segments go round, and are
  * filled with zeros in between, which can be interrupted, too.
  */

@@ -45,7 +45,7 @@ export interface JournalFiles {
   readonly directory: string;
   /** The store's id, of its marker. */
   readonly storeId: string;
-  /** What checksums of records begin with. */
+  /** What checksums of records start with. */
   readonly seed: number;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Sorts the entries of a segment by their keys, without making an object for any of them.
  *
- * A radix sort from the first byte on, which skips what all keys of a part begin with. It looks at each byte of a key a few
+ * A radix sort from the first byte on, which skips what all keys of a part start with. It looks at each byte of a key a few
  * times at most, whatever keys clients choose.
  */
 import type { KeyTable } from "./key-table.js";

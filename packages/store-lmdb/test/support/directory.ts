@@ -45,7 +45,7 @@ export function freshDirectory(within: string = tmpdir()): string {
   return join(parent, "store");
 }
 
-/** A copy as a crash would leave it. The store has nothing under way. */
+/** A copy as a crash would leave it. The store has nothing in flight. */
 export function abandoned(store: LmdbStore): string {
   const directory = freshDirectory();
   cpSync(store.directory, directory, { recursive: true });

@@ -17,7 +17,7 @@ export interface Header {
 
 /**
  * The header of a log, if it has one. An empty line stands for the default expression of ShiViz, but only where a delimiter with a named group
- * follows: a log may begin with an empty line.
+ * follows: a log may start with an empty line.
  */
 export function readHeader(head: string): Header | undefined {
   const [first = "", second = ""] = head.split("\n", 2);

@@ -91,7 +91,7 @@ export class LineSplitter {
     if (label !== undefined) {
       this.#reader.end();
       this.#executions.begin(label, number);
-      // A regular expression may begin with the line end before the first event.
+      // A regular expression may start with the line end before the first event.
       line = "";
     }
     this.#reader.line(line, number);

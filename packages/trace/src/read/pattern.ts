@@ -51,7 +51,7 @@ function compile(pattern: LogPattern, flags: string): RegExp {
   try {
     return new RegExp(source, own.replaceAll(/[gmy]/g, "") + flags);
   } catch (error) {
-    // The engine's message begins with the expression, which the error quotes.
+    // The engine's message starts with the expression, which the error quotes.
     const reason = (error as Error).message.replace(/^Invalid regular expression: .*: /s, "");
     throw new InvalidPatternError(source, showControls(reason), { cause: error });
   }

@@ -2,7 +2,7 @@ import type { Executions } from "./executions.js";
 import type { FormatReader } from "./format-reader.js";
 
 /**
- * Reads events of two lines, the text, then host and clock: the default format of ShiViz, and that of TSViz, where the text begins with a
+ * Reads events of two lines, the text, then host and clock: the default format of ShiViz, and that of TSViz, where the text starts with a
  * timestamp.
  *
  * Finds what the regular expressions in `PATTERNS` find, but in linear time: text after a clock is the text of the next event, if its clock

@@ -6,7 +6,7 @@ import { type Executions, listOf } from "./json-lines.js";
 import { type LineOrder, type LogShape, shapeOf } from "./log-shape.js";
 
 export interface LogOptions {
-  /** Whether to write the fields of events. Default: `true`. Logs with fields begin with a header. */
+  /** Whether to write the fields of events. Default: `true`. Logs with fields start with a header. */
   readonly fields?: boolean;
 }
 

@@ -81,7 +81,7 @@ export function writeReport(
 }
 
 /**
- * After an addition: the counter's value.
+ * After an increment: the counter's value.
  *
  * @param ttlMs the time that the user gave. Only a new counter takes it
  */

@@ -137,7 +137,7 @@ function capped(fallback: number, max: number): Field<number> {
     parse(given = fallback, name) {
       const number = given === "" ? Number.NaN : Number(given);
       if (Number.isSafeInteger(number) && number >= 0) return Math.min(number, max);
-      throw HttpError.badRequest(`${name} is not a whole number`);
+      throw HttpError.badRequest(`${name} is not an integer`);
     },
   };
 }

@@ -87,10 +87,10 @@ export function embed(value: Value): Embedded {
 export function extract(type: unknown, value: unknown): Value {
   if (value === undefined) throw HttpError.badRequest("value is missing");
   if (type === undefined) return msgpack(value);
-  if (typeof type !== "string") throw HttpError.badRequest("type is not a text");
+  if (typeof type !== "string") throw HttpError.badRequest("type is not a string");
   const { name } = mediaType(type);
   if (name === JSON_TYPE) return msgpack(value);
-  if (typeof value !== "string") throw HttpError.badRequest(`A value of ${name} must be a text`);
+  if (typeof value !== "string") throw HttpError.badRequest(`A value of ${name} must be a string`);
   if (isText(name)) return msgpack(value);
   return parseValue(type, fromBase64(value));
 }

@@ -73,7 +73,7 @@ function integer(digits: string): bigint {
 
 function check(value: unknown, depth: number, hasEscapes: boolean): void {
   if (hasEscapes && typeof value === "string" && utf8Length(value) < 0) {
-    throw HttpError.badRequest("The JSON has a text with half a surrogate pair");
+    throw HttpError.badRequest("The JSON has a string with half a surrogate pair");
   }
   if (typeof value !== "object" || value === null) return;
   if (depth >= VALUE_DEPTH_MAX) {

@@ -12,7 +12,7 @@ export interface SortedKeys {
 }
 
 export interface Branch {
-  /** What all its keys begin with. */
+  /** What all its keys start with. */
   readonly prefix: string;
   readonly keys: number;
   readonly conflicts: number;
@@ -45,7 +45,7 @@ export function checkDelimiters(delimiters: string): string {
   throw HttpError.badRequest("delimiters is not 1 to 16 ASCII characters");
 }
 
-/** The keys that begin with one of some prefixes. @param prefixes none within another */
+/** The keys that start with one of some prefixes. @param prefixes none within another */
 export function within(all: SortedKeys, prefixes: readonly string[]): SortedKeys {
   const cut = (keys: readonly string[]) => {
     const [first = [], ...others] = prefixes

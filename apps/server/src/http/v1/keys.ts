@@ -25,7 +25,7 @@ const AMOUNT: Field<number> = {
   parse(given = 1) {
     const amount = Number(given);
     if (/^[+-]?\d{1,16}$/.test(String(given)) && Number.isSafeInteger(amount)) return amount;
-    throw HttpError.badRequest("amount is not a whole number, or too large");
+    throw HttpError.badRequest("amount is not an integer, or too large");
   },
 };
 
@@ -60,8 +60,8 @@ const WRITTEN = is.component(
       ...is.participation,
     },
     {
-      value: { type: "integer", description: "Of an addition: the counter's value." },
-      ttlMs: is.about(is.count, "Of an addition: how long the counter stays, if it expires."),
+      value: { type: "integer", description: "Of an increment: the counter's value." },
+      ttlMs: is.about(is.count, "Of an increment: how long the counter stays, if it expires."),
     },
   ),
 );
@@ -129,7 +129,7 @@ export const deleteKey: PublicRoute = publicRoute("DELETE /v1/keys/{key}", {
 export const addToCounter: PublicRoute = publicRoute("POST /v1/counters/{key}", {
   id: "addToCounter",
   summary: "Add to a counter",
-  description: "GET /v1/keys/{key} reads it. Additions are never lost, and never in conflict.",
+  description: "GET /v1/keys/{key} reads it. Increments are never lost, and never in conflict.",
   need: "write",
   input: {
     id: IDEMPOTENCY_KEY,

@@ -29,7 +29,7 @@ const nothing = (): Known => ({ keys: [], conflicts: [], siblings: new Map() });
 
 export class KnownKeys {
   readonly #ask: Ask;
-  /** What all of them begin with: a server can have too many keys for all to be known. */
+  /** What all of them start with: a server can have too many keys for all to be known. */
   #prefix = "";
   #known = nothing();
   /** Everything up to here is known; `undefined` if nothing is. */

@@ -58,7 +58,7 @@ export function integer(
     parse(given = fallback, name) {
       const number = Number(given);
       if (/^\d{1,15}$/.test(String(given)) && number >= minimum && number <= maximum) return number;
-      throw HttpError.badRequest(`${name} is not a whole number from ${minimum} to ${maximum}`);
+      throw HttpError.badRequest(`${name} is not an integer from ${minimum} to ${maximum}`);
     },
   };
 }

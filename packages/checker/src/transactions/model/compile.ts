@@ -1,5 +1,5 @@
 /**
- * A history as whole numbers for transactions, keys and sessions, with the source of each read.
+ * A history as integers for transactions, keys and sessions, with the source of each read.
  *
  * Committed transactions become nodes 1, 2, …. Node 0 is the initial transaction, which wrote every key before all others. Aborted
  * transactions are left out. A transaction with an unknown outcome becomes a node if another node reads from it, because then it did

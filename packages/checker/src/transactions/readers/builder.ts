@@ -85,7 +85,7 @@ export function isObject(value: unknown): value is Readonly<Record<string, unkno
   return isNested(value) && !Array.isArray(value);
 }
 
-/** A whole number as a number if that is exact, else as its digits. */
+/** An integer as a number if that is exact, else as its digits. */
 export function wholeNumber(digits: string): number | string {
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : digits.replace(/^\+/, "");

@@ -31,7 +31,7 @@ export function listKeys(core: Core, request: KeysRequest): KeysReply {
   return { type: "keysReply", id: request.id, keys, after, server: core.config.name };
 }
 
-/** One page of the keys that begin with `prefix`, with their values. @throws StoreReadError, StoreDamagedError */
+/** One page of the keys that start with `prefix`, with their values. @throws StoreReadError, StoreDamagedError */
 export function readPage(
   core: Core,
   prefix: string,

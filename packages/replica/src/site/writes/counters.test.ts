@@ -1,4 +1,4 @@
-/** SPEC.md S-7: counters whose additions never wait for each other. */
+/** SPEC.md S-7: counters whose increments never wait for each other. */
 import { CausalContext } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { additionOf, readOf, updateOf } from "../../../test/support/changes.js";
@@ -59,7 +59,7 @@ describe("additions", () => {
     sites.cut.clear();
     sites.heal();
     expect(sites.numbers("e1", "n")).toEqual([41]);
-    // Each site forgets the id again, and only one of them keeps the addition.
+    // Each site forgets the id again, and only one of them keeps the increment.
     for (let i = 0; i < 60; i++)
       sites.ask(i % 2 === 0 ? "e1" : "u1", additionOf("n", 1), "writeReply");
     sites.heal();

@@ -1,5 +1,5 @@
 /**
- * Counters in a site: each addition is a version of its own, which replaces nothing. So workers never have to wait for each other.
+ * Counters in a site: each increment is a version of its own, which replaces nothing. So workers never have to wait for each other.
  *
  * A *fold* replaces many of them by one with their sum. Two workers may do that at the same time. A fold therefore names what it adds up, and
  * readers count what several parts name once.
@@ -27,10 +27,10 @@ const FOLDED_NAMES_MAX = 64;
 
 /** Before the dot of a part that a fold has added up. */
 const FOLDED = "folded ";
-/** Before the id of an addition that no client sends again. */
+/** Before the id of an increment that no client sends again. */
 const SETTLED = "settled ";
 
-/** The version of an addition. */
+/** The version of an increment. */
 export function additionTo(
   core: Core,
   key: string,
@@ -51,7 +51,7 @@ export function additionTo(
 /**
  * Replaces the site's versions of a counter by one.
  *
- * @param isForced also if there are few
+ * @param isForced even if there are few
  */
 export function foldOf(
   core: SiteCore,

@@ -170,7 +170,7 @@ export class SiteWrites implements Publisher {
     for (const key of counters) this.fold(key, this.#core.state.container(key));
   }
 
-  /** Replaces many versions of a counter by one. @param isForced also if there are few */
+  /** Replaces many versions of a counter by one. @param isForced even if there are few */
   fold(key: string, container: Container, isForced = false): void {
     this.#publishFold(foldOf(this.#core, key, container, isForced));
   }

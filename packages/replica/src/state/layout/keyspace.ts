@@ -132,7 +132,7 @@ export function rangeAfter(table: Table, key: string | undefined): Range {
   return key === undefined ? range : { from: prefixed(table, utf8(key), 1), to: range.to };
 }
 
-/** The user's keys that begin with `prefix`, after `after`. */
+/** The user's keys that start with `prefix`, after `after`. */
 export function prefixRange(table: Table, prefix: string, after: string | undefined): Range {
   const from = textKey(table, prefix);
   const whole = rangeAfter(table, after);
@@ -199,7 +199,7 @@ function prefixed(table: Table, bytes: Uint8Array, zeros: number): Uint8Array {
   return key;
 }
 
-/** The smallest byte string above all that begin with `bytes`. Their first byte names a table, and is not 0xff. */
+/** The smallest byte string above all that start with `bytes`. Their first byte names a table, and is not 0xff. */
 function successor(bytes: Uint8Array): Uint8Array {
   let length = bytes.length;
   while (bytes[length - 1] === 0xff) length--;

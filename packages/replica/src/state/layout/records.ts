@@ -101,7 +101,7 @@ export function viewContainers(
 /** How many versions a container has. */
 export function countVersions(bytes: Uint8Array): number {
   const [head = 0] = bytes;
-  // A short msgpack array begins with its length.
+  // A short msgpack array starts with its length.
   return (head & 0xf0) === 0x90 ? head & 0x0f : decodeContainer(bytes).length;
 }
 
@@ -270,7 +270,7 @@ function pairs(plain: Plain | undefined): [Plain | undefined, Plain | undefined]
 
 export function text(plain: Plain | undefined): string {
   if (typeof plain === "string") return plain;
-  throw new StoreDamagedError("a record in the store lacks a text");
+  throw new StoreDamagedError("a record in the store lacks a string");
 }
 
 export function count(plain: Plain | undefined): number {

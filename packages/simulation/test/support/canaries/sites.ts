@@ -179,7 +179,7 @@ export const CLOCK_AHEAD: SiteSystem = brokenSite({
       : input,
 });
 
-/** Forgets how far each part is when a worker begins with copies. */
+/** Forgets how far each part is when a worker starts with copies. */
 export const COPIES_APPLIED_AGAIN: SiteSystem = {
   open: SITE_REPLICA.open,
   *fill(store, copies, config) {
