@@ -3,9 +3,9 @@
 // CommonJS (see package.json beside it), because Node starts faster without its loader of ES modules.
 const module_ = require("node:module");
 const { existsSync } = require("node:fs");
-const { join } = require("node:path");
+const path = require("node:path");
 
-const bundle = join(__dirname, "../bundle/vc.cjs");
+const bundle = path.join(__dirname, "../bundle/vc.cjs");
 if (!existsSync(bundle)) {
   console.error(
     "error: vc is not built yet.\n  To build it:  npm run build\n  To build it and start three servers:  npm start",
@@ -19,4 +19,4 @@ module_.enableCompileCache?.();
 if (process.env.DEBUG) process.setSourceMapsEnabled(true);
 
 const { start, loaders } = require(bundle);
-void start(process.argv.slice(2), join(__dirname, ".."), loaders);
+void start(process.argv.slice(2), path.join(__dirname, ".."), loaders);
