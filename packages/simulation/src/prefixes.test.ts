@@ -57,6 +57,10 @@ function neverWoken(): System {
   return { ...broken(() => ({ request, effects })), site };
 }
 
+it.each([710223n, 710469n])("a wait may time out at an earlier cut (seed %s)", (seed) => {
+  expect(simulatePrefixes(seed, false).violation?.message).toBeUndefined();
+});
+
 describe.each([
   ["a cluster", false],
   ["sites", true],

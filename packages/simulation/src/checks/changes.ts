@@ -16,7 +16,9 @@ export function checkChanges(
   instance: Instance,
   { request, follower, reply }: Told,
 ): boolean {
-  const cut = checkClock(knowledge, instance, reply);
+  // A wait that times out ends at the last cut that the server has looked at for it.
+  const hasTimedOut = request.waitMs > 0 && reply.changes.length === 0;
+  const cut = checkClock(knowledge, instance, reply, hasTimedOut);
   if (cut === undefined) return false;
   const { server, changes, next } = reply;
   const { since, session } = request;

@@ -62,18 +62,22 @@ export function checkSession(
   );
 }
 
-/** @returns the whole cut of an answer's clock, which must be on the server's disk; `undefined` if that disk is gone */
+/**
+ * @param mayBeEarlier whether the disk may have more than the answer
+ * @returns the whole cut of an answer's clock, which must be on the server's disk; `undefined` if that disk is gone
+ */
 export function checkClock(
   knowledge: Knowledge,
   instance: Instance,
   { server, clock }: Pick<ReadReply, "server" | "clock">,
+  mayBeEarlier = false,
 ): VersionVector | undefined {
   const answering = knowledge.cluster.instances.get(server);
   if (answering?.held === undefined) return undefined;
   const { clock: onDisk } = answering;
   if (server === instance.name) {
     const cut = knowledge.whole(instance, clock);
-    if (cut.equals(onDisk)) return cut;
+    if (mayBeEarlier ? onDisk.dominates(cut) : cut.equals(onDisk)) return cut;
     throw new Violation(
       "I-9",
       `${instance.label} answers from ${clock.toString()}, but has ${onDisk.toString()} on disk`,
