@@ -718,6 +718,9 @@ importers:
       '@vclock/server':
         specifier: workspace:*
         version: link:../../apps/server
+      '@vclock/simulation':
+        specifier: workspace:*
+        version: link:../simulation
       '@vclock/toolkit':
         specifier: workspace:*
         version: link:../toolkit

@@ -1,0 +1,11 @@
+/** Devices with the real state machine, against real replicas with faults (SPEC.md R-17, D-1 to D-8). */
+import { expect, it } from "vitest";
+import { runSeeds } from "./seeds.js";
+
+it("devices keep their promises", { timeout: 300_000 }, async () => {
+  const { failures, seeds } = await runSeeds(1, 6);
+  expect(failures).toEqual([]);
+  expect(Object.keys(seeds)).toEqual(
+    expect.arrayContaining(["values at the end", "gap", "refusal"]),
+  );
+});
