@@ -21,6 +21,7 @@ catalog:
   "@seriousme/openapi-schema-validator": 2.11.0
   "@types/node": ^20.19.0
   "@types/react": 19.3.4
+  "@types/react-dom": 19.3.0
   "@types/ws": 8.18.2
   ajv: 8.20.0
   axe-core: 4.14.1
@@ -46,6 +47,7 @@ catalog:
   preact: 11.2.0
   publint: 0.3.25
   react: 19.3.1
+  react-dom: 19.3.1
   recheck: 4.5.0
   reflect-metadata: 0.2.2
   rolldown: 1.2.19

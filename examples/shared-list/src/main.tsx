@@ -1,0 +1,39 @@
+import { usePrefix, useStatus } from "@vclock/local/react";
+import type { ReactNode } from "react";
+import { createRoot } from "react-dom/client";
+import { setOffline } from "./network.js";
+import { Row } from "./row.js";
+import { type Item, local, user } from "./sync.js";
+
+function List(): ReactNode {
+  const entries = usePrefix<Item>(local, "list/");
+  const { online, pending, error } = useStatus(local);
+  const add = (form: FormData): void => {
+    const item: Item = { text: form.get("text") as string, done: false };
+    local.update(`list/${Date.now()}-${crypto.randomUUID()}`, item).catch(alert);
+  };
+  return (
+    <>
+      <header>
+        <output className={online ? "online" : ""} title={error?.message}>
+          {user} is {online ? "online" : "offline"} {pending > 0 && `· ${pending} to sync`}
+        </output>
+        <label>
+          <input type="checkbox" role="switch" onChange={(e) => setOffline(e.target.checked)} />
+          Work offline
+        </label>
+      </header>
+      <form action={add}>
+        <input name="text" aria-label="New item" placeholder="New item" required />
+        <button>Add</button>
+      </form>
+      <ul>
+        {entries?.map((entry) => (
+          <Row key={entry.key} entry={entry} />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+createRoot(document.querySelector("#list") as Element).render(<List />);
