@@ -111,7 +111,14 @@ describe.skipIf(chromiumPath === undefined)(`the shared list${skipped}`, () => {
     const { newProfile } = await start();
     const ann = await signIn(await newProfile(), "ann");
     const bob = await signIn(await newProfile(), "bob");
+    const errors = await bob.getByRole("status").evaluateHandle((status: HTMLElement) => {
+      const titles: string[] = [];
+      new MutationObserver(() => titles.push(status.title)).observe(status, { attributes: true });
+      return titles;
+    });
     await editApart(ann, bob, (isOffline) => bob.context().setOffline(isOffline));
+    // The copy did not wait for a timeout to notice.
+    expect(await errors.jsonValue()).toContain("The browser is offline");
 
     await versionsOf(ann).filter({ hasText: "ann" }).press("Enter");
     await expectItem([ann, bob], "Oat milk");

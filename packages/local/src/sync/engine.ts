@@ -1,5 +1,5 @@
 /** Connects the storage, the tabs and the sync. */
-import { AbortedError, ClosedError } from "@vclock/sdk";
+import { AbortedError, ClosedError, ConnectionLostError } from "@vclock/sdk";
 import { onAbort, pause, type Settings } from "@vclock/sdk/internal";
 import { Database } from "../storage/database.js";
 import { indexedDbStorage } from "../storage/indexed-db.js";
@@ -45,6 +45,9 @@ export class Engine {
     const { signal } = this.#closed;
     if (this.#name === undefined) return void this.#syncer.run(signal);
     addEventListener("online", () => this.#syncer.retryNow(), { signal });
+    // The connection would only be silent, until the pull times out.
+    const lost = new ConnectionLostError("The browser is offline");
+    addEventListener("offline", () => this.#syncer.interrupt(lost), { signal });
     this.#tabs = new Tabs(this.#name, {
       lead: (turn) => this.#syncer.run(turn),
       stored: () => this.#refresh(),

@@ -50,6 +50,8 @@ export class Syncer {
   #retry = new AbortController();
   /** Ends the wait for something to push. */
   #edited = new AbortController();
+  /** Fails the pull that is waiting for changes. */
+  interrupt: (error: VclockError) => void = () => {};
 
   constructor(database: Database, settings: Settings, report: (link: Link) => void) {
     this.#database = database;
@@ -112,7 +114,8 @@ export class Syncer {
       for await (const event of this.#pool.events.listen(ended.signal))
         if ("error" in event && event.error && !this.#pool.using) throw event.error;
     };
-    await Promise.race([watch(), this.#pull(WAIT_MS, ended.signal)]).finally(() => {
+    const interrupted = new Promise((_, reject) => (this.interrupt = reject));
+    await Promise.race([watch(), interrupted, this.#pull(WAIT_MS, ended.signal)]).finally(() => {
       forget();
       ended.abort();
     });
