@@ -89,7 +89,11 @@ export class Pull {
     const pulled = this.#receipts.map(({ dot }) => dot);
     const copied = CausalContext.of(clock, pulled);
     for (const change of draft.list("changes")) {
-      const isCopied = change.receipt !== undefined && copied.covers(change.receipt);
+      const { receipt, amount, push } = change;
+      // The duplicate of an increment stands for it, since the counter has it once.
+      const isCounted =
+        amount !== undefined && this.#receipts.some(({ number }) => number === push);
+      const isCopied = receipt !== undefined && (isCounted || copied.covers(receipt));
       if (isCopied && change.isCopied !== true) draft.setChange(change, { isCopied });
     }
     settle(draft);

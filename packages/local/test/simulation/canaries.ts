@@ -17,6 +17,7 @@ export interface Canary {
   readonly step?: (draft: Draft) => void;
   readonly edited?: (draft: Draft, edits: readonly Edit[]) => void;
   readonly acknowledged?: typeof acknowledged;
+  readonly installsPages?: boolean;
 }
 
 type Write = Extract<ClientRequest, { type: "update" | "delete" }> & { readonly writer: Writer };
@@ -111,6 +112,16 @@ export const CANARIES: readonly (readonly [rule: string, fault: string, check: s
       "false conflict",
       { step: (draft) => void (draft.meta.repeats.length > 0 && draft.setMeta({ repeats: [] })) },
     ],
+    ["D-5", "each page is installed", "order|flicker", { installsPages: true }],
+    [
+      "D-5",
+      "a gap is ignored",
+      "divergence|order",
+      {
+        reply: (reply) =>
+          reply.type === "changesReply" ? { ...reply, floor: VersionVector.empty } : reply,
+      },
+    ],
     [
       "D-6",
       "a change leaves the outbox with its reply",
@@ -121,6 +132,27 @@ export const CANARIES: readonly (readonly [rule: string, fault: string, check: s
           for (const change of draft.list("changes"))
             if (change.receipt && !draft.meta.flight) draft.setChange(change, undefined);
         },
+      },
+    ],
+    [
+      "D-7",
+      "a rejected change is dropped silently",
+      "lost edit|flicker",
+      {
+        step: (draft) => {
+          for (const { key } of draft.list("rejected")) draft.setRow(key, { rejected: [] });
+        },
+      },
+    ],
+    [
+      "D-7",
+      "a loss is ignored",
+      "stuck",
+      {
+        reply: (reply) =>
+          reply.type === "errorReply" && reply.code === "lost"
+            ? { ...reply, code: "behind" }
+            : reply,
       },
     ],
     [

@@ -4,7 +4,9 @@ import { CANARIES } from "./canaries.js";
 import { simulateDevices } from "./run.js";
 import { runSeeds } from "./seeds.js";
 
-const [FIRST = 0, LAST = FIRST] = (process.env["VC_DEVICE_SEEDS"] ?? "1-16").split("-").map(Number);
+const [FIRST = 0, LAST = FIRST] = (process.env["VC_DEVICE_SEEDS"] ?? "1-100")
+  .split("-")
+  .map(Number);
 /** A canary must be found within so many seeds. */
 const SEEDS_MAX = 400;
 

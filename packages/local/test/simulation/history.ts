@@ -47,8 +47,6 @@ export interface View {
 }
 
 export interface Increment {
-  /** Whether it was sent more than once. */
-  isRepeated?: boolean;
   isRejected?: boolean;
   isInDoubt?: boolean;
 }
@@ -94,13 +92,11 @@ export class History {
       if (!isDuplicated(made)) fail("flicker", `${made.name} returns at d${device}`);
       this.count("limit: a duplicate shows for a while");
     }
-    for (const [at, { isRejected, isInDoubt, isRepeated }] of this.increments.entries()) {
+    for (const [at, { isRejected, isInDoubt }] of this.increments.entries()) {
       const [had, has] = [timesIn(before.total, at), timesIn(view.total, at)];
       if (isRejected || isInDoubt || had === has) continue;
       if (has === 0) fail("flicker", `increment ${at} vanishes at d${device}`);
-      if (has <= 1) continue;
-      if (!isRepeated) fail("counter", `increment ${at} counts ${has} times at d${device}`);
-      this.count("limit: an increment counts twice for a while");
+      if (has > 1) fail("counter", `increment ${at} counts ${has} times at d${device}`);
     }
   }
 

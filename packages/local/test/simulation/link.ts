@@ -129,7 +129,8 @@ export class Link {
     this.#send("pull", request, async (reply) => {
       if (reply.type !== "changesReply") return this.#failed(reply);
       if (hasCut && fields.since?.dominates(reply.floor) === false) history.count("gap");
-      if (!pull.take(reply, this.tab.nowMs)) this.#pull(pull, false);
+      const isWhole = pull.take(reply, this.tab.nowMs);
+      if (!isWhole && this.#world.canary.installsPages !== true) this.#pull(pull, false);
       else await this.tab.run((draft) => pull.install(draft, this.tab.nowMs));
     });
   }
@@ -142,8 +143,6 @@ export class Link {
     if (push === undefined) return;
     const attempts = this.#attemptsOf(push);
     attempts.sent++;
-    if (push.type === "update" && push.add && push.writer.isRepeat)
-      for (const each of tab.device.incrementsIn(push.add.amount)) each.isRepeated = true;
     this.#send("push", { ...push, id: 1, timeoutMs: TIMEOUT_MS }, async (reply) => {
       if (reply.type === "writeReply") return this.#acknowledged(sent, reply.receipt as Receipt);
       if (reply.type !== "errorReply" || !FINAL_CODES.has(reply.code)) return this.#failed(reply);

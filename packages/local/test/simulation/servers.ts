@@ -10,6 +10,7 @@ export class Servers {
   readonly #losesDisks: boolean;
   readonly #waiting = new Map<number, (reply: ClientReply) => void>();
   #handles = 0;
+  #silent: string | undefined;
 
   constructor(random: Random) {
     this.#random = random;
@@ -72,7 +73,18 @@ export class Servers {
     const random = this.#random;
     const server = this.pick();
     const actions: Action[] = [];
-    if (random.chance(0.6)) {
+    const silent = this.#silent;
+    if (silent !== undefined && this.#losesDisks) {
+      // What only this server has, and has shown to devices, is lost.
+      const crash = { type: "crash", server: silent, batch: "lost" } as const;
+      actions.push(crash, { type: "loseDisk", server: silent }, { type: "start", server: silent });
+      this.#silent = undefined;
+    } else if (silent === undefined && random.chance(0.4)) {
+      // It does not notice, and so applies pushes that no majority gets.
+      this.#silent = server;
+      for (const to of this.cluster.members.filter((other) => other !== server))
+        actions.push({ type: "block", from: server, to }, { type: "block", from: to, to: server });
+    } else if (random.chance(0.5)) {
       for (const b of this.cluster.members) actions.push({ type: "disconnect", a: server, b });
     } else if (random.chance(0.15)) {
       actions.push({ type: "refuse", server });
@@ -86,6 +98,9 @@ export class Servers {
 
   repair(): void {
     const { cluster } = this;
+    if (this.#silent !== undefined && this.#random.chance(0.6)) return;
+    this.#silent = undefined;
+    cluster.network.unblockAll();
     for (const server of cluster.members) cluster.start(server);
     for (const a of cluster.members) for (const b of cluster.members) cluster.connect(a, b);
   }
