@@ -19,7 +19,8 @@ export function edit(
     return { ...each, serial: group[0] + at, group, context };
   });
   const replaced = changes.flatMap(({ key, context }) => {
-    const unsent = draft.row(key).changes.filter(({ push }) => push === undefined);
+    // A cleanup stays, because the change that replaces it may be rejected.
+    const unsent = draft.row(key).changes.filter((each) => !(each.push ?? each.isCleanup));
     return unsent.filter((each) => context.covers(localDot(meta, each)));
   });
   const counts = new Map<number, number>();

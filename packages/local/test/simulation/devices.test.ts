@@ -9,3 +9,8 @@ it("devices keep their promises", { timeout: 300_000 }, async () => {
     expect.arrayContaining(["values at the end", "gap", "refusal"]),
   );
 });
+
+it.each([[1_001_796, "a rejected change has replaced the delete of a duplicate"]])(
+  "seed %i, where %s",
+  async (seed) => expect((await runSeeds(seed, 1)).failures).toEqual([]),
+);

@@ -110,7 +110,10 @@ export class History {
         fail("order", `d${device} lacks ${earlier.name}, but shows what came with or after it`);
       // An edit that was replaced before it was sent is in no order.
       if (!earlier.isConfirmed) continue;
-      const stale = earlier.sight.shown.find(({ made }) => now.has(made) && !isDuplicated(made));
+      // One server can hide an expired version from the editor, while another still shows it.
+      const stale = earlier.sight.shown.find(
+        ({ made }) => now.has(made) && !isDuplicated(made) && !made.expires,
+      );
       if (stale) fail("order", `d${device} shows ${stale.made.name} after ${earlier.name}`);
     }
   }
