@@ -59,6 +59,11 @@ export async function tryFiles(dir) {
     const said = await run(process.execPath, ["--input-type=module", "--eval", adapted], { cwd });
     expect("whether their errors are the SDK's", JSON.parse(said), [true, true]);
   });
+  await must("npm install of @vclock/local's file", "npm", ["install", file("local"), ...quiet], {
+    cwd,
+  });
+  const local = 'import { openLocal } from "@vclock/local";';
+  await run(process.execPath, ["--input-type=module", "--eval", local], { cwd });
 }
 
 /** Compiles and runs the first program of the README, with these servers in place of its own. */

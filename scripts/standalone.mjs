@@ -13,8 +13,11 @@ import { join } from "node:path";
 
 import { publicPackages, root, runTool } from "./lib.mjs";
 
-/** A program shares clients and errors with these, and npm never merges a bundled copy of the SDK with the program's. */
-const adapters = new Set(["@vclock/keyv", "@vclock/local", "@vclock/unstorage"]);
+/**
+ * A program shares clients and errors with these, and npm never merges a bundled copy of the SDK with the program's.
+ * `@vclock/local` cannot be one: it needs the same copy of `@vclock/clock` as its SDK.
+ */
+const adapters = new Set(["@vclock/keyv", "@vclock/unstorage"]);
 
 /**
  * A package and those of this repository that it needs, directly or not.
