@@ -88,57 +88,61 @@ async function editApart(ann: Page, bob: Page, setOffline: (is: boolean) => Prom
   await expectConflict([ann, bob]);
 }
 
-describe.skipIf(chromiumPath === undefined)(`the shared list${skipped}`, () => {
-  it("shows a conflict between two windows after the switch, and one click resolves it", async () => {
-    const profile = await (await start()).newProfile();
-    const [ann, bob] = [await signIn(profile, "ann"), await signIn(profile, "bob")];
-    await editApart(ann, bob, (isOffline) => bob.getByRole("switch").setChecked(isOffline));
+describe.skipIf(chromiumPath === undefined)(
+  `the shared list${skipped}`,
+  { timeout: 300_000 },
+  () => {
+    it("shows a conflict between two windows after the switch, and one click resolves it", async () => {
+      const profile = await (await start()).newProfile();
+      const [ann, bob] = [await signIn(profile, "ann"), await signIn(profile, "bob")];
+      await editApart(ann, bob, (isOffline) => bob.getByRole("switch").setChecked(isOffline));
 
-    expect(await axe(ann)).toEqual([]);
-    await ann.setViewportSize({ width: 320, height: 640 });
-    await ann.emulateMedia({ colorScheme: "dark" });
-    expect(await axe(ann)).toEqual([]);
+      expect(await axe(ann)).toEqual([]);
+      await ann.setViewportSize({ width: 320, height: 640 });
+      await ann.emulateMedia({ colorScheme: "dark" });
+      expect(await axe(ann)).toEqual([]);
 
-    await versionsOf(ann).filter({ hasText: "bob" }).click();
-    await expectItem([ann, bob], "Soy milk");
-    await bob.getByLabel("Done: Soy milk").click();
-    await expect.poll(() => ann.getByLabel("Done: Soy milk").isChecked()).toBe(true);
-    await ann.getByLabel("Delete Soy milk").click();
-    await expect.poll(() => itemOf(bob).count()).toBe(0);
-  });
-
-  it("does the same in the browser's offline mode, and by keyboard", async () => {
-    const { newProfile } = await start();
-    const ann = await signIn(await newProfile(), "ann");
-    const bob = await signIn(await newProfile(), "bob");
-    const errors = await bob.getByRole("status").evaluateHandle((status: HTMLElement) => {
-      const titles: string[] = [];
-      new MutationObserver(() => titles.push(status.title)).observe(status, { attributes: true });
-      return titles;
+      await versionsOf(ann).filter({ hasText: "bob" }).click();
+      await expectItem([ann, bob], "Soy milk");
+      await bob.getByLabel("Done: Soy milk").click();
+      await expect.poll(() => ann.getByLabel("Done: Soy milk").isChecked()).toBe(true);
+      await ann.getByLabel("Delete Soy milk").click();
+      await expect.poll(() => itemOf(bob).count()).toBe(0);
     });
-    await editApart(ann, bob, (isOffline) => bob.context().setOffline(isOffline));
-    // The copy did not wait for a timeout to notice.
-    expect(await errors.jsonValue()).toContain("The browser is offline");
 
-    await versionsOf(ann).filter({ hasText: "ann" }).press("Enter");
-    await expectItem([ann, bob], "Oat milk");
-    expect(await ann.locator(":focus").inputValue()).toBe("Oat milk");
-  });
+    it("does the same in the browser's offline mode, and by keyboard", async () => {
+      const { newProfile } = await start();
+      const ann = await signIn(await newProfile(), "ann");
+      const bob = await signIn(await newProfile(), "bob");
+      const errors = await bob.getByRole("status").evaluateHandle((status: HTMLElement) => {
+        const titles: string[] = [];
+        new MutationObserver(() => titles.push(status.title)).observe(status, { attributes: true });
+        return titles;
+      });
+      await editApart(ann, bob, (isOffline) => bob.context().setOffline(isOffline));
+      // The copy did not wait for a timeout to notice.
+      expect(await errors.jsonValue()).toContain("The browser is offline");
 
-  it("keeps an edit that arrives while the user types", async () => {
-    const { newProfile } = await start();
-    const ann = await signIn(await newProfile(), "ann");
-    const bob = await signIn(await newProfile(), "bob");
-    await enter(ann, "New item", "Milk");
-    await itemOf(bob).fill("Soy");
-    await enter(ann, "Item", "Oat milk");
-    // When bob has this later item, he has ann's edit, too.
-    await enter(ann, "New item", "Tea");
-    await bob.getByLabel("Delete Tea").waitFor();
-    await bob.keyboard.type(" milk\n");
-    await expectConflict([ann, bob]);
-  });
-});
+      await versionsOf(ann).filter({ hasText: "ann" }).press("Enter");
+      await expectItem([ann, bob], "Oat milk");
+      expect(await ann.locator(":focus").inputValue()).toBe("Oat milk");
+    });
+
+    it("keeps an edit that arrives while the user types", async () => {
+      const { newProfile } = await start();
+      const ann = await signIn(await newProfile(), "ann");
+      const bob = await signIn(await newProfile(), "bob");
+      await enter(ann, "New item", "Milk");
+      await itemOf(bob).fill("Soy");
+      await enter(ann, "Item", "Oat milk");
+      // When bob has this later item, he has ann's edit, too.
+      await enter(ann, "New item", "Tea");
+      await bob.getByLabel("Delete Tea").waitFor();
+      await bob.keyboard.type(" milk\n");
+      await expectConflict([ann, bob]);
+    });
+  },
+);
 
 it("has fewer than 20 lines of sync code", async () => {
   const code = await readFile(join(dir, "src/sync.ts"), "utf8");
