@@ -4,6 +4,9 @@ import { RawPlain } from "./plain.js";
 /** Every host has it, though it is not part of the language. */
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 const encoder = new TextEncoder();
+/** Below this length, a loop is faster than a call into the host. */
+const SHORT = 32;
+const scratch = new DataView(new ArrayBuffer(8));
 
 /** The first byte of the short form and how many numbers it holds; then those of the forms for 1, 2 and 4 bytes, 0 if there is none. */
 type Forms = readonly [short: number, count: number, one: number, two: number, four: number];
@@ -23,7 +26,9 @@ export function writeAny(value: unknown, headerBytes = 0, keepsMinusZero = false
       bytes = new Uint8Array(2 * at + more.length);
       bytes.set(before);
     }
-    bytes.set(more, at);
+    if (more.length >= SHORT) bytes.set(more, at);
+    else
+      for (let index = 0; index < more.length; index++) bytes[at + index] = more[index] as number;
     at += more.length;
   }
 
@@ -34,7 +39,7 @@ export function writeAny(value: unknown, headerBytes = 0, keepsMinusZero = false
     else if (typeof item === "bigint") append([item < 2n ** 63n ? 0xd3 : 0xcf, ...bytesOf64(item)]);
     else if (keepsMinusZero && Object.is(item, -0)) append([0xcb, ...bytesOf64(-0)]);
     else if (typeof item === "number") append(numberOf(item));
-    else if (typeof item === "string") sized(encoder.encode(item), [0xa0, 32, 0xd9, 0xda, 0xdb]);
+    else if (typeof item === "string") sized(utf8Of(item), [0xa0, 32, 0xd9, 0xda, 0xdb]);
     else if (item instanceof Uint8Array) sized(item, [0, 0, 0xc4, 0xc5, 0xc6]);
     else if (item instanceof RawPlain) append(item.bytes);
     // oxlint-disable-next-line no-restricted-globals -- a stored date, not the present time
@@ -49,13 +54,20 @@ export function writeAny(value: unknown, headerBytes = 0, keepsMinusZero = false
     }
   }
 
-  function sized(content: Uint8Array, forms: Forms): void {
+  function sized(content: ArrayLike<number>, forms: Forms): void {
     append(headOf(content.length, forms));
     append(content);
   }
 
   write(value);
   return bytes.slice(0, at);
+}
+
+function utf8Of(text: string): ArrayLike<number> {
+  if (text.length >= SHORT) return encoder.encode(text);
+  const codes: number[] = [];
+  for (let at = 0; at < text.length; at++) codes.push(text.charCodeAt(at));
+  return codes.every((code) => code < 0x80) ? codes : encoder.encode(text);
 }
 
 function headOf(length: number, [short, count, one, two, four]: Forms): number[] {
@@ -88,9 +100,8 @@ function bigEndian(value: number, length: 2 | 4): number[] {
 }
 
 /** A bigint as an integer, a number as a double. */
-function bytesOf64(value: bigint | number): Uint8Array {
-  const view = new DataView(new ArrayBuffer(8));
-  if (typeof value === "bigint") view.setBigInt64(0, value);
-  else view.setFloat64(0, value);
-  return new Uint8Array(view.buffer);
+function bytesOf64(value: bigint | number): number[] {
+  if (typeof value === "bigint") scratch.setBigInt64(0, value);
+  else scratch.setFloat64(0, value);
+  return [...bigEndian(scratch.getInt32(0), 4), ...bigEndian(scratch.getInt32(4), 4)];
 }

@@ -90,10 +90,17 @@ function faultOf({ message, path }: Invalid): string {
  */
 export function omitUndefined(value: unknown, depth = 0): unknown {
   if (typeof value !== "object" || value === null || depth > VALUE_DEPTH_MAX) return value;
-  if (Array.isArray(value)) return Array.from(value, (item) => omitUndefined(item, depth + 1));
+  if (Array.isArray(value)) return [...value].map((item) => omitUndefined(item, depth + 1));
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== null && prototype !== Object.prototype) return value;
   if (Object.getOwnPropertySymbols(value).length > 0) return value;
-  const present = Object.entries(value).filter(([, item]) => item !== undefined);
-  return Object.fromEntries(present.map(([key, item]) => [key, omitUndefined(item, depth + 1)]));
+  const present: Record<string, unknown> = {};
+  // A local copy passes all its rows through here, and `Object.fromEntries` takes several times as long.
+  for (const key of Object.keys(value)) {
+    const item = omitUndefined((value as Record<string, unknown>)[key], depth + 1);
+    if (item === undefined) continue;
+    if (key === "__proto__") Object.defineProperty(present, key, { value: item, enumerable: true });
+    else present[key] = item;
+  }
+  return present;
 }
