@@ -2,6 +2,7 @@
  * The table of benchmarks, in the order of RESULTS.md. `npm run bench` runs them all.
  */
 import type { Benchmark } from "./benchmark.js";
+import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { largeStore } from "./benchmarks/large-store.js";
 import { scaling } from "./benchmarks/scaling.js";
@@ -16,4 +17,5 @@ export const BENCHMARKS: readonly Benchmark[] = [
   scaling,
   catchUp,
   sites,
+  browser,
 ];

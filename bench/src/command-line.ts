@@ -45,6 +45,7 @@ const FLAGS = {
   systems: option(text("NAMES"), "compare only these, such as vclock,etcd"),
   repetitions: option(COUNT, "repeat each measurement N times; figures are medians"),
   keys: option(COUNT, "keys in the store; of large-store, in the large ones"),
+  edits: option(COUNT, "of browser: the most edits that PouchDB stores", 10_000),
   help: toggle("show this help"),
 };
 

@@ -4,7 +4,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
-import type { ServerProcess } from "@vclock/toolkit/server-process";
 import type { Workspace } from "../workspace.js";
 
 export const COUCHDB = {
@@ -16,7 +15,6 @@ export interface CouchDb {
   /** Of an empty database that any client may read and write. */
   readonly url: string;
   readonly version: string;
-  readonly server: ServerProcess;
 }
 
 /** CouchDB does not start without an administrator. */
@@ -30,11 +28,8 @@ export async function startCouchDb(workspace: Workspace): Promise<CouchDb> {
   // Without a node name, Erlang starts no daemon that would outlive the benchmark.
   const flags = join(directory, "vm.args");
   await writeFile(flags, "-kernel error_logger silent\n-sasl sasl_error_logger false\n-noinput\n");
-  const server = workspace.start("couchdb", "env", [
-    `COUCHDB_INI_FILES=${settings}`,
-    `COUCHDB_ARGS_FILE=${flags}`,
-    "couchdb",
-  ]);
+  const env = { COUCHDB_INI_FILES: settings, COUCHDB_ARGS_FILE: flags };
+  workspace.start("couchdb", "couchdb", [], env);
   const url = `http://${LOOPBACK}:${port}/`;
   await workspace.until("the start of CouchDB", async () => (await fetch(`${url}_up`)).ok);
   const { version } = (await (await fetch(url)).json()) as { readonly version: string };
@@ -42,7 +37,7 @@ export async function startCouchDb(workspace: Workspace): Promise<CouchDb> {
   const headers = { authorization: `Basic ${credentials}` };
   const { status } = await fetch(`${url}bench`, { method: "PUT", headers });
   if (status !== 201) throw new Error(`CouchDB did not create the database: status ${status}`);
-  return { url: `${url}bench`, version, server };
+  return { url: `${url}bench`, version };
 }
 
 function settingsOf(directory: string, port: number): string {

@@ -1,0 +1,2 @@
+// Its published types would change Node's `Buffer` for all other code.
+declare module "pouchdb-browser";
