@@ -49,7 +49,8 @@ export class Engine {
     const lost = new ConnectionLostError("The browser is offline");
     addEventListener("offline", () => this.#syncer.interrupt(lost), { signal });
     this.#tabs = new Tabs(this.#name, {
-      lead: (turn) => this.#syncer.run(turn),
+      // The turn outlasts the connections, until the last change is stored.
+      lead: (turn) => this.#syncer.run(AbortSignal.any([turn, signal])),
       stored: () => this.#refresh(),
       retry: () => this.#syncer.retryNow(),
       link: (link) => this.monitor.update(this.database.state, link),
