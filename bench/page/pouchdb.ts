@@ -33,6 +33,6 @@ export const device: object = deviceOf(async (name) => {
         feeds.push(local.changes({ live: true, since: "now" }).on("change", changed));
     },
     compact: () => local.compact(),
-    close: () => Promise.all([...feeds.map((feed) => feed.cancel()), local.close()]),
+    close: () => Promise.all([...feeds.map(async (feed) => feed.cancel()), local.close()]),
   };
 });
