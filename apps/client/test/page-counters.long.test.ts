@@ -9,7 +9,7 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 
 import { OwnCluster } from "./support/cluster.js";
-import { button, edit, says, TestPage } from "./support/page.js";
+import { button, edit, says, TestPage, writeAnyway } from "./support/page.js";
 
 const HOUR = 3_600_000;
 
@@ -56,7 +56,8 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     await says(value(page), /^65$/);
     await page.getByText("counted through s1 and s2").waitFor();
     const row = page.getByRole("row", { name: "counter" });
-    await expect.poll(() => row.locator("td").allTextContents()).toEqual(["65", "65", "65"]);
+    await expect.poll(() => row.locator("td").allTextContents()).toEqual(["65", "65", "65", "65"]);
+    await says(page.locator(".sibling"), /^65counter/);
     expect(await axe(page)).toEqual([]);
   });
 
@@ -73,7 +74,7 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     await here.counter("stock").add(1);
     await page.getByText("Setting a counter replaces only what this server has seen.").waitFor();
     await says(page.getByRole("alert"), /It is now “4”.* a part of the counter can stay beside/);
-    await button(page, "Write anyway").click();
+    await writeAnyway(page);
     await says(page.locator(".card header .badge"), "conflict: 2 values");
   });
 
@@ -204,10 +205,10 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
     await (await edit(page)).fill("b");
     await says(page.getByRole("alert"), "It has no value now.");
     await says(page.locator(".card header .badge"), "absent");
-    await button(page, "Write anyway").click();
+    await writeAnyway(page);
     await page.getByText("The value has expired, so its TTL cannot be kept.").waitFor();
     expect(await hours("short")).toEqual([]);
-    await button(page, "Discard my text").click();
+    await button(page, "Discard my draft").click();
   });
 
   it("shows siblings as one value where a rule merges them, and what the servers hold", async () => {

@@ -11,7 +11,7 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 
 import { type Commands, sharedCluster } from "./support/cluster.js";
-import { button, edit, says, TestPage } from "./support/page.js";
+import { button, edit, says, TestPage, writeAnyway } from "./support/page.js";
 
 describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () => {
   const dir = mkdtempSync(join(tmpdir(), "vc-edit-"));
@@ -142,8 +142,8 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     await look();
     await expect.poll(() => pick(page, "eggs").isChecked()).toBe(false);
     await write("butter", "none");
-    await says(page.getByRole("alert"), "has changed since you began");
-    await button(page, "Write anyway").click();
+    await says(page.getByRole("alert"), "has changed since you started");
+    await writeAnyway(page);
     await expect
       .poll(async () => new Set(await stored()))
       .toEqual(new Set(["butter", "milk\ncheese\nbread"]));
@@ -156,11 +156,9 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     await button(page, "Merge by hand").click();
     await page.getByRole("radio", { name: "24" }).check();
     await client.delete(key, { context });
-    await says(
-      page.getByRole("alert"),
-      "It is now “30” (JSON). If you write anyway, your value replaces it.",
-    );
-    await button(page, "Write anyway").click();
+    await says(page.getByRole("alert"), "It is now “30” (number).");
+    await says(page.getByRole("alert"), "If you write anyway, your value replaces it.");
+    await writeAnyway(page);
     await says(page.locator(".note.good"), "Merged.");
     expect(await stored()).toEqual([24]);
   });
@@ -173,7 +171,7 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     const page = await look();
     await (await edit(page)).fill("milk\neggs\nbread");
     await write("milk\neggs\ncoffee", context);
-    await button(page, "Load the new state").click();
+    await button(page, "Merge with the new state").click();
     await expect.poll(() => merged(page).inputValue()).toBe("milk\neggs\nbread\ncoffee");
     expect(await pick(page, "coffee").isChecked()).toBe(true);
     await button(page, "Write the merged value").click();
@@ -191,7 +189,8 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     await page.keyboard.press("Enter");
     await page.getByLabel("New value", { exact: true }).fill("100");
     await write(3);
-    const replace = button(page, "Replace the new state");
+    await page.getByText("Write without merging").click();
+    const replace = button(page, "Overwrite the new state");
     await replace.waitFor();
     // The page need not know this one.
     await write(4);
@@ -259,7 +258,7 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
       await (await edit(page)).fill("new");
       await button(page, "Write").click();
       await button(page, "Bring back “old”").waitFor();
-      expect(await page.getByText("has changed since you began").count()).toBe(0);
+      expect(await page.getByText("has changed since you started").count()).toBe(0);
       expect(await stored()).toEqual(["new"]);
     } finally {
       await page.unroute(updates);
@@ -273,12 +272,12 @@ describe.skipIf(chromiumPath === undefined)(`a key on the page${skipped}`, () =>
     await (await edit(page)).fill("b");
     const search = page.getByRole("searchbox");
     await search.fill(key);
-    await page.getByRole("treeitem", { name: "not written" }).waitFor();
+    await page.getByRole("treeitem", { name: "draft" }).waitFor();
     await search.press("ArrowDown");
     expect(await page.evaluate("document.activeElement.title")).toBe(key);
     await search.fill("");
-    await button(page, "Discard my text").click();
-    await expect.poll(() => page.getByText("not written").count()).toBe(0);
+    await button(page, "Discard my draft").click();
+    await expect.poll(() => page.getByText("draft").count()).toBe(0);
   });
 
   it("compares any two of three documents, and merges all of them", async () => {

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 
 import { OwnCluster } from "./support/cluster.js";
-import { button, connection, edit, says, TestPage } from "./support/page.js";
+import { button, connection, edit, says, TestPage, writeAnyway } from "./support/page.js";
 
 describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => {
   let cluster: OwnCluster;
@@ -48,10 +48,27 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     const page = await shared.look(`keys/${key}`);
     await (await edit(page)).fill("mine");
     await write("theirs");
-    await says(page.getByRole("alert"), `${key} has changed since you began. It is now “theirs”`);
-    await button(page, "Write anyway").click();
+    await says(page.getByRole("alert"), `${key} has changed since you started. It is now “theirs”`);
+    await writeAnyway(page);
     await says(badge(page), "conflict: 2 values");
     await expect.poll(stored).toEqual(["mine", "theirs"]);
+  });
+
+  it("offers to merge or discard a draft after a change, and Enter causes no conflict", async () => {
+    await write("old");
+    const page = await shared.look(`keys/${key}`);
+    await (await edit(page)).fill("mine");
+    await write("theirs");
+    await says(page.getByRole("alert"), "It is now “theirs”");
+    const buttons = page.locator("form").getByRole("button");
+    expect(await buttons.allTextContents()).toEqual([
+      "Merge with the new state",
+      "Discard my draft",
+    ]);
+    await page.getByLabel("TTL", { exact: true }).press("Enter");
+    await page.getByRole("radio", { name: "both" }).waitFor();
+    expect(await stored()).toEqual(["theirs"]);
+    await button(page, "Discard my draft").click();
   });
 
   it("loads the new state on request, and keeps what was typed until it is discarded", async () => {
@@ -59,7 +76,7 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     const page = await shared.look(`keys/${key}`);
     await (await edit(page)).fill("mine");
     await write("theirs");
-    await button(page, "Load the new state").click();
+    await button(page, /^(Merge with|Load) the new state$/).click();
     await says(page.locator(".sibling"), "theirs");
     expect(await page.getByRole("alert").count()).toBe(0);
     await page.getByRole("radio", { name: "both" }).check();
@@ -68,7 +85,7 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     await shared.look(`keys/${key}`);
     await page.getByRole("radio", { name: "mine" }).check();
     expect(await page.getByLabel("Merged value").inputValue()).toBe("mine");
-    await button(page, "Discard my text").click();
+    await button(page, "Discard my draft").click();
     await expect.poll(async () => (await edit(page)).inputValue()).toBe("theirs");
     await value(page).fill("theirs and mine");
     await button(page, "Write").click();
@@ -83,8 +100,8 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     await button(page, "Merge by hand").click();
     await write("c", "none");
     await page.getByLabel("Merged value").fill("a and b");
-    await says(page.getByRole("alert"), "has changed since you began");
-    await button(page, "Write anyway").click();
+    await says(page.getByRole("alert"), "has changed since you started");
+    await writeAnyway(page);
     await expect.poll(stored).toEqual(["a and b", "c"]);
   });
 
@@ -95,7 +112,7 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     await button(page, "Merge by hand").click();
     await page.getByLabel("Merged value").fill("a and b");
     await write("c", "none");
-    await button(page, "Load the new state").click();
+    await button(page, /^(Merge with|Load) the new state$/).click();
     await expect.poll(() => page.locator(".sibling").count()).toBe(3);
     expect(await page.getByLabel("Merged value").inputValue()).toBe("a and b\nc");
     const ofC = page.locator(".sibling", { has: page.getByText("c", { exact: true }) });
@@ -139,7 +156,7 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     expect(dialog.type()).toBe("beforeunload");
     await dialog.dismiss();
     expect(await value(page).inputValue()).toBe(typed);
-    await button(page, "Discard my text").click();
+    await button(page, "Discard my draft").click();
     await shared.look("keys");
     expect(await page.getByLabel("Key", { exact: true }).inputValue()).toBe("half a name");
     await page.getByLabel("Key", { exact: true }).fill("");
@@ -164,9 +181,9 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     await (await edit(page)).fill("mine");
     await write(5);
     await write("5", "none");
-    await says(page.getByRole("alert"), /“5” \(JSON\)/);
-    await says(page.getByRole("alert"), /“5”(?! \(JSON\))/);
-    await button(page, "Load the new state").click();
+    await says(page.getByRole("alert"), /“5” \(number\)/);
+    await says(page.getByRole("alert"), /“5”(?! \(number\))/);
+    await button(page, /^(Merge with|Load) the new state$/).click();
   });
 
   it("begins the tour by resolving a conflict that is there already", async () => {
@@ -190,7 +207,7 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     await says(page.locator('[data-holds="s2"]'), "blue");
     await page.getByLabel("New value at s2").fill("mine");
     await write("theirs");
-    await says(page.getByRole("alert"), "color has changed since you began");
+    await says(page.getByRole("alert"), "color has changed since you started");
     await button(page, "Write at s2").click();
     await expect.poll(stored).toEqual(["mine", "theirs"]);
   });
@@ -260,6 +277,8 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
     await client.update("large", "x".repeat(900_000));
     const page = await shared.look("keys/large");
     await page.locator(".sibling").waitFor();
+    await page.locator('.key-list [title="large"]').scrollIntoViewIfNeeded();
+    await says(page.locator('.key-list [title="large"]'), "string");
     const lengths: number[] = [];
     let answers = 0;
     const count = (response: Awaited<ReturnType<Page["waitForResponse"]>>): void => {

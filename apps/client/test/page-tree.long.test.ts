@@ -41,14 +41,16 @@ describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => 
       await client.update(key, key);
     }
     await item(page, "flags/shop/vat").waitFor();
-    expect(await page.locator(".key-list [role=treeitem]").allTextContents()).toEqual([
-      "flags/3 keys",
-      "shop/2 keys",
-      "tax",
-      "vat",
-      "dark",
-      "lunch",
-    ]);
+    await expect
+      .poll(() => page.locator(".key-list [role=treeitem]").allTextContents())
+      .toEqual([
+        "flags/3 keys",
+        "shop/2 keys",
+        "taxflags/shop/tax string",
+        "vatflags/shop/vat string",
+        "darkflags/dark string",
+        "lunchlunch string",
+      ]);
     await page.getByText("4 keys", { exact: true }).waitFor();
   });
 
@@ -111,7 +113,7 @@ describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => 
     await page.getByText("10 keys", { exact: true }).waitFor();
     await find(page).fill("SHOP");
     await page.getByText("These contain it:").waitFor();
-    expect(await page.locator(".key-list a").allTextContents()).toEqual([
+    expect(await page.locator(".key-list .name").allTextContents()).toEqual([
       "flags/shop/tax",
       "flags/shop/vat",
     ]);
@@ -119,6 +121,38 @@ describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => 
     await page.getByText("None contains it.").waitFor();
     await find(page).fill("");
     await item(page, "lunch").waitFor();
+  });
+
+  it("shows the value, type and TTL of each key, and follows changes", async () => {
+    await client.update("kinds/lease", { by: "ann" }, { ttlMs: 5.5 * 3_600_000 });
+    await client.update("kinds/price", 5);
+    await client.counter("kinds/visits").add(7);
+    const page = await shared.look("keys?prefix=kinds%2F");
+    await item(page, "kinds/visits").scrollIntoViewIfNeeded();
+    const preview = (name: string) => item(page, `kinds/${name}`).locator(".preview");
+    await says(preview("lease"), /^{ "by": "ann" } JSON · expires in 5 ?h/);
+    await says(preview("price"), /^5 number$/);
+    await says(preview("visits"), /^7 counter$/);
+    await client.counter("kinds/visits").add(1);
+    await says(preview("visits"), /^8 counter$/);
+  });
+
+  it("reads only the keys that are in view", async () => {
+    const page = await shared.look("keys?prefix=many%2F");
+    await item(page, "many/0001").scrollIntoViewIfNeeded();
+    await says(item(page, "many/0001"), "many/0001 string");
+    expect(await item(page, "many/0100").locator(".preview").textContent()).toBe(" ");
+    await item(page, "many/0100").scrollIntoViewIfNeeded();
+    await says(item(page, "many/0100"), "many/0100 string");
+  });
+
+  it("opens a link on the key on a phone, with a way back to the list", async () => {
+    const page = await shared.look("keys/lunch", { width: 320 });
+    await says(page.locator(".sibling"), "lunch");
+    expect(await find(page).isVisible()).toBe(false);
+    expect(await axe(page)).toEqual([]);
+    await page.getByRole("link", { name: "All keys" }).click();
+    await find(page).waitFor();
   });
 
   it("has a link to each branch, for bookmarks and the back button", async () => {

@@ -6,7 +6,7 @@ import { axe, chromiumPath, launch, skipped } from "@vclock/toolkit/browser";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 
-import { button, connection, edit, says } from "./support/page.js";
+import { button, connection, edit, says, writeAnyway } from "./support/page.js";
 import { ProtectedCluster } from "./support/protected.js";
 
 const USERS = {
@@ -119,10 +119,10 @@ describe.skipIf(chromiumPath === undefined).each([
     await dialog.waitFor({ state: "detached" });
     await says(
       page.getByRole("alert"),
-      "flags/dark has changed since you began. It is now “theirs”",
+      "flags/dark has changed since you started. It is now “theirs”",
     );
     expect(await value.inputValue()).toBe("mine");
-    await button(page, "Write anyway").click();
+    await writeAnyway(page);
     await says(page.locator(".card header .badge"), "conflict: 2 values");
     const { versions } = await other.read("flags/dark");
     expect(versions).toHaveLength(2);
@@ -172,9 +172,11 @@ describe.skipIf(chromiumPath === undefined).each([
   it("lets an editor write only where they may", async () => {
     const page = await open("#/keys");
     await signIn(page, "editor");
-    await says(page.locator(".key-list"), /^flags\/dark$/);
+    await expect
+      .poll(() => page.locator(".key-list .name").allTextContents())
+      .toEqual(["flags/dark"]);
     await page.getByLabel("Key", { exact: true }).fill("other");
-    await says(page.locator("form [role=status]"), "only keys that begin with flags/");
+    await says(page.locator("form [role=status]"), "only keys that start with flags/");
     expect(await button(page, "Write").isDisabled()).toBe(true);
     await page.getByLabel("Key", { exact: true }).fill("flags/new");
     await page.getByLabel("Value", { exact: true }).fill("1");
@@ -270,7 +272,7 @@ describe.skipIf(chromiumPath === undefined).each([
       await signIn(page, "reader");
       for (const view of ["cluster", "keys", "keys/flags%2Fdark", "trace"]) {
         await page.evaluate(`location.hash = "#/${view}"`);
-        await page.locator(".card").first().waitFor();
+        await page.locator(".card:visible").first().waitFor();
         await check();
       }
     },

@@ -221,8 +221,8 @@ describe.skipIf(chromiumPath === undefined)(`the page in a real Chromium${skippe
     await says(page.locator(".card header .badge"), "conflict: 2 values");
     await expect.poll(() => page.locator(".sibling").count()).toBe(2);
     await says(page.locator(".note.warn"), /s1:\d+ and s2:\d+ are concurrent/);
-    await says(page.locator(".tabs .count"), "1");
-    await says(page.locator(".key-list [aria-current]"), /^fruit ?conflict$/);
+    await says(page.locator(".tabs .count"), "1 in conflict");
+    await says(page.locator(".key-list [aria-current]"), /^fruitconflictapples \| pears string$/);
 
     await button(page, "Merge by hand").click();
     await expect.poll(() => page.getByLabel("Merged value").inputValue()).toBe("apples\npears");
@@ -263,7 +263,7 @@ describe.skipIf(chromiumPath === undefined)(`the page in a real Chromium${skippe
     await client.update("shopping", "milk\nbread\ncheese\n2 kg apples", { context: "none" });
     await client.close();
     const page = await shared.look("keys?prefix=config%2F", { width: 1000 });
-    await says(page.locator(".key-list"), "shopping");
+    await says(page.locator(".key-list"), /shoppingconflictmilk/);
     await picture(page, "keys", page.locator("main"));
     await shared.look("keys/shopping", { width: 1000 });
     const card = page.locator(".keys > .stack > .card").first();

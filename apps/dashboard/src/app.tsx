@@ -92,8 +92,8 @@ function Gone({ cluster, isSignedIn }: { cluster: Cluster | undefined; isSignedI
     <aside class="gone note bad" aria-label="Connection">
       <p role="alert">
         <strong>{cluster?.self ?? "The server"} does not answer.</strong>{" "}
-        {cluster === undefined ? "" : "The page shows its last known state. "}
-        It reconnects by itself.
+        {cluster === undefined ? "" : "The dashboard shows its last known state. "}
+        It reconnects automatically.
       </p>
       {others.length === 0 ? null : (
         <p class="row small">

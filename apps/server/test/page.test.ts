@@ -107,6 +107,22 @@ describe("reading and writing", () => {
     expect(answer.body.error.message).toContain(why);
   });
 
+  it.each(["update", "delete", "resolve"])("refuses an Idempotency-Key for %s", async (action) => {
+    const server = await alone();
+    await post(server, "/api/update", { key: "k", value: value("old") });
+    const { context, versions } = (await ask(server, "/api/key?key=k")).body;
+    const headers = { ...OURS, "idempotency-key": "order no. 1" };
+    const answer = await post(
+      server,
+      `/api/${action}`,
+      { key: "k", context, value: value("x") },
+      headers,
+    );
+    expect(answer.status).toBe(400);
+    expect(answer.body.error.message).toContain("Idempotency-Key");
+    expect((await ask(server, "/api/key?key=k")).body.versions).toEqual(versions);
+  });
+
   it("takes no body that is too long, or none at all", async () => {
     const server = await alone();
     const long = await ask(server, "/api/update", OURS, "POST", `"${"x".repeat(2_000_000)}"`);

@@ -71,3 +71,9 @@ export async function edit(page: Page): Promise<Locator> {
   await page.getByRole("button", { name: "Edit", exact: true }).click();
   return page.getByLabel("New value", { exact: true });
 }
+
+/** Writes the draft without merging it, after another client has changed the key. */
+export async function writeAnyway(page: Page): Promise<void> {
+  await page.getByText("Write without merging").click();
+  await button(page, "Write anyway").click();
+}

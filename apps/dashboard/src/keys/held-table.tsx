@@ -14,7 +14,7 @@ const STANDINGS: Readonly<Record<Standing, string>> = {
 
 export function HeldTable({ held }: { held: readonly Held[] }) {
   const versions = allVersions(held);
-  const isCounter = versions.some(({ countedBy }) => countedBy);
+  const others = versions.filter(({ countedBy }) => countedBy === undefined);
   if (held.length === 0) return <p class="faint">Reading…</p>;
   if (versions.length === 0) return <p class="faint">No server has a value.</p>;
   return (
@@ -23,41 +23,39 @@ export function HeldTable({ held }: { held: readonly Held[] }) {
         <table>
           <Head texts={["update", "value", ...held.map(({ server }) => server)]} />
           <tbody>
-            {isCounter ? <CounterRow held={held} /> : null}
-            {versions
-              .filter(({ countedBy }) => countedBy === undefined)
-              .map((version) => (
-                <HeldRow key={version.dot} {...{ version, held }} />
-              ))}
+            {others.length < versions.length ? <CounterRow held={held} /> : null}
+            {others.map((version) => (
+              <HeldRow key={version.dot} {...{ version, held }} />
+            ))}
           </tbody>
         </table>
       </div>
       {isSplit(held) ? (
         <p class="note warn">
-          The servers differ now: updates are still on their way, or cannot get through.
+          The servers differ: updates are still in flight, or a partition blocks them.
         </p>
       ) : (
-        <p class="small faint">All servers that answer hold the same values.</p>
+        <p class="small faint">All reachable servers hold the same values.</p>
       )}
     </div>
   );
 }
 
-/** While additions are on their way, the servers have different numbers. */
+/** While increments are in flight, the servers have different numbers. */
 function CounterRow({ held }: { held: readonly Held[] }) {
+  const numbers = held.map(({ reading }) => {
+    const counter = reading?.versions.find(({ countedBy }) => countedBy);
+    return counter && showShort(counter.value, 32);
+  });
   return (
     <tr>
-      <th scope="row" colSpan={2}>
-        counter
-      </th>
-      {held.map(({ server, reading }) => {
-        const counter = reading?.versions.find(({ countedBy }) => countedBy);
-        return (
-          <td key={server} class={counter ? "mono" : "faint"}>
-            {counter ? showShort(counter.value, 32) : reading ? "none" : STANDINGS.unknown}
-          </td>
-        );
-      })}
+      <th scope="row">counter</th>
+      <td class="mono">{[...new Set(numbers.filter(Boolean))].join(" or ")}</td>
+      {held.map(({ server, reading }, i) => (
+        <td key={server} class={numbers[i] ? "mono" : "faint"}>
+          {numbers[i] ?? (reading ? "none" : STANDINGS.unknown)}
+        </td>
+      ))}
     </tr>
   );
 }

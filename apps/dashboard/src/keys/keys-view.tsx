@@ -11,7 +11,10 @@ export function KeysView({ chosen }: { chosen: string | undefined }) {
   const me = useMe();
   const { prefix = "" } = useRoute();
   return (
-    <div class="keys">
+    <div class={chosen ? "keys chosen" : "keys"}>
+      <a class="back" href="#/keys">
+        ← All keys
+      </a>
       {me.may.list.length === 0 ? (
         <OpenKey />
       ) : (

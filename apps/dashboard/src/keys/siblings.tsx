@@ -7,7 +7,7 @@ import { useCluster } from "../api/live.js";
 import type { Version } from "../api/types.js";
 import { Button } from "../ui/controls.js";
 import { ErrorNote } from "../ui/error-note.js";
-import { hostClass, ServerName, ServerNames, serverOf } from "../ui/hosts.js";
+import { hostClass, ServerNames, serverOf } from "../ui/hosts.js";
 import { timeText, untilText } from "../ui/time.js";
 import { documentsOf } from "../values/documents.js";
 import { isWhole, quote, quoteApart, show } from "../values/show.js";
@@ -60,8 +60,9 @@ export function Siblings({
     <div class="stack" ref={box}>
       <OutcomeNote edited={edited} />
       <ErrorNote task={task} />
-      {isFormOpen || isMergeOpen ? null : <ChangedNote edited={edited} />}
+      {isFormOpen || isMergeOpen ? null : <ChangedNote edited={edited} isAlone />}
       {whyNot === undefined ? null : <p class="note">{whyNot}</p>}
+      {isConflict ? <Headline versions={versions} /> : null}
       {isFormOpen && !editing.isContinued ? null : (
         <div class="siblings">
           {versions.map((version, i) => (
@@ -95,7 +96,6 @@ export function Siblings({
         <p class="note">Setting a counter replaces only what this server has seen.</p>
       ) : null}
       {isFormOpen && editing.merging === undefined ? form : null}
-      {isConflict ? <Relation versions={versions} /> : null}
       {isConflict && documents !== undefined && !isOpen && versions.some(isLong) ? (
         <Comparison documents={documents} />
       ) : null}
@@ -117,7 +117,7 @@ function isLong({ value }: Version): boolean {
 }
 
 function SiblingCard({
-  version: { node, counter, dot, value, countedBy, expiresAtMs, writtenAtMs, user },
+  version,
   merged,
   number,
   children,
@@ -130,11 +130,14 @@ function SiblingCard({
   /** What can be done with it. */
   children: ComponentChildren;
 }) {
+  const { node, dot, countedBy, expiresAtMs, writtenAtMs, user } = version;
   const cluster = useCluster();
   const server = serverOf(node);
   const name = merged ? "Merged value" : countedBy ? "Counter" : `Value written at ${server}`;
   const through = cluster.site === undefined ? "through" : "at site";
-  const isOfOne = merged === undefined && (countedBy ?? [server]).length === 1;
+  const servers = countedBy ?? [server];
+  const verb = `${countedBy ? "counted" : "written"} ${through} `;
+  const isOfOne = merged === undefined && servers.length === 1;
   return (
     <article
       class={`sibling ${isOfOne ? hostClass(cluster, server) : ""}`}
@@ -142,29 +145,16 @@ function SiblingCard({
     >
       <div>
         {number === undefined ? null : <Letter number={number} />}
-        <ValueText value={value} />
+        <ValueText version={version} />
       </div>
       <div class="stack">
-        {merged ? (
-          <p class="small">merged from {merged.length} values, which the servers keep</p>
-        ) : countedBy ? (
-          <p class="small" title={`dot ${dot}`}>
-            counted {through} <ServerNames names={countedBy} />
-          </p>
-        ) : (
-          <p class="small" title={`dot ${dot}`}>
-            written {through} <ServerName name={server} />, update{" "}
-            <span class="mono">
-              {server}:{counter}
-            </span>
-          </p>
-        )}
-        {writtenAtMs === undefined ? null : (
-          <p class="small">
-            {user === undefined ? "" : `by ${user} `}at {timeText(writtenAtMs)}
-          </p>
-        )}
-        {/* Counts down, because the page is drawn again whenever the server says how it is: every second. */}
+        <p class="small" title={merged ? undefined : `dot ${dot}`}>
+          {merged ? `merged from ${merged.length} values, which the servers keep` : verb}
+          {merged ? null : <ServerNames names={servers} />}
+          {user === undefined ? "" : ` by ${user}`}
+          {writtenAtMs === undefined ? "" : ` at ${timeText(writtenAtMs)}`}
+        </p>
+        {/* Counts down, because the page is redrawn with every status report: once per second. */}
         {expiresAtMs === undefined ? null : <p class="small">expires {untilText(expiresAtMs)}</p>}
         <div class="row">{children}</div>
       </div>
@@ -173,9 +163,9 @@ function SiblingCard({
 }
 
 /** Live versions are always concurrent: one that another's writer had seen would be gone. */
-function Relation({ versions }: { versions: readonly Version[] }) {
+function Headline({ versions }: { versions: readonly Version[] }) {
   const dots = versions.map(({ node, counter }) => `${serverOf(node)}:${counter}`);
-  const quoted = quoteApart(versions.map(({ value }) => value));
+  const quoted = quoteApart(versions);
   const writes = versions.map(({ node, user, writtenAtMs }, i) => {
     const when = writtenAtMs === undefined ? "" : ` at ${timeText(writtenAtMs)}`;
     return `${user ?? `a client of ${serverOf(node)}`} wrote ${quoted[i]}${when}`;
@@ -183,17 +173,18 @@ function Relation({ versions }: { versions: readonly Version[] }) {
   return (
     <div class="note warn">
       <strong>Conflict: {list(writes)}.</strong> {dots.length === 2 ? "Neither" : "No"} writer had
-      seen the {dots.length === 2 ? "other's" : "others'"} update, so every value is kept. The value
-      that you keep or merge replaces exactly the values shown here.
+      seen the {dots.length === 2 ? "other's" : "others'"} update, so every value is kept. Keep one,
+      or merge them.
       <details>
         <summary>Details</summary>
-        {list(dots)} are concurrent ({dots.join(" ∥ ")}).
+        {list(dots)} are concurrent ({dots.join(" ∥ ")}). The value that you keep or merge replaces
+        exactly these.
       </details>
     </div>
   );
 }
 
-/** Adds to a whole number. Clicks during a request are summed up and sent after it, so that none is lost. */
+/** Increments an integer. Clicks during a request are summed up and sent after it, so that none is lost. */
 function CounterButtons({ edited: { task, add } }: { edited: EditedKey }) {
   const [due, setDue] = useState(0);
   useEffect(() => {
@@ -212,7 +203,7 @@ function CounterButtons({ edited: { task, add } }: { edited: EditedKey }) {
 
 /** What came of the user's last change to a key, and ways to bring back what was replaced. */
 function OutcomeNote({ edited: { task, outcome } }: { edited: EditedKey }) {
-  const names = quoteApart(outcome?.lost.map(({ value }) => value) ?? []);
+  const names = quoteApart(outcome?.lost ?? []);
   return (
     <div role="status">
       {outcome === undefined ? null : (

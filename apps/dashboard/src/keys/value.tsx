@@ -1,12 +1,12 @@
 /** Shows a value, and takes it out of the page exactly as `vc read` does. */
-import type { RawValue } from "../api/types.js";
+import type { RawValue, Version } from "../api/types.js";
 import { Button } from "../ui/controls.js";
 import { CopyButton } from "../ui/copy-button.js";
 import { download } from "../ui/download.js";
 import { useScrollable } from "../ui/scroll.js";
 import { toHex, toPlainText } from "../values/bytes.js";
 import { contentOf, fileNameOf } from "../values/file.js";
-import { KINDS, show } from "../values/show.js";
+import { show, typeOf } from "../values/show.js";
 
 export function ValueTools({
   name,
@@ -30,7 +30,7 @@ export function ValueTools({
   );
 }
 
-/** Bytes that are no text are copied as digits. */
+/** Bytes that are not text are copied in hexadecimal. */
 function textOf(value: RawValue): string {
   const content = contentOf(value);
   return typeof content === "string" ? content : (toPlainText(content) ?? toHex(content));
@@ -39,13 +39,13 @@ function textOf(value: RawValue): string {
 /** A browser needs seconds to lay out a megabyte. */
 const SHOWN_MAX = 20_000;
 
-export function ValueText({ value }: { value: RawValue }) {
-  const { text, kind } = show(value);
+export function ValueText({ version }: { version: Version }) {
+  const { text } = show(version.value);
   const scrollable = useScrollable<HTMLPreElement>();
   return (
     <>
       <pre class={text.length > 80 ? "value long" : "value"} {...scrollable}>
-        {text === "" ? "(empty text)" : text.slice(0, SHOWN_MAX)}
+        {text === "" ? "(empty string)" : text.slice(0, SHOWN_MAX)}
       </pre>
       {text.length > SHOWN_MAX ? (
         <p class="small">
@@ -53,7 +53,7 @@ export function ValueText({ value }: { value: RawValue }) {
           characters.
         </p>
       ) : null}
-      {KINDS[kind] === undefined ? null : <span class="small faint">{KINDS[kind]}</span>}
+      <span class="small faint">{typeOf(version)}</span>
     </>
   );
 }

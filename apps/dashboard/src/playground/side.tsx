@@ -5,7 +5,7 @@ import type { Clock, Member, Reading, ServerState } from "../api/types.js";
 import { knownOf, stateOf } from "../cluster/model.js";
 import { ServerHeader } from "../cluster/server-card.js";
 import { useEditing } from "../keys/edit/editing.js";
-import { outlookText } from "../keys/edit/outlook.js";
+import { outcomeOf, presentText } from "../keys/edit/outlook.js";
 import { Button, Input, submitting } from "../ui/controls.js";
 import { hostClass, nodeNames, PageLink, serverNames, ShortName } from "../ui/hosts.js";
 import type { Task } from "../ui/task.js";
@@ -120,7 +120,8 @@ function Write({ member: { name }, task, latest, suggestion, refreshHeld }: Prop
       {news === undefined ? null : (
         <div class="note warn small row" role="alert">
           <span class="grow">
-            {TOUR_KEY} has changed since you began. {outlookText(reading, news)}
+            {TOUR_KEY} has changed since you started. {presentText(news)} If you write anyway,{" "}
+            {outcomeOf(reading, news)}.
           </span>
           <Button onClick={release}>
             Cancel<span class="hidden"> writing at {name}</span>

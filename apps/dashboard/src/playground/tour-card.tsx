@@ -80,12 +80,12 @@ export function Tour({ playground, held, roles, refreshHeld, heal }: Props) {
           </p>
         )}
         {at === 0 && playground.cuts.length > 0 ? (
-          <p class="note warn">To begin the tour, restore all connections.</p>
+          <p class="note warn">To start the tour, restore all connections.</p>
         ) : null}
         {isUnexpected ? (
           <p class="note warn">
             {at === 0
-              ? `${TOUR_KEY} is already in conflict. To begin the tour, keep one of its values, or merge them.`
+              ? `${TOUR_KEY} is already in conflict. To start the tour, keep one of its values, or merge them.`
               : `${TOUR_KEY} is in conflict again. Keep one of its values, or merge them.`}
           </p>
         ) : null}

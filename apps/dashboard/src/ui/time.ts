@@ -8,7 +8,6 @@ export function timeText(atMs: number): string {
   return date === DATE.format(Date.now()) ? time : `${date}, ${time}`;
 }
 
-const LEFT = new Intl.RelativeTimeFormat("en", { numeric: "auto" });
 const UNITS = [
   ["day", 86_400],
   ["hour", 3_600],
@@ -16,8 +15,9 @@ const UNITS = [
 ] as const;
 
 /** How long it is until a time, such as `in 29 minutes`; `now` if it has passed. */
-export function untilText(atMs: number): string {
+export function untilText(atMs: number, style: Intl.RelativeTimeFormatStyle = "long"): string {
   const seconds = Math.max(0, Math.floor((atMs - Date.now()) / 1_000));
   const [unit, size] = UNITS.find(([, size]) => seconds >= 2 * size) ?? ["second", 1];
-  return LEFT.format(Math.floor(seconds / size), unit);
+  const format = new Intl.RelativeTimeFormat("en", { numeric: "auto", style });
+  return format.format(Math.floor(seconds / size), unit);
 }

@@ -23,7 +23,7 @@ describe("mayKey", () => {
 describe("whyNotWrite", () => {
   it("says what the user may write instead", () => {
     expect(whyNotWrite(writer, "c/x")).toBeUndefined();
-    expect(whyNotWrite(writer, "a/x")).toBe("You may write only keys that begin with b/ or c/.");
+    expect(whyNotWrite(writer, "a/x")).toBe("You may write only keys that start with b/ or c/.");
     expect(whyNotWrite(reader, "a/x")).toBe("You have no permission to write.");
   });
 });

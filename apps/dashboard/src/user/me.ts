@@ -37,5 +37,5 @@ export function whyNotWrite(me: Me, key: string): string | undefined {
   if (mayKey(me, "write", key)) return undefined;
   const { write } = me.may;
   if (write.length === 0) return "You have no permission to write.";
-  return `You may write only keys that begin with ${write.join(" or ")}.`;
+  return `You may write only keys that start with ${write.join(" or ")}.`;
 }

@@ -69,7 +69,7 @@ export function isNumberAsText({ text, type }: Draft): boolean {
 /** The value of a draft. @throws DraftError */
 export function parseDraft({ text, type, lineBreak }: Draft): RawValue {
   if (type === "text" ? text === "" : text.trim() === "") {
-    throw new DraftError('Enter a value. For an empty text, choose the type JSON and enter "".');
+    throw new DraftError('Enter a value. For an empty string, choose the type JSON and enter "".');
   }
   if (type === "text" || type === "json") {
     const data = type === "json" ? parse(text) : text.replaceAll("\n", lineBreak ?? "\n");
@@ -94,7 +94,7 @@ function parse(text: string): Data {
   const number = inexactNumber(text, true);
   if (number !== undefined) {
     throw new DraftError(
-      `The page would round ${number}. Write it as text, or up to 64 bits as {"$bigint": "${number}"}.`,
+      `The dashboard would round ${number}. Write it as a string, or up to 64 bits as {"$bigint": "${number}"}.`,
     );
   }
   try {

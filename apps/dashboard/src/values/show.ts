@@ -9,8 +9,8 @@ import { writeData } from "./notation.js";
 /** A value for people. */
 export interface Shown {
   readonly text: string;
-  /** `text` for a plain text; `json`; `data` for data that JSON cannot say, such as dates; `bytes` for anything else. */
-  readonly kind: "text" | "json" | "data" | "bytes";
+  /** As the user reads it. `data` has parts that JSON lacks, such as dates. */
+  readonly kind: "string" | "number" | "JSON" | "data" | "bytes";
 }
 
 /** A value is shown again and again while the page follows its key. */
@@ -28,8 +28,9 @@ function describe(value: RawValue): Shown {
     const bytes = fromBase64(value.base64);
     return { text: toPlainText(bytes) ?? hex(bytes), kind: "bytes" };
   }
-  if (typeof data === "string") return { text: data, kind: "text" };
-  return { text: writeData(data), kind: isJson(data) ? "json" : "data" };
+  if (typeof data === "string") return { text: data, kind: "string" };
+  const kind = !isJson(data) ? "data" : typeof data === "number" ? "number" : "JSON";
+  return { text: writeData(data), kind };
 }
 
 /** What a client stored; `undefined` for bytes that only clients can read. */
@@ -56,28 +57,25 @@ export function showShort(value: RawValue, lengthMax = 60): string {
   return line.length > lengthMax ? `${line.slice(0, lengthMax)}…` : line;
 }
 
-/** What a value is, if it is no text: a number and a text can have the same characters. */
-export const KINDS: Readonly<Record<Shown["kind"], string | undefined>> = {
-  text: undefined,
-  json: "JSON",
-  data: "data",
-  bytes: "bytes",
-};
+/** The name of a version's type. */
+export function typeOf({ value, countedBy }: Pick<Version, "value" | "countedBy">): string {
+  return countedBy === undefined ? show(value).kind : "counter";
+}
 
 const LIST = new Intl.ListFormat("en");
 
-/** One line of each value, for a sentence: `“5” and “5” (JSON)`. */
+/** One line of each value, for a sentence: `“5” and “5” (number)`. */
 export function quote(versions: readonly Pick<Version, "value">[], lengthMax?: number): string {
-  const quoted = versions.map(({ value }) => {
-    const kind = KINDS[show(value).kind];
-    return `“${showShort(value, lengthMax)}”${kind === undefined ? "" : ` (${kind})`}`;
+  const quoted = versions.map((version) => {
+    const type = typeOf(version);
+    return `“${showShort(version.value, lengthMax)}”${type === "string" ? "" : ` (${type})`}`;
   });
   return LIST.format(quoted);
 }
 
-/** A short name for each of several different values. No two are the same, also if the values begin alike. */
-export function quoteApart(values: readonly RawValue[]): readonly string[] {
-  const quoted = (lengthMax: number) => values.map((value) => quote([{ value }], lengthMax));
+/** A short name for each of several different values. No two are the same, even if the values start alike. */
+export function quoteApart(versions: readonly Pick<Version, "value">[]): readonly string[] {
+  const quoted = (lengthMax: number) => versions.map((version) => quote([version], lengthMax));
   const isApart = (names: readonly string[]) => new Set(names).size === names.length;
   const names = [24, 60].map(quoted);
   return names.find(isApart) ?? quoted(24).map((name, i) => `${name}, number ${i + 1}`);

@@ -12,7 +12,7 @@ const same = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe("names of several values", () => {
   const namesOf = (...values: readonly string[]) =>
-    quoteApart(values.map((value) => ({ tag: 1, base64: toBase64(pack(value)) })));
+    quoteApart(values.map((value) => ({ value: { tag: 1, base64: toBase64(pack(value)) } })));
 
   it("are short, and never the same", () => {
     const begin = "the same beginning of all, ";
@@ -62,7 +62,7 @@ describe("msgpack", () => {
       fc.property(json, (value) => {
         const base64 = toBase64(pack(value));
         const { text, kind } = show({ tag: 1, base64 });
-        if (typeof value === "string") expect([text, kind]).toEqual([value, "text"]);
+        if (typeof value === "string") expect([text, kind]).toEqual([value, "string"]);
         else expect(JSON.parse(text)).toEqual(same(value));
       }),
     );
@@ -71,8 +71,9 @@ describe("msgpack", () => {
 
 describe("what is shown", () => {
   it.each<[string, unknown, string, string]>([
-    ["a text", "12", "12", "text"],
-    ["JSON", { a: [1, "b"] }, '{\n  "a": [\n    1,\n    "b"\n  ]\n}', "json"],
+    ["a string", "12", "12", "string"],
+    ["a number", 12, "12", "number"],
+    ["JSON", { a: [1, "b"] }, '{\n  "a": [\n    1,\n    "b"\n  ]\n}', "JSON"],
     ["a large integer", 2n ** 60n, '{ "$bigint": "1152921504606846976" }', "data"],
     ["a date", [new Date(0)], '[\n  { "$date": "1970-01-01T00:00:00.000Z" }\n]', "data"],
     ["bytes in an object", { a: Uint8Array.of(1) }, '{\n  "a": { "$binary": "AQ==" }\n}', "data"],
@@ -94,6 +95,6 @@ describe("what is shown", () => {
     const versions = ["5", 5].map((value) => ({
       value: { tag: 1, base64: toBase64(pack(value)) },
     }));
-    expect(quote(versions)).toBe("“5” and “5” (JSON)");
+    expect(quote(versions)).toBe("“5” and “5” (number)");
   });
 });

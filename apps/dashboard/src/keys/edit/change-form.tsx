@@ -4,7 +4,7 @@ import { NOTHING_SEEN, update } from "../../api/client.js";
 import { useCluster } from "../../api/live.js";
 import { Button, submitting } from "../../ui/controls.js";
 import { DraftError, draftOf, EMPTY, parseDraft } from "../../values/draft.js";
-import { ChangedNote } from "./changed-note.js";
+import { ChangedNote, loadText } from "./changed-note.js";
 import { useFocusInto } from "./focus.js";
 import { ttlOf } from "./ttl.js";
 import { TtlField } from "./ttl-field.js";
@@ -48,7 +48,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
     <form
       class="stack"
       ref={form}
-      onSubmit={submitting(() => write(false))}
+      onSubmit={submitting(() => (editing.news ? edited.load() : write(false)))}
       onFocusIn={() => editing.hold()}
       onFocusOut={leave}
     >
@@ -59,7 +59,7 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
         </p>
       ) : null}
       {current !== undefined && editing.isContinued ? (
-        <p class="note warn">Your text is not merged with the value above. “Write” replaces it.</p>
+        <p class="note warn">Your draft is not merged with the value above. “Write” replaces it.</p>
       ) : null}
       <ValueField
         label={current === undefined ? "Value" : "New value"}
@@ -68,18 +68,14 @@ export function ChangeForm({ edited }: { edited: EditedKey }) {
       />
       <TtlField choice={choice} expiresAtMs={expiresAtMs} change={(ttl) => edit({ ttl })} />
       <WriteOptions options={options} change={setOptions} />
-      <ChangedNote
-        edited={edited}
-        isBlind={options.isBlind}
-        replace={options.isBlind ? undefined : () => write(true)}
-      />
+      <ChangedNote edited={edited} isBlind={options.isBlind} write={write} />
       <div class="row">
         <Button type="submit" look="main" disabled={task.isBusy}>
-          {task.isBusy ? "Writing…" : editing.news === undefined ? "Write" : "Write anyway"}
+          {task.isBusy ? "Writing…" : editing.news ? loadText(editing) : "Write"}
         </Button>
         {isBegun ? (
           <Button onClick={editing.release}>
-            {editing.draft === undefined ? "Cancel" : "Discard my text"}
+            {editing.draft === undefined ? "Cancel" : "Discard my draft"}
           </Button>
         ) : null}
       </div>

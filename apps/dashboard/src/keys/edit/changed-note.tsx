@@ -1,37 +1,49 @@
-/** Says that a key has changed while the reader was editing it, what it is now, and what they can do with their text. */
+/** Says that a key has changed while the user was editing it, and offers ways to continue. */
 import { Button } from "../../ui/controls.js";
-import { outlookText, presentText } from "./outlook.js";
+import { outcomeOf, presentText } from "./outlook.js";
 import type { EditedKey } from "./use-key.js";
 
 interface Props {
   readonly edited: EditedKey;
+  /** Whether no form is open, whose main button would load the new state. */
+  readonly isAlone?: boolean;
   /** Whether the write is to replace nothing. */
   readonly isBlind?: boolean;
-  /** Writes in place of the latest state. */
-  readonly replace?: (() => void) | undefined;
+  /** Writes the draft in place of the latest state, or of the one that the user saw. */
+  readonly write?: ((isLatest: boolean) => void) | undefined;
 }
 
-export function ChangedNote({ edited: { task, editing }, isBlind = false, replace }: Props) {
-  const { reading, news, draft, isOpen, isSettled, load } = editing;
+/** Names the main button after a change, which never causes a conflict. */
+export function loadText({ draft, news }: EditedKey["editing"]): string {
+  return draft && news?.versions.length ? "Merge with the new state" : "Load the new state";
+}
+
+export function ChangedNote({ edited, isAlone, isBlind, write }: Props) {
+  const { task, editing, load } = edited;
+  const { reading, news, isSettled } = editing;
   if (news === undefined) return null;
-  const isWriting = isOpen || draft !== undefined;
   return (
     <div class="note warn stack" role="alert">
       <p>
-        <strong>{news.key} has changed since you began.</strong>{" "}
-        {isWriting ? outlookText(isBlind ? undefined : reading, news) : presentText(news)}
+        <strong>{news.key} has changed since you started.</strong> {presentText(news)}
       </p>
-      {draft === undefined ? null : (
-        <p>To merge your text with the new state, load it. This writes nothing.</p>
+      {isAlone ? <Button onClick={load}>{loadText(editing)}</Button> : null}
+      {write === undefined ? null : (
+        <details>
+          <summary>Write without merging</summary>
+          <p>If you write anyway, {outcomeOf(isBlind ? undefined : reading, news)}.</p>
+          <div class="row options">
+            <Button disabled={task.isBusy} onClick={() => write(false)}>
+              Write anyway
+            </Button>
+            {isBlind || news.versions.length === 0 ? null : (
+              <Button disabled={task.isBusy || !isSettled} onClick={() => write(true)}>
+                Overwrite the new state
+              </Button>
+            )}
+          </div>
+        </details>
       )}
-      <div class="row">
-        <Button onClick={() => task.run(async () => load())}>Load the new state</Button>
-        {replace === undefined || news.versions.length === 0 ? null : (
-          <Button disabled={task.isBusy || !isSettled} onClick={replace}>
-            Replace the new state
-          </Button>
-        )}
-      </div>
     </div>
   );
 }

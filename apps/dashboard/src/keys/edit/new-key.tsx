@@ -72,7 +72,7 @@ export function NewKey({ start }: { start: string }) {
         </p>
       )}
       <div class="row">
-        <Button type="submit" look="main" disabled={task.isBusy || whyNot !== undefined}>
+        <Button type="submit" look={isThere ? "low" : "main"} disabled={task.isBusy || !!whyNot}>
           {task.isBusy ? "Writing…" : isThere ? "Write anyway" : "Write"}
         </Button>
       </div>
@@ -88,7 +88,7 @@ function Existing({ reading: { key, versions } }: { reading: Reading }) {
         both are kept, as a conflict.
       </p>
       <div class="row">
-        <a class="button" href={keyLink(key)}>
+        <a class="button main" href={keyLink(key)}>
           Open {key}
         </a>
       </div>

@@ -2,7 +2,10 @@ import { pack } from "msgpackr";
 import { describe, expect, it } from "vitest";
 import type { Reading } from "../../api/types.js";
 import { toBase64 } from "../../values/bytes.js";
-import { outlookText } from "./outlook.js";
+import { outcomeOf, presentText } from "./outlook.js";
+
+const outlookText = (seen: Reading | undefined, latest: Reading) =>
+  `${presentText(latest)} If you write anyway, ${outcomeOf(seen, latest)}.`;
 
 const stored = (value: unknown) => ({ tag: 1, base64: toBase64(pack(value)) });
 
@@ -55,7 +58,7 @@ describe("what becomes of a key that has changed, if the reader writes anyway", 
       return { ...reading({}, clock), versions: [{ ...version, value: stored(value) }] };
     };
     expect(outlookText(counter(15, { s1: 1, s2: 1 }), counter(18, { s1: 2, s2: 1 }))).toBe(
-      "It is now “18” (JSON). If you write anyway, a part of the counter can stay beside your value, as a conflict.",
+      "It is now “18” (counter). If you write anyway, a part of the counter can stay beside your value, as a conflict.",
     );
   });
 

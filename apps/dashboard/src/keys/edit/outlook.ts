@@ -7,12 +7,8 @@ export function presentText({ versions }: Reading): string {
   return versions.length === 0 ? "It has no value now." : `It is now ${quote(versions)}.`;
 }
 
-/** @param seen the reading whose context the write has; `undefined` if it has none */
-export function outlookText(seen: Reading | undefined, latest: Reading): string {
-  return `${presentText(latest)} If you write anyway, ${outcomeOf(seen, latest)}.`;
-}
-
-function outcomeOf(seen: Reading | undefined, { versions, merged }: Reading): string {
+/** Completes “If you write anyway, …”. @param seen the reading whose context the write has, if any */
+export function outcomeOf(seen: Reading | undefined, { versions, merged }: Reading): string {
   if (versions.length === 0) return "it gets your value";
   if (merged !== undefined) return "your value replaces only the values that you had seen";
   // A write can replace a part of a counter. Then another number is left than the present one.

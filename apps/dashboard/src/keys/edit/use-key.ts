@@ -18,7 +18,7 @@ export interface Outcome {
   readonly isOvertaken: boolean;
   /** Brings back everything that the change replaced. */
   readonly undo: { readonly name: string; readonly run: () => void } | undefined;
-  /** Values that are gone, each with a way to bring it back beside the present ones. */
+  /** Values that are gone, each with a way to bring it back beside the current ones. */
   readonly lost: readonly { readonly value: RawValue; readonly restore: () => void }[];
   readonly dismiss: () => void;
 }
@@ -51,6 +51,8 @@ export interface EditedKey {
   ) => void;
   /** Takes what the reader typed, and drops the last error. */
   readonly edit: Editing["hold"];
+  /** Continues with the latest state, and merges the draft with it. Writes nothing. */
+  readonly load: () => void;
   /** Adds to a counter. To undo that, subtract: writing the former number would drop what others added. */
   readonly add: (amount: number) => void;
 }
@@ -99,7 +101,7 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
     const gone = written.filter((version) => standingOf(version, reading) === "superseded");
     const lost = isUndoable ? [] : missingIn(reading, [...gone.map(former), ...replaced]);
     if (lost.length === 0 && (isOvertaken || text === "")) return undefined;
-    const beside = reading.versions.length === 0 ? "" : " beside the present one, as a conflict";
+    const beside = reading.versions.length === 0 ? "" : " beside the current one, as a conflict";
     const offer = `You can bring it back${beside}.`;
     return {
       text: !isOvertaken
@@ -129,6 +131,7 @@ export function useKey(key: string, refreshOthers: () => Promise<unknown>): Edit
       task.clear();
       editing.hold(change);
     },
+    load: () => task.run(async () => editing.load()),
     act(write, text, { draft, valuesLeft = 1, isLatest = false } = {}) {
       const shown = editing.reading;
       if (shown === undefined) return;

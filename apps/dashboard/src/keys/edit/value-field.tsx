@@ -4,7 +4,7 @@ import { type Draft, type DraftType, isNumberAsText, retype } from "../../values
 const ROWS_MAX = 20;
 
 const TYPES: Readonly<Record<DraftType, string>> = {
-  text: "Text",
+  text: "String",
   json: "JSON",
   plain: "Bytes: text in UTF-8",
   hex: "Bytes: hexadecimal digits",
@@ -50,7 +50,7 @@ export function ValueField({
       </label>
       {isNumberAsText(draft) ? (
         <p class="row small">
-          This will be a text, not a number.
+          This will be a string, not a number.
           <Button look="low" onClick={() => change(retype(draft, "json"))}>
             Make it a number
           </Button>
@@ -58,8 +58,8 @@ export function ValueField({
       ) : null}
       {type === "json" && MIXED.test(text) ? (
         <p class="small faint">
-          This text has several kinds of line breaks, so it is shown as JSON. If you choose the type
-          Text, it gets one kind.
+          This string has several kinds of line breaks, so it is shown as JSON. If you choose the
+          type String, it gets one kind.
         </p>
       ) : null}
       {type === "json" && NOTATION.test(text) ? (

@@ -11,10 +11,11 @@ export function ConflictCount() {
   const { list } = useMe().may;
   const known = conflictsOf(useCluster());
   if (list.length === 0 || known === 0) return null;
-  return known !== undefined && list.includes("") ? <Count count={String(known)} /> : <Counted />;
+  if (known === undefined || !list.includes("")) return <Counted />;
+  return <span class="count">{known} in conflict</span>;
 }
 
-/** Of a user who may not list all keys, or not see the status of the servers. */
+/** For a user who may not list all keys, or may not see the status of the servers. */
 function Counted() {
   const [count] = useAnswer<string | undefined>({
     ask: async () => {
@@ -23,14 +24,5 @@ function Counted() {
     },
     isWhole: (count) => count !== undefined,
   });
-  return count === undefined || count === "0" ? null : <Count count={count} />;
-}
-
-function Count({ count }: { count: string }) {
-  return (
-    <span class="count">
-      {count}
-      <span class="hidden"> in conflict</span>
-    </span>
-  );
+  return !count || count === "0" ? null : <span class="count">{count} in conflict</span>;
 }

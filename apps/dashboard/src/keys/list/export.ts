@@ -49,7 +49,7 @@ export async function exportKeys(
     if (change.type !== "changed") continue;
     const line = lineOf(await exact(change));
     length += (line.text?.length ?? 0) - (lines.get(line.key)?.length ?? 0);
-    if (length > LENGTH_MAX) throw new ExportError("There is too much data for the page.");
+    if (length > LENGTH_MAX) throw new ExportError("There is too much data for the dashboard.");
     if (line.text === undefined) lines.delete(line.key);
     else lines.set(line.key, `${line.text}\n`);
     if (line.isConflict) conflicts.add(line.key);

@@ -42,7 +42,7 @@ export function KeyList({ chosen, prefix }: KeyListProps) {
         label="Find keys"
         type="search"
         value={start}
-        placeholder="beginning of a key"
+        placeholder="key or prefix"
         change={setStart}
         onKeyDown={enterResults}
       />

@@ -1,9 +1,10 @@
-/** Keys that contain a text anywhere, for a text with which no key begins. */
+/** Keys that contain a text anywhere, for a text with which no key starts. */
 import { useEffect, useState } from "preact/hooks";
 import { readKeys } from "../../api/client.js";
 import type { KeyPage } from "../../api/types.js";
 import { keyLink } from "../../ui/route.js";
 import { messageOf } from "../../ui/task.js";
+import { KeyPreview } from "./key-preview.js";
 
 const KEYS_MAX = 200;
 
@@ -22,7 +23,7 @@ export function KeySearch({ text, conflicts }: { text: string; conflicts: boolea
   return (
     <div class="stack">
       <p class="small faint" role="status">
-        No key begins with this text. {describe(found)}
+        No key starts with this text. {describe(found)}
       </p>
       {keys.length === 0 ? null : (
         <ul class="key-list" aria-label="Keys that contain the text" onKeyDown={move}>
@@ -31,6 +32,7 @@ export function KeySearch({ text, conflicts }: { text: string; conflicts: boolea
               <a href={keyLink(key)}>
                 <span class="name">{key}</span>
                 {siblings > 1 ? <span class="count">conflict</span> : null}
+                <KeyPreview name={key} listing={found} />
               </a>
             </li>
           ))}

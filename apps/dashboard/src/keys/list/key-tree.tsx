@@ -1,6 +1,7 @@
 /** Keys as a tree. One stop for the Tab key; the arrow keys move within, and open and close branches. */
 import { useEffect, useRef } from "preact/hooks";
 import { branchLink, keyLink } from "../../ui/route.js";
+import { KeyPreview } from "./key-preview.js";
 import { isOpen, type Opened, type Row } from "./tree.js";
 import { type Level, useLevel } from "./use-level.js";
 
@@ -10,9 +11,9 @@ export interface TreeParts {
   readonly chosen: string;
   readonly opened: Opened;
   readonly toggle: (branch: string) => void;
-  /** Where the reader has typed a text that is not written. */
+  /** The forms that have a draft. */
   readonly typed: ReadonlySet<string>;
-  /** Whether there are so few keys that new branches begin open. */
+  /** Whether there are so few keys that new branches start open. */
   readonly isSmall: boolean;
 }
 
@@ -110,7 +111,7 @@ function Rows({ level, parts, around, depth }: RowsProps) {
   return (
     <>
       {found.rows.map((row) => (
-        <Entry key={`${row.type} ${row.name}`} {...{ row, parts, around, depth }} />
+        <Entry key={`${row.type} ${row.name}`} {...{ row, level, parts, around, depth }} />
       ))}
       {found.isWhole ? null : (
         <li role="none" key="more">
@@ -135,11 +136,11 @@ function Rows({ level, parts, around, depth }: RowsProps) {
   );
 }
 
-interface EntryProps extends Omit<RowsProps, "level"> {
+interface EntryProps extends RowsProps {
   readonly row: Row;
 }
 
-function Entry({ row, parts, around, depth }: EntryProps) {
+function Entry({ row, level, parts, around, depth }: EntryProps) {
   const { name } = row;
   const href = row.type === "key" ? keyLink(name) : branchLink(name);
   const isChosen = href === parts.chosen;
@@ -165,8 +166,9 @@ function Entry({ row, parts, around, depth }: EntryProps) {
       <li role="none">
         <a {...shared}>
           {text}
-          {parts.typed.has(`keys/${name}`) ? <span class="small faint">not written</span> : null}
+          {parts.typed.has(`keys/${name}`) ? <span class="small faint">draft</span> : null}
           {row.isConflict ? <span class="count">conflict</span> : null}
+          <KeyPreview name={name} listing={level.found} />
         </a>
       </li>
     );

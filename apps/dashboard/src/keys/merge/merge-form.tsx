@@ -6,7 +6,7 @@ import { Button, submitting } from "../../ui/controls.js";
 import type { Documents } from "../../values/documents.js";
 import { EMPTY, parseDraft } from "../../values/draft.js";
 import { pickOf } from "../../values/merge.js";
-import { ChangedNote } from "../edit/changed-note.js";
+import { ChangedNote, loadText } from "../edit/changed-note.js";
 import { useFocusInto } from "../edit/focus.js";
 import { MergeChoices } from "./merge-choices.js";
 import { composeDraft, mergingOf, NOTHING_PICKED } from "./merging.js";
@@ -40,13 +40,18 @@ export function MergeForm({
       update({ key, context, value: parseDraft(draft), ttl: ttlOf(ttl, expiresAtMs) });
     act(replace, "Merged.", { draft: typed, isLatest });
   };
+  const { news } = editing;
   const form = useRef<HTMLFormElement>(null);
   useFocusInto(form, editing.isOpen);
   const openCount =
     merging?.merge.choices.filter((_, at) => pickOf(merging.merge, at, picks) === undefined)
       .length ?? 0;
   return (
-    <form class="stack" ref={form} onSubmit={submitting(() => write(false))}>
+    <form
+      class="stack"
+      ref={form}
+      onSubmit={submitting(() => (news ? edited.load() : write(false)))}
+    >
       {merging === undefined ? null : (
         <MergeChoices
           merge={merging.merge}
@@ -65,13 +70,13 @@ export function MergeForm({
         <ValueField label="Merged value" draft={draft} change={(draft) => edit({ draft })} />
       )}
       <TtlField choice={ttl} expiresAtMs={expiresAtMs} change={(ttl) => edit({ ttl })} />
-      <ChangedNote edited={edited} replace={draft && (() => write(true))} />
+      <ChangedNote edited={edited} write={draft && write} />
       <div class="row">
-        <Button type="submit" look="main" disabled={task.isBusy || draft === undefined}>
-          {editing.news === undefined ? "Write the merged value" : "Write anyway"}
+        <Button type="submit" look="main" disabled={task.isBusy || !(draft ?? news)}>
+          {news ? loadText(editing) : "Write the merged value"}
         </Button>
         <Button onClick={editing.release}>
-          {isTyped || editing.merging !== undefined ? "Discard my text" : "Cancel"}
+          {isTyped || editing.merging !== undefined ? "Discard my draft" : "Cancel"}
         </Button>
       </div>
     </form>

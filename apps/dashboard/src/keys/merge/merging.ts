@@ -54,7 +54,7 @@ export function mergeOwn(own: Own, latest: Reading, written?: Draft): Merging | 
     latest.versions.length === 1 ? "the new state" : letterOf(latest.versions.indexOf(version));
   return {
     merge: mergeOf(documents.data, ancestorOf(own.begun, latest)),
-    names: ["your text", ...unseen.map(nameOf)],
+    names: ["your draft", ...unseen.map(nameOf)],
     areBytes: documents.areBytes,
     own,
   };

@@ -26,7 +26,7 @@ import type { PlaygroundAction } from "./playground.js";
 import { readTrace, type TraceQuery } from "./trace.js";
 
 const REQUEST_MS = 5_000;
-/** How long another member may take: its own time limit, and some more for the way. */
+/** How long another member may take: its own timeout, plus the round trip. */
 const FORWARDED_MS = REQUEST_MS + 3_000;
 const PAGE_KEYS_MAX = 500;
 /** A search looks through so many keys, and then says where to go on. */
@@ -90,6 +90,8 @@ export const PAGE_API: Family = {
 function pageRoute(name: RouteName, need: Need, handle: Handler): Route {
   const run = async (call: Call) => {
     const { services, asker, request, method } = call;
+    if (method === "POST" && request.headers["idempotency-key"] !== undefined)
+      throw HttpError.badRequest("Idempotency-Key is not supported under /api/. Use /v1/");
     const given =
       method === "POST"
         ? await readBody(call, services.settings.tuning.valueBytesMax)
@@ -233,7 +235,7 @@ function parseWrite(body: Given) {
   return { ...write, session: undefined, timeoutMs: REQUEST_MS };
 }
 
-/** `{ tag, base64 }`: servers never look into values. */
+/** `{ tag, base64 }`, byte for byte. */
 function parseValue(given: unknown): Value {
   const { tag, base64: text } = (given ?? {}) as Given;
   const isTag = typeof tag === "number" && Number.isInteger(tag) && tag >= 0 && tag <= 255;
