@@ -50,6 +50,7 @@ const app = await Application.bootstrap({
     "markdown",
     "nginx",
     "sh",
+    "tsx",
     "typescript",
     "yaml",
   ],

@@ -16,7 +16,6 @@ const { adminPort } = await startTestServer({
   admin: { host: "127.0.0.1", port: 0 },
   allowedOrigins: [origin],
 });
-
 process.env["VITE_SERVER"] = `ws://127.0.0.1:${adminPort}`;
 const config = { plugins: [demoIssuer], server: { port, strictPort: true } };
 await (await createServer({ root: `${import.meta.dirname}/..`, ...config })).listen();
