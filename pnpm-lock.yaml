@@ -788,9 +788,15 @@ importers:
       lmdb:
         specifier: 'catalog:'
         version: 3.5.9
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.65.1
       react:
         specifier: 'catalog:'
         version: 19.3.1
+      react-dom:
+        specifier: 'catalog:'
+        version: 19.3.1(react@19.3.1)
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19

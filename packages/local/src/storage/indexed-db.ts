@@ -9,7 +9,8 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
   const close = async (): Promise<void> => {
     const former = opening;
     opening = undefined;
-    (await former)?.close();
+    // Whoever tried to open it has the error.
+    (await former?.catch(() => undefined))?.close();
   };
   const removed = (): void => void close().then(onRemoved);
   const entries = async <Mode extends IDBTransactionMode>(mode: Mode) => {
@@ -19,7 +20,10 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
       terminated: removed,
     });
     try {
-      return (await opening).transaction(ENTRIES, mode, { durability: "strict" }).store;
+      const { store, done } = (await opening).transaction(ENTRIES, mode, { durability: "strict" });
+      // A read waits only for its request, which fails too.
+      done.catch(() => {});
+      return store;
     } catch (error) {
       opening = undefined;
       throw error;

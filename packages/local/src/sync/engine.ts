@@ -10,6 +10,7 @@ import { Tabs } from "./tabs.js";
 
 /** How long `synced` waits after an attempt that failed. */
 const RETRY_MS = 1_000;
+const REFRESH_MS = { first: 20, max: 60_000 };
 
 export class Engine {
   readonly database: Database;
@@ -25,7 +26,7 @@ export class Engine {
   constructor(storage: DeviceStorage | string, settings: Settings) {
     const isShared = typeof storage === "string";
     this.#name = isShared ? storage : undefined;
-    const opened = isShared ? indexedDbStorage(storage, () => this.#refresh()) : storage;
+    const opened = isShared ? indexedDbStorage(storage, () => void this.#refresh()) : storage;
     this.database = new Database(opened, {
       changed: (keys, isOwn) => {
         if (isOwn) this.#tabs?.post("stored");
@@ -51,22 +52,25 @@ export class Engine {
     this.#tabs = new Tabs(this.#name, {
       // The turn outlasts the connections, until the last change is stored.
       lead: (turn) => this.#syncer.run(AbortSignal.any([turn, signal])),
-      stored: () => this.#refresh(),
-      retry: () => this.#syncer.retryNow(),
+      stored: () => void this.#refresh(),
       link: (link) => this.monitor.update(this.database.state, link),
     });
     // Another tab may have stored something before this one listened.
-    this.#refresh();
+    void this.#refresh();
   }
 
   async synced(given: AbortSignal | undefined): Promise<void> {
     const signal = AbortSignal.any([this.#closed.signal, ...(given ? [given] : [])]);
     this.#syncer.retryNow();
-    this.#tabs?.post("retry");
     await this.database.idle;
     const isSettled = (): boolean =>
       this.monitor.status.online && this.monitor.status.pending === 0;
-    while (!signal.aborted) {
+    for (let hasFailed = false; !signal.aborted;) {
+      if (!hasFailed && this.monitor.status.error !== undefined) {
+        hasFailed = true;
+        // This tab may have a token that the syncing one lacks.
+        this.#tabs?.takeOver();
+      }
       if (!isSettled()) await this.#nextEvent(signal);
       else if (await this.#syncer.catchUp(signal).catch(failureOf)) await pause(RETRY_MS, signal);
       else return;
@@ -95,8 +99,12 @@ export class Engine {
     });
   }
 
-  /** If this fails, so does the next step, which reports it. */
-  #refresh(): void {
-    this.database.refresh().catch(failureOf);
+  /** A browser that is still clearing a database refuses to open it. If all attempts fail, so does the next step, which reports it. */
+  async #refresh(): Promise<void> {
+    const { signal } = this.#closed;
+    for (let pauseMs = REFRESH_MS.first; pauseMs < REFRESH_MS.max; pauseMs *= 2) {
+      if (signal.aborted || !(await this.database.refresh().catch(failureOf))) return;
+      await pause(pauseMs, signal);
+    }
   }
 }

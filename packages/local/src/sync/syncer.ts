@@ -44,7 +44,7 @@ export class Syncer {
   readonly #pool: Pool;
   readonly #route: AnyServer;
   readonly #report: (link: Link) => void;
-  readonly #errors: { pull?: Failure | undefined; push?: Failure | undefined } = {};
+  #errors: { pull?: Failure | undefined; push?: Failure | undefined } = {};
   #isOnline = false;
   /** Ends the pauses after failures. */
   #retry = new AbortController();
@@ -63,6 +63,9 @@ export class Syncer {
 
   /** Syncs until the signal fires. */
   async run(signal: AbortSignal): Promise<void> {
+    // What an earlier turn of this tab found is out of date.
+    this.#isOnline = false;
+    this.#errors = {};
     signal.addEventListener("abort", () => this.retryNow());
     await Promise.all([
       this.#loop("pull", signal, () => this.#follow(signal)),

@@ -8,14 +8,13 @@ import type { Link } from "./syncer.js";
 /** A tab takes over if the syncing one has not answered for so long, because it is frozen. */
 const ASK_EVERY_MS = 3_000;
 
-type Message = "stored" | "ask" | "retry" | Link;
+type Message = "stored" | "ask" | Link;
 
 export interface TabEvents {
   /** This tab syncs until the signal fires. */
   lead(signal: AbortSignal): Promise<void>;
   /** Another tab has added an entry to the storage. */
   stored(): void;
-  retry(): void;
   link(link: Link): void;
 }
 
@@ -46,6 +45,11 @@ export class Tabs {
     this.#channel.postMessage(message);
   }
 
+  /** Makes this the tab that syncs. */
+  takeOver(): void {
+    if (!this.#isLeading) this.#queue(true);
+  }
+
   close(): void {
     clearInterval(this.#timer);
     this.#turn.abort();
@@ -54,16 +58,15 @@ export class Tabs {
 
   #receive(message: Message): void {
     if (message === "stored") this.#events.stored();
-    else if (message === "retry") this.#events.retry();
     else if (message === "ask" && this.#isLeading) this.post(this.#link);
     else if (message !== "ask" && !this.#isLeading) {
-      this.#isAnswered = true;
+      [this.#link, this.#isAnswered] = [message, true];
       this.#events.link(message);
     }
   }
 
   #ask(): void {
-    if (!this.#isLeading && !this.#isAnswered) this.#queue(true);
+    if (!this.#isAnswered) this.takeOver();
     this.#isAnswered = this.#isLeading;
     if (!this.#isLeading) this.post("ask");
   }

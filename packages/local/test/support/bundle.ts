@@ -2,11 +2,12 @@ import { join } from "node:path";
 import { rolldown } from "rolldown";
 
 /** Bundles a module of this folder as an app's bundler would. Any warning, such as one about a Node module, is an error. */
-export async function bundle(source: string): Promise<string> {
+export async function bundle(source: string, mode = "production"): Promise<string> {
   const input = join(import.meta.dirname, "app.js");
   const build = await rolldown({
     input,
     platform: "browser",
+    transform: { define: { "process.env.NODE_ENV": JSON.stringify(mode) } },
     plugins: [
       {
         name: "app",
