@@ -51,6 +51,8 @@ import { failureOf } from "./sync/syncer.js";
 
 /** Pending and rejected changes together. */
 const OUTBOX_MAX = 100_000;
+/** After many failures, as on a device that was offline, Chromium delays each new WebSocket by up to 5 seconds. */
+const CONNECTING = { connectTimeoutMs: 8_000, agent: "@vclock/local" };
 const OF_CONNECTIONS = ["servers", "cluster", "token", "tls", "timeoutMs"];
 const OF_VALUES = ["resolver", "schema", "omitUndefined", "valueBytesMax"];
 
@@ -70,7 +72,7 @@ export async function openLocal<T = Data>(options: LocalOptions<T>): Promise<Loc
   if (!Array.isArray(given) || given.length === 0 || given.length > DEVICE_PREFIXES_MAX + 1)
     throw new InvalidOptionError(`prefixes must list 1 to ${DEVICE_PREFIXES_MAX + 1} prefixes`);
   const prefixes = [...new Set(given.map(prefixOf))].sort();
-  const settings = await settingsOf({ ...options, timeoutMs, agent: "@vclock/local" });
+  const settings = await settingsOf({ ...options, timeoutMs, ...CONNECTING });
   const engine = new Engine(storage ?? `vclock:${name}`, settings);
   try {
     await engine.database.run((draft) => {

@@ -68,7 +68,10 @@ async function deviceOf(ports: readonly number[]) {
       toClient: undefined,
       toServer: {
         push(chunk) {
-          if (isLosing && chunk.length >= LARGE) link.set({ toServer: "pass", toClient: "drop" });
+          if (isLosing && chunk.length >= LARGE) {
+            link.set({ toServer: "pass", toClient: "drop" });
+            isLosing = false;
+          }
           emit.toServer(chunk);
         },
         isFull: false,
@@ -89,10 +92,9 @@ async function deviceOf(ports: readonly number[]) {
     tab: (token?: string, of: BrowserContext = profile) => openTab(of, app.origin, linked, token),
     profile,
     links,
-    /** Begins with the next large request. Any earlier, and the device could go offline before it has sent it. */
+    /** Begins with the next large request, on its link. Any earlier, and the device could go offline before it has sent it. */
     loseReplies: () => void (isLosing = true),
     network(delivery: "pass" | "reset") {
-      isLosing = false;
       for (const link of links) {
         link.set(delivery);
         if (delivery === "reset") link.disconnect();
@@ -203,7 +205,7 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
     await eventually(async () => expect(await valuesOf(survivors, "a/many/0")).toHaveLength(1));
     expect(await doomed.run("return local.status.pending;")).toBe(1_501);
     await servers[0]?.kill();
-    for (const link of three.links.slice(1)) link.set("pass");
+    three.network("pass");
     await doomed.sync();
     for (const tab of [ann, bob, doomed]) {
       await tab.until(
@@ -365,10 +367,13 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
     world.network("reset");
     // Before the first write, because Chromium remembers for a while how much room there is.
     const session = await world.profile.newCDPSession(await world.profile.newPage());
-    await session.send("Storage.overrideQuotaForOrigin", { origin: app.origin, quotaSize: 40_000 });
+    await session.send("Storage.overrideQuotaForOrigin", {
+      origin: app.origin,
+      quotaSize: 500_000,
+    });
     const tab = await world.tab();
     await tab.run('await local.update("a/1", "kept");');
-    const write = `local.update("a/big", crypto.getRandomValues(new Uint8Array(60000)))
+    const write = `local.update("a/big", new Uint8Array(900000).map(() => 256 * Math.random()))
       .then(() => "stored", ({ code }) => code)`;
     expect(await tab.run(`return ${write};`)).toBe("VC_STORE_FULL");
     await tab.until("events[0]?.type", "storage-full");

@@ -1,4 +1,4 @@
-/** The built package: its size, a killed process, and a site. */
+/** The built package: its size, a killed process, a slow network, and a site. */
 import { gzipSync } from "node:zlib";
 import { initSite } from "@vclock/nats";
 import { startServer } from "@vclock/server";
@@ -9,7 +9,15 @@ import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { expect, it, onTestFinished } from "vitest";
 import { diskStorage } from "../src/node.js";
 import { bundle } from "./support/bundle.js";
-import { all, deadAddress, eventually, open, temporaryFolder, valuesOf } from "./support/world.js";
+import {
+  all,
+  deadAddress,
+  eventually,
+  open,
+  startWorld,
+  temporaryFolder,
+  valuesOf,
+} from "./support/world.js";
 
 it("the bundle for browsers has less than 43,000 bytes with gzip", async () => {
   const code = await bundle('export * from "@vclock/local";');
@@ -42,6 +50,22 @@ it("a killed process has lost no change that had resolved, and no half of one", 
     await local.close();
   }
 }, 180_000);
+
+it("a device reaches a server that is slow to connect, after one that is silent", async () => {
+  const target = { host: LOOPBACK, port: (await startWorld()).port };
+  const silent = await TcpLink.open(target);
+  silent.set("drop");
+  const slow: TcpLink = await TcpLink.open(target, () => {
+    slow.set("hold");
+    setTimeout(() => slow.set("pass"), 2_000);
+    return { toServer: undefined, toClient: undefined };
+  });
+  for (const link of [silent, slow]) onTestFinished(() => link.close());
+  const local = await open({ servers: [silent.address, slow.address] });
+  await local.update("a/1", 1);
+  await local.synced();
+  expect(local.status).toMatchObject({ online: true, pending: 0 });
+});
 
 it.skipIf(natsVersion === undefined)(
   `devices sync through two workers of a site${skipped}`,

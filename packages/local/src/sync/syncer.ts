@@ -41,6 +41,8 @@ export interface Link {
 export class Syncer {
   readonly #database: Database;
   readonly #timeoutMs: number;
+  /** Enough to reach the last server if all others are silent. */
+  readonly #searchMs: number;
   readonly #pool: Pool;
   readonly #route: AnyServer;
   readonly #report: (link: Link) => void;
@@ -56,6 +58,7 @@ export class Syncer {
   constructor(database: Database, settings: Settings, report: (link: Link) => void) {
     this.#database = database;
     this.#timeoutMs = settings.timeoutMs;
+    this.#searchMs = (settings.addresses.length + 1) * settings.connectTimeoutMs;
     this.#pool = new Pool(settings);
     this.#route = new AnyServer(this.#pool);
     this.#report = report;
@@ -110,7 +113,10 @@ export class Syncer {
 
   /** The route would hide a lost connection until the wait is over, so that ends the pull. */
   async #follow(signal: AbortSignal): Promise<void> {
-    if (!this.#isOnline) return this.#pull(0, signal);
+    if (!this.#isOnline) {
+      await this.#pool.choose(new Set(), [], new Budget(this.#searchMs, signal));
+      return this.#pull(0, signal);
+    }
     const ended = new AbortController();
     const forget = onAbort(signal, () => ended.abort());
     const watch = async (): Promise<void> => {

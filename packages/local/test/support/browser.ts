@@ -58,7 +58,9 @@ export async function openTab(
     page,
     run,
     reload: load,
-    sync: () => run(`await local.synced({ signal: AbortSignal.timeout(${LIMIT_MS}) });`),
+    sync: () =>
+      run(`await local.synced({ signal: AbortSignal.timeout(${LIMIT_MS}) })
+        .catch((error) => Promise.reject(new Error(error.message + JSON.stringify(local.status))));`),
     /** Waits until an expression has a value. */
     until: (expression: string, value: unknown) =>
       vi.waitFor(async () => expect(await run(`return ${expression};`)).toEqual(value), {

@@ -46,6 +46,7 @@ export async function startWorld(more: Partial<ServerOptions> = {}) {
   let server = await start();
   onTestFinished(() => server.stop());
   return {
+    port,
     /** The server starts again without its data. */
     async loseData() {
       await server.stop();

@@ -1,0 +1,67 @@
+/**
+ * Every later release must open what a device has stored. Never change the files in `testdata`; add one for a new format.
+ *
+ * Format 1 has an entry that replaces the earlier ones, and entries that follow it. They hold versions, aliases, a rejected change, and changes
+ * that are unsent, in flight, acknowledged after a repeat, and made to delete a duplicate.
+ */
+import { readFile } from "node:fs/promises";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { type DeviceStorage, type Local, memoryStorage } from "../src/index.js";
+import { all, open, startWorld } from "./support/world.js";
+
+interface Stored {
+  readonly nowMs: number;
+  readonly entries: readonly { readonly position: number; readonly base64: string }[];
+}
+
+/** Also sets the date to that of the file, because it has TTLs. */
+async function storageOf(name: string): Promise<DeviceStorage> {
+  const text = await readFile(new URL(`../testdata/${name}.json`, import.meta.url), "utf8");
+  const { nowMs, entries } = JSON.parse(text) as Stored;
+  vi.useFakeTimers({ toFake: ["Date"], now: nowMs });
+  onTestFinished(() => void vi.useRealTimers());
+  const storage = memoryStorage();
+  for (const { position, base64 } of entries) {
+    const bytes = Buffer.from(base64, "base64");
+    await storage.append({ after: await storage.last(), position, bytes, replaces: false });
+  }
+  return storage;
+}
+
+async function versionsOf(local: Local): Promise<object> {
+  const entries = await all(local.entries());
+  return Object.fromEntries(entries.map(({ key, versions }) => [key, versions]));
+}
+
+it("format 1 opens with all its values and changes", async () => {
+  const local = await open({ storage: await storageOf("format-1") });
+  const ttlMs = expect.any(Number);
+  expect(local.status).toMatchObject({ pending: 6, rejected: 1, syncedAt: expect.any(Date) });
+  expect(await versionsOf(local)).toMatchObject({
+    "a/m/acknowledged": [{ value: "twice sent" }],
+    "a/m/bytes": [{ value: Uint8Array.of(1, 2), user: "ann", writtenAt: expect.any(Date) }],
+    "a/m/conflict": [
+      { value: "bob's", user: "bob" },
+      { value: "ann's", user: "ann" },
+    ],
+    "a/m/sent": [{ value: "in flight", pending: true }],
+    "a/m/ttl": [{ value: { a: [1] }, ttlMs }],
+    "a/m/unsent": [{ value: "waiting", pending: true, ttlMs }],
+  });
+  expect(await local.get("a/m/deleted")).toBeUndefined();
+  expect(await local.counter("a/m/n").value()).toBe(5);
+  expect(await local.rejected()).toMatchObject([
+    { type: "update", key: "a/theirs", value: "refused", error: { detail: "no-permission" } },
+  ]);
+});
+
+it("the outbox of format 1 reaches a new server", async () => {
+  const [storage, world] = [await storageOf("format-1"), await startWorld()];
+  await (await world.device({ storage, timeoutMs: 1_000 })).sync();
+  expect(await all((await world.client()).entries("a/"))).toMatchObject([
+    { key: "a/m/acknowledged", value: "twice sent" },
+    { key: "a/m/n", value: 3 },
+    { key: "a/m/sent", value: "in flight" },
+    { key: "a/m/unsent", value: "waiting" },
+  ]);
+}, 60_000);
