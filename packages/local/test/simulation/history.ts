@@ -83,7 +83,7 @@ export class History {
     for (const { made } of before.shown) {
       if (now.has(made)) continue;
       gone.add(made);
-      if (!this.#mayBeGone(made)) fail("flicker", `${made.name} vanishes at d${device}`);
+      if (!this.#mayBeGone(made, device)) fail("flicker", `${made.name} vanishes at d${device}`);
     }
     for (const made of now) {
       if (!gone.delete(made) || made.expires) continue;
@@ -106,7 +106,7 @@ export class History {
     const others = [...now].filter((made) => made.device !== device && !made.isInDoubt);
     for (const earlier of new Set(others.flatMap(({ past }) => past))) {
       if (!has(earlier.key) || earlier.isInDoubt) continue;
-      if (!earlier.isDelete && !now.has(earlier) && !this.#mayBeGone(earlier))
+      if (!earlier.isDelete && !now.has(earlier) && !this.#mayBeGone(earlier, device))
         fail("order", `d${device} lacks ${earlier.name}, but shows what came with or after it`);
       // An edit that was replaced before it was sent is in no order.
       if (!earlier.isConfirmed) continue;
@@ -146,11 +146,15 @@ export class History {
     }
   }
 
-  #mayBeGone(made: Made): boolean {
+  /** @param viewer a device that may have a tab which does not know of a rejection yet */
+  #mayBeGone(made: Made, viewer?: number): boolean {
     if (made.expires || made.isRejected) return true;
     // A rejected edit has replaced only the unsent ones of its device.
     const replaces = (each: Made): boolean =>
-      !each.isRejected || each.isInDoubt === true || (each.device === made.device && !made.dot);
+      !each.isRejected ||
+      each.isInDoubt === true ||
+      each.device === viewer ||
+      (each.device === made.device && !made.dot);
     return this.edits.some((each) => each.sight.known.has(made) && replaces(each));
   }
 
