@@ -1,4 +1,5 @@
 /** Checks the app's calls, and passes them to the reader and the state machine. */
+import type { CausalContext } from "@vclock/clock";
 import { DEVICE_PREFIXES_MAX } from "@vclock/protocol/internal";
 import {
   BadRequestError,
@@ -43,7 +44,7 @@ import { edit } from "./device/edit.js";
 import { isSame } from "./device/pull.js";
 import { PUSH_CHANGES_MAX } from "./device/push.js";
 import { type Draft, type Edit, hasKey } from "./device/state.js";
-import { integerOf, versionsOf } from "./device/view.js";
+import { contextOf as shownContext, integerOf, versionsOf } from "./device/view.js";
 import { Reader } from "./reader.js";
 import { Engine } from "./sync/engine.js";
 import { rejectedChange } from "./sync/monitor.js";
@@ -83,22 +84,30 @@ export async function openLocal<T = Data>(options: LocalOptions<T>): Promise<Loc
     throw error;
   }
   engine.start();
-  return new LocalCopy(engine, settings, prefixes);
+  return new LocalCopy(engine, settings);
+}
+
+/** A change on its way to the storage. */
+interface Begun {
+  readonly edit: Edit & { readonly context: CausalContext };
+  /** The app's previous change of this key, if this one replaces it although the state does not have it yet. */
+  follows: Begun | undefined;
+  /** The context after it, once its step has run. */
+  seen?: CausalContext | undefined;
 }
 
 class LocalCopy implements Local {
   readonly #engine: Engine;
   readonly #settings: Settings;
-  readonly #prefixes: readonly string[];
   readonly #reader: Reader;
   readonly #members: MemberStore;
+  readonly #unstored = new Map<string, Begun>();
   /** Keeps the changes in the order of their calls, although a schema may take its time. */
   #queued: Promise<unknown> = Promise.resolve();
 
-  constructor(engine: Engine, settings: Settings, prefixes: readonly string[]) {
+  constructor(engine: Engine, settings: Settings) {
     this.#engine = engine;
     this.#settings = settings;
-    this.#prefixes = prefixes;
     this.#reader = new Reader(engine, settings.codec);
     const list = <T>(prefix: string): AsyncIterable<Entry<T>> => this.entries<T>(prefix);
     const remove = async (key: string) => {
@@ -149,16 +158,19 @@ class LocalCopy implements Local {
     options?: object,
   ): Promise<readonly LocalWritten[]> {
     only(options);
-    const edits = Array.from(updates, async ([key, given, own]): Promise<Edit> => {
-      only(own, "context", ...(given === remove ? [] : ["ttlMs"]));
-      const common = this.#editOf(key, own);
-      if (given === remove) return common;
-      const encoding = this.#settings.codec.encode(key, given);
+    const given = [...updates];
+    const all = given.map(([key, value, own]) => {
+      only(own, "context", ...(value === remove ? [] : ["ttlMs"]));
+      return this.#begin(key, own);
+    });
+    const encodings = given.map(async ([key, value], at) => {
+      if (value === remove) return;
+      const encoding = this.#settings.codec.encode(key, value);
       // Copied at once, because the caller may change an array of bytes that it passed.
       const { tag, bytes } = encoding instanceof Promise ? await encoding : encoding;
-      return { ...common, value: { tag, bytes: new Uint8Array(bytes) } };
+      Object.assign((all[at] as Begun).edit, { value: { tag, bytes: new Uint8Array(bytes) } });
     });
-    return this.#write(Promise.all(edits));
+    return this.#write(all, Promise.all(encodings));
   }
 
   counter(key: string): LocalCounter {
@@ -167,7 +179,8 @@ class LocalCopy implements Local {
         only(options, "ttlMs");
         if (!Number.isSafeInteger(amount))
           throw new InvalidOptionError(`The amount must be an integer, not ${String(amount)}`);
-        await this.#write(Promise.resolve([{ ...this.#editOf(key, options), amount }]));
+        const begun = this.#begin(key, options);
+        await this.#write([{ ...begun, edit: { ...begun.edit, amount } }], Promise.resolve());
       },
       value: async () => {
         const value = await this.get(key, { resolver: false });
@@ -229,41 +242,65 @@ class LocalCopy implements Local {
     await this.#engine.database.idle;
   }
 
-  #editOf(key: string, { context, ttlMs }: LocalWriteOptions = {}): Edit {
+  /** Takes the context at the call: when the change is stored, the state may have versions that the app could not see yet. */
+  #begin(key: string, options: LocalWriteOptions = {}): Begun {
     this.#check(keyOf(key));
-    const [atMs, ttl] = [Date.now(), ttlOf(ttlMs)];
-    return { key, context: contextOf(context), expiresAtMs: ttl && atMs + ttl, atMs };
+    const { state } = this.#engine.database;
+    const [atMs, ttlMs, given] = [Date.now(), ttlOf(options.ttlMs), contextOf(options.context)];
+    const context = given ?? shownContext(state.meta, key, state.row(key));
+    const own = { key, context, expiresAtMs: ttlMs && atMs + ttlMs, atMs };
+    return { edit: own, follows: given ? undefined : this.#unstored.get(key) };
   }
 
-  async #write(encoding: Promise<readonly Edit[]>): Promise<readonly LocalWritten[]> {
+  async #write(
+    all: readonly Begun[],
+    encoding: Promise<unknown>,
+  ): Promise<readonly LocalWritten[]> {
     const { database, monitor } = this.#engine;
-    const queued = Promise.all([encoding, this.#queued]).then(([edits]) => ({
-      stored: database.run((draft) => {
-        checkEdits(draft, edits);
-        return edit(draft, edits).map((context, at) => ({ key: (edits[at] as Edit).key, context }));
-      }),
-    }));
-    this.#queued = Promise.allSettled([queued, this.#queued]).then(() => undefined);
+    for (const begun of all) this.#unstored.set(begun.edit.key, begun);
+    const step = (draft: Draft): readonly LocalWritten[] => {
+      const edits = all.map(({ edit: own, follows }) =>
+        follows?.seen ? { ...own, context: own.context.merge(follows.seen) } : own,
+      );
+      checkEdits(draft, edits);
+      return edit(draft, edits).map((context, at) => {
+        const begun = Object.assign(all[at] as Begun, { seen: context });
+        return { key: begun.edit.key, context };
+      });
+    };
+    // A change that fails early still waits for its turn, so that it can pass on what the one before it has seen.
+    const turn = Promise.allSettled([encoding, this.#queued]).then(() => encoding);
+    const queued = turn.then(() => [database.run(step)] as const);
+    this.#queued = queued.catch(() => undefined);
     try {
-      return await (
-        await queued
-      ).stored;
+      const [stored] = await queued;
+      return await stored;
     } catch (error) {
+      await database.idle;
+      for (const begun of all) begun.seen = begun.follows?.seen;
       if (error instanceof StoreFullError)
         monitor.emit({ type: "storage-full", error: failureOf(error) });
       throw error;
+    } finally {
+      for (const begun of all) {
+        begun.follows = undefined;
+        if (this.#unstored.get(begun.edit.key) === begun) this.#unstored.delete(begun.edit.key);
+      }
     }
   }
 
   #checkPrefix(prefix: string): void {
     prefixOf(prefix);
-    if (!this.#prefixes.some((own) => own.startsWith(prefix))) this.#check(prefix);
+    const { prefixes } = this.#engine.database.state.meta;
+    if (!prefixes.some((own) => own.startsWith(prefix))) this.#check(prefix);
   }
 
   #check(key: string): void {
-    if (hasKey(this.#prefixes, key)) return;
+    // Another tab may have opened the storage with other prefixes since.
+    const { prefixes } = this.#engine.database.state.meta;
+    if (hasKey(prefixes, key)) return;
     throw new InvalidKeyError(`${JSON.stringify(key)} is outside the prefixes of this copy`, {
-      hint: `They are ${JSON.stringify(this.#prefixes)}.`,
+      hint: `They are ${JSON.stringify(prefixes)}.`,
     });
   }
 }

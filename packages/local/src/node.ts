@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+import { constants } from "node:os";
 import { open } from "lmdb";
 import type { DeviceStorage } from "./storage/storage.js";
 
@@ -21,14 +22,22 @@ export function diskStorage(path: string): DeviceStorage {
       entries.resetReadTxn();
       return Array.from(entries.getRange({ start: after + 1 }), ({ value }) => value);
     },
-    append: ({ after, position, bytes, replaces }) =>
-      entries.transaction(() => {
-        if (last() !== after) return false;
-        const earlier = replaces ? [...entries.getKeys()] : [];
-        entries.putSync(position, bytes);
-        for (const key of earlier) entries.removeSync(key);
-        return true;
-      }),
+    async append({ after, position, bytes, replaces }) {
+      try {
+        // If an asynchronous transaction fails, lmdb leaves rejections unhandled, which ends the process.
+        return entries.transactionSync(() => {
+          if (last() !== after) return false;
+          const earlier = replaces ? [...entries.getKeys()] : [];
+          entries.putSync(position, bytes);
+          for (const key of earlier) entries.removeSync(key);
+          return true;
+        });
+      } catch (error) {
+        const { ENOSPC, EDQUOT } = constants.errno;
+        const isFull = [ENOSPC, EDQUOT].includes((error as { code: number }).code);
+        throw isFull ? new DOMException((error as Error).message, "QuotaExceededError") : error;
+      }
+    },
     close: () => entries.close(),
   };
 }

@@ -24,9 +24,19 @@ export class Reader {
     const versions = versionsOf(meta, row, nowMs).map((version) => asReplied(version, nowMs));
     const mark = (version: Version<T>): Version<T> =>
       version.dot.node === meta.node ? Object.assign(version, { pending: true }) : version;
-    const decoded = (await this.#codec.decode<T>(key, versions)).map(mark);
+    const decoded = (await this.#decode<T>(key, versions)).map(mark);
     const result = readResult(key, { ...HERE, versions, clock: meta.clock }, decoded);
     return { ...result, context: contextOf(meta, key, row) };
+  }
+
+  /** A schema that throws for another user's value must not end listings and subscriptions. */
+  async #decode<T>(key: string, versions: readonly WireVersion[]): Promise<readonly Version<T>[]> {
+    try {
+      return await this.#codec.decode<T>(key, versions);
+    } catch (error) {
+      const reason = `The schema failed: ${String(error)}`;
+      return versions.map(({ dot, value }) => ({ type: "undecodable", dot, raw: value, reason }));
+    }
   }
 
   async list<T>(prefix: string): Promise<Entry<T>[]> {

@@ -129,3 +129,12 @@ it("ends a wait for the sync by a signal, or by close", async () => {
   await local.close();
   await waiting;
 });
+
+it("shows a value as undecodable if the schema throws", async () => {
+  const storage = memoryStorage();
+  await (await open({ storage })).update("a/1", "{");
+  const validate = (text: unknown) => ({ value: JSON.parse(text as string) });
+  const schema = () => ({ "~standard": { version: 1, vendor: "test", validate } }) as const;
+  const local = await open({ storage, schema });
+  expect(await all(local.entries())).toMatchObject([{ key: "a/1", type: "undecodable" }]);
+});

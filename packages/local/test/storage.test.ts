@@ -105,3 +105,22 @@ it.each([
   await expect(open({ storage })).rejects.toMatchObject(error);
   expect(await storage.read(0)).toEqual([bytes]);
 });
+
+it("a change without a context does not replace what another copy has stored unseen", async () => {
+  const storage = memoryStorage();
+  const [one, other] = [await open({ storage }), await open({ storage })];
+  await one.update("a/1", "unseen");
+  void other.update("a/1", "first");
+  const invalid = other.update("a/1", () => 1).catch(() => "invalid");
+  await other.update("a/1", "second");
+  expect(await invalid).toBe("invalid");
+  expect(await valuesOf(other, "a/1")).toEqual(["second", "unseen"]);
+});
+
+it("a copy rejects the keys that a later one has stopped following", async () => {
+  const storage = memoryStorage();
+  const first = await open({ storage });
+  await open({ storage, prefixes: ["b/"] });
+  await first.update("a/1", 1);
+  await expect(first.read("a/1")).rejects.toMatchObject({ code: "VC_INVALID_KEY" });
+});

@@ -49,6 +49,8 @@ export class Engine {
     // The connection would only be silent, until the pull times out.
     const lost = new ConnectionLostError("The browser is offline");
     addEventListener("offline", () => this.#syncer.interrupt(lost), { signal });
+    // A page in the back/forward cache misses messages.
+    addEventListener("pageshow", () => void this.#refresh(), { signal });
     this.#tabs = new Tabs(this.#name, {
       // The turn outlasts the connections, until the last change is stored.
       lead: (turn) => this.#syncer.run(AbortSignal.any([turn, signal])),

@@ -1,6 +1,6 @@
 /** What `#platform` is in browsers and at the edge. `node.ts` describes the exports. */
 import type * as Ws from "ws";
-import { InvalidOptionError } from "../errors.js";
+import { ConnectFailedError, InvalidOptionError } from "../errors.js";
 import { linkOf } from "../transport/websocket.js";
 import type * as Node from "./node.js";
 
@@ -18,7 +18,14 @@ export const transportFor: typeof Node.transportFor = async (addresses, tls) => 
   }
   if (Object.values(tls ?? {}).some((pem) => pem !== undefined))
     throw new InvalidOptionError("This runtime cannot use the certificates in tls");
-  return ({ url = "" }, opening, input) => linkOf(new WebSocket(url), opening, input);
+  return ({ url = "" }, opening, input) => {
+    try {
+      return linkOf(new WebSocket(url), opening, input);
+    } catch (cause) {
+      const hint = "A page that is served over HTTPS needs wss://";
+      throw new ConnectFailedError(`Cannot open ${url}: ${String(cause)}`, { cause, hint });
+    }
+  };
 };
 
 export const withEnvironment: typeof Node.withEnvironment = async (options) => options;
