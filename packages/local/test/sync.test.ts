@@ -185,3 +185,9 @@ it("a storage that was copied syncs as another writer", async () => {
   await second.sync();
   expect(await valuesOf(second.local, "a/1")).toEqual(["first", "second"]);
 });
+
+it("synced rejects for a user who may watch but not read", async () => {
+  const world = await startWorld({ accessFile: await accessFileOf({ ann: { watch: ["a/"] } }) });
+  const { sync } = await world.device({ token: "ann" });
+  await expect(sync()).rejects.toMatchObject({ detail: "no-permission" });
+});

@@ -74,7 +74,7 @@ export class Engine {
         this.#tabs?.takeOver();
       }
       if (!isSettled()) await this.#nextEvent(signal);
-      else if (await this.#syncer.catchUp(signal).catch(failureOf)) await pause(RETRY_MS, signal);
+      else if (await this.#syncer.catchUp(signal).catch(unlessDenied)) await pause(RETRY_MS, signal);
       else return;
     }
     if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
@@ -109,4 +109,10 @@ export class Engine {
       await pause(pauseMs, signal);
     }
   }
+}
+
+/** A user who may watch but not read would wait for ever. */
+function unlessDenied(error: unknown): true {
+  if (failureOf(error).detail === "no-permission") throw error;
+  return true;
 }
