@@ -186,8 +186,8 @@ it("a storage that was copied syncs as another writer", async () => {
   expect(await valuesOf(second.local, "a/1")).toEqual(["first", "second"]);
 });
 
-it("synced rejects for a user who may watch but not read", async () => {
-  const world = await startWorld({ accessFile: await accessFileOf({ ann: { watch: ["a/"] } }) });
+it.each(["watch", "read"])("synced rejects for a user who may only %s", async (only) => {
+  const world = await startWorld({ accessFile: await accessFileOf({ ann: { [only]: ["a/"] } }) });
   const { sync } = await world.device({ token: "ann" });
   await expect(sync()).rejects.toMatchObject({ detail: "no-permission" });
 });

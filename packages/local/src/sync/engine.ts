@@ -73,8 +73,12 @@ export class Engine {
         // This tab may have a token that the syncing one lacks.
         this.#tabs?.takeOver();
       }
-      if (!isSettled()) await this.#nextEvent(signal);
-      else if (await this.#syncer.catchUp(signal).catch(unlessDenied)) await pause(RETRY_MS, signal);
+      // A denial may be over by now, so it is tried once more.
+      const isDenied = this.monitor.status.error?.detail === "no-permission";
+      if (!isSettled() && !isDenied) await this.#nextEvent(signal);
+      else if (await this.#syncer.catchUp(signal).catch(unlessDenied))
+        await pause(RETRY_MS, signal);
+      else if (isDenied) await pause(RETRY_MS, signal);
       else return;
     }
     if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
@@ -111,7 +115,7 @@ export class Engine {
   }
 }
 
-/** A user who may watch but not read would wait for ever. */
+/** Without a permission, the wait would never end. */
 function unlessDenied(error: unknown): true {
   if (failureOf(error).detail === "no-permission") throw error;
   return true;

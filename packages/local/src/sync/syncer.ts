@@ -178,10 +178,11 @@ export class Syncer {
 
   async #push(signal: AbortSignal): Promise<void> {
     const database = this.#database;
-    this.#edited = new AbortController();
-    // While offline, changes stay unsent, so that later ones can replace them.
-    if (!this.#isOnline || !hasPush(new Draft(database.state)))
-      return pause(WAIT_MS, this.#edited.signal);
+    const idle = (): Promise<void> => pause(WAIT_MS, (this.#edited = new AbortController()).signal);
+    // While offline, changes stay unsent, so that later ones can replace them. The last error of a push stands meanwhile.
+    while (!this.#isOnline && !signal.aborted) await idle();
+    if (signal.aborted) return;
+    if (!hasPush(new Draft(database.state))) return idle();
     const budget = new Budget(this.#timeoutMs, signal);
     const { connection } = await this.#pool.choose(new Set(), [], budget);
     const parts = connection.hello.parts?.count ?? 1;
