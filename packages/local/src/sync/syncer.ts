@@ -20,7 +20,7 @@ import {
   readPlan,
   type Settings,
 } from "@vclock/sdk/internal";
-import { Pull } from "../device/pull.js";
+import { isSame, Pull } from "../device/pull.js";
 import { acknowledged, hasPush, nextPush, refused, reused, sessionOf } from "../device/push.js";
 import { Draft, type Failure } from "../device/state.js";
 import { type Database, randomId } from "../storage/database.js";
@@ -89,7 +89,10 @@ export class Syncer {
 
   /** Pulls everything that was acknowledged at `quorum` before now. */
   async catchUp(signal: AbortSignal): Promise<void> {
-    await this.#pull(0, signal, await this.#clockAt("quorum", signal));
+    const clock = await this.#clockAt("quorum", signal);
+    const { meta } = this.#database.state;
+    const isCurrent = isSame(meta.copied, meta.prefixes) && meta.clock.dominates(clock);
+    if (!(isCurrent && this.#isOnline)) await this.#pull(0, signal, clock);
   }
 
   close(): Promise<void> {
