@@ -17,7 +17,8 @@ export class Pull {
   #cursor: ChangeCursor;
   /** Whether it lists all keys, so that any other key is absent. */
   #isListing: boolean;
-  #isFirst = true;
+  /** Only the first request of a device that has a cut may wait. */
+  #mayWait: boolean;
   /** Of the keys and values that it has collected. */
   bytes = 0;
 
@@ -26,7 +27,9 @@ export class Pull {
     const { prefixes, copied, clock } = draft.meta;
     this.#from = draft.meta;
     this.#isReset = after === "lost";
-    this.#isListing = this.#isReset || !isSame(prefixes, copied);
+    this.#mayWait = !this.#isReset && isSame(prefixes, copied);
+    // Changes since the empty clock report no gap, although another tab may install keys that are deleted again meanwhile.
+    this.#isListing = !this.#mayWait || clock.size === 0;
     const session = after === "lost" ? undefined : sessionOf(draft).merge(after);
     this.#cursor = new ChangeCursor(this.#isListing ? VersionVector.empty : clock, session);
   }
@@ -36,13 +39,13 @@ export class Pull {
     const { since, session } = this.#cursor;
     const [prefix = "", ...prefixes] = this.#from.prefixes;
     const device = { writer: this.#from.writer, prefixes };
-    const wait = this.#isFirst && !this.#isListing ? waitMs : 0;
+    const wait = this.#mayWait ? waitMs : 0;
     return { prefix, device, since, session, limit: PAGE_KEYS, unmerged: false, waitMs: wait };
   }
 
   /** @returns whether the pull is complete */
   take(reply: ChangesReply, nowMs: number): boolean {
-    this.#isFirst = false;
+    this.#mayWait = false;
     for (const { change } of this.#cursor.take(reply)) {
       if (change === undefined) {
         // Deletes may be missing.

@@ -10,7 +10,7 @@ it("devices keep their promises", { timeout: 300_000 }, async () => {
   );
 });
 
-it.each([[1_001_796, "a rejected change has replaced the delete of a duplicate"]])(
-  "seed %i, where %s",
-  async (seed) => expect((await runSeeds(seed, 1)).failures).toEqual([]),
-);
+it.each([
+  [1_001_796, "a rejected change has replaced the delete of a duplicate"],
+  [2_014_356, "a frozen tab installs the changes since the empty clock"],
+])("seed %i, where %s", async (seed) => expect((await runSeeds(seed, 1)).failures).toEqual([]));
