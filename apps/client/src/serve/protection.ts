@@ -67,11 +67,11 @@ export async function checkProtection(
   if (tls !== undefined) for (const { name } of servers) readTls(tls, name);
   if (clusterSecretFile !== undefined) checkClusterSecret(clusterSecretFile);
   const users = accessFile && (await readUsers(accessFile));
-  const issuers = users?.issuers.size ? ` and ${count(users.issuers.size, "issuer")}` : "";
   return protectionLine({
     encryption: tls === undefined ? "none" : "tls",
     servers: clusterSecretFile ? "secret" : tls ? "certificates" : "none",
-    users: users && `${count(users.users.size, "user")}${issuers} in ${accessFile?.path}`,
+    users:
+      users === undefined ? undefined : `${count(users.users.size, "user")} in ${accessFile?.path}`,
     allowUnprotected,
   });
 }
