@@ -77,11 +77,15 @@ describe("checkOptions", () => {
     [
       "tuning below 0",
       { ...good, tuning: { heartbeatMs: -1 } },
-      "tuning.heartbeatMs: -1 is not a whole",
+      "tuning.heartbeatMs: -1 is not an integer",
     ],
     ["an unknown limit", { ...good, limits: { clients: 1 } }, "limits.clients: no such limit"],
-    ["a limit of 0", { ...good, limits: { clientsMax: 0 } }, "limits.clientsMax: 0 is not a whole"],
-    ["part of an event", { ...good, traceEvents: 0.5 }, "traceEvents: 0.5 is not a whole"],
+    [
+      "a limit of 0",
+      { ...good, limits: { clientsMax: 0 } },
+      "limits.clientsMax: 0 is not an integer",
+    ],
+    ["part of an event", { ...good, traceEvents: 0.5 }, "traceEvents: 0.5 is not an integer"],
     ["more events than fit", { ...good, traceEvents: 1e9 }, "traceEvents: 1000000000 is not"],
     [
       "__proto__ as a limit",
