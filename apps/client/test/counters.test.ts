@@ -63,7 +63,7 @@ describe("vc add", () => {
     [["add", "k", "1.5"], 'AMOUNT must be an integer, not "1.5"'],
     [["add", "k", "9007199254740992"], "and 9007199254740991, not 9007199254740992"],
     [["add", "k", "--id", "short"], "id must have 8 to 64 ASCII characters"],
-    [["add", "word"], "not an integer"],
+    [["add", "word"], "not a whole number"],
     [["update", "k", "v", "--ttl", "soon"], '--ttl: "soon" is not a duration'],
     [["update", "k", "v", "--ttl", "0"], "--ttl must be between 1ms and 36525d"],
   ])("%j is rejected with exit code 2", async (words, message) => {

@@ -167,7 +167,7 @@ it("keys prints a line break like a backslash and an n; with --json they differ,
     .split("\n")
     .map((line) => JSON.parse(line).key);
   expect(listed).toEqual(keys);
-  expect(COMMANDS["keys"]?.description).toContain("use --json for such keys");
+  expect(COMMANDS["keys"]?.description).toContain("use --json for keys that contain newlines");
 });
 
 it("changes are printed whole", async () => {
