@@ -194,6 +194,13 @@ it("a client that looks only at bodies cannot write a conflict or an error back 
   }
 });
 
+it("accepts the booleans that Python's clients send", async () => {
+  const server = await alone();
+  await ask(server, "/v1/keys/k", TEXT, "PUT", "v");
+  expect((await ask(server, "/v1/keys?values=True")).body.keys[0].versions).toHaveLength(1);
+  expect((await ask(server, "/v1/keys?values=False")).body.keys[0].versions).toBeUndefined();
+});
+
 describe("a session", () => {
   it("reads its own updates at every server", async () => {
     const [s1, s2, s3] = (await three()) as [RunningServer, RunningServer, RunningServer];

@@ -147,7 +147,7 @@ export const addToCounter: PublicRoute = publicRoute("POST /v1/counters/{key}", 
       throw HttpError.badRequest("Vclock-Context does not concern counters. Leave it out");
     }
     if (Number(headers["content-length"] ?? 0) > 0 || headers["transfer-encoding"])
-      throw HttpError.badRequest("Send what to add in the path: ?amount=5");
+      throw HttpError.badRequest("Send the amount as a query parameter: ?amount=5");
     if (retry && id === undefined)
       throw HttpError.badRequest("retry needs the Idempotency-Key of the first request");
     const reply = await client.keys.add(key, { amount, id, settled: undefined }, retry, input);

@@ -71,7 +71,9 @@ export function flag(
   return {
     schema: { type: "boolean", default: false, description },
     parse(given = no, name) {
-      if (given === yes || given === no) return given === yes;
+      // Python's HTTP clients send True and False.
+      const value = typeof given === "string" ? given.toLowerCase() : given;
+      if (value === yes || value === no) return value === yes;
       throw HttpError.badRequest(`${name} is neither true nor false`);
     },
   };
