@@ -28,6 +28,15 @@ describe("parseCommandLine", () => {
   });
 
   it.each([
+    [".5", 0.5],
+    ["500ms", 0.5],
+    ["2m", 120],
+  ])("reads --seconds %s", (given, seconds) => {
+    expect(parse(`load --seconds ${given}`).settings.seconds).toBe(seconds);
+  });
+
+  it.each([
+    ["load --seconds 1h", '--seconds: must be a time up to 1000s, such as 5 or 2m, not "1h".'],
     ["--repetitions 0", '--repetitions: must be an integer from 1, not "0".'],
     ["load --read-share 2", '--read-share: must be a number from 0 to 1, not "2".'],
     ["load --read-share 1x", '--read-share: must be a number from 0 to 1, not "1x".'],

@@ -3,6 +3,7 @@
  */
 import { parseArgs } from "node:util";
 import type { Consistency } from "@vclock/sdk";
+import { durationMs } from "@vclock/toolkit/text";
 
 /** The command line has a mistake. */
 export class UsageError extends Error {}
@@ -36,6 +37,21 @@ const LEVEL: Value<Consistency> = {
   parse: (given) => (["one", "quorum", "all"] as const).find((level) => level === given),
 };
 
+const SHARE: Value<number> = {
+  placeholder: "SHARE",
+  rule: "a number from 0 to 1",
+  parse: (given) => (/^\d*\.?\d+$/.test(given) && Number(given) <= 1 ? Number(given) : undefined),
+};
+
+const SECONDS: Value<number> = {
+  placeholder: "TIME",
+  rule: "a time up to 1000s, such as 5 or 2m",
+  parse: (given) => {
+    const seconds = durationMs(given.replace(/^\./, "0.")) / 1_000;
+    return seconds <= 1_000 ? seconds : undefined;
+  },
+};
+
 const FLAGS = {
   quick: toggle("one short round of everything: shows that it works, not how fast it is"),
   write: toggle("write the results into bench/RESULTS.md"),
@@ -53,11 +69,11 @@ const LOAD_FLAGS = {
   servers: option(text("LIST"), "host:port,… of running servers. Overwrites their keys key-…"),
   connections: option(COUNT, "connections to the servers", 50),
   depth: option(COUNT, "requests in flight on each connection", 1),
-  "read-share": option(decimal("SHARE", 1), "0 to 1; the other operations are updates", 0.5),
+  "read-share": option(SHARE, "0 to 1; the other operations are updates", 0.5),
   reads: option(LEVEL, "consistency level of reads", "quorum"),
   updates: option(LEVEL, "consistency level of updates", "quorum"),
   "value-bytes": option(COUNT, "size of each value", 100),
-  seconds: option(decimal("S"), "how long to measure", 5),
+  seconds: option(SECONDS, "how long to measure: seconds, or a time such as 2m", 5),
 };
 
 const ALL_FLAGS = { ...FLAGS, ...LOAD_FLAGS };
@@ -142,10 +158,4 @@ function option<T>(value: Value<T>, help: string, fallback?: T): Flag<T | undefi
 
 function text(placeholder: string): Value<string> {
   return { placeholder, parse: String };
-}
-
-function decimal(placeholder: string, max = 1_000): Value<number> {
-  const parse = (given: string): number | undefined =>
-    /^\d*\.?\d+$/.test(given) && Number(given) <= max ? Number(given) : undefined;
-  return { placeholder, rule: `a number from 0 to ${max}`, parse };
 }

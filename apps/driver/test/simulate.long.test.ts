@@ -110,7 +110,7 @@ test.each<[string[], RegExp]>([
   [["--replay", "never-done.yaml"], /^never-done\.yaml:1: expected a line such as setup/],
   [["--replay", "1", "--seeds", "2"], /--seeds/],
   [["--trace", "x"], /--replay/],
-  [["--minutes", "soon"], /^--minutes needs a number/],
+  [["--minutes", "soon"], /^--minutes needs a time up to 168h/],
   [["--system", "no-such-file"], /there is no such file/],
   [["--system", "passes.yaml", "--seeds", "1"], /cannot import/],
 ])("%j is wrong usage", async (args, message) => {

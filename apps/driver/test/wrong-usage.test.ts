@@ -15,6 +15,14 @@ describe("wrong flags and arguments", () => {
       ["simulate", "--seeds", "1", "--minutes", "2"],
       `--seeds and --minutes cannot be used together.\n${howTo("simulate")}`,
     ],
+    [
+      ["simulate", "--minutes", "8d"],
+      '--minutes needs a time up to 168h, such as 90s or 10m, not "8d".',
+    ],
+    [
+      ["chaos", "--minutes", "2d"],
+      '--minutes needs a time up to 24h, such as 90s or 10m, not "2d".',
+    ],
     [["simulate", "--seeds", "2", "three"], `Unexpected argument: three\n${howTo("simulate")}`],
   ])("%j", async ([command = "", ...args], message) => {
     const { code, stdout, stderr } = await runCommand(command, ...args);

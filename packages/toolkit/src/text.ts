@@ -53,6 +53,25 @@ export function duration(ms: number): string {
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
+const UNITS: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1_000,
+  m: 60_000,
+  min: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
+
+/**
+ * @returns milliseconds; a number without a unit is in seconds; `NaN` if `text` is not a duration
+ * @example
+ * durationMs("1.5m") //=> 90000
+ */
+export function durationMs(text: string): number {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|min|h|d|)$/.exec(text.trim()) ?? [];
+  return Number(number) * (UNITS[unit || "s"] ?? 1_000);
+}
+
 /** `"512 bytes"`, `"1.0 MiB"`, `"1.0 GiB"`. */
 export function byteCount(bytes: number): string {
   if (bytes < 1_024) return count(bytes, "byte");

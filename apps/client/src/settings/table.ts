@@ -1,10 +1,9 @@
 /**
  * Every setting, once: its field in the config file, its flag with help text, its variable, and the type of its value.
  */
-import { list } from "@vclock/toolkit/text";
+import { durationMs, list } from "@vclock/toolkit/text";
 
 import { ConfigError } from "../cli/errors.js";
-import { durationMs } from "../trace/times.js";
 import { checkName, parseAddress, parsePort, type ServerAddress, type Source } from "./address.js";
 
 export type Env = Readonly<Record<string, string | undefined>>;

@@ -1,31 +1,13 @@
 /**
  * Times of events, and durations that users type.
  */
+import { durationMs } from "@vclock/toolkit/text";
 import type { TraceEvent } from "@vclock/trace";
 
 import { UsageError } from "../cli/errors.js";
 
-const UNITS: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1_000,
-  m: 60_000,
-  min: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-};
-
 /** The fields where logs have the time of an event. */
 export const TIME_FIELDS = ["at", "atMs", "time", "timestamp", "date", "datetime", "ts"];
-
-/**
- * @returns milliseconds; a number without a unit is in seconds; `NaN` if `text` is not a duration
- * @example
- * durationMs("1.5m") //=> 90000
- */
-export function durationMs(text: string): number {
-  const [, number, unit] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|min|h|d|)$/.exec(text.trim()) ?? [];
-  return Number(number) * (UNITS[unit || "s"] ?? 1_000);
-}
 
 /** @throws UsageError when `text` is not a duration */
 export function parseDuration(text: string, flag: string): number {

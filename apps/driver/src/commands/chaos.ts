@@ -16,10 +16,12 @@ import { InterruptedError, orUsageError, UsageError } from "../errors.js";
 import { readText } from "../files.js";
 import { driver } from "../report/call.js";
 import { DriverCommand, examples, reportFlags } from "./base.js";
+import { durationFlag } from "./duration.js";
 import { interruptible } from "./interrupt.js";
 
 const SERVERS_MAX = 16;
 const DURATION_MS = 30_000;
+const HOURS_MAX = 24;
 
 export class Chaos extends DriverCommand {
   static override summary =
@@ -66,10 +68,9 @@ Ctrl-C ends all servers without a check. Exit codes: 0 passed, 1 failed, 2 wrong
       helpValue: "TIME",
       exclusive: ["minutes"],
     }),
-    minutes: Flags.integer({
-      summary: "How long to inject faults, in minutes.",
-      min: 1,
-      max: 24 * 60,
+    minutes: Flags.string({
+      summary: "As --duration, but a bare number means minutes.",
+      helpValue: "TIME",
     }),
     seed: Flags.string({
       summary: "The seed of faults and load. [default: a random one, which is printed]",
@@ -182,17 +183,9 @@ function readSchedule(given: string): ChaosSchedule {
   return parseChaosSchedule(readText(file, `--replay: cannot read ${given}`), file);
 }
 
-const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
-const DURATION_MS_MAX = 24 * 3_600_000;
-
 function durationOf({ duration, minutes }: ChaosFlags): number | undefined {
-  if (minutes !== undefined) return minutes * 60_000;
-  if (duration === undefined) return undefined;
-  const [, digits = "", unit = "s"] = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(duration) ?? [];
-  const ms = Math.round(Number(digits) * (UNITS[unit] ?? 0));
-  if (digits !== "" && ms >= 1 && ms <= DURATION_MS_MAX) return ms;
-  const given = JSON.stringify(duration);
-  throw new UsageError(`--duration needs a time up to 24h, such as 90s or 10m, not ${given}.`);
+  if (minutes !== undefined) return durationFlag("--minutes", minutes, HOURS_MAX);
+  return duration === undefined ? undefined : durationFlag("--duration", duration, HOURS_MAX);
 }
 
 function kindsOf(text: string | undefined, servers: number): readonly FaultKind[] {

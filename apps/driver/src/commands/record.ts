@@ -8,11 +8,11 @@ import { recordJson, recordReport } from "../record/report.js";
 import { driver } from "../report/call.js";
 import { isViolated } from "../report/verdict.js";
 import { DriverCommand, examples, reportFlags, type ReportFlags } from "./base.js";
+import { durationFlag } from "./duration.js";
 import { interruptible } from "./interrupt.js";
 import { reportError } from "./report-error.js";
 
-const AGREE_SECONDS = 30;
-const AGREE_SECONDS_MAX = 3_600;
+const AGREE_HOURS_MAX = 1;
 
 export class Record extends DriverCommand {
   static override summary = "Record what a program does with the servers, and check it.";
@@ -56,12 +56,10 @@ Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violat
       default: true,
       allowNo: true,
     }),
-    agree: Flags.integer({
-      summary: "How many seconds to wait until all servers agree.",
-      default: AGREE_SECONDS,
-      min: 1,
-      max: AGREE_SECONDS_MAX,
-      helpValue: "SECONDS",
+    agree: Flags.string({
+      summary: "How long to wait until all servers agree. A bare number means seconds.",
+      default: "30s",
+      helpValue: "TIME",
     }),
     json: Flags.boolean({
       summary: "Print one JSON document. The output of COMMAND goes to standard error.",
@@ -76,6 +74,7 @@ Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violat
     if (argv.length > command.length) {
       throw new UsageError(`Unexpected argument: ${String(argv[0])}\nPut the command after --.`);
     }
+    const agreeMs = durationFlag("--agree", flags.agree, AGREE_HOURS_MAX);
     const servers = serverAddresses(flags.servers, process.env["VC_SERVERS"]);
     const status = this.status(flags);
     const recorded = await interruptible((signal) =>
@@ -85,7 +84,7 @@ Exit codes: that of COMMAND unless it is 0; otherwise 0 no violation, 1 a violat
         out: flags.out ?? defaultName(new Date()),
         command,
         final,
-        agreeMs: flags.agree * 1_000,
+        agreeMs,
         usesStderr: json,
         signal,
         log: (text) => status.line(text),

@@ -3,7 +3,7 @@ import { Flags } from "@oclif/core";
 import { writeReport } from "../files.js";
 import { historyText, traceText } from "../simulate/evidence.js";
 import { examine } from "../simulate/examine.js";
-import { firstSeed, milliseconds, replayFlags, replaySource } from "../simulate/flags.js";
+import { firstSeed, replayFlags, replaySource } from "../simulate/flags.js";
 import { SeedProgress } from "../simulate/progress.js";
 import { replayJson, replayReport } from "../simulate/replay.js";
 import {
@@ -15,9 +15,11 @@ import {
 import { runSeeds } from "../simulate/seeds.js";
 import { simulationOptions, systemUrl } from "../simulate/system.js";
 import { DriverCommand, examples, reportFlags } from "./base.js";
+import { durationFlag } from "./duration.js";
 import { interruptible } from "./interrupt.js";
 import { ExitCode } from "./report-error.js";
 
+const HOURS_MAX = 7 * 24;
 const SEEDS = 200;
 const FAILURES_MAX = 3;
 const JOBS_MAX = 256;
@@ -49,8 +51,8 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
       exclusive: ["minutes", "replay"],
     }),
     minutes: Flags.string({
-      summary: "Run seeds for this many minutes.",
-      helpValue: "M",
+      summary: "How long to run seeds: minutes, or a time such as 90s or 2h.",
+      helpValue: "TIME",
       exclusive: ["replay"],
     }),
     from: Flags.string({
@@ -131,7 +133,7 @@ Exit codes: 0 no seed failed, 1 a seed failed, 2 wrong usage, 130 interrupted.`;
       return;
     }
     const first = firstSeed(from);
-    const forMs = milliseconds(minutes);
+    const forMs = minutes === undefined ? undefined : durationFlag("--minutes", minutes, HOURS_MAX);
     const status = this.status(flags);
     const goal = { seeds: forMs === undefined ? seeds : Number.MAX_SAFE_INTEGER, forMs };
     const progress = new SeedProgress(status, goal);

@@ -3,11 +3,9 @@ import { randomBytes } from "node:crypto";
 import { parseSchedule, parseSeed, type Schedule } from "@vclock/simulation";
 import { shellWord } from "@vclock/toolkit/text";
 import { inputError } from "../check/problems.js";
-import { orUsageError, UsageError } from "../errors.js";
+import { orUsageError } from "../errors.js";
 import { readText } from "../files.js";
 import type { ThreadSettings } from "./messages.js";
-
-const MINUTES_MAX = 7 * 24 * 60;
 
 /** `--from`: a seed, or a random one. @throws UsageError */
 export function firstSeed(text: string): bigint {
@@ -23,16 +21,6 @@ export function replaySource(what: string): bigint | Schedule {
   } catch (error) {
     throw inputError(what, error);
   }
-}
-
-/** `--minutes`, in milliseconds. @throws UsageError */
-export function milliseconds(minutes: string | undefined): number | undefined {
-  if (minutes === undefined) return undefined;
-  const number = Number(minutes.trim() === "" ? Number.NaN : minutes);
-  if (number > 0 && number <= MINUTES_MAX) return number * 60_000;
-  throw new UsageError(
-    `--minutes needs a number up to ${MINUTES_MAX}, not ${JSON.stringify(minutes)}.`,
-  );
 }
 
 /** The flags that are needed to run a seed again. */
