@@ -10,5 +10,5 @@ if (existsSync(source)) {
   rmSync(target, { recursive: true, force: true });
   cpSync(source, target, { recursive: true });
 } else {
-  console.error("The page is not built: the server will show a line of text in its place.");
+  console.error("The dashboard is not built: the server will show a line of text in its place.");
 }

@@ -1,31 +1,31 @@
 name: Something does not work
-description: It crashes, hangs, is slow, says something false, or looks broken
+description: It crashes, hangs, is slow, gives wrong output, or looks broken
 labels: [bug]
 body:
   - type: textarea
     id: what
     attributes:
       label: What you did, what happened, what you expected
-      description: The command or the lines of code, and all that was printed. `DEBUG=*` adds stack traces.
+      description: The command or the lines of code, and the full output. `DEBUG=*` adds stack traces.
     validations:
       required: true
   - type: textarea
     id: environment
     attributes:
-      label: vc doctor --json, and vc status --json where servers are involved
+      label: vc doctor --json, and vc status --json if servers are involved
       render: json
   - type: textarea
     id: again
     attributes:
-      label: How it comes again
-      description: The smallest way that you know. For servers, a seed, a scenario of `vc-driver`, or a recorded history is best.
+      label: How to reproduce it
+      description: A minimal example. For servers, a seed, a scenario of `vc-driver`, or a recorded history is best.
   - type: dropdown
     id: where
     attributes:
       label: Where
       options:
         - vc
-        - the page
+        - the dashboard
         - a server
         - "@vclock/sdk"
         - "@vclock/local"
@@ -40,6 +40,6 @@ body:
     id: version
     attributes:
       label: Version, Node, system
-      description: What `vc --version` prints, or the package's version and `node --version`.
+      description: The output of `vc --version`, or the package's version and `node --version`.
     validations:
       required: true

@@ -17,4 +17,4 @@ body:
     id: guarantees
     attributes:
       label: What it means for the guarantees
-      description: Which rule of SPEC.md it touches, if any. Nothing that loses updates silently will come in, however fast it is.
+      description: Which rule of SPEC.md it touches, if any. We accept no feature that loses updates silently.

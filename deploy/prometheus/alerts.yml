@@ -32,7 +32,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} runs but does not serve"
-          description: It waits for other servers, or fetches data. /readyz on its second port says which.
+          description: It waits for other servers, or fetches data. /readyz on its HTTP port says which.
 
       - alert: VclockStaysBehind
         expr: min_over_time(vclock_peer_lead[10m]) > 1000 and deriv(vclock_peer_lead[10m]) >= 0

@@ -127,7 +127,7 @@ describe.skipIf(isMissing)(`the page of a worker${withoutBrowser || withoutNats}
     await site.nats.kill();
     const page = await shared.look("cluster");
     await says(page.getByRole("alert"), "NATS does not answer.");
-    await says(card(page, "s2"), "nothing is known of this worker");
+    await says(card(page, "s2"), "this worker's state is unknown");
     expect(await axe(page)).toEqual([]);
     await site.nats.start();
     await says(card(page, "s2"), "serving");

@@ -97,7 +97,7 @@ function Gone({ cluster, isSignedIn }: { cluster: Cluster | undefined; isSignedI
       </p>
       {others.length === 0 ? null : (
         <p class="row small">
-          The other servers have the same page{isSignedIn ? " (sign in there, too)" : ""}:
+          The other servers have the same dashboard{isSignedIn ? " (sign in there, too)" : ""}:
           {others.map(({ name, page }) => (
             <a key={name} href={`${page}${globalThis.location.hash}`}>
               {name}

@@ -39,7 +39,7 @@ function readSettings(): Settings {
 }
 
 async function main(): Promise<void> {
-  // Whoever started this may be gone: that ends no server.
+  // The parent process may be gone, which must not stop the server.
   process.stdout.on("error", () => undefined);
   process.stderr.on("error", () => undefined);
   let settings: Settings;

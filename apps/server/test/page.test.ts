@@ -86,10 +86,10 @@ describe("reading and writing", () => {
     });
   });
 
-  it("tells a member without a page from one that is not running", async () => {
+  it("tells a member without a dashboard from one that is not running", async () => {
     const [s1] = await three({ s2: { admin: null } });
     const { body } = await ask(s1 as RunningServer, "/api/cluster");
-    const why = "s2 is running without a page";
+    const why = "s2 is running without a dashboard";
     expect(body.members[1]).toMatchObject({ name: "s2", why, isConnected: true });
   });
 

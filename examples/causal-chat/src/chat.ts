@@ -1,5 +1,5 @@
 /**
- * A chat without a server: participants connect to each other over TCP. A `CausalBuffer` makes sure that nobody sees an answer before its
+ * A chat without a server: participants connect to each other over TCP. A `CausalBuffer` ensures that no reply is shown before its
  * question.
  *
  * A connection carries two kinds of lines, as JSON: `{ message }`, and `{ have }`, which asks for all messages beyond a clock.

@@ -19,8 +19,13 @@ jobs:
         with:
           node-version: 24
 
+      # vclock is not on npm yet. After the first release: npm install --global @vclock/cli
       - name: Install vc
-        run: npm install --global @vclock/cli
+        run: |
+          git clone --depth 1 https://github.com/vclock/vclock.git "$RUNNER_TEMP/vclock"
+          cd "$RUNNER_TEMP/vclock"
+          npm run pack
+          npm install --global ./dist/vclock-cli-*.tgz
 
       # If someone changes the flag after this step, the last step fails.
       - name: Read the flag

@@ -17,7 +17,7 @@ import type { DeviceStorage } from "./storage/storage.js";
 
 type Shared = "cluster" | "tls" | "resolver" | "schema" | "omitUndefined" | "valueBytesMax";
 
-/** Options of `openLocal`. Those that `connect` of the SDK has, too, mean the same. */
+/** Options of `openLocal`. Those shared with the SDK's `connect` have the same meaning. */
 export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> {
   /** Names the database in the browser's IndexedDB. Put the user's id into it. Pass either this or `storage`. */
   readonly name?: string | undefined;
@@ -29,14 +29,14 @@ export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> 
   readonly prefixes: readonly string[];
   /** The user's token. A function is called for each new connection, and again before a JWT expires. */
   readonly token?: string | (() => string | undefined | Promise<string | undefined>) | undefined;
-  /** The limit for each request to a server; default 10,000 ms. */
+  /** The timeout of each request to a server; default 10,000 ms. */
   readonly timeoutMs?: number | undefined;
 }
 
 export interface LocalWriteOptions {
-  /** The context of the read that the user saw when they began to edit. By default, the change replaces what the local copy shows now. */
+  /** The context of the read that the user saw when they started to edit. By default, the change replaces what the local copy shows now. */
   readonly context?: ContextOption | undefined;
-  /** Deletes the value after this time, unless it was replaced. */
+  /** Deletes the value after this TTL, unless it was replaced. */
   readonly ttlMs?: number | undefined;
 }
 
@@ -85,7 +85,7 @@ export type LocalEvent =
   | { readonly type: "signed-out" | "storage-full"; readonly error: Failure }
   | { readonly type: "evicted" | "reset" };
 
-/** A counter that devices can add to while they are offline. Each increment counts once. */
+/** A counter that devices can increment while they are offline. Each increment counts once. */
 export interface LocalCounter {
   /** Adds an integer, by default 1. With `ttlMs`, the first increment decides when the counter expires. */
   add(amount?: number, options?: Pick<LocalWriteOptions, "ttlMs">): Promise<void>;

@@ -102,7 +102,7 @@ class LocalCopy implements Local {
   readonly #reader: Reader;
   readonly #members: MemberStore;
   readonly #unstored = new Map<string, Begun>();
-  /** Keeps the changes in the order of their calls, although a schema may take its time. */
+  /** Keeps the changes in the order of their calls, although a schema may be asynchronous. */
   #queued: Promise<unknown> = Promise.resolve();
 
   constructor(engine: Engine, settings: Settings) {

@@ -55,7 +55,7 @@ export class Reader {
       const [reads] = await Promise.all([reading, delivered]);
       if (!watchers.has(watcher)) return;
       for (const read of reads) watchExpiry(read);
-      // An error of the listener is reported as uncaught, and ends nothing.
+      // An error of the listener is reported as uncaught, and does not end the subscription.
       queueMicrotask(() => listener(reads));
     };
     const watchExpiry = ({ key, versions }: ReadResult<T>): void => {

@@ -195,7 +195,7 @@ export function storeConformance(name: string, options: StoreConformanceOptions)
         expect(list(store)).toEqual([]);
       });
 
-      it("shows all of a batch or nothing of it while it is under way, and all of it afterwards", async () => {
+      it("shows all of a batch or nothing of it while it is in flight, and all of it afterwards", async () => {
         const { store } = await fresh();
         await put(store, ...numbered(2000, "old"));
         const puts = numbered(2000, "new");
@@ -205,7 +205,7 @@ export function storeConformance(name: string, options: StoreConformanceOptions)
           const values = new Set<string>();
           for (const [, value] of store.range({ from: FIRST, to: LAST })) values.add(text(value));
           expect(values.size).toBe(1);
-          if (!done) throw new Error("still under way");
+          if (!done) throw new Error("still in flight");
           expect([...values]).toEqual(["new"]);
         };
         await vi.waitFor(look, { interval: 1, timeout: TIMEOUT_MS });
@@ -335,7 +335,7 @@ export function storeConformance(name: string, options: StoreConformanceOptions)
     });
 
     describe("close", () => {
-      it("finishes the write under way, and refuses what comes after", async () => {
+      it("finishes the write in flight, and refuses what comes after", async () => {
         const { store } = await fresh();
         const written = put(store, ["a", "1"]);
         await Promise.all([store.close(), written]);

@@ -121,7 +121,7 @@ describe("additions on their way", () => {
     expect(error).toMatchObject({ code: "VC_TIMEOUT", applied: "unknown" });
   });
 
-  it("tell what the server knows when the time is up", async () => {
+  it("report what the server knows after a timeout", async () => {
     const [fake] = await startFakes(({ request, reply }) => {
       const { timeoutMs } = request as { readonly timeoutMs: number };
       setTimeout(() => reply(errorTo(request, "unavailable")), timeoutMs + 20);

@@ -99,7 +99,7 @@ describe("a connection that breaks", () => {
 
   it.each(["read", "delete", "status"] as const)("says so of %s, too", async (kind) => {
     const [, client] = await start(hangUp);
-    // Through any server, the client would retry reads until their time is up.
+    // Through any server, the client would retry reads until they time out.
     const server = client.at(0);
     const call =
       kind === "status" ? server.status() : kind === "read" ? server.read("k") : server.delete("k");

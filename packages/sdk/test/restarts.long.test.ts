@@ -68,7 +68,7 @@ it("the only server may restart before it has answered anything", async () => {
   expect((await update).type).toBe("written");
 });
 
-it("a server that stops and does not come back fails the request when its time is up", async () => {
+it("a server that stops and does not come back fails the request at its deadline", async () => {
   const fake = await startFake({
     behaviour: ({ request, reply }) => reply(errorTo(request, "stopped")),
   });

@@ -68,7 +68,7 @@ export function checkFile(path: string, budgetBytes: number): FileReport {
   return withFile(path, (file, meta) => {
     const { root } = meta.main;
     const newest = root === undefined ? undefined : readPage(file, meta, root, 1).transaction;
-    // Every commit of ours writes the root anew; so this is an older one that says it is newer.
+    // Every commit of ours rewrites the root, so this is an older one that says it is newer.
     check(newest === undefined || newest === meta.transaction, "its header was changed");
     const walk = new Walk(file, meta, Math.floor(budgetBytes / meta.pageBytes));
     const main = walk.tree(meta.main, compareKeys, (leaf, value) => {

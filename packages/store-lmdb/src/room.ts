@@ -29,7 +29,7 @@ const SPARE_TIMES = 4;
 const DISK_SPARE_BYTES = 64 * 1024;
 
 /**
- * File systems where a file's blocks may have to be written anew elsewhere, so that owning them is not enough: btrfs, ZFS and
+ * File systems where a file's blocks may have to be rewritten elsewhere, so that owning them is not enough: btrfs, ZFS and
  * bcachefs always do so, XFS and OCFS2 after a file was copied by sharing its blocks; overlayfs may lie on any of them.
  */
 const COPY_ON_WRITE_TYPES: ReadonlySet<number> = new Set([
@@ -98,7 +98,7 @@ export function isFull(error: unknown): boolean {
 /** There is no room; the message says where. */
 export class NoRoomError extends Error {}
 
-/** The room of one data file. Used by whoever alone writes to it, and between two writes. */
+/** The room of one data file. Only its single writer uses this, between writes. */
 export class Room {
   #fileBytes: number;
   #copyOnWrite: boolean | undefined;
@@ -286,7 +286,7 @@ function pagesOf({ treeBranchPageCount, treeLeafPageCount, overflowPages }: Stat
 }
 
 /**
- * The most pages that a batch can take: LMDB writes changed pages anew.
+ * The most pages that a batch can take: LMDB copies the pages that it changes.
  *
  * Large values lie on pages of their own. Of the other entries, each can change its leaf, split it or merge it with its
  * neighbour, and the same with the branches above, which many have in common.

@@ -160,7 +160,7 @@ export class Supervisor {
   /**
    * Stops all servers, and kills those that take too long.
    *
-   * @param hurry makes the time limit short
+   * @param hurry shortens the timeout
    * @returns the names of the servers that were killed
    */
   async stop(hurry: AbortSignal): Promise<readonly string[]> {

@@ -63,7 +63,7 @@ async function askOnce<T>(path: string, init: Init): Promise<T> {
 
 function unreachable(isWrite: boolean): ApiError {
   const applied = isWrite ? "unknown" : undefined;
-  return new ApiError("The server of this page does not answer.", "unreachable", applied);
+  return new ApiError("The dashboard's server does not answer.", "unreachable", applied);
 }
 
 /** Routes under /v1/ answer with problem documents, the page's own routes with `error`, and proxies with anything. */
@@ -76,7 +76,7 @@ async function errorOf(response: Response, isWrite: boolean): Promise<ApiError> 
   const { message = detail, reason = code, applied = answer.applied } = answer.error ?? {};
   // A proxy may have passed the request on before it lost the server.
   if (reason === undefined && status >= 500) return unreachable(isWrite);
-  return new ApiError(message ?? `The server answers ${status}.`, reason ?? "", applied);
+  return new ApiError(message ?? `The server returned status ${status}.`, reason ?? "", applied);
 }
 
 /** The lines of a long answer. Rejects if it breaks off. */

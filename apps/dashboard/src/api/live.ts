@@ -36,7 +36,7 @@ const TICK_MS = 1_000;
 /** A server sends a heartbeat every second. After so many ticks without one, it hangs. Ticks do not count while a tab sleeps. */
 const SILENT_TICKS_MAX = 5;
 
-/** @param token of the user whose news it is @param logins connects anew whenever this changes */
+/** @param token the user's token @param logins reconnects whenever this changes */
 export function useLive(token: string | undefined, logins: number): Live {
   const [{ feed, rates }] = useState(() => ({ feed: new LiveFeed(), rates: new RateMeter() }));
   const [cluster, setCluster] = useState<Cluster>();

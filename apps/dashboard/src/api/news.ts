@@ -24,7 +24,7 @@ export type News =
 export type TabMessage = { readonly token: string | undefined } | "goodbye";
 
 const TICK_MS = 1_000;
-/** After so many ticks without news, the stream is opened anew: its server may have moved or lost the connection. */
+/** After this many ticks without an event, the stream is reopened: its server may have moved or lost the connection. */
 const SILENT_TICKS_MAX = 10;
 const AGAIN_MS = 1_000;
 

@@ -10,7 +10,7 @@ export interface Session {
   readonly me: Me | undefined;
   /** Why the page asks for a token; `undefined` while it does not. */
   readonly asks: Asking | undefined;
-  /** Counts the times that a user has signed in or out: connections are then made anew. */
+  /** Counts the times that a user has signed in or out: connections are then reopened. */
   readonly logins: number;
   /** Counts the users: nothing that one has seen or typed is kept for the next. */
   readonly users: number;
@@ -97,7 +97,7 @@ export async function signIn(
   accepted: (user: string) => void,
 ): Promise<string | undefined> {
   if (token === "") return "Enter your token.";
-  if (!/^[\x21-\x7E]+$/.test(token)) return "A token has no spaces and no special letters.";
+  if (!/^[\x21-\x7E]+$/.test(token)) return "A token has no spaces and no special characters.";
   try {
     const signal = AbortSignal.timeout(ANSWER_MS);
     const response = await fetch("/api/me", { headers: bearer(token), signal });

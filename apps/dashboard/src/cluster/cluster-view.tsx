@@ -56,9 +56,9 @@ function Names({ members }: { members: readonly Member[] }) {
             <li key={name} class="row">
               <ServerName name={name} />
               {page === undefined ? (
-                <span class="small faint">It serves this page.</span>
+                <span class="small faint">It serves this dashboard.</span>
               ) : (
-                <PageLink page={page} text="Its own page" />
+                <PageLink page={page} text="Its dashboard" />
               )}
             </li>
           ))}

@@ -1,4 +1,4 @@
-/** Updates a second, by server: how fast its own counter goes up. */
+/** Updates per second, by server: how fast its own counter goes up. */
 import type { Cluster } from "../api/types.js";
 import { knownOf } from "./model.js";
 

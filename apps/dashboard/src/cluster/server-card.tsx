@@ -41,11 +41,11 @@ function ServerCard({ rates, facts, member, top }: Props & { member: Member; top
       <RateChart name={name} rates={rates.history(name)} nowMs={cluster.atMs} top={top} />
       <p class="small faint">
         {isSelf ? (
-          "It serves this page."
+          "It serves this dashboard."
         ) : status === undefined || page === undefined ? (
-          known && `It has no page: this is what ${cluster.self} knows of it.`
+          known && `It has no dashboard. This is its state as seen by ${cluster.self}.`
         ) : (
-          <PageLink page={page} text="Its own page" />
+          <PageLink page={page} text="Its dashboard" />
         )}
       </p>
     </section>

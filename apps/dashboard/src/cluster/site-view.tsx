@@ -70,7 +70,7 @@ function Missing({ site, gap }: { site: WorkerSite; gap: Range }) {
 function Facts({ member: { status }, isNatsUp }: { member: Member; isNatsUp: boolean }) {
   const site = status?.site;
   if (status === undefined || site === undefined) {
-    const why = isNatsUp ? "No response." : "Without NATS, nothing is known of this worker.";
+    const why = isNatsUp ? "No response." : "Without NATS, this worker's state is unknown.";
     return <p class="faint">{why}</p>;
   }
   return (
@@ -128,12 +128,12 @@ function Health({ isNatsUp, nats }: { isNatsUp: boolean; nats: NatsHealth | unde
   if (!isNatsUp) {
     return (
       <p class="note bad" role="alert">
-        <strong>NATS does not answer.</strong> Until it does, updates fail. This worker shows what
-        it has of its own keys.
+        <strong>NATS does not answer.</strong> Updates fail until it is back. This worker shows its
+        local copy of its keys.
       </p>
     );
   }
-  if (nats === undefined) return <p class="faint">NATS has told nothing of its health yet.</p>;
+  if (nats === undefined) return <p class="faint">NATS has not reported its health yet.</p>;
   const { server, addresses, warnings } = nats;
   return (
     <div class="stack">

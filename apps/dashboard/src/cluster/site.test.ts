@@ -64,8 +64,8 @@ it.each([
 it.each([
   [{ lag: 0, silentMs: 4_000 }, "up to date"],
   [{ lag: 1_200, silentMs: 4_000 }, "1,200 behind"],
-  [{ lag: 0, silentMs: 20_400 }, "no answer for 20 s"],
-  [{ lag: 0 }, "no answer yet"],
+  [{ lag: 0, silentMs: 20_400 }, "no response for 20 s"],
+  [{ lag: 0 }, "no response yet"],
 ])("a log with %j is %s", (log, text) => {
   expect(logState(log as WorkerLog).text).toBe(text);
 });

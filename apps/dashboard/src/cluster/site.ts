@@ -68,9 +68,9 @@ export function logState({ lag, silentMs }: WorkerLog): {
   readonly text: string;
   readonly tone: "" | "behind" | "wrong";
 } {
-  if (silentMs === undefined) return { text: "no answer yet", tone: "behind" };
+  if (silentMs === undefined) return { text: "no response yet", tone: "behind" };
   if (silentMs > SILENT_MS) {
-    return { text: `no answer for ${Math.round(silentMs / 1_000)} s`, tone: "wrong" };
+    return { text: `no response for ${Math.round(silentMs / 1_000)} s`, tone: "wrong" };
   }
   if (lag === 0) return { text: "up to date", tone: "" };
   return { text: `${lag.toLocaleString("en")} behind`, tone: "behind" };

@@ -45,8 +45,8 @@ export function KeyDetail({ name }: { name: string }) {
             <p class="note warn">
               Only {reading?.server} was read, because{" "}
               {cluster.site === undefined
-                ? "no majority of the servers answers"
-                : "the log of the site does not answer"}
+                ? "too few servers answer"
+                : "the site's log does not answer"}
               . {weakened}
             </p>
           )}

@@ -148,12 +148,12 @@ function Switches({ member: { name, isSelf, page, isConnected }, task, state }: 
       </Button>
       {isSelf || page === undefined ? (
         <span class="small faint">
-          {name} serves this page. Pause it from another server's page.
+          {name} serves this dashboard. Pause it from another server's dashboard.
         </span>
       ) : isConnected === true ? (
-        <span class="small faint">It has no page, so its values are unknown here.</span>
+        <span class="small faint">It has no dashboard, so its values are unknown here.</span>
       ) : (
-        <PageLink page={`${page}#/playground`} text="its page" />
+        <PageLink page={`${page}#/playground`} text="its dashboard" />
       )}
     </div>
   );

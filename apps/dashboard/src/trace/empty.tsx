@@ -14,7 +14,7 @@ export function Untraced() {
     return (
       <p class="note">
         Workers trace no messages between them, so these are the events of {self} only. For those of
-        other workers, open their pages:
+        other workers, open their dashboards:
         {others.map(({ name, page }) => (
           <Fragment key={name}>
             {" "}

@@ -41,7 +41,7 @@ export interface Picture {
   readonly layout: Layout;
   /** How many events there are beside those shown. */
   readonly hidden: number;
-  /** What an event was before it was counted anew. */
+  /** An event before it was renumbered. */
   sourceOf(event: TraceEvent): SourceEvent;
   /** Where an event of the source is, by its id; `undefined` when it is not shown. */
   find(id: string): TraceEvent | undefined;

@@ -7,7 +7,7 @@ import type { Cluster } from "../api/types.js";
 export interface Task {
   readonly isBusy: boolean;
   readonly error: string | undefined;
-  /** Does nothing while something is under way. */
+  /** Does nothing while a task is in flight. */
   readonly run: (work: () => Promise<void>) => void;
   /** Forgets the error: the reader dismissed it, or goes on with something else. */
   readonly clear: () => void;

@@ -1,4 +1,4 @@
-/** Values as a person edits them: as a text that becomes a value of the same type again. */
+/** Values as editable text, which parses back to the same type. */
 import { repeatedField, ValueTag } from "@vclock/protocol";
 import { inexactNumber } from "@vclock/protocol/internal";
 import type { RawValue } from "../api/types.js";
@@ -61,7 +61,7 @@ export function retype(draft: Draft, type: DraftType): Draft {
   return { ...draft, type };
 }
 
-/** Whether a draft is a text that looks like a number. */
+/** Whether a draft is a string that looks like a number. */
 export function isNumberAsText({ text, type }: Draft): boolean {
   return type === "text" && /\d/.test(text) && String(Number(text)) === text;
 }

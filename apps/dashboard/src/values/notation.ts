@@ -29,7 +29,7 @@ const EXACT: Notation = {
 /** Data as JSON, with an indent. @param isSorted orders the fields of objects by name */
 export function writeData(data: Data, isSorted = false): string {
   const text = JSON.stringify(toJson(data, EXACT, isSorted), undefined, 2);
-  // In JSON, a line break is never part of a text.
+  // In JSON, a line break is never part of a string.
   return text.replaceAll(/\{\n\s*("\$\w+": (?:"[^"\n]*"))\n\s*\}/g, "{ $1 }");
 }
 

@@ -277,7 +277,7 @@ export class Admission {
     return this.memory.hasRoomFor(session.account, isNext);
   }
 
-  /** Passes a request on when there is memory for its reply, or fails it when its time is up. */
+  /** Submits a request when there is memory for its reply, or fails it at its deadline. */
   #awaitRoom(client: Client, waiting: Waiting, bytes: number): void {
     const hasRoom = (): boolean => this.#hasRoom(client, bytes, waiting);
     this.#expect(client, waiting, 0);

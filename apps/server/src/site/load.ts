@@ -7,7 +7,7 @@ export async function loadWorker(): Promise<typeof beginWorker> {
     return (await import("./incarnation.js")).beginWorker;
   } catch (cause) {
     if (codeOf(cause) !== "ERR_MODULE_NOT_FOUND") throw cause;
-    const hint = "run npm install @vclock/nats, in the same version as @vclock/server";
+    const hint = "install @vclock/nats, in the same version as @vclock/server";
     throw new InvalidOptionsError("site: the package @vclock/nats is missing", { cause, hint });
   }
 }

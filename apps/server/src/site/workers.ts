@@ -67,7 +67,7 @@ export class FailedRequest extends Error {
 const AGAIN_MS = 50;
 /** If a worker does not answer a read for so long, another may. */
 const SILENCE_MS = 2_000;
-/** A worker answers within the request's own time limit. Its answer takes a while to arrive. Clients wait half a second for all of that. */
+/** A worker answers within the request's own timeout. Its reply takes a while to arrive. Clients wait half a second for all of that. */
 const TRAVEL_MS = 250;
 /** The request itself is too large for NATS, so no worker got it. */
 const TOO_LARGE = "VC_NATS_MESSAGE_TOO_LARGE";

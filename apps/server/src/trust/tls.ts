@@ -51,7 +51,7 @@ export class Certificates extends WatchedFiles<TlsPems> {
   }
 
   /**
-   * For `tls.connect` and `https.request` to a member. Make them anew for each connection, because files change.
+   * For `tls.connect` and `https.request` to a member. Create them for each connection, because files change.
    *
    * The member's certificate must be signed by our authority, and be for the member's name.
    *

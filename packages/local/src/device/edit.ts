@@ -40,7 +40,7 @@ function replace(draft: Draft, change: Change, dropped: ReadonlySet<Change>): Ca
   const kept = row.changes.filter((each) => !dropped.has(each));
   let all = change.context;
   for (const each of row.changes) if (dropped.has(each)) all = all.merge(each.context);
-  // Without this, a context that is passed from each update to the next would grow for ever.
+  // Without this, a context that is passed from each update to the next would grow forever.
   const serials = new Set([...row.aliases, ...kept].map(({ serial }) => serial));
   const dots = all.dots.filter(({ node, counter }) => node !== meta.node || serials.has(counter));
   const context = CausalContext.of(all.cut, dots);
@@ -48,7 +48,7 @@ function replace(draft: Draft, change: Change, dropped: ReadonlySet<Change>): Ca
   return context.add(localDot(meta, change));
 }
 
-/** Joins the increment before it, if that is not sent yet. */
+/** Merges with the previous increment, if that has not been sent yet. */
 function increment(draft: Draft, change: Change): CausalContext {
   const { changes } = draft.row(change.key);
   const last = changes.at(-1);
@@ -66,7 +66,7 @@ function increment(draft: Draft, change: Change): CausalContext {
   return change.context.add(localDot(draft.meta, change));
 }
 
-/** Takes over the unconfirmed changes of a state whose storage was evicted, and that another tab has begun again. */
+/** Takes over the unconfirmed changes of a state whose storage was evicted, and that another tab has recreated. */
 export function adopt(draft: Draft, former: State): void {
   draft.setMeta({ serial: Math.max(draft.meta.serial, former.meta.serial) });
   const groups = new Map<number, Edit[]>();

@@ -8,7 +8,7 @@ import type { Copied, Draft, Meta } from "./state.js";
 
 const PAGE_KEYS = 5_000;
 
-/** One way from the cut that the device has to a newer one. Nothing of it is stored before it is complete. */
+/** A pull from the device's cut to a newer one. Nothing is stored until it is complete. */
 export class Pull {
   readonly #from: Meta;
   readonly #isReset: boolean;
@@ -19,7 +19,7 @@ export class Pull {
   #isListing: boolean;
   /** Only the first request of a device that has a cut may wait. */
   #mayWait: boolean;
-  /** Of the keys and values that it has collected. */
+  /** The size of the keys and values collected so far. */
   bytes = 0;
 
   /** @param after what the server must have beside the session; `"lost"` if it has answered that it lost a part of the session */

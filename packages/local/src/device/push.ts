@@ -1,4 +1,4 @@
-/** Sends the outbox, one push at a time, and takes the answers. @see SPEC.md D-3, D-4, D-7 */
+/** Sends the outbox, one push at a time, and handles the replies. @see SPEC.md D-3, D-4, D-7 */
 import { CausalContext, type Dot, dotsEqual, type VersionVector } from "@vclock/clock";
 import {
   type DeleteRequest,
@@ -33,7 +33,7 @@ export function hasPush(draft: Draft): boolean {
 }
 
 /**
- * The push in flight, once more, or else the next one.
+ * The push in flight, to resend it, or else the next one.
  *
  * @param parts into how many parts the servers divide the keys; 1 in a cluster
  */
@@ -98,7 +98,7 @@ function keyChange(draft: Draft, change: Change, session: VersionVector, nowMs: 
   const shown = row.versions.map(({ dot }) => dot);
   const known = CausalContext.of(session, shown).ceiling();
   const kept = dots.filter((dot) => known.covers(dot));
-  // An expired update is sent all the same, because it replaces what it has seen.
+  // An expired update is still sent, because it replaces what it has seen.
   const ttlMs = expiresAtMs && Math.min(Math.max(1, expiresAtMs - nowMs), TTL_MS_MAX);
   return { key, value, context: CausalContext.of(cut.meet(known), kept), ttlMs };
 }
@@ -195,7 +195,7 @@ export const UNSENT: Partial<Change> = {
 /** The state of the device when it sent a push. */
 export type Sending = Pick<Meta, "writer" | "push" | "resets">;
 
-/** Another tab may have taken the answer already. */
+/** Another tab may have handled the reply already. */
 function isCurrent(meta: Meta, { writer, push, resets }: Sending): boolean {
   const isSame = meta.writer === writer && meta.push === push && meta.resets === resets;
   return isSame && meta.flight !== undefined;

@@ -7,7 +7,7 @@ import type { Meta, Patch, Row } from "../device/state.js";
 const FORMAT = 1;
 
 export interface Entry extends Patch {
-  /** The position of the storage's first entry. It is random, so a storage that was evicted and begun again has another. */
+  /** The position of the storage's first entry. It is random, so a storage that was evicted and recreated has a different one. */
   readonly origin: number;
   readonly position: number;
   /** All rows that this entry does not change, if it replaces the earlier entries. */

@@ -9,7 +9,7 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
   const close = async (): Promise<void> => {
     const former = opening;
     opening = undefined;
-    // Whoever tried to open it has the error.
+    // The call that opened it reports the error.
     (await former?.catch(() => undefined))?.close();
   };
   const removed = (): void => void close().then(onRemoved);

@@ -1,11 +1,11 @@
 /**
- * Lets one tab sync, and tells the others what it does. This only saves work: two tabs that sync at once are harmless.
+ * Lets one tab sync, and reports its progress to the others. This only saves work: two tabs that sync at once are harmless.
  *
  * @see SPEC.md D-8
  */
 import type { Link } from "./syncer.js";
 
-/** A tab takes over if the syncing one has not answered for so long, because it is frozen. */
+/** A tab takes over if the syncing one has not answered for this long, because it is frozen. */
 const ASK_EVERY_MS = 3_000;
 
 type Message = "stored" | "ask" | Link;

@@ -11,7 +11,7 @@ export const LISTING_CREDENTIALS_VERSION = 4;
  *
  * - `denials`: the reply `denial`.
  * - `details`: `detail` and `user` in errors and refusals.
- * - `full`: the messages whose names end in `Full`, also when they are forwarded.
+ * - `full`: the messages whose names end in `Full`, even when they are forwarded.
  * - `parts`: the `workerHello`.
  * - `receipts`: requests with a `writer` or a `device`, their replies, and the keys of receipts.
  * - `stamps`: the time and user of versions in replies, and stamped values between servers.

@@ -93,7 +93,7 @@ describe("a request handed on", () => {
     expect(cluster.answered(update, "writeReply").server).toBe("s1");
   });
 
-  it("fails with the reason that the peer gives, before its own time is up", () => {
+  it("fails with the reason that the peer gives, before its own deadline", () => {
     const cluster = catchingUp();
     const { world } = cluster;
     const update = cluster.askUpdate("s2", "k", "v", { consistency: "quorum", timeoutMs: 1_000 });

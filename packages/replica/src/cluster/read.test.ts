@@ -164,7 +164,7 @@ describe("a read at quorum (P-5)", () => {
     expect(cluster.answered(late, "readReply").versions).toHaveLength(1);
   });
 
-  it("is asked for no more when its time is up", () => {
+  it("is not requested again after its deadline", () => {
     const cluster = new Cluster(3);
     const { world } = cluster;
     cluster.askRead("s1", "k", { consistency: "quorum", timeoutMs: 100 });

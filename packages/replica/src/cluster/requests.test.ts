@@ -137,7 +137,7 @@ describe("a request that names what is not here yet", () => {
 });
 
 describe("a request that waits", () => {
-  it("is told that its time is up at its own deadline, and not before", () => {
+  it("times out at its own deadline, and not before", () => {
     const cluster = new Cluster(3);
     const { world } = cluster;
     cluster.isolate("s1");

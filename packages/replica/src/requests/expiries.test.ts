@@ -28,7 +28,7 @@ function pass({ world }: Cluster, ms: number): void {
 }
 
 describe("a value that expires", () => {
-  it("is deleted everywhere when its time is up, and not before", () => {
+  it("is deleted everywhere when it expires, and not before", () => {
     const cluster = new Cluster(3);
     write(cluster, "s1", "k");
     pass(cluster, TTL_MS - 500);

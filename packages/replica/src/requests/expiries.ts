@@ -1,5 +1,5 @@
 /**
- * Deletes values when their time is up: with an ordinary delete, which supersedes exactly that version. Tells followers of those that
+ * Deletes values when they expire: with an ordinary delete, which supersedes exactly that version. Notifies followers of those that
  * have expired and cannot be deleted yet.
  *
  * @see SPEC.md R-13
@@ -39,7 +39,7 @@ export interface ExpiryRules {
   keep(key: string): void;
 }
 
-/** A value whose time is up, by the index. */
+/** A value that has expired, according to the index. */
 interface Due {
   readonly key: string;
   readonly dot: Dot;

@@ -158,7 +158,7 @@ describe.each([
   it.each([
     ["a single id", undefined, 1],
     ["a device", CausalContext.empty, 90],
-  ])("forgets %s when its time is up", (_name, handled, days) => {
+  ])("forgets %s when it expires", (_name, handled, days) => {
     const { ask, pass } = start();
     written(ask(1, once(updateOf("k", "a"), { handled })));
     pass(days * DAY_MS - 60_000);

@@ -90,7 +90,7 @@ export abstract class RequestFlow {
     for (const waiting of this.table.takeParked()) this.advance(waiting);
   }
 
-  /** Answers the requests whose time is up. */
+  /** Answers the requests that have timed out. */
   expire(): void {
     for (const waiting of this.table.expired()) {
       if (waiting.wait.type === "change") this.#changes.expired(waiting, waiting.wait.since);

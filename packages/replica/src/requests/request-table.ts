@@ -133,7 +133,7 @@ export class RequestTable {
     return false;
   }
 
-  /** Those whose time is up. */
+  /** The requests that have timed out. */
   expired(): readonly WaitingRequest[] {
     const { nowMs } = this.#core;
     if (nowMs < this.#earliestDeadlineMs) return [];

@@ -16,7 +16,7 @@ export type Origin = { readonly user?: string | undefined } & (
     }
 );
 
-/** What a request waits for. It decides what the client is told when the time is up. */
+/** What a request waits for. It decides which reply the client gets on a timeout. */
 export type Wait =
   /** Its turn: nothing was done yet. */
   | { readonly type: "start" }

@@ -1,4 +1,4 @@
-/** SPEC.md S-8: who deletes a value when its time is up, and by which clock. */
+/** SPEC.md S-8: which worker deletes an expired value, and by which clock. */
 import type { VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { additionOf, updateOf } from "../../test/support/changes.js";
@@ -24,7 +24,7 @@ const expired = (sites: Sites, site: string): number =>
   sites.log(site).entries.filter(({ id }) => id.startsWith("expired")).length;
 
 describe("a value that expires", () => {
-  it("is deleted once when its time is up, by its own site", () => {
+  it("is deleted once when it expires, by its own site", () => {
     const sites = started();
     sites.ask("e1", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");
     live(sites, TTL_MS - 2_000);

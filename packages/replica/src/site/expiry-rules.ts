@@ -1,5 +1,5 @@
 /**
- * All workers of a part delete its values when their time is up: the log drops all deletes of a value but the first.
+ * All workers of a part delete its values when they expire: the log drops all deletes of a value but the first.
  *
  * Values of another site are that site's task. If its log has had nothing new for as long as a value was to stay, this one deletes the
  * value, too.

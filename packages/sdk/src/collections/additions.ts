@@ -16,7 +16,7 @@ const SETTLED_MAX = 1000;
 
 export const UNKNOWN = {
   applied: "unknown",
-  hint: "The addition may have been applied. Read the counter before you add again.",
+  hint: "The increment may have been applied. Read the counter before you add again.",
 } as const;
 
 export interface Outgoing {

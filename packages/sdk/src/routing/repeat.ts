@@ -48,7 +48,7 @@ export class Repeats {
   }
 }
 
-/** Sends a repeatable request until its outcome is known, or the time is up. */
+/** Sends a repeatable request until its outcome is known, or it times out. */
 function persist(route: Route, plan: Plan<WriteReply>, budget: Budget): Promise<WriteReply> {
   let unknown: VclockError | undefined;
   const attempt = () => route.call(plan, budget);

@@ -91,7 +91,7 @@ export class AnyServer implements Route {
       const passes = isOfRestart(error) && this.#pool.mayRecover;
       if (!passes || budget.remainingMs() <= pauseMs) throw error;
       await pause(pauseMs, budget.signal);
-      // The server's error says more than that the time is up.
+      // The server's error is more informative than a timeout.
       if (budget.remainingMs() === 0) throw error;
     });
   }

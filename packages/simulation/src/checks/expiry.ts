@@ -1,4 +1,4 @@
-/** Checks values that expire: they go when their time is up, and not before. */
+/** Checks values that expire: they are deleted after their TTL, and not before. */
 import { type Dot, formatDot } from "@vclock/clock";
 import { interpret } from "@vclock/replica/inspect";
 import { nameOfNode } from "@vclock/replica";
@@ -29,7 +29,7 @@ export function checkExpired(knowledge: Knowledge, at: string, expired: readonly
 }
 
 /**
- * Checks that a server has deleted its own values whose time is up.
+ * Checks that a server has deleted its own expired values.
  *
  * @param instance has had time for it, and may issue operations
  */

@@ -217,7 +217,7 @@ export class Segment {
     await this.#file.write(Buffer.alloc(HEAD_BYTES), this.#end);
   }
 
-  /** Begins anew. Everything in it is in LMDB. */
+  /** Starts over. Everything in it is in LMDB. */
   clear(): void {
     this.#end = HEADER_BYTES;
     this.overlay = new Overlay(this.#image);

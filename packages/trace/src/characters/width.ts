@@ -57,7 +57,7 @@ function findWidth(character: string): number {
 }
 
 /**
- * The width of a text without control characters: Chinese, Japanese and Korean characters and emoji take two cells. O(length).
+ * The width of a string without control characters: Chinese, Japanese and Korean characters and emoji take two cells. O(length).
  *
  * @example
  * widthOf("日本 né") //=> 7

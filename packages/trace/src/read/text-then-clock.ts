@@ -60,5 +60,5 @@ export class TextThenClock implements FormatReader {
   }
 }
 
-/** The digits at the end of a text; there may be none. Linear, since a match cannot begin between two digits. */
+/** The digits at the end of a string; there may be none. Linear, since a match cannot begin between two digits. */
 export const TRAILING_DIGITS: RegExp = /(?<!\d)\d*$/;

@@ -5,7 +5,7 @@ import type { Execution } from "../execution.js";
 import { type LayoutEdge, type LayoutItem, type LayoutOptions, layOut } from "../layout/layout.js";
 
 export interface MermaidOptions extends Omit<LayoutOptions, "keep"> {
-  /** The greatest width of a text, in terminal cells. Default: 80. */
+  /** The maximum width of a label, in terminal cells. Default: 80. */
   readonly textWidthMax?: number;
   /** Events to mark, such as a causal path. They are not folded. */
   readonly highlight?: Iterable<TraceEvent>;

@@ -1,5 +1,5 @@
 /**
- * Conflicting values as people see them.
+ * Formats conflicting values for display.
  */
 import type { Version } from "@vclock/sdk";
 import { escapeInLine, indent } from "@vclock/toolkit/text";
@@ -17,7 +17,7 @@ export function writtenBy(version: Version): string {
   return `${dotText(version.dot)}  ${writtenAt(version)}`;
 }
 
-/** Adds `(by ann, 2026-03-01 14:05:09)` to a text about a version that has a stamp, in the local time zone. */
+/** Appends a version's stamp, if it has one, in local time: `(by ann, 2026-03-01 14:05:09)`. */
 export function withStamp(text: string, { writtenAt: date, user }: Version): string {
   if (date === undefined) return text;
   const local = new Date(date.getTime() - 60_000 * date.getTimezoneOffset());
@@ -30,7 +30,7 @@ export function writtenAt(version: Version): string {
   return `written at ${serverOfNode(version.dot.node)}${writtenAs(version)}`;
 }
 
-/** ` as JSON, expires in 5 min`. Tells the number 5 from the text "5". */
+/** ` as JSON, expires in 5 min`. Distinguishes the number 5 from the string "5". */
 export function writtenAs(version: Version): string {
   const kind = kindOf(version);
   const { ttlMs } = version;

@@ -1,4 +1,4 @@
-/** Keys that contain a text anywhere, for a text with which no key starts. */
+/** Substring search, used when no key starts with the query. */
 import { useEffect, useState } from "preact/hooks";
 import { readKeys } from "../../api/client.js";
 import type { KeyPage } from "../../api/types.js";

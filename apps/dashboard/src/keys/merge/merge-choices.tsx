@@ -58,7 +58,7 @@ export function MergeChoices({ merge, names, picks, pick, chooseAgain }: Props) 
         <div class="row small">
           {hasOptional ? (
             <Button look="low" onClick={() => pick(new Map())}>
-              Begin again
+              Start over
             </Button>
           ) : null}
           {names.map((name, owner) => (

@@ -68,7 +68,7 @@ function ancestorOf({ versions }: Reading, latest: Reading) {
   return documentsOf([only.value])?.data[0];
 }
 
-/** The merged value as a text; `undefined` while a choice is open. */
+/** The merged value as text; `undefined` while a choice is open. */
 export function composeDraft({ merge, areBytes }: Merging, picks: Picks): Draft | undefined {
   const data = merge.compose(picks);
   if (data === undefined) return undefined;

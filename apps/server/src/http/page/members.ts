@@ -80,7 +80,7 @@ async function askMember(
     const isConnected =
       error.details["isRefused"] === true &&
       services.status().peers.some((peer) => peer.name === name && peer.up);
-    const why = isConnected ? `${name} is running without a page` : error.message;
+    const why = isConnected ? `${name} is running without a dashboard` : error.message;
     return { ...location, status: undefined, why, isConnected, isHidden: false };
   }
 }

@@ -39,7 +39,7 @@ export async function changesTogether(workers: Workers, asked: Following): Promi
   }
 }
 
-/** Returns when one of the workers has something to tell, or the time is up. */
+/** Returns when one of the workers has a change to report, or at the deadline. */
 async function untilChange(
   workers: Workers,
   asked: Following,

@@ -136,7 +136,7 @@ export class Metrics {
     this.registry.clear();
   }
 
-  /** @param fill counts it anew at each scrape. What happens with every frame, request or step is kept as a plain number until then */
+  /** @param fill recomputes it at each scrape. What happens with every frame, request or step is kept as a plain number until then */
   #counter(
     name: string,
     help: string,

@@ -48,7 +48,7 @@ describe("TraceAnswers", () => {
     await waitFor("the next answer", () => replies.length === 3);
   });
 
-  it("answers with nothing when time is up", async () => {
+  it("returns no events after the timeout", async () => {
     const { ask, replies } = harness();
     ask({ after: 1, waitMs: 10 });
     await waitFor("the answer", () => replies.length === 1);

@@ -65,7 +65,7 @@ export class TraceAnswers {
     return drop;
   }
 
-  /** From now on nobody is kept waiting. */
+  /** From now on, no request waits. */
   stop(): void {
     this.#stopped = true;
     this.#answerAll();

@@ -61,7 +61,7 @@ export class RetiredIds {
 
   /**
    * Finalises the retired ids that all members agree on. A finalised id of which there is more here is retired again: a disk came
-   * back that had been given up for lost, and all members have to agree anew.
+   * back that had been given up for lost, and all members have to agree again.
    */
   finaliseAgreed(): void {
     this.#reopen();

@@ -1,7 +1,7 @@
 /**
  * The bootstrap transfer: a large transfer to a server that has nothing yet. Parts go where they belong at once, without a staging area.
  *
- * Such a server serves nobody and takes no operations, so nobody sees the parts. A durable mark says that they are no state until
+ * Such a server serves no clients and accepts no operations, so the parts stay invisible. A durable mark says that they are not a valid state until
  * the transfer is whole; whatever an abandoned one leaves is removed.
  *
  * @see SPEC.md R-4

@@ -92,7 +92,7 @@ export class Pull {
     return this.#question?.untilMs;
   }
 
-  /** Repeats the question if its time is up. @returns false when it was repeated often enough. */
+  /** Retries the request if it has timed out. @returns false when no retries are left. */
   repeat(): boolean {
     const question = this.#question;
     if (question === undefined || this.#core.nowMs < question.untilMs) return true;
