@@ -22,7 +22,7 @@ export default class Export extends VcCommand {
   static override exits = [EXIT.fileFailed, ...REQUEST_EXITS];
   static override documents = {
     "--json":
-      'the same as without --json: {"vclock": "export", "version", "prefix", "token", "keys", "conflicts"}, then per key {"key", "values", "expires"?}; expires has the time for each value, or null if it stays',
+      'the same as without --json: {"vclock": "export", "version", "prefix", "token", "keys", "conflicts"}, then per key {"key", "values", "expires"?}; expires has the expiry time of each value, or null',
   };
   static override related = ["import", "backup", "watch"];
   static override args = {

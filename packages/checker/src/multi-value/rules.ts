@@ -1,7 +1,7 @@
 /** The rules, in the order of the report: what each demands, and why it is skipped when the history lacks data. */
 export const RULES = {
   "unique-dots": {
-    demands: "a dot names one write of one key, and occurs once in an answer",
+    demands: "a dot names one write of one key, and occurs once in a reply",
     lacks: "no operation has a dot",
   },
   "dots-in-order": {
@@ -68,7 +68,7 @@ export const RULES = {
     lacks: "no answer has a clock",
   },
   "answers-cover-session": {
-    demands: "the clock of an answer covers the session's clock from the request",
+    demands: "the clock of a reply covers the session's clock from the request",
     lacks: "no answered request has a session clock",
   },
   "read-your-writes": {
@@ -80,7 +80,7 @@ export const RULES = {
     lacks: "no session with this guarantee reads twice with clocks",
   },
   "server-clock-never-goes-back": {
-    demands: "the clock of a server's answer covers those of its earlier answers",
+    demands: "the clock of a server's reply covers those of its earlier replies",
     lacks: "no server has two answers with clocks, or disks were lost",
   },
   "quorum-visibility": {
@@ -93,7 +93,7 @@ export const RULES = {
     lacks: "no final read follows an acknowledged write",
   },
   "seen-survives": {
-    demands: "the clocks of final reads cover the clocks of all earlier answers",
+    demands: "the clocks of final reads cover the clocks of all earlier replies",
     lacks: "no final read with a clock follows another answer with one, or disks were lost",
   },
   convergence: {
