@@ -5,7 +5,8 @@
  * `EIO`, like a broken disk. So this module first extends the file with zeros. A full disk is then an ordinary error before
  * anything was written.
  */
-import { open, statfs, type FileHandle } from "node:fs/promises";
+import { constants as flags } from "node:fs";
+import { open, statfs, truncate, type FileHandle } from "node:fs/promises";
 import { constants } from "node:os";
 import { dirname } from "node:path";
 
@@ -19,8 +20,12 @@ import { SEAL_BYTES } from "./seal.js";
 const GROWTH_BYTES_MIN = 256 * 1024;
 const GROWTH_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Zeros are written in pieces of this size. */
-const PIECE_BYTES = 1024 * 1024;
+/**
+ * Zeros are written in small pieces, many at once. Linux may cache a file in units as large as the writes that made it, and then
+ * goes through a whole unit whenever LMDB writes one page of it.
+ */
+const ZEROS = Buffer.alloc(16 * 1024);
+const PIECES_AT_ONCE = 64;
 
 /** What is not needed at once is taken only if the disk has several times as much. */
 const SPARE_TIMES = 4;
@@ -110,7 +115,7 @@ export class Room {
 
   private constructor(
     private readonly file: FileHandle,
-    private readonly directory: string,
+    private readonly path: string,
     private readonly fileBytesMax: number,
     private readonly database: Database,
     fileBytes: number,
@@ -120,8 +125,9 @@ export class Room {
 
   /** @param fileBytesMax what the file may grow to */
   static async of(path: string, fileBytesMax: number, database: Database): Promise<Room> {
-    const file = await open(path, "r+");
-    return new Room(file, dirname(path), fileBytesMax, database, (await file.stat()).size);
+    // Appending leaves no holes, in whatever order the pieces are written.
+    const file = await open(path, flags.O_RDWR | flags.O_APPEND);
+    return new Room(file, path, fileBytesMax, database, (await file.stat()).size);
   }
 
   /**
@@ -149,6 +155,11 @@ export class Room {
     const stats = this.#stats;
     const pages = stats.lastPageNumber + 1 + pagesExpected(bytes, stats) + reservePages(stats);
     return pages * stats.root.pageSize <= Math.min(this.#fileBytes, this.fileBytesMax);
+  }
+
+  /** What LMDB's pages take up, without the free ones. */
+  get bytesInUse(): number {
+    return pagesInUse(this.#stats) * this.#stats.root.pageSize;
   }
 
   get #stats(): Stats {
@@ -241,27 +252,31 @@ export class Room {
   }
 
   async #writeZeros(until: number): Promise<void> {
-    const zeros = Buffer.alloc(Math.min(PIECE_BYTES, until - this.#fileBytes));
     try {
       for (let at = this.#fileBytes; at < until;) {
-        const length = Math.min(zeros.length, until - at);
-        at += (await this.file.write(zeros, 0, length, at)).bytesWritten;
+        const writes: Promise<{ bytesWritten: number }>[] = [];
+        for (let end = at; end < until && writes.length < PIECES_AT_ONCE; end += ZEROS.length)
+          writes.push(this.file.write(ZEROS, 0, Math.min(ZEROS.length, until - end)));
+        // After an error, none may still be in flight when the file is cut back.
+        await Promise.allSettled(writes);
+        for (const write of writes) at += (await write).bytesWritten;
       }
     } catch (error) {
-      await this.file.truncate(this.#fileBytes);
+      // Windows does not truncate through a handle that appends.
+      await truncate(this.path, this.#fileBytes);
       throw error;
     }
     this.#fileBytes = until;
   }
 
   async #isCopyOnWrite(): Promise<boolean> {
-    this.#copyOnWrite ??= COPY_ON_WRITE_TYPES.has((await statfs(this.directory)).type);
+    this.#copyOnWrite ??= COPY_ON_WRITE_TYPES.has((await statfs(dirname(this.path))).type);
     return this.#copyOnWrite;
   }
 
   /** What the file system says, which quotas and others' writes may make wrong. */
   async #diskBytesFree(): Promise<number> {
-    const { bavail, blocks, bsize } = await statfs(this.directory);
+    const { bavail, blocks, bsize } = await statfs(dirname(this.path));
     return blocks === 0 ? Infinity : bavail * bsize;
   }
 }

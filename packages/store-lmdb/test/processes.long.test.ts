@@ -102,7 +102,7 @@ describe("kill -9 while writing", { timeout: 120_000 }, () => {
   it.each([
     ["in segments of the usual size", []],
     ["in segments that are full after six", ["131072"]],
-    ["in segments that are full after three, and two of three straight in LMDB", ["65536"]],
+    ["in segments that are full after three, and two of three straight in LMDB", ["65536", "40"]],
   ])("loses no batch that was durable, and leaves none in part: %s", async (_, segmentBytes) => {
     const directory = freshDirectory();
     let durable = -1;

@@ -61,9 +61,9 @@ async function bring(segment: Segment, pairs: Pairs, next?: Segment): Promise<vo
     next: next ?? (await emptySegment()),
     seed: STATE.seed,
   });
-  for (let isDone = false, done = 0; !isDone; done = checkpoint.progress) {
+  for (let done = 0; !checkpoint.isDone; done = checkpoint.progress) {
     expect(checkpoint.progress).toBeGreaterThanOrEqual(done);
-    isDone = await checkpoint.advance();
+    await checkpoint.advance();
   }
 }
 

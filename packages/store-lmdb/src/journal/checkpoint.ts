@@ -38,6 +38,7 @@ export class Checkpoint {
   /** Which entries of the segment to write, in the order of their keys. */
   #entries: Uint32Array | undefined;
   #at = 0;
+  #isDone = false;
   #entriesMax = COMMIT_ENTRIES_MAX;
 
   constructor(parts: CheckpointParts) {
@@ -50,14 +51,18 @@ export class Checkpoint {
     return this.#entries.length === 0 ? 1 : this.#at / this.#entries.length;
   }
 
+  /** Whether LMDB has all, and has recorded that. */
+  get isDone(): boolean {
+    return this.#isDone;
+  }
+
   /**
    * Makes one transaction. One at a time.
    *
-   * @returns whether LMDB now has all
    * @throws StoreFullError if there is no room. May be called again.
    * @throws StoreWriteError if it is unknown how much LMDB has
    */
-  async advance(): Promise<boolean> {
+  async advance(): Promise<void> {
     const entries = (this.#entries ??= await this.#findEntries());
     for (;;) {
       const { puts, deletes, next } = this.#gather(entries);
@@ -69,7 +74,8 @@ export class Checkpoint {
       try {
         await this.#parts.tree.commit({ puts, deletes });
         this.#at = next;
-        return isLast;
+        this.#isDone = isLast;
+        return;
       } catch (error) {
         if (!(error instanceof StoreFullError) || this.#entriesMax === COMMIT_ENTRIES_MIN)
           throw error;

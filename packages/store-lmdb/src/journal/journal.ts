@@ -22,24 +22,34 @@ import { layered } from "./layers.js";
 import { RECORD_PUTS_MAX, recordBytes, type LostBatch } from "./record.js";
 import { NODE_EXTRA_BYTES } from "./overlay.js";
 import { enlarge, recover, reuseOrMake } from "./recovery.js";
-import type { JournalFiles, Segment } from "./segment.js";
+import { HEADER_BYTES, type JournalFiles, type Segment } from "./segment.js";
 import { newSeed, statePair, type JournalState } from "./state.js";
 
 /** Longer batches make efficient transactions of LMDB, so they go there directly if no more than that waits in the journal. */
 const SHORT_BATCH_BYTES = 256 * 1024;
 
-/**
- * How full a segment is when the checkpoint of the other one begins, and when it should be done. What changes again meanwhile
- * need not be written. From there on, batches wait for a checkpoint that is late: each a little, instead of one for long.
- */
-const CHECKPOINT_BEGIN = 0.5;
-const CHECKPOINT_END = 0.75;
+/** When the transactions of a checkpoint are due, by how full the segment is that takes batches: 0 to 1. */
+interface Pace {
+  readonly begin: number;
+  readonly end: number;
+  /** If a checkpoint is later than this, batches wait for it: each a little, instead of one for long. */
+  readonly slack: number;
+}
+
+/** In a small store, many keys change again meanwhile, and then need not be written. */
+const LATE: Pace = { begin: 0.5, end: 0.75, slack: 0.25 };
+/** In a large one, few do. There is more to write, and it is spread over all the time there is. */
+const EVEN: Pace = { begin: 0, end: 0.75, slack: 0.125 };
+/** A store is large if it is so many times as large as a segment. */
+const LARGE_SEGMENTS = 4;
 
 /**
  * How much larger a segment becomes once it has been full. The longer entries stay in the journal, the more of them are replaced
  * before LMDB has to write them, and the closer together are the others.
  */
 const GROWTH = 4;
+/** A segment that was left with more room was not full: a large batch or a closing store has emptied it. */
+const FULLNESS_MIN = 0.75;
 
 export interface JournalParts {
   readonly tree: Tree;
@@ -64,7 +74,8 @@ export class Journal {
   readonly #freshSeed = newSeed();
   /** Of the frozen segment, once it has begun. */
   #checkpoint: Checkpoint | undefined;
-  /** The transaction of it that is in flight. */
+  #pace = LATE;
+  /** The step of it that is in flight. */
   #advancing: Promise<void> | undefined;
   #failed: StoreWriteError | undefined;
   #lost: LostBatch | undefined;
@@ -127,7 +138,7 @@ export class Journal {
         if (!this.#tree.room.isAmple(this.#bytesWith(batch, bytes))) await this.#admit(batch);
         if (this.#active?.hasRoom(bytes) !== true || this.#seed === undefined)
           await this.#makeRoom(bytes);
-        if (this.#lags(CHECKPOINT_END, 1)) await this.#holdBack();
+        if (this.#isLate) await this.#holdBack();
         const appended = this.#append(this.#active as Segment, batch);
         this.#keepPace();
         await appended;
@@ -194,7 +205,7 @@ export class Journal {
   /** Waits until a late checkpoint has made up for it. If there is no room for it, that matters only once its segment is needed. */
   async #holdBack(): Promise<void> {
     try {
-      await this.#thaw(() => this.#lags(CHECKPOINT_END, 1));
+      await this.#thaw(() => this.#isLate);
     } catch (error) {
       if (!(error instanceof StoreFullError)) throw error;
     }
@@ -232,10 +243,13 @@ export class Journal {
     this.#last++;
   }
 
-  /** Whether a batch whose record has so many bytes does not go into the journal. */
+  /**
+   * Whether a batch whose record has so many bytes does not go into the journal. It then waits until LMDB has all that is there,
+   * so it must be about as long as that. Otherwise the next batch would grow meanwhile, and be longer still.
+   */
   #goesToTree(batch: Batch, bytes: number): boolean {
-    // Several fit a segment, whichever it is.
-    if (bytes > this.#segmentBytesMin / 4 || batch.puts.length > RECORD_PUTS_MAX) return true;
+    if (HEADER_BYTES + bytes > this.#segmentBytesMin) return true;
+    if (batch.puts.length > RECORD_PUTS_MAX) return true;
     return bytes > SHORT_BATCH_BYTES && this.#waitingBytes <= bytes;
   }
 
@@ -260,6 +274,8 @@ export class Journal {
 
   /** From now on the other segment takes batches, which holds nothing. */
   #freeze(): void {
+    const { size } = this.#active as Segment;
+    this.#pace = this.#tree.room.bytesInUse > LARGE_SEGMENTS * size ? EVEN : LATE;
     this.#frozen = this.#active;
     this.#active = this.#free;
     this.#free = undefined;
@@ -267,14 +283,19 @@ export class Journal {
 
   /** A checkpoint keeps pace with the segment that takes batches. So it stops when they do. */
   get #isBehind(): boolean {
-    return this.#lags(CHECKPOINT_BEGIN, CHECKPOINT_END);
+    return this.#checkpoint?.isDone === true || this.#lags(0);
   }
 
-  /** Whether the checkpoint, if there is one, is less far than the segment that takes batches is from `begin` to `end`. */
-  #lags(begin: number, end: number): boolean {
+  get #isLate(): boolean {
+    return this.#checkpoint?.isDone !== true && this.#lags(this.#pace.slack);
+  }
+
+  /** Whether the checkpoint, if there is one, is behind its pace by so much of a segment. */
+  #lags(by: number): boolean {
     if (this.#frozen === undefined) return false;
+    const { begin, end } = this.#pace;
     const progress = this.#checkpoint?.progress ?? 0;
-    return (this.#active as Segment).fullness >= begin + progress * (end - begin);
+    return (this.#active as Segment).fullness > by + begin + progress * (end - begin);
   }
 
   /** Brings the frozen segment, if there is one, into LMDB for as long as that is wanted. */
@@ -285,7 +306,7 @@ export class Journal {
     }
   }
 
-  /** Makes one transaction, for all who wait for it. */
+  /** One step, for all who wait for it: a transaction, or after the last one, making the segment ready for batches. */
   async #advance(frozen: Segment): Promise<void> {
     try {
       this.#checkpoint ??= new Checkpoint({
@@ -294,7 +315,7 @@ export class Journal {
         next: this.#active as Segment,
         seed: this.#seed,
       });
-      if (!(await this.#checkpoint.advance())) return;
+      if (!this.#checkpoint.isDone) return await this.#checkpoint.advance();
       this.#free = await this.#emptied(frozen);
       this.#checkpoint = undefined;
       this.#frozen = undefined;
@@ -309,7 +330,7 @@ export class Journal {
   async #emptied(segment: Segment): Promise<Segment> {
     const { tree, segmentBytes } = this.#parts;
     const bytes = GROWTH * segmentBytes;
-    const isSmall = segment.size < bytes && segment.fullness > CHECKPOINT_END;
+    const isSmall = segment.size < bytes && segment.fullness > FULLNESS_MIN;
     segment.clear();
     if (isSmall && (await tree.room.canSpare(bytes))) {
       try {

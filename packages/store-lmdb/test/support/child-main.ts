@@ -14,7 +14,7 @@ import { canMap, reserve } from "../../src/native.js";
 import { openLmdbStore, openWith } from "../../src/open.js";
 import { batchOf, lastWhole } from "./batches.js";
 
-const [command, directory = "", segmentBytes] = process.argv.slice(2);
+const [command, directory = "", segmentBytes, absentKeys = "0"] = process.argv.slice(2);
 
 function open(): Promise<LmdbStore> {
   return segmentBytes === undefined
@@ -43,8 +43,12 @@ async function writeForever(): Promise<void> {
   const store = await open();
   const last = lastWhole(store);
   say({ event: "found", n: last });
+  // Deleting these changes nothing, but makes a batch too long for the journal.
+  const absent = Array.from({ length: Number(absentKeys) }, (_, i) => Buffer.alloc(1900 - i, 0xff));
   for (let n = last + 1; ; n++) {
-    await store.write({ ...batchOf(n), mayBlock: n % 2 === 1 });
+    const { puts, deletes } = batchOf(n);
+    const padded = n % 3 === 0 ? deletes : [...deletes, ...absent];
+    await store.write({ puts, deletes: padded, mayBlock: n % 2 === 1 });
     say({ event: "durable", n });
   }
 }
