@@ -61,16 +61,24 @@ export function expiryOfParts(parts: readonly StoredPart[]): Expiry | undefined 
   return expiries.reduce((a, b) => (a.atMs <= b.atMs ? a : b));
 }
 
+/** With more names, it costs less to search a part than to copy them. */
+const COPIED_NAMES_MAX = 32;
+
 /** The sum of all parts. What is named in several of them counts once. */
 export function total(parts: readonly Pick<StoredPart, "name" | "part">[]): number {
+  if (parts.length < 2) return parts[0]?.part.sum ?? 0;
   const counted = new Set(parts.map(({ name }) => name));
+  const long: Part["recent"][] = [];
   let sum = 0;
   for (const { part } of parts) {
+    const { recent } = part;
+    const isLong = recent.size > COPIED_NAMES_MAX;
     sum += part.sum;
-    for (const [id, amount] of part.recent) {
-      if (counted.has(id)) sum -= amount;
-      counted.add(id);
+    for (const id of recent.keys()) {
+      if (counted.has(id) || long.some((names) => names.has(id))) sum -= recent.get(id) as number;
+      if (!isLong) counted.add(id);
     }
+    if (isLong) long.push(recent);
   }
   return sum;
 }

@@ -39,34 +39,43 @@ export function mayHaveForgotten(
   return names.size >= newest || [...names.keys()].some(isMark);
 }
 
-/** @param isNeeded whether a name stays in any case */
+/**
+ * @param names is changed, and must not be used afterwards: a copy would cost more than all the rest
+ * @param isNeeded whether a name stays in any case
+ */
 export function withoutOld(
-  names: ReadonlyMap<string, number>,
+  names: Map<string, number>,
   isNeeded: (name: string) => boolean,
   { newest, afterMark, before, seen }: NamesKept,
 ): ReadonlyMap<string, number> {
   if (names.size <= newest) return names;
   const all = [...names.keys()];
   const marks = all.filter(isMark);
-  const kept = new Map<string, number>();
   const staying = new Set<string>();
+  const first: [string, number][] = [];
   const next: string[] = [];
   for (const [server, last] of seen) {
     const own = marks.filter((mark) => mark.split("\t")[1] === server);
     const passed = own.findLastIndex((mark) => Number(mark.split("\t")[2] ?? 0) <= last);
     for (const mark of own.slice(Math.max(0, passed))) staying.add(mark);
-    if (own.length === 0) kept.set(`${MARK}${server}\t0`, 0);
+    if (own.length === 0) first.push([`${MARK}${server}\t0`, 0]);
     if (passed === own.length - 1) next.push(`${MARK}${server}\t${before}`);
   }
   let excess = names.size - marks.length - newest;
-  let left = kept.size > 0 ? afterMark : 0;
+  let left = first.length > 0 ? afterMark : 0;
   const stays = (name: string): boolean =>
     name.startsWith(RETRIED) || names.has(RETRIED + name) || isNeeded(name);
-  for (const [name, amount] of names) {
-    if (name === all.at(-1)) for (const mark of next) kept.set(mark, 0);
+  for (const name of all) {
+    if (excess <= 0) break;
     if (staying.has(name)) left = afterMark;
-    else if (isMark(name) || (excess-- > 0 && left-- <= 0 && !stays(name))) continue;
-    kept.set(name, amount);
+    else if (!isMark(name) && excess-- > 0 && left-- <= 0 && !stays(name)) names.delete(name);
   }
-  return kept;
+  for (const mark of marks) if (!staying.has(mark)) names.delete(mark);
+  const kept = first.length === 0 ? names : new Map([...first, ...names]);
+  // The next marks come before the newest name.
+  const last = all.at(-1) as string;
+  const amount = kept.get(last);
+  kept.delete(last);
+  for (const mark of next) kept.set(mark, 0);
+  return amount === undefined ? kept : kept.set(last, amount);
 }

@@ -41,34 +41,68 @@ export function expiring(value: Value, { atMs, ttlMs }: Expiry): Value {
 }
 
 export function partValue({ sum, recent }: Part, expiry: Expiry | undefined): Value {
-  return special([expiry?.atMs ?? null, expiry?.ttlMs ?? null, sum, [...recent].flat()]);
+  // `flat` takes ten times as long.
+  const names: Plain[] = [];
+  for (const [name, amount] of recent) names.push(name, amount);
+  return special([expiry?.atMs ?? null, expiry?.ttlMs ?? null, sum, names]);
 }
 
-/** The parts that were read last. An increment needs each part of its counter many times, and a part can have hundreds of names. */
+/** The parts that were read or made last. An increment needs each part of its counter many times, and a part can have hundreds of names. */
 const latest = new Map<Value, Interpreted>();
-const LATEST_MAX = 32;
-/** Long values that expire. Each is unwrapped to the same object every time, by which the merge rules recognize it. */
+const LATEST_MAX = 64;
+/** Long values. One that expires is unwrapped to the same object every time, by which the merge rules recognize it. */
 const long = new WeakMap<Value, Interpreted>();
 const LONG_BYTES = 1_024;
 
 /** `undefined` for an ordinary value. */
 export function interpret(value: Value): Interpreted | undefined {
   if (!isSpecial(value)) return undefined;
-  const known = latest.get(value) ?? long.get(value) ?? read(value);
-  if (known?.type === "value" && value.bytes.length > LONG_BYTES) long.set(value, known);
-  if (known?.type !== "part") return known;
-  // Those that were used last come last.
-  latest.delete(value);
-  latest.set(value, known);
-  for (const oldest of latest.keys()) {
-    if (latest.size <= LATEST_MAX) break;
-    latest.delete(oldest);
-  }
+  if (value.bytes.length <= LONG_BYTES) return readWhole(value);
+  const known = long.get(value) ?? readLong(value);
+  if (known !== undefined) long.set(value, known);
   return known;
 }
 
-function read(value: Value): Interpreted | undefined {
-  const [atMs, ttlMs, number, content] = contentOf(bare(value).bytes.subarray(MARK.length));
+/** Notes which part a value has, so that it need not be unpacked. */
+export function rememberPart(value: Value, part: Part, expiry: Expiry | undefined): void {
+  latest.set(value, { type: "part", expiry, part });
+  if (latest.size > LATEST_MAX) latest.delete(latest.keys().next().value as Value);
+}
+
+function readWhole(value: Value): Interpreted | undefined {
+  const known = latest.get(value);
+  if (known !== undefined) return known;
+  const found = read(bare(value).bytes.subarray(MARK.length));
+  if (found?.type === "part") rememberPart(value, found.part, found.expiry);
+  return found;
+}
+
+/** The first bytes of msgpack's empty array, and of one with 16 to 65,535 items. */
+const EMPTY_ARRAY = 0x90;
+const ARRAY16 = 0xdc;
+/** The size of msgpack's nil or number with this first byte. */
+const sizeOf = (first = 0): number => (first >= 0xca && first <= 0xd3 ? 1 + 2 ** (first % 4) : 1);
+
+/** Unpacks the names of a part only when they are needed: a server stores most parts of its peers without ever looking at them. */
+function readLong(value: Value): Interpreted | undefined {
+  const { bytes } = value;
+  let namesAt = MARK.length + 1;
+  for (let item = 0; item < 3; item++) namesAt += sizeOf(bytes[namesAt]);
+  const withoutNames = new Uint8Array(bytes.subarray(MARK.length, namesAt + 1));
+  const found = bytes[namesAt] === ARRAY16 ? read(withoutNames.fill(EMPTY_ARRAY, -1)) : undefined;
+  if (found?.type !== "part") return readWhole(value);
+  const part = {
+    sum: found.part.sum,
+    get recent() {
+      const whole = readWhole(value);
+      return (whole?.type === "part" ? whole : found).part.recent;
+    },
+  };
+  return { type: "part", expiry: found.expiry, part };
+}
+
+function read(packed: Uint8Array): Interpreted | undefined {
+  const [atMs, ttlMs, number, content] = contentOf(packed);
   if (typeof number !== "number") return undefined;
   const expiry =
     typeof atMs === "number" && typeof ttlMs === "number" ? { atMs, ttlMs } : undefined;

@@ -77,7 +77,8 @@ function remainingMs({ atMs, ttlMs }: Expiry, wallMs: number): number {
 
 /** How many values clients see: several are a conflict. */
 export function countValues(container: readonly Version[]): number {
-  return container.length <= 1 ? container.length : view(container, 0).length;
+  if (container.length <= 1) return container.length;
+  return container.length - Math.max(0, partsOf(container).length - 1);
 }
 
 export function isConflict(container: readonly Version[]): boolean {

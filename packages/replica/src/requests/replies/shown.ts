@@ -4,7 +4,7 @@ import { bytesOfValues, type Container } from "../../state/container.js";
 import { type Core, slowestWallMs } from "../../state/core.js";
 import { readable } from "../../state/salvage.js";
 import { canMerge, mergeSiblings, ruleFor } from "../../values/merge-rules.js";
-import { unexpired, view } from "../../values/view.js";
+import { countValues, unexpired, view } from "../../values/view.js";
 
 /**
  * What clients see of a key.
@@ -39,10 +39,8 @@ export function presented(
 
 /** How many versions {@link presented} returns, without the cost of merging them. */
 export function countPresented(core: Core, key: string, container: Container): number {
-  if (container.length < 2) return container.length;
-  const { mergeRules = {} } = core.config;
-  const versions = view(container, 0);
-  return versions.length > 1 && canMerge(mergeRules, key, versions) ? 1 : versions.length;
+  const count = countValues(container);
+  return count > 1 && canMerge(core.config.mergeRules ?? {}, key, view(container, 0)) ? 1 : count;
 }
 
 /** What a key's versions count towards the size of a page or a batch. A short merged value can stand for long siblings, which all had to be read. */
