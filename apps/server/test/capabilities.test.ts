@@ -17,6 +17,8 @@ import { serverHello, FakeListener, say, GREET } from "./support/fake-peer.js";
 import { RawConnection } from "./support/raw-connection.js";
 import { waitFor } from "./support/wait-for.js";
 
+const LISTED = [...CAPABILITIES, "patches"];
+
 /** Connects as a client of this release. */
 async function listing(port: number, capabilities: readonly string[]) {
   const raw = await RawConnection.to(port);
@@ -56,7 +58,7 @@ it("sends details only to clients that list them, and keeps the sentence for the
     [["full"], undefined],
   ] as const) {
     const { raw, answer } = await listing(port, listed);
-    expect(answer).toMatchObject({ capabilities: CAPABILITIES });
+    expect(answer).toMatchObject({ capabilities: LISTED });
     raw.send(encodeClientRequest({ ...INCREMENT, id: 1 } as never));
     expect(decodeClientReply(await raw.next("a reply"))).toEqual({ ...plain, id: 1, detail });
   }
@@ -84,7 +86,7 @@ it("calls an older peer again without capabilities", async () => {
   const server = await startMember("s1", { members });
   const first = await old.call(1);
   expect(decodeOpening(await first.next("credentials"))).toMatchObject({ version: 4 });
-  expect(decodeHello(await first.next("a hello"))).toMatchObject({ capabilities: CAPABILITIES });
+  expect(decodeHello(await first.next("a hello"))).toMatchObject({ capabilities: LISTED });
   first.send(encodeHello(new UnsupportedVersionError(4, 1).refusal));
   const second = await old.call(2);
   expect(decodeHello(await second.next("a hello"))).not.toHaveProperty("capabilities");

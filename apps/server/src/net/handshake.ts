@@ -39,6 +39,9 @@ export type Verdict =
   | { readonly type: "peer"; readonly peer: PeerIdentity }
   | { readonly type: "refuse"; readonly refusal: Refusal };
 
+/** The capability of servers that understand `peers/patches.ts`. Clients have no use for it. */
+export const PATCHES = "patches";
+
 /** What a person can do about a refusal between servers. */
 const ADVICE: Readonly<Record<Refusal["code"], string>> = {
   version: "install the same version of vclock on both sides",
@@ -75,7 +78,7 @@ export function helloOf(self: Self, lists = false): ServerHello {
     name: self.name,
     node: self.node,
     run: self.run,
-    ...(lists && { capabilities: CAPABILITIES }),
+    ...(lists && { capabilities: [...CAPABILITIES, PATCHES] }),
   };
 }
 

@@ -1,5 +1,5 @@
 /** The other servers: one connection to each, reconnected whenever it is lost. */
-import type { NodeId } from "@vclock/clock";
+import type { NodeId, VectorClock } from "@vclock/clock";
 import {
   PEER_FRAME_BYTES_MAX,
   encodePeerMessage,
@@ -15,11 +15,12 @@ import type { Complaints } from "../telemetry/complaints.js";
 import type { Closed, Connection, Traffic } from "../net/connection.js";
 import { dial, type DialFailure } from "./dial.js";
 import { messageOf, NameTakenError } from "../errors.js";
-import { dials, explain, type PeerIdentity, type Self } from "../net/handshake.js";
+import { dials, explain, PATCHES, type PeerIdentity, type Self } from "../net/handshake.js";
 import type { Limits } from "../config/limits.js";
 import type { Log } from "../telemetry/log.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { Member } from "../config/options.js";
+import { Patches } from "./patches.js";
 import { nextLook, Quiet } from "../net/quiet.js";
 import type { EventTracer } from "../telemetry/trace/tracer.js";
 import type { Secret } from "../trust/cluster-secrets.js";
@@ -55,6 +56,8 @@ interface Link {
   /** How many times this server has paused before a call, since the last connection that lasted. */
   pauses: number;
   connection?: Connection | undefined;
+  /** For what the connection sends, if the other end understands patches. */
+  patches?: Patches | undefined;
   /** The node id at the other end. */
   node?: NodeId | undefined;
   /** The secrets that prove who is at the other end, if there are any. */
@@ -148,17 +151,20 @@ export class Peers {
     link.giveUp = undefined;
     this.#takenSinceMs = undefined;
     link.connection = connection;
+    link.patches = capabilities?.includes(PATCHES) ? new Patches() : undefined;
     link.node = node;
     link.secrets = secrets;
     link.heardAtMs = this.#parts.now();
     link.upSinceMs = link.heardAtMs;
+    const received = new Patches();
     connection.admit({
       frameBytesMax: PEER_FRAME_BYTES_MAX,
       bufferBytesMax: this.#parts.limits.peerBufferBytesMax,
       traffic: link.traffic,
       onFrame: (body) => {
         link.heardAtMs = this.#parts.now();
-        const { message, stamp } = decodePeerFrame(body);
+        const { message: sent, stamp } = decodePeerFrame(body);
+        const message = received.restore(sent);
         if (QUESTIONS.has(message.type)) this.#quiet.heard();
         this.#parts.tracer?.receives(message, stamp, name);
         this.#parts.put({ type: "message", peer: name, message });
@@ -222,12 +228,16 @@ export class Peers {
   /** Sends a step's messages to the connected peers. */
   send(envelopes: readonly Envelope[]): void {
     const sent = envelopes.filter(({ to }) => this.#links.get(to)?.connection !== undefined);
-    /** A message to several peers is encoded once. */
+    /** A message to several peers is one event, and is encoded once unless it has patches. */
+    const stamps = new Map<PeerMessage, VectorClock | undefined>();
     const frames = new Map<PeerMessage, Uint8Array | undefined>();
     for (const { to, message } of sent) {
-      if (!frames.has(message)) frames.set(message, this.#encode(message, to, sent));
-      const frame = frames.get(message);
-      if (frame !== undefined) this.#links.get(to)?.connection?.send(frame);
+      const { connection, patches } = this.#links.get(to) as Link;
+      if (!stamps.has(message)) stamps.set(message, this.#parts.tracer?.sends(message, sent));
+      const own = patches?.patch(message) ?? message;
+      if (!frames.has(own)) frames.set(own, this.#encode(own, to, stamps.get(message)));
+      const frame = frames.get(own);
+      if (frame !== undefined) connection?.send(frame);
     }
   }
 
@@ -269,10 +279,10 @@ export class Peers {
     this.hangUpAll(reason);
   }
 
-  /** Encodes one frame for all envelopes with the message, stamped with the event of sending it. */
-  #encode(message: PeerMessage, to: string, sent: readonly Envelope[]): Uint8Array | undefined {
+  /** @param stamp the event of sending the message */
+  #encode(message: PeerMessage, to: string, stamp?: VectorClock): Uint8Array | undefined {
     try {
-      return encodePeerMessage(message, this.#parts.tracer?.sends(message, sent));
+      return encodePeerMessage(message, stamp);
     } catch (error) {
       this.#parts.log.error(
         { event: "message-not-sent", peer: to, type: message.type, err: error },
@@ -372,7 +382,7 @@ export class Peers {
   }
 
   #down(link: Link, reason: string): void {
-    link.connection = undefined;
+    link.connection = link.patches = undefined;
     link.downSinceMs = this.#parts.now();
     this.#parts.tracer?.record({ kind: "member-down", peer: link.member.name, reason });
     this.#parts.put({ type: "peerDown", peer: link.member.name });
