@@ -103,7 +103,7 @@ export function nextPart(
   const { id, amount } = add;
   const known = id === undefined ? [] : parts.flatMap(({ part }) => part.recent.get(id) ?? []);
   if (known.some((earlier) => earlier !== amount))
-    return { code: "bad-request", message: `${id} names another addition, of ${known[0]}` };
+    return { code: "bad-request", message: `${id} was used for an increment of ${known[0]}` };
   const isNewRetry = isRetry && known.length === 0;
   if (isNewRetry && parts.some(({ part }) => mayHaveForgotten(part.recent, kept))) {
     const message = `cannot tell whether ${id} was counted: the counter has had more than ${kept.newest} increments with ids`;
