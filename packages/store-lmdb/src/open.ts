@@ -29,7 +29,7 @@ export interface LmdbStoreOptions {
   readonly directory: string;
   /**
    * The largest size of the data file, in bytes. Beyond it, batches that put something fail with `StoreFullError`. The file
-   * can exceed it by one batch and the content of the journal, which takes up to another 32 MiB. Address space of this size is
+   * can exceed it by one batch and the content of the journal, which takes up to another 128 MiB. Address space of this size is
    * reserved at once, memory and disk only as needed. Default 1 TiB, or less if the process has less address space: 64 GiB
    * with addresses of 39 bits.
    */

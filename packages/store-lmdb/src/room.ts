@@ -25,7 +25,7 @@ const GROWTH_BYTES_MAX = 16 * 1024 * 1024;
  * goes through a whole unit whenever LMDB writes one page of it.
  */
 const ZEROS = Buffer.alloc(16 * 1024);
-const PIECES_AT_ONCE = 64;
+const PIECES_AT_ONCE = 256;
 
 /** What is not needed at once is taken only if the disk has several times as much. */
 const SPARE_TIMES = 4;

@@ -9,8 +9,8 @@ import { openLmdbStore, openWith } from "../open.js";
 import { Tree } from "../tree.js";
 import { batchOf, lastIn } from "../../test/support/batches.js";
 import { lastTransaction } from "../../test/support/data-file.js";
-import { abandoned, freshDirectory } from "../../test/support/directory.js";
-import { bytes } from "../../test/support/twin.js";
+import { abandoned, freshDirectory, freshDirectoryInMemory } from "../../test/support/directory.js";
+import { bytes, follow, pairsIn, pairsOf, type Twin } from "../../test/support/twin.js";
 import { SEGMENT_FILES } from "./segment.js";
 
 /** Takes six of the numbered batches. */
@@ -35,6 +35,30 @@ it("has larger segments once they have been full, and is whole at any moment of 
   const again = await openWith({ directory }, SEGMENT_BYTES);
   await again.write(batchOf(n));
   expect(sizes(), "kept").toBe("4,4");
+  await again.close();
+});
+
+it("has still larger segments while the store is large, and gives them back when it is closed", async () => {
+  const directory = freshDirectoryInMemory();
+  const first = 16 * 1024;
+  const store = await openWith({ directory }, first);
+  const sizes = (): string =>
+    SEGMENT_FILES.map((name) => statSync(join(directory, name)).size / first).join();
+  const pair = (n: number) => [bytes(`${(n * 7919) % 10_007}`), Buffer.alloc(1000, n)] as const;
+  const twin: Twin = new Map();
+  const seen = new Set<string>();
+  for (let n = 0; n < 3000; n += 5) {
+    const batch = { puts: [0, 1, 2, 3, 4].map((i) => pair(n + i)), deletes: [] };
+    await store.write(batch);
+    follow(twin, batch);
+    seen.add(sizes());
+  }
+  expect(seen).toContain("4,4");
+  expect(sizes()).toBe("16,16");
+  await store.close();
+  expect(sizes()).toBe("4,4");
+  const again = await openWith({ directory }, first);
+  expect(pairsIn(again)).toEqual(pairsOf(twin));
   await again.close();
 });
 

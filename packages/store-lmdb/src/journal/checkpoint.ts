@@ -17,8 +17,11 @@ import type { Segment } from "./segment.js";
 import { statePair } from "./state.js";
 import { TreeKeys } from "./tree-keys.js";
 
-const COMMIT_ENTRIES_MAX = 512;
+/** Of one transaction. A large segment has larger ones, so that it takes no more syncs than one of 16 MiB. */
 const COMMIT_BYTES_MAX = 512 * 1024;
+const COMMIT_SEGMENT_SHARE = 1 / 32;
+/** A short entry counts as so many bytes: it may change a page of its own. */
+const ENTRY_BYTES_MIN = 1024;
 
 /** The number of keys to process before yielding to the event loop. */
 const TURN_KEYS_MAX = 2048;
@@ -39,10 +42,13 @@ export class Checkpoint {
   #entries: Uint32Array | undefined;
   #at = 0;
   #isDone = false;
-  #entriesMax = COMMIT_ENTRIES_MAX;
+  readonly #bytesMax: number;
+  #entriesMax: number;
 
   constructor(parts: CheckpointParts) {
     this.#parts = parts;
+    this.#bytesMax = Math.max(COMMIT_BYTES_MAX, COMMIT_SEGMENT_SHARE * parts.segment.size);
+    this.#entriesMax = this.#bytesMax / ENTRY_BYTES_MIN;
   }
 
   /** The share of the keys that LMDB has: 0 to 1. */
@@ -92,15 +98,18 @@ export class Checkpoint {
     const { tree, segment, next } = this.#parts;
     const { overlay } = segment;
     const inTree = new TreeKeys(tree);
-    const wanted: number[] = [];
+    const wanted = new Uint32Array(overlay.size);
+    let count = 0;
     for (let entry = 0; entry < overlay.size; entry++) {
       const isWanted = overlay.isDeleted(entry)
-        ? inTree.has(overlay.key(entry))
+        ? inTree.mayHave(overlay.key(entry))
         : !next.replaces(overlay, entry);
-      if (isWanted) wanted.push(entry);
+      if (isWanted) wanted[count++] = entry;
       if ((entry + 1) % TURN_KEYS_MAX === 0) await setImmediate();
     }
-    return overlay.sort(Uint32Array.from(wanted));
+    const entries = wanted.subarray(0, count);
+    for (const _ of overlay.sort(entries)) await setImmediate();
+    return entries;
   }
 
   /** Collects the content of one transaction. */
@@ -111,7 +120,7 @@ export class Checkpoint {
     const deletes: Uint8Array[] = [];
     let bytes = 0;
     let at = this.#at;
-    while (at < entries.length && bytes < COMMIT_BYTES_MAX) {
+    while (at < entries.length && bytes < this.#bytesMax) {
       if (puts.length + deletes.length >= this.#entriesMax) break;
       const entry = entries[at++] as number;
       if (next.replaces(overlay, entry)) continue;

@@ -21,34 +21,15 @@ import { keyText } from "./key-order.js";
 import { layered } from "./layers.js";
 import { RECORD_PUTS_MAX, recordBytes, type LostBatch } from "./record.js";
 import { NODE_EXTRA_BYTES } from "./overlay.js";
-import { enlarge, recover, reuseOrMake } from "./recovery.js";
+import { grownBytes, LATE, paceOf, usualBytes } from "./pace.js";
+import { recover, resize, reuseOrMake } from "./recovery.js";
 import { HEADER_BYTES, type JournalFiles, type Segment } from "./segment.js";
 import { newSeed, statePair, type JournalState } from "./state.js";
 
 /** Longer batches make efficient transactions of LMDB, so they go there directly if no more than that waits in the journal. */
 const SHORT_BATCH_BYTES = 256 * 1024;
 
-/** When the transactions of a checkpoint are due, by how full the segment is that takes batches: 0 to 1. */
-interface Pace {
-  readonly begin: number;
-  readonly end: number;
-  /** If a checkpoint is later than this, batches wait for it: each a little, instead of one for long. */
-  readonly slack: number;
-}
-
-/** In a small store, many keys change again meanwhile, and then need not be written. */
-const LATE: Pace = { begin: 0.5, end: 0.75, slack: 0.25 };
-/** In a large one, few do. There is more to write, and it is spread over all the time there is. */
-const EVEN: Pace = { begin: 0, end: 0.75, slack: 0.125 };
-/** A store is large if it is so many times as large as a segment. */
-const LARGE_SEGMENTS = 4;
-
-/**
- * How much larger a segment becomes once it has been full. The longer entries stay in the journal, the more of them are replaced
- * before LMDB has to write them, and the closer together are the others.
- */
-const GROWTH = 4;
-/** A segment that was left with more room was not full: a large batch or a closing store has emptied it. */
+/** A segment that was left with more room was not full: a large batch has emptied it. */
 const FULLNESS_MIN = 0.75;
 
 export interface JournalParts {
@@ -77,6 +58,7 @@ export class Journal {
   #pace = LATE;
   /** The step of it that is in flight. */
   #advancing: Promise<void> | undefined;
+  #isClosing = false;
   #failed: StoreWriteError | undefined;
   #lost: LostBatch | undefined;
 
@@ -150,10 +132,13 @@ export class Journal {
 
   /** Brings all into LMDB, unless the disk has failed or is full: then the journal is read when the store is opened again. */
   async close(): Promise<void> {
+    this.#isClosing = true;
     try {
       await this.#advancing?.catch(() => undefined);
       if (this.#failed === undefined && this.#seed !== undefined) {
         await this.#drain();
+        this.#active = await this.#emptied(this.#active as Segment);
+        this.#free = await this.#emptied(this.#free as Segment);
         await this.#commitState(undefined);
       }
     } catch (error) {
@@ -274,8 +259,7 @@ export class Journal {
 
   /** From now on the other segment takes batches, which holds nothing. */
   #freeze(): void {
-    const { size } = this.#active as Segment;
-    this.#pace = this.#tree.room.bytesInUse > LARGE_SEGMENTS * size ? EVEN : LATE;
+    this.#pace = paceOf((this.#active as Segment).size, this.#tree.room.bytesInUse);
     this.#frozen = this.#active;
     this.#active = this.#free;
     this.#free = undefined;
@@ -328,13 +312,12 @@ export class Journal {
 
   /** A segment that takes batches again. All that it had is in LMDB. */
   async #emptied(segment: Segment): Promise<Segment> {
-    const { tree, segmentBytes } = this.#parts;
-    const bytes = GROWTH * segmentBytes;
-    const isSmall = segment.size < bytes && segment.fullness > FULLNESS_MIN;
+    const tree = this.#tree;
+    const bytes = this.#nextSize(segment);
     segment.clear();
-    if (isSmall && (await tree.room.canSpare(bytes))) {
+    if (bytes !== segment.size && (await tree.room.canSpare(bytes))) {
       try {
-        return await enlarge(this.#files(this.#seed as number), segment, bytes);
+        return await resize(this.#files(this.#seed as number), segment, bytes);
       } catch (error) {
         throw tree.failed("the journal cannot be used", error);
       }
@@ -342,6 +325,13 @@ export class Journal {
     // When it fails, it is tried again before the segment takes a batch.
     await segment.prepare().catch(() => undefined);
     return segment;
+  }
+
+  /** A store that is closed gives large segments back: the next process may have less memory, or less to do. */
+  #nextSize({ size, fullness }: Segment): number {
+    const first = this.#parts.segmentBytes;
+    if (this.#isClosing) return Math.min(size, usualBytes(first));
+    return fullness > FULLNESS_MIN ? grownBytes(first, size, this.#tree.room.bytesInUse) : size;
   }
 
   #files(seed: number): JournalFiles {

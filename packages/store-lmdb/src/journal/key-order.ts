@@ -1,95 +1,123 @@
 /**
- * Keys in the order of their bytes, in a list of bounded chunks. Finding a position takes two binary searches, and adding a
- * key moves at most one chunk.
+ * The entries of a segment in the order of their keys, sorted only where a range reads them.
  *
- * A key is a latin1 string with one character for each byte: it sorts like its bytes, and lookups are faster than with
- * arrays.
+ * Each chunk holds the entries between two bounds. A range divides the chunks that it reaches, as quicksort does, until they are
+ * short. So the first range reads each key about once, and later ones find most of the work done.
+ *
+ * A key is read as a latin1 string with one character for each byte: it sorts like its bytes.
  */
+import { InvariantError } from "@vclock/replica";
 
-/** A chunk longer than this is cut in two. */
+import type { KeyTable } from "./key-table.js";
+
+/** A longer chunk is divided before it is read. */
 const CHUNK_KEYS_MAX = 256;
+/** Into so many, since fetching a key from memory takes longer than several comparisons. */
+const PARTS = 16;
+/** Far more than different keys need. All keys are the same once the segment has been filled with zeros. */
+const DIVISIONS_MAX = 64;
+
+interface Chunk {
+  /** Its keys are this one or greater, and below the next chunk's. */
+  readonly from: string;
+  /** Ascending. Replaced and never changed, because a range may be reading it. */
+  sorted: readonly string[];
+  /** Numbers of its other entries. */
+  readonly unsorted: number[];
+}
 
 export class KeyOrder {
-  /** Never holds an empty chunk. */
-  readonly #chunks: string[][] = [];
+  readonly #table: KeyTable;
+  readonly #image: Buffer;
+  readonly #chunks: Chunk[] = [{ from: "", sorted: [], unsorted: [] }];
 
-  /** Adds a key that is not there yet. */
-  add(key: string): void {
-    const chunkAt = Math.max(0, this.#chunkFor(key));
-    const chunk = this.#chunks[chunkAt];
-    if (chunk === undefined) {
-      this.#chunks.push([key]);
-      return;
-    }
-    const at = lowerBound(chunk, key);
-    chunk.splice(at, 0, key);
-    if (chunk.length <= CHUNK_KEYS_MAX) return;
-    // Leaves full chunks behind if keys arrive in ascending order, and half-full ones otherwise.
-    const cutAt = at === chunk.length - 1 ? at : chunk.length >> 1;
-    this.#chunks.splice(chunkAt + 1, 0, chunk.splice(cutAt));
+  constructor(table: KeyTable, image: Buffer) {
+    this.#table = table;
+    this.#image = image;
   }
 
-  /** Stands at the first key that is not below `from`. Nothing is added while it is in use. */
-  cursor(from: string): KeyCursor {
-    const chunkAt = Math.max(0, this.#chunkFor(from));
-    return new KeyCursor(this.#chunks, chunkAt, lowerBound(this.#chunks[chunkAt] ?? [], from));
+  /** Adds an entry that is not there yet. */
+  add(entry: number): void {
+    this.#place(entry, this.#chunks);
   }
 
-  /** The last chunk whose first key is not above `key`: the only one that can hold it. -1 when there is none. */
-  #chunkFor(key: string): number {
-    let low = 0;
-    let high = this.#chunks.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      const first = this.#chunks[middle]?.[0] as string;
-      if (first <= key) low = middle + 1;
-      else high = middle;
+  /** The keys from `from` on, ascending. Those that are added meanwhile may be missing. */
+  *keys(from: string): Generator<string, undefined> {
+    for (let start: string | undefined = from; start !== undefined;) {
+      const at: number = this.#sortAround(start);
+      const { sorted } = this.#chunks[at] as Chunk;
+      start = this.#chunks[at + 1]?.from;
+      for (let i = firstWhere(sorted, (key) => key >= from); i < sorted.length; i++)
+        yield sorted[i] as string;
     }
-    return low - 1;
+  }
+
+  /** Makes the chunk that a key belongs to short and sorted, and returns its index. */
+  #sortAround(key: string): number {
+    for (let divisions = 0; divisions < DIVISIONS_MAX; divisions++) {
+      const at = firstWhere(this.#chunks, ({ from }) => key < from) - 1;
+      const chunk = this.#chunks[at] as Chunk;
+      const { sorted, unsorted } = chunk;
+      if (sorted.length + unsorted.length > CHUNK_KEYS_MAX) {
+        this.#chunks.splice(at, 1, ...this.#divided(chunk));
+        continue;
+      }
+      if (unsorted.length > 0)
+        chunk.sorted = [...sorted, ...unsorted.splice(0).map((entry) => this.#text(entry))].sort();
+      return at;
+    }
+    throw new InvariantError("a range was read after its turn of the event loop");
+  }
+
+  /** At random keys, so that clients cannot choose keys that make this slow. */
+  #divided({ from, sorted, unsorted }: Chunk): Chunk[] {
+    const drawn = Array.from({ length: PARTS - 1 }, () => {
+      const at = Math.floor(Math.random() * (sorted.length + unsorted.length));
+      return sorted[at] ?? this.#text(unsorted[at - sorted.length] as number);
+    });
+    const bounds = [...new Set([from, ...drawn])].sort();
+    const cuts = bounds.map((bound) => firstWhere(sorted, (key) => key >= bound));
+    const parts = bounds.map((bound, i): Chunk => {
+      return { from: bound, sorted: sorted.slice(cuts[i], cuts[i + 1]), unsorted: [] };
+    });
+    for (const entry of unsorted) this.#place(entry, parts);
+    return parts;
+  }
+
+  #place(entry: number, chunks: readonly Chunk[]): void {
+    const next = firstWhere(chunks, ({ from }) => this.#isBelow(entry, from));
+    (chunks[next - 1] as Chunk).unsorted.push(entry);
+  }
+
+  #text(entry: number): string {
+    return this.#image.toString("latin1", this.#table.keyAt(entry), this.#table.valueAt(entry));
+  }
+
+  #isBelow(entry: number, key: string): boolean {
+    const image = this.#image;
+    const at = this.#table.keyAt(entry);
+    const bytes = this.#table.valueAt(entry) - at;
+    for (let i = 0, end = Math.min(bytes, key.length); i < end; i++) {
+      const difference = (image[at + i] as number) - key.charCodeAt(i);
+      if (difference !== 0) return difference < 0;
+    }
+    return bytes < key.length;
   }
 }
 
-/** A key as it is kept here. */
+/** A key as it is read here. */
 export function keyText(key: Uint8Array): string {
   return Buffer.from(key.buffer, key.byteOffset, key.length).toString("latin1");
 }
 
-/** A place between keys. */
-export class KeyCursor {
-  /** The key it stands at; `undefined` past the last one. */
-  key: string | undefined;
-
-  constructor(
-    private readonly chunks: readonly (readonly string[])[],
-    private chunkAt: number,
-    private at: number,
-  ) {
-    this.#look();
-  }
-
-  advance(): void {
-    this.at++;
-    this.#look();
-  }
-
-  #look(): void {
-    const chunk = this.chunks[this.chunkAt];
-    if (chunk !== undefined && this.at >= chunk.length) {
-      this.chunkAt++;
-      this.at = 0;
-    }
-    this.key = this.chunks[this.chunkAt]?.[this.at];
-  }
-}
-
-/** Where the first of the ascending `keys` stands that is not below `key`. */
-function lowerBound(keys: readonly string[], key: string): number {
+/** The index of the first item that passes a test, which all later ones pass, too. */
+function firstWhere<T>(items: readonly T[], passes: (item: T) => boolean): number {
   let low = 0;
-  let high = keys.length;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((keys[middle] as string) < key) low = middle + 1;
-    else high = middle;
+    if (passes(items[middle] as T)) high = middle;
+    else low = middle + 1;
   }
   return low;
 }

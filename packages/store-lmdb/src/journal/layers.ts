@@ -1,6 +1,6 @@
 /** Merges overlays and LMDB's pairs in a range of keys. */
 import type { FoundPair, Pair } from "../tree.js";
-import { keyText, type KeyCursor } from "./key-order.js";
+import { keyText } from "./key-order.js";
 import type { Overlay } from "./overlay.js";
 
 /**
@@ -41,14 +41,18 @@ function* merged<P extends FoundPair>(
 class Layers {
   /** The lowest key that any overlay tells of; `undefined` when there is no more. */
   key: string | undefined;
-  readonly #cursors: readonly KeyCursor[];
+  /** For each overlay: the key that it stands at, and those after it. */
+  readonly #cursors: readonly { key: string | undefined; rest: Iterator<string, undefined> }[];
 
   constructor(
     private readonly overlays: readonly Overlay[],
     from: string,
     private readonly to: string,
   ) {
-    this.#cursors = overlays.map((overlay) => overlay.cursor(from, to));
+    this.#cursors = overlays.map((overlay) => {
+      const rest = overlay.keys(from, to);
+      return { key: rest.next().value, rest };
+    });
     this.#look();
   }
 
@@ -66,7 +70,8 @@ class Layers {
 
   advance(): void {
     const { key } = this;
-    for (const cursor of this.#cursors) if (cursor.key === key) cursor.advance();
+    for (const cursor of this.#cursors)
+      if (cursor.key === key) cursor.key = cursor.rest.next().value;
     this.#look();
   }
 

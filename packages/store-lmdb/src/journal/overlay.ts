@@ -3,7 +3,7 @@
  *
  * Values are not copied; a position in the segment's image refers to them.
  */
-import { KeyOrder, keyText, type KeyCursor } from "./key-order.js";
+import { KeyOrder } from "./key-order.js";
 import { KeyTable, PREFETCHED_MAX } from "./key-table.js";
 import { sortEntries } from "./sort-entries.js";
 import { visitRecord, type EntryVisitor, type RecordHead } from "./record.js";
@@ -21,8 +21,8 @@ export class Overlay implements EntryVisitor {
    * Keys in order, for ranges. Most ranges lie among keys with the same first byte, and these are few. So keys are put in
    * order by their first byte, when it is asked for.
    */
-  readonly #order = new KeyOrder();
-  /** For each first byte: the entries before this one are in order. */
+  readonly #order: KeyOrder;
+  /** For each first byte: the entries before this one were added to it. */
   readonly #orderedEnds = new Uint32Array(256);
   /** Entries of a record that go into the table together. */
   readonly #group = {
@@ -38,6 +38,7 @@ export class Overlay implements EntryVisitor {
   constructor(image: Buffer) {
     this.#image = image;
     this.#table = new KeyTable(image);
+    this.#order = new KeyOrder(this.#table, image);
   }
 
   /** What the values of it take up in LMDB, pages full. */
@@ -89,31 +90,28 @@ export class Overlay implements EntryVisitor {
     return this.#table.valueBytes(entry) < 0;
   }
 
-  /** Puts numbers of entries in the order of their keys. */
-  sort(entries: Uint32Array): Uint32Array {
-    sortEntries(entries, this.#table, this.#image);
-    return entries;
+  /** Puts numbers of entries in the order of their keys, step by step. */
+  sort(entries: Uint32Array): Iterable<void> {
+    return sortEntries(entries, this.#table, this.#image);
   }
 
-  /** Stands at the first key from `from` on. It is valid for keys below `to`. */
-  cursor(from: string, to: string): KeyCursor {
-    this.#putInOrder(from.charCodeAt(0) || 0, to.charCodeAt(0) || 0);
-    return this.#order.cursor(from);
+  /** Its keys from `from` on, ascending. From `to` on, some may be missing. */
+  keys(from: string, to: string): Iterator<string, undefined> {
+    // No key is below a single byte that it starts with.
+    const firstMax = (to.charCodeAt(0) || 0) - Number(to.length === 1);
+    this.#addToOrder(from.charCodeAt(0) || 0, firstMax);
+    return this.#order.keys(from);
   }
 
-  /** Puts the keys in order whose first byte is one of these. */
-  #putInOrder(firstMin: number, firstMax: number): void {
+  /** Adds the entries whose keys start with one of these bytes. */
+  #addToOrder(firstMin: number, firstMax: number): void {
     const { size } = this;
     const ends = this.#orderedEnds;
-    const fresh: number[] = [];
     for (let entry = Math.min(...ends.subarray(firstMin, firstMax + 1)); entry < size; entry++) {
       const first = this.#image[this.#table.keyAt(entry)] as number;
       if (first < firstMin || first > firstMax || entry < (ends[first] as number)) continue;
-      fresh.push(entry);
+      this.#order.add(entry);
     }
-    // Adding many keys takes a fraction of the time when they are in order.
-    for (const entry of this.sort(Uint32Array.from(fresh)))
-      this.#order.add(keyText(this.key(entry)));
     ends.fill(size, firstMin, firstMax + 1);
   }
 

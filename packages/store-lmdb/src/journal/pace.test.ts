@@ -1,5 +1,6 @@
-/** How much of a checkpoint a batch waits for, if LMDB is so slow that it gets on only while a batch waits. */
+/** The size of segments, and how much of a checkpoint a batch waits for if LMDB gets on only while a batch waits. */
 import { mkdirSync } from "node:fs";
+import { totalmem } from "node:os";
 import { setImmediate } from "node:timers/promises";
 
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -8,10 +9,14 @@ import type { Tree } from "../tree.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
 import { bytes } from "../../test/support/twin.js";
 import { Journal } from "./journal.js";
+import { grownBytes } from "./pace.js";
 import { Segment } from "./segment.js";
 import { NEW_JOURNAL } from "./state.js";
 
-const SEGMENT_BYTES = 1024 * 1024;
+vi.mock("node:os", { spy: true });
+
+const MIB = 1024 * 1024;
+const SEGMENT_BYTES = MIB;
 /** So many entries fill a hundredth of a segment. A checkpoint has 64 transactions. */
 const ENTRIES_PER_PERCENT = 327;
 
@@ -111,5 +116,25 @@ it.each([30, 60, 90])(
     const waits = await waitsOf(LARGE_STORE, [...shortBatches(150), percent, 1]);
     for (const { transactions } of waits.slice(-2))
       expect(transactions).toBeLessThanOrEqual(percent);
+  },
+);
+
+it.each([
+  { segment: 4, store: 1, memory: 8192, grown: 16 },
+  { segment: 4, store: 9999, memory: 8192, grown: 16 },
+  { segment: 16, store: 127, memory: 8192, grown: 16 },
+  { segment: 16, store: 128, memory: 8192, grown: 32 },
+  { segment: 16, store: 256, memory: 8192, grown: 64 },
+  { segment: 64, store: 9999, memory: 8192, grown: 64 },
+  { segment: 64, store: 1, memory: 8192, grown: 64 },
+  { segment: 16, store: 9999, memory: 1024, grown: 32 },
+  { segment: 4, store: 9999, memory: 256, grown: 16 },
+])(
+  "makes $segment MiB into $grown, in a store of $store with $memory of memory",
+  ({ segment, store, memory, grown }) => {
+    vi.mocked(totalmem).mockReturnValue(2 ** 40);
+    const limit = vi.spyOn(process, "constrainedMemory").mockReturnValue(memory * MIB);
+    onTestFinished(() => limit.mockRestore());
+    expect(grownBytes(4 * MIB, segment * MIB, store * MIB) / MIB).toBe(grown);
   },
 );

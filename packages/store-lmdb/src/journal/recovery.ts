@@ -67,12 +67,12 @@ export async function reuseOrMake(
 }
 
 /**
- * Puts a larger file in place of a segment whose content is in LMDB. If that fails, for want of room or of file handles, the
+ * Puts a file of another size in place of a segment whose content is in LMDB. If that fails, for want of room or of file handles, the
  * segment stays as large as it was.
  *
  * @throws errors of the file system, after which the journal must not be used
  */
-export async function enlarge(files: JournalFiles, old: Segment, bytes: number): Promise<Segment> {
+export async function resize(files: JournalFiles, old: Segment, bytes: number): Promise<Segment> {
   // A file that has its new name must keep it in a power failure.
   await Segment.make(files, old.index, bytes).catch(() => syncDirectory(files.directory));
   const present = await openPresent(files, old.index);

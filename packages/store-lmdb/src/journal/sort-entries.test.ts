@@ -11,7 +11,7 @@ function sorted(keys: readonly Buffer[]): string[] {
   let at = 0;
   for (const key of keys) table.set(at, (at += key.length), at);
   const entries = Uint32Array.from(keys, (_, i) => i);
-  sortEntries(entries, table, image);
+  Array.from(sortEntries(entries, table, image));
   return Array.from(entries, (entry) => (keys[entry] as Buffer).toString("latin1"));
 }
 
@@ -20,7 +20,7 @@ it("sorts entries as their keys' bytes are, whatever they have in common", () =>
   const random = generator(seed);
   const below = (n: number): number => Math.floor(random() * n);
   for (const [letters, length, count] of [
-    [256, 3, 3000],
+    [256, 3, 40_000],
     [2, 14, 3000],
     [10, 40, 300],
     [1, 900, 900],

@@ -1,5 +1,5 @@
 /**
- * Tells which keys LMDB has, while it does not change.
+ * Tells which keys LMDB lacks, while it does not change.
  *
  * Most keys that a segment deletes are entries of the index that came and went within the journal. They lie behind the last entry of
  * their node that LMDB has. So a few gaps between LMDB's keys answer for nearly all of them.
@@ -11,6 +11,8 @@ import type { Tree } from "../tree.js";
 const GAPS_MAX = 16;
 /** To find the end of a gap costs as much as several searches, and may be of no use. So only one in so many misses leads to it. */
 const MISSES_FOR_GAP = 32;
+/** In a large store, nearly all other keys are there, and a search is slow. After so many hits, only one key in so many is searched for. */
+const HITS_FOR_TRUST = 64;
 
 /** LMDB has no key `k` with `from <= k < to`. */
 interface Gap {
@@ -23,16 +25,24 @@ export class TreeKeys {
   /** The oldest first. */
   readonly #gaps: Gap[] = [];
   #misses = 0;
+  /** Since the last miss. */
+  #hits = 0;
 
   constructor(tree: Pick<Tree, "has" | "range">) {
     this.#tree = tree;
   }
 
-  /** @param key must not change while this is used */
-  has(key: Uint8Array): boolean {
+  /**
+   * False only if LMDB lacks the key.
+   *
+   * @param key must not change while this is used
+   */
+  mayHave(key: Uint8Array): boolean {
     for (const { from, to } of this.#gaps)
       if (isBefore(key, to) && !isBefore(key, from)) return false;
-    if (this.#tree.has(key)) return true;
+    const isAssumed = ++this.#hits > HITS_FOR_TRUST && this.#hits % HITS_FOR_TRUST !== 0;
+    if (isAssumed || this.#tree.has(key)) return true;
+    this.#hits = 0;
     if (++this.#misses % MISSES_FOR_GAP === 0) this.#addGap(key);
     return false;
   }
