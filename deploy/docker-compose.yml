@@ -12,8 +12,8 @@ x-server: &server # s1 builds the image for all three.
     VC_CLUSTER: vclock
     VC_SERVERS: s1=s1:9990,s2=s2:9990,s3=s3:9990
   restart: unless-stopped
-  # vc gives its server 10 s to stop.
-  stop_grace_period: 15s
+  # vc gives its server 15 s to stop.
+  stop_grace_period: 20s
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

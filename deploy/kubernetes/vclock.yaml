@@ -33,7 +33,7 @@ spec:
       labels: { app.kubernetes.io/name: vclock }
     spec:
       automountServiceAccountToken: false
-      # vc gives its server 10 s to stop.
+      # vc gives its server 15 s to stop.
       terminationGracePeriodSeconds: 20
       securityContext:
         runAsNonRoot: true

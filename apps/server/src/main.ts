@@ -14,8 +14,8 @@ import { Server } from "./server.js";
 
 const FAILED = 1;
 const USAGE = 2;
-/** A stop that takes so much longer than `limits.stopGraceMs` is cut short. */
-const STOP_OVERDUE_MS = 3_000;
+/** A stop that takes so much longer than `limits.stopGraceMs` is cut short. A large store needs several seconds to empty its journal. */
+const STOP_OVERDUE_MS = 9_000;
 /** A terminal signals the whole process group, and a parent passes the signal on: so soon after the first it is no second. */
 const SAME_SIGNAL_MS = 500;
 

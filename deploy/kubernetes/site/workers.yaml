@@ -32,7 +32,7 @@ spec:
       labels: { app.kubernetes.io/name: vclock-eu }
     spec:
       automountServiceAccountToken: false
-      # vc gives its worker 10 s to stop.
+      # vc gives its worker 15 s to stop.
       terminationGracePeriodSeconds: 20
       securityContext:
         runAsNonRoot: true

@@ -1,7 +1,7 @@
 /** Creates files and directories that survive a crash of the machine. */
 import { randomBytes } from "node:crypto";
 import { constants, existsSync } from "node:fs";
-import { copyFile, link, mkdir, open, rename, unlink } from "node:fs/promises";
+import { copyFile, link, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
 
 /**
@@ -89,6 +89,14 @@ export async function trySpace(directory: string, bytes: number): Promise<void> 
 /** What {@link replaceFile} and {@link createFile} leave behind when the process dies half-way. */
 export function isTemporary(name: string): boolean {
   return /\.[0-9a-f]{12}\.tmp$/.test(name);
+}
+
+/** Deletes the temporary files of these files, which only the caller may write. */
+export async function removeTemporaries(directory: string, of: readonly string[]): Promise<void> {
+  for (const name of await readdir(directory)) {
+    if (isTemporary(name) && of.some((file) => name.startsWith(file)))
+      await unlink(join(directory, name));
+  }
 }
 
 async function viaTemporary(

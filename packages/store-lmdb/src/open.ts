@@ -12,9 +12,17 @@ import {
   DirectoryUnusableError,
   StoreDirectoryError,
 } from "./errors.js";
-import { createFile, makeDirectory, ownBlocks, syncDirectory, trySpace } from "./files.js";
+import {
+  createFile,
+  makeDirectory,
+  ownBlocks,
+  removeTemporaries,
+  syncDirectory,
+  trySpace,
+} from "./files.js";
 import { Hold } from "./hold.js";
 import { Journal } from "./journal/journal.js";
+import { SEGMENT_FILES } from "./journal/segment.js";
 import { parseState } from "./journal/state.js";
 import { LmdbStore } from "./lmdb-store.js";
 import { MARKER_FILE, formatMarker, makeMarker, writeMarker, type Marker } from "./marker.js";
@@ -161,6 +169,7 @@ async function openOnce(opening: Opening, found: Survey, hold: Hold): Promise<Lm
       throw new DirectoryDamagedError(directory, mixed);
     }
     if (found.type !== "store") await writeMarker(directory, marker);
+    await removeTemporaries(directory, SEGMENT_FILES);
     await syncDirectory(directory);
     return await withJournal(opening, environment, marker, hold);
   } catch (error) {

@@ -262,8 +262,8 @@ export class Room {
         for (const write of writes) at += (await write).bytesWritten;
       }
     } catch (error) {
-      // Windows does not truncate through a handle that appends.
-      await truncate(this.path, this.#fileBytes);
+      // Windows does not truncate through a handle that appends. If this fails, a few zeros stay, which does no harm.
+      await truncate(this.path, this.#fileBytes).catch(() => undefined);
       throw error;
     }
     this.#fileBytes = until;

@@ -12,7 +12,7 @@ import type { ServerPlan } from "./plan.js";
 import { startedElsewhere } from "./ports.js";
 import type { ServePresenter } from "./present.js";
 
-const STOP_WITHIN_MS = 10_000;
+const STOP_WITHIN_MS = 15_000;
 /** The limit after a second Ctrl-C: still enough for a server that does not hang. */
 const HURRY_WITHIN_MS = 2_000;
 /** When to report which servers are not ready. */

@@ -1,5 +1,5 @@
 /** The journal of a store that takes many batches, or longer ones than LMDB can keep up with. */
-import { statSync } from "node:fs";
+import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 
@@ -126,4 +126,29 @@ it("holds batches back when a checkpoint is late, not only once there is no room
   goOn();
   await held;
   await store.close();
+});
+
+it("deletes the file that a crash has left while a segment was resized", async () => {
+  const directory = freshDirectory();
+  await (await openLmdbStore({ directory })).close();
+  const left = join(directory, `${SEGMENT_FILES[0]}.0123456789ab.tmp`);
+  writeFileSync(left, "half a segment");
+  await (await openLmdbStore({ directory })).close();
+  expect(existsSync(left)).toBe(false);
+});
+
+it("takes a batch with more sectors of zeros than a record can count", async () => {
+  const MIB = 1024 * 1024;
+  const store = await openWith({ directory: freshDirectory() }, 40 * MIB);
+  onTestFinished(() => store.close());
+  const zeros = (name: string, count: number, size: number) => ({
+    puts: Array.from({ length: count }, (_, i) => [bytes(name + i), new Uint8Array(size)] as const),
+    deletes: [],
+  });
+  // More than the batch waits in the journal, so the batch would go there too.
+  await store.write(zeros("first", 1, MIB / 8));
+  for (let n = 0; n < 9; n++) await store.write(zeros(`doubled ${n}`, 2 ** n, MIB / 16));
+  await store.write(zeros("rest", 48, MIB / 16));
+  await store.write(zeros("large", 33, MIB));
+  expect(store.get(bytes("large32"))).toHaveLength(MIB);
 });

@@ -19,7 +19,7 @@ import type { FoundPair, Tree } from "../tree.js";
 import { Checkpoint } from "./checkpoint.js";
 import { keyText } from "./key-order.js";
 import { layered } from "./layers.js";
-import { RECORD_PUTS_MAX, recordBytes, type LostBatch } from "./record.js";
+import { RECORD_BYTES_MAX, RECORD_PUTS_MAX, recordBytes, type LostBatch } from "./record.js";
 import { NODE_EXTRA_BYTES } from "./overlay.js";
 import { grownBytes, LATE, paceOf, usualBytes } from "./pace.js";
 import { recover, resize, reuseOrMake } from "./recovery.js";
@@ -234,7 +234,7 @@ export class Journal {
    */
   #goesToTree(batch: Batch, bytes: number): boolean {
     if (HEADER_BYTES + bytes > this.#segmentBytesMin) return true;
-    if (batch.puts.length > RECORD_PUTS_MAX) return true;
+    if (batch.puts.length > RECORD_PUTS_MAX || bytes > RECORD_BYTES_MAX) return true;
     return bytes > SHORT_BATCH_BYTES && this.#waitingBytes <= bytes;
   }
 
@@ -315,7 +315,7 @@ export class Journal {
     const tree = this.#tree;
     const bytes = this.#nextSize(segment);
     segment.clear();
-    if (bytes !== segment.size && (await tree.room.canSpare(bytes))) {
+    if (bytes < segment.size || (bytes > segment.size && (await tree.room.canSpare(bytes)))) {
       try {
         return await resize(this.#files(this.#seed as number), segment, bytes);
       } catch (error) {

@@ -40,6 +40,9 @@ export const RECORD_PUTS_MAX = 0xffff;
 
 const ZERO_SECTOR = Buffer.alloc(512);
 
+/** The number of its sectors fits into two bytes, wherever the record begins. */
+export const RECORD_BYTES_MAX: number = (0xffff - 1) * ZERO_SECTOR.length;
+
 const TWO_TO_32 = 2 ** 32;
 
 /** What a record says of itself. */
