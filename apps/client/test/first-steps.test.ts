@@ -118,6 +118,6 @@ it("servers report their release", async () => {
   const reports = await client.statusAll();
   await client.close();
   expect(reports[0]).toMatchObject({
-    release: expect.stringMatching(/^\d+\.\d+\.\d+.*\+denials\./),
+    release: expect.stringMatching(/^\d+\.\d+\.\d+.*\+denials\..*\.patches/),
   });
 });

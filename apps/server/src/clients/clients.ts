@@ -7,13 +7,14 @@ import {
   encodeClientReply,
   requestFrameBytesMax,
 } from "@vclock/protocol";
-import { CAPABILITIES, replyFor, supports } from "@vclock/protocol/internal";
+import { replyFor, supports } from "@vclock/protocol/internal";
 import { type Access, TOKEN_EXPIRED } from "../access/access.js";
 import { type Guest, USER_GONE } from "../access/session.js";
 import type { User } from "../access/user.js";
 import type { Limits } from "../config/limits.js";
 import { messageOf } from "../errors.js";
 import type { Closed, Connection } from "../net/connection.js";
+import { SERVER_CAPABILITIES } from "../net/handshake.js";
 import { nextLook, Quiet } from "../net/quiet.js";
 import type { Complaints } from "../telemetry/complaints.js";
 import type { Log } from "../telemetry/log.js";
@@ -21,11 +22,11 @@ import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { Admission } from "./admission.js";
 import type { Client } from "./client.js";
 import { failure, tooLarge } from "./failure.js";
+import { Pool } from "./pool.js";
 
 const own = createRequire(import.meta.url)("@vclock/server/package.json") as { version: string };
 /** The capabilities distinguish builds that have the same version number. */
-const RELEASE = `${own.version}+${CAPABILITIES.join(".")}`;
-import { Pool } from "./pool.js";
+const RELEASE = `${own.version}+${SERVER_CAPABILITIES.join(".")}`;
 
 export interface ClientsParts {
   /** This server's name, for replies that do not come from the replica. */

@@ -42,6 +42,9 @@ export type Verdict =
 /** The capability of servers that understand `peers/patches.ts`. Clients have no use for it. */
 export const PATCHES = "patches";
 
+/** New ones go last: `vc status` takes the longer list for the later release. */
+export const SERVER_CAPABILITIES: readonly string[] = [...CAPABILITIES, PATCHES];
+
 /** What a person can do about a refusal between servers. */
 const ADVICE: Readonly<Record<Refusal["code"], string>> = {
   version: "install the same version of vclock on both sides",
@@ -78,7 +81,7 @@ export function helloOf(self: Self, lists = false): ServerHello {
     name: self.name,
     node: self.node,
     run: self.run,
-    ...(lists && { capabilities: [...CAPABILITIES, PATCHES] }),
+    ...(lists && { capabilities: SERVER_CAPABILITIES }),
   };
 }
 
