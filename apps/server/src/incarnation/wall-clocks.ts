@@ -61,17 +61,19 @@ export class WallClocks {
 
   /** The corrected clock, and its lead over the slowest corrected clock of a member. So the errors that remain make values stay longer. */
   read(): WallTime {
-    const own = ownOffsetMs();
+    const timeMs = Date.now();
+    const own = ownOffsetMs(timeMs);
     const correctionMs = this.#correctionMs(own);
     let leadMs = 0;
     for (const each of this.#measured.values())
       leadMs = Math.max(leadMs, -skewMs(each, own + correctionMs - each.correctionMs));
-    return { timeMs: Date.now() + correctionMs, leadMs };
+    return { timeMs: timeMs + correctionMs, leadMs };
   }
 
   /** This server's clock, as the other members get it. */
   report(): Omit<ClockDocument, "name"> {
-    return { timeMs: Date.now(), correctionMs: this.#correctionMs(ownOffsetMs()) };
+    const timeMs = Date.now();
+    return { timeMs, correctionMs: this.#correctionMs(ownOffsetMs(timeMs)) };
   }
 
   /** By member, how far its clock is at least ahead of this server's. Negative if it is behind. */
@@ -128,8 +130,9 @@ export class WallClocks {
   }
 }
 
-function ownOffsetMs(): number {
-  return Date.now() - performance.now();
+/** A time and its correction must come from one reading: the clock can jump between two, and values would then expire early. */
+function ownOffsetMs(timeMs = Date.now()): number {
+  return timeMs - performance.now();
 }
 
 /** Only the part of the difference that the delay of the measurement cannot explain. */
