@@ -50,6 +50,8 @@ export function packageTests(
       hookTimeout: timeoutMs,
       expect: { poll: { timeout: (2 * timeoutMs) / 3 } },
       reporters: ["default", ["json", { outputFile: join(dir, "test-results.json") }]],
+      // The summary of a run has messages without diffs, and "expected [ Array(2) ]" explains no rare failure.
+      chaiConfig: { truncateThreshold: 2_000 },
       disableConsoleIntercept: true,
       ...test,
       // The published packages have msgpackr without its native part, which reads texts in its own way.
