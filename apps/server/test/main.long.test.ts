@@ -208,6 +208,19 @@ describe("SIGTERM", () => {
     });
     expect(await first.process.ended).toEqual({ code: 0, signal: null });
   });
+
+  it("exits with 1 when the store does not close in time, and loses no update", async () => {
+    const [config] = await configs(1, { limits: { stopGraceMs: 100 } });
+    const stuck = join(import.meta.dirname, "support", "stuck-disk.cjs");
+    const first = run(config, { NODE_OPTIONS: `--require ${JSON.stringify(stuck)}` });
+    const { port } = await first.untilListening();
+    await (await untilServing(port)).update("k", "v");
+    first.signal("SIGTERM");
+    expect(await first.ended).toEqual({ code: 1, signal: null });
+    expect(first.log.at(-1)).toMatchObject({ event: "stop-overdue" });
+    await start(config!);
+    expect((await (await untilServing(port)).status()).status.keys).toBe(1);
+  });
 });
 
 describe("kill -9", () => {

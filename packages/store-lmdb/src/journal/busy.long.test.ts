@@ -1,5 +1,5 @@
 /** The journal of a store that takes many batches, or longer ones than LMDB can keep up with. */
-import { existsSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 
@@ -9,7 +9,12 @@ import { openLmdbStore, openWith } from "../open.js";
 import { Tree } from "../tree.js";
 import { batchOf, lastIn } from "../../test/support/batches.js";
 import { lastTransaction } from "../../test/support/data-file.js";
-import { abandoned, freshDirectory, freshDirectoryInMemory } from "../../test/support/directory.js";
+import {
+  abandoned,
+  freshDirectory,
+  freshDirectoryInMemory,
+  freshDisk,
+} from "../../test/support/directory.js";
 import { bytes, follow, pairsIn, pairsOf, type Twin } from "../../test/support/twin.js";
 import { SEGMENT_FILES } from "./segment.js";
 
@@ -38,8 +43,8 @@ it("has larger segments once they have been full, and is whole at any moment of 
   await again.close();
 });
 
-it("has still larger segments while the store is large, and gives them back when it is closed", async () => {
-  const directory = freshDirectoryInMemory();
+/** A store whose segments have grown to 16 times their first size. */
+async function largeStore(directory: string) {
   const first = 16 * 1024;
   const store = await openWith({ directory }, first);
   const sizes = (): string =>
@@ -55,11 +60,35 @@ it("has still larger segments while the store is large, and gives them back when
   }
   expect(seen).toContain("4,4");
   expect(sizes()).toBe("16,16");
+  const expectWhole = async (): Promise<void> => {
+    const again = await openWith({ directory }, first);
+    expect(pairsIn(again)).toEqual(pairsOf(twin));
+    await again.close();
+  };
+  return { store, sizes, expectWhole };
+}
+
+it("has still larger segments while the store is large, and gives them back when it is closed", async () => {
+  const { store, sizes, expectWhole } = await largeStore(freshDirectoryInMemory());
   await store.close();
   expect(sizes()).toBe("4,4");
-  const again = await openWith({ directory }, first);
-  expect(pairsIn(again)).toEqual(pairsOf(twin));
-  await again.close();
+  await expectWhole();
+});
+
+it.each([
+  ["gives large segments back on a disk that is nearly full", 80 * 1024, "4,4"],
+  ["keeps large segments, and all batches, on a disk without room for new ones", 0, "16,16"],
+])("%s", async (_, freeBytes, expected) => {
+  const disk = freshDisk("256m");
+  const { store, sizes, expectWhole } = await largeStore(join(disk.path, "store"));
+  const reserve = join(disk.path, "reserve");
+  writeFileSync(reserve, Buffer.alloc(freeBytes, 1));
+  disk.fill();
+  rmSync(reserve);
+  await store.close();
+  expect(sizes()).toBe(expected);
+  disk.makeRoom();
+  await expectWhole();
 });
 
 it("takes no batch that fits only the larger of its segments", async () => {
