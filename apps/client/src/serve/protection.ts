@@ -4,7 +4,7 @@
 import { existsSync } from "node:fs";
 
 import type { ServerOptions } from "@vclock/server";
-import type { AccessList } from "@vclock/server/access";
+import type { AccessDocument } from "@vclock/server/access";
 import { count, shellWord } from "@vclock/toolkit/text";
 
 import { advice, vc } from "../cli/hint.js";
@@ -66,18 +66,21 @@ export async function checkProtection(
 ): Promise<string> {
   if (tls !== undefined) for (const { name } of servers) readTls(tls, name);
   if (clusterSecretFile !== undefined) checkClusterSecret(clusterSecretFile);
-  const users = accessFile && (await readUsers(accessFile));
   return protectionLine({
     encryption: tls === undefined ? "none" : "tls",
     servers: clusterSecretFile ? "secret" : tls ? "certificates" : "none",
-    users:
-      users === undefined ? undefined : `${count(users.users.size, "user")} in ${accessFile?.path}`,
+    users: accessFile && `${countUsers(await readUsers(accessFile))} in ${accessFile.path}`,
     allowUnprotected,
   });
 }
 
+function countUsers({ users, issuers = {} }: AccessDocument): string {
+  const [named, more] = [count(Object.keys(users).length, "user"), Object.keys(issuers).length];
+  return more === 0 ? named : `${named} and ${count(more, "JWT issuer")}`;
+}
+
 /** @throws ConfigError when the access file does not exist, or is invalid */
-async function readUsers({ path, source }: NamedFile): Promise<AccessList> {
+async function readUsers({ path, source }: NamedFile): Promise<AccessDocument> {
   if (!existsSync(path)) {
     throw ConfigError.of(
       source,
@@ -86,9 +89,9 @@ async function readUsers({ path, source }: NamedFile): Promise<AccessList> {
     );
   }
   const text = readText(path, source);
-  const { AccessFileError, AccessList: List, parseAccess } = await import("@vclock/server/access");
+  const { AccessFileError, parseAccess } = await import("@vclock/server/access");
   try {
-    return new List(parseAccess(text));
+    return parseAccess(text);
   } catch (error) {
     if (!(error instanceof AccessFileError)) throw error;
     throw ConfigError.of(source, `${path}: ${error.message}`);
@@ -103,8 +106,8 @@ async function readUsers({ path, source }: NamedFile): Promise<AccessList> {
 export async function signInCommand({ vc }: Call, security: Security): Promise<string | undefined> {
   const { accessFile, token } = security;
   if (accessFile === undefined) return undefined;
-  const users = await readUsers(accessFile);
-  const { may } = await import("@vclock/server/access");
+  const { AccessList, may } = await import("@vclock/server/access");
+  const users = new AccessList(await readUsers(accessFile));
   // Another terminal does not have this one's VC_TOKEN.
   const isThere = token !== undefined && token.source !== "VC_TOKEN";
   const own = isThere
