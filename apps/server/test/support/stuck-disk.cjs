@@ -7,7 +7,7 @@ process.once("SIGTERM", () => (isStuck = true));
 const { open } = files;
 files.open = async (...args) => {
   const file = await open(...args);
-  const { close } = file;
+  const close = file.close.bind(file);
   // As a real call would, the timer keeps the process alive.
   file.close = () => (isStuck ? new Promise(() => setInterval(() => {}, 1_000)) : close());
   return file;
