@@ -75,8 +75,9 @@ export async function checkProtection(
 }
 
 function countUsers({ users, issuers = {} }: AccessDocument): string {
-  const [named, more] = [count(Object.keys(users).length, "user"), Object.keys(issuers).length];
-  return more === 0 ? named : `${named} and ${count(more, "JWT issuer")}`;
+  const usersText = count(Object.keys(users).length, "user");
+  const issuerCount = Object.keys(issuers).length;
+  return issuerCount === 0 ? usersText : `${usersText} and ${count(issuerCount, "JWT issuer")}`;
 }
 
 /** @throws ConfigError when the access file does not exist, or is invalid */

@@ -48,7 +48,7 @@ describe.each([
     expect(yearsOff(timeMs - leadMs)).toBe(0);
   });
 
-  it("is reported with the correction that belongs to its time", async () => {
+  it("reports a time and a correction from the same reading", async () => {
     const clocks = await measured();
     const { timeMs, correctionMs } = duringJump(from, to, () => clocks.report());
     expect(yearsOff(timeMs + correctionMs)).toBe(Math.max(0, yearsOff(timeMs)));
