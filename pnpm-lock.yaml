@@ -172,7 +172,7 @@ catalogs:
       specifier: 4.6.7
       version: 4.6.7
 
-pnpmfileChecksum: sha256-k3z85DEhzCtOfd/LRaAzgTD4/TDF0zCoXcxF5nChmwo=
+pnpmfileChecksum: sha256-nzhYU5bU9J7/fNLFUiFqMQI/GRcifwo1HxEyOnAmXmU=
 
 importers:
 

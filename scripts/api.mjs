@@ -1,6 +1,8 @@
-// Keeps the public API of each package as text, one file for each entry point: `packages/clock/api/index.api.md`. Compares these files
-// with the built declarations; `npm run api -- --write` updates them. Fails when a line of the last release is missing.
-// api-extractor reads the built declarations, follows them across files and leaves out what is `@internal`.
+// Keeps the public API of each package as text, one file for each entry point:
+// `packages/clock/api/index.api.md`. Compares these files with the built declarations;
+// `npm run api -- --write` updates them. Fails when a line of the last release is missing.
+// api-extractor reads the built declarations, follows them across files and leaves out what is
+// `@internal`.
 import {
   existsSync,
   mkdirSync,
@@ -38,7 +40,8 @@ const loud = { logLevel: ExtractorLogLevel.Error };
 const silent = { logLevel: ExtractorLogLevel.None };
 
 /**
- * The entry points of a package that have types, apart from `./internal…`, which only our own packages use.
+ * The entry points of a package that have types, apart from `./internal…`, which only our own
+ * packages use.
  *
  * @returns name (`index` for `.`) and declarations, below the package, of each
  */

@@ -1,6 +1,6 @@
-// Builds the commands for start.mjs and vc.mjs, and prints one line on standard error.
-// A stamp holds the path, size and time of every source file, so an up-to-date build costs milliseconds. When the stamp
-// differs, turbo compares the contents and builds what has changed.
+// Builds the commands for start.mjs and vc.mjs, and prints one line on standard error. A stamp
+// holds the path, size and time of every source file, so an up-to-date build costs milliseconds.
+// When the stamp differs, turbo compares the contents and builds what has changed.
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,7 +32,9 @@ function fingerprint(dirs) {
   return hash.digest("hex");
 }
 
-/** Brings `dist/` of all packages and apps up to date, or ends this process with the build's errors. */
+/**
+ * Brings `dist/` of all packages and apps up to date, or ends this process with the build's errors.
+ */
 export function ensureBuilt() {
   const dirs = workspaceDirs().filter((dir) => !/^(?:bench$|apps\/site$|examples\/)/.test(dir));
   const wanted = fingerprint(dirs);

@@ -1,5 +1,6 @@
-// Writes the JavaScript of the package in the current folder to its dist/: a file for each entry point, and some for what they share.
-// Node takes about a millisecond to load a file, and the sources have hundreds. Part of `build`, after tsc, which writes the types.
+// Writes the JavaScript of the package in the current folder to its dist/: a file for each entry
+// point, and some for what they share. Node takes about a millisecond to load a file, and the
+// sources have hundreds. Part of `build`, after tsc, which writes the types.
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,7 +12,10 @@ const dist = join(cwd, "dist");
 
 const { exports, imports = {} } = JSON.parse(readFileSync(join(cwd, "package.json"), "utf8"));
 
-/** The source of each entry point, and of each file that a condition can choose, by the name of its file in dist/. */
+/**
+ * The source of each entry point, and of each file that a condition can choose, by the name of its
+ * file in dist/.
+ */
 const entries = [exports, ...Object.values(imports)]
   .flatMap((targets) => Object.values(targets))
   .filter((entry) => typeof entry === "object")

@@ -1,5 +1,6 @@
-// Checks that each package whose public API changed is named in a changeset. Compares the snapshots in `PACKAGE/api/` with those of
-// the base branch. `node scripts/check-changes.mjs [BASE]`; BASE is the pull request's target or `main`.
+// Checks that each package whose public API changed is named in a changeset. Compares the snapshots
+// in `PACKAGE/api/` with those of the base branch. `node scripts/check-changes.mjs [BASE]`; BASE is
+// the pull request's target or `main`.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -16,7 +17,8 @@ const isChangeset = (path) => /^\.changeset\/(?!README\.md$)[^/]+\.md$/.test(pat
  *
  * @param packages `dir` and `name` of each public package
  * @param changed paths that differ from the base: changed, new or gone
- * @param base paths that the base has. A package without any snapshot there has nothing to be compared with
+ * @param base paths that the base has. A package without any snapshot there has nothing to be
+ *   compared with
  * @param read gives the text of a changeset, undefined for one that is gone
  */
 export function missingChangesets(packages, { changed, base, read }) {

@@ -1,4 +1,5 @@
-// Holds the files of deploy/ for protected clusters to what vc makes and takes, and asks a protected server as they do.
+// Holds the files of deploy/ for protected clusters to what vc makes and takes, and asks a
+// protected server as they do.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,5 @@
-// Holds the workers of deploy/kubernetes/site to what Kubernetes and vc take, and starts one as its pod does.
+// Holds the workers of deploy/kubernetes/site to what Kubernetes and vc take, and starts one as its
+// pod does.
 import { execFile, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";

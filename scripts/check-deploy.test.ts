@@ -1,4 +1,5 @@
-// Holds what deploy/ names to the truth: flags, ports, paths and times are those of vc, metrics those of a running server.
+// Holds what deploy/ names to the truth: flags, ports, paths and times are those of vc, metrics
+// those of a running server.
 import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

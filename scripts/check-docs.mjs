@@ -1,6 +1,6 @@
-// Checks the documents against the repository: links have a target, the source files, scripts and scenarios
-// that they name exist, decision 8 lists the dependencies, all of them and no others, and SPEC.md and
-// the README of the checker know each of its rules.
+// Checks the documents against the repository: links have a target, the source files, scripts and
+// scenarios that they name exist, decision 8 lists the dependencies, all of them and no others, and
+// SPEC.md and the README of the checker know each of its rules.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -25,8 +25,9 @@ const anchorsOf = (markdown) =>
 /**
  * The problems of one document, as messages.
  *
- * @param repository `read(path)` returns a file's text, `""` for a folder, undefined when there is neither;
- *   `names` are the names of all source files and scenarios, `scripts` those of package.json
+ * @param repository `read(path)` returns a file's text, `""` for a folder, undefined when there is
+ *   neither; `names` are the names of all source files and scenarios, `scripts` those of
+ *   package.json
  */
 export function checkDocument(file, markdown, { read, names, scripts }) {
   const problems = [];

@@ -1,4 +1,5 @@
-// Holds what .github/ names to the truth: commands are those of vc, and forms are as GitHub takes them.
+// Holds what .github/ names to the truth: commands are those of vc, and forms are as GitHub takes
+// them.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 

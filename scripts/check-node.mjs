@@ -1,4 +1,5 @@
-// Says which version of Node is needed. Imported first by every script that a new user may run, so its syntax is old.
+// Says which version of Node is needed. Imported first by every script that a new user may run, so
+// its syntax is old.
 import { readFileSync } from "node:fs";
 
 const { engines } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));

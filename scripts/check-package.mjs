@@ -1,5 +1,5 @@
-// Packs the package in the current folder as it would be published, and checks the tarball: our own rules
-// (package-rules.mjs), publint for the entry points, attw for their types.
+// Packs the package in the current folder as it would be published, and checks the tarball: our own
+// rules (package-rules.mjs), publint for the entry points, attw for their types.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";

@@ -9,9 +9,9 @@
 //   sdk <- keyv, local, unstorage
 //   toolkit <- cli, driver, dashboard; tests of all
 //
-// Examples import what is published, whatever it is, and nothing imports them.
-// What a package publishes may import what its arrows allow; its tests also what devDependencies name.
-// And every environment variable that a test reads is part of the key of its cached results.
+// Examples import what is published, whatever it is, and nothing imports them. What a package
+// publishes may import what its arrows allow; its tests also what devDependencies name. And every
+// environment variable that a test reads is part of the key of its cached results.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -62,7 +62,8 @@ const allowed = {
     "@vclock/toolkit",
     "@vclock/trace",
   ],
-  // Built into the files that the server publishes, which therefore names it among its devDependencies.
+  // Built into the files that the server publishes, which therefore names it among its
+  // devDependencies.
   "@vclock/dashboard": ["@vclock/clock", "@vclock/protocol", "@vclock/toolkit", "@vclock/trace"],
   // Made of the documents and docstrings of all others; its tests import some of them.
   "@vclock/site": [],
@@ -80,7 +81,10 @@ const allowed = {
 
 const unpublished = new Set(["@vclock/dashboard", "@vclock/site", "@vclock/toolkit"]);
 
-/** Which workspace packages the code of one may import; `undefined` for those that are not held to anything. */
+/**
+ * Which workspace packages the code of one may import; `undefined` for those that are not held to
+ * anything.
+ */
 function arrowsOf(name) {
   const isExample = name.startsWith("@vclock/example-");
   return isExample
@@ -104,7 +108,8 @@ export function isTestFile(file) {
 /**
  * What is wrong with one file, as messages.
  *
- * @param pkg the package the file is in: `name`, `dir`, and the `devDependencies` names its tests may use
+ * @param pkg the package the file is in: `name`, `dir`, and the `devDependencies` names its tests
+ *   may use
  */
 export function checkFile(file, source, pkg) {
   const problems = [];
@@ -140,13 +145,17 @@ export function checkFolders(files) {
     .map(([folder, count]) => `${folder}: ${count} source files; group them by job`);
 }
 
-/** With `UPDATE_…`, tests write files: turbo does not pass it on. The others say how a program is run, not what it does. */
+/**
+ * With `UPDATE_…`, tests write files: turbo does not pass it on. The others say how a program is
+ * run, not what it does.
+ */
 const unkeyed = /^(?:UPDATE_.*|PATH|NODE_ENV)$/;
 
 /**
  * The environment variables whose change would not run a test again, as messages.
  *
- * @param env the names that turbo.json has for this package's tests; `*` at the end of one stands for any text
+ * @param env the names that turbo.json has for this package's tests; `*` at the end of one stands
+ *   for any text
  */
 export function checkVariables(file, source, env) {
   const isKeyed = (name) =>
@@ -169,7 +178,10 @@ function checkManifest(dir, manifest) {
     .map((name) => `${dir}/package.json: ${manifest.name} must not depend on ${name}`);
 }
 
-/** `npm install git+https://…` reads the root's package.json, and installs `dependencies` beside `vc`. */
+/**
+ * `npm install git+https://…` reads the root's package.json, and installs `dependencies` beside
+ * `vc`.
+ */
 function checkRoot() {
   const { catalog } = parse(readFileSync(join(root, "pnpm-workspace.yaml"), "utf8"));
   const externals = externalsOf(closureOf("@vclock/cli").map(({ manifest }) => manifest));

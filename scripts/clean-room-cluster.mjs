@@ -35,7 +35,8 @@ async function within(msMax, what, condition) {
  *
  * @param {string} cwd
  * @param {"Ctrl-C" | "SIGTERM"} stop
- * @param {(servers: string[], env: NodeJS.ProcessEnv) => Promise<void>} program also uses the servers
+ * @param {(servers: string[], env: NodeJS.ProcessEnv) => Promise<void>} program also uses the
+ *   servers
  */
 export async function tryCluster(cwd, stop, program) {
   const ports = await freePorts(6);

@@ -3,7 +3,9 @@
 /** Entry points that do something when they are loaded: a server process, and tests for vitest. */
 const active = new Set(["@vclock/server/main", "@vclock/replica/conformance"]);
 
-/** The types of unstorage need those of all its drivers, so they compile only with `skipLibCheck`. */
+/**
+ * The types of unstorage need those of all its drivers, so they compile only with `skipLibCheck`.
+ */
 const unchecked = new Set(["@vclock/unstorage"]);
 
 /** What code may import: `@vclock/clock`, `@vclock/clock/vector`, … */

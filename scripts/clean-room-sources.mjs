@@ -1,4 +1,5 @@
-// Installs `vc` and the SDK where no registry has them: from the files of `npm run pack`, and from a git repository.
+// Installs `vc` and the SDK where no registry has them: from the files of `npm run pack`, and from
+// a git repository.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";

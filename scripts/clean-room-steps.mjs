@@ -12,7 +12,10 @@ export const typeTools = () =>
     (name) => `${name}@${readJson("node_modules", name, "package.json").version}`,
   );
 
-/** Runs a program to its end. @returns {Promise<string>} its standard output; rejects with its whole output when it fails */
+/**
+ * Runs a program to its end.
+ * @returns {Promise<string>} its standard output; rejects with its whole output when it fails
+ */
 export function run(name, args, { cwd, env = plainEnv() }) {
   return new Promise((resolve, reject) => {
     const child = spawn(name, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"] });

@@ -1,7 +1,8 @@
-// Tries the packages as a new user does: installs the packed tarballs into an empty folder with npm, type-checks and runs a
-// program as an ES module and from CommonJS, starts three servers with `npx vc`, writes, reads and stops them, and installs `vc`
-// globally. Then installs from files of `npm run pack`, and from git. `node scripts/clean-room.mjs --node 22,24,26` does the
-// same on the newest releases of these versions of Node.
+// Tries the packages as a new user does: installs the packed tarballs into an empty folder with
+// npm, type-checks and runs a program as an ES module and from CommonJS, starts three servers with
+// `npx vc`, writes, reads and stops them, and installs `vc` globally. Then installs from files of
+// `npm run pack`, and from git. `node scripts/clean-room.mjs --node 22,24,26` does the same on the
+// newest releases of these versions of Node.
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
-// Copies the built page into the server's package: `apps/dashboard/dist` to `public/` in the current folder.
+// Copies the built page into the server's package: `apps/dashboard/dist` to `public/` in the
+// current folder.
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 

@@ -1,5 +1,6 @@
-// Copies what the app in the current folder uses of packages/toolkit to its dist/toolkit, and makes the app import that copy: a
-// published package cannot depend on a private one. Part of an app's `build`, after tsc.
+// Copies what the app in the current folder uses of packages/toolkit to its dist/toolkit, and makes
+// the app import that copy: a published package cannot depend on a private one. Part of an app's
+// `build`, after tsc.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 

@@ -11,7 +11,10 @@ export function readJson(...path) {
   return JSON.parse(readFileSync(join(root, ...path), "utf8"));
 }
 
-/** The folders of all workspace packages, below the root: `packages/clock`, …, `examples/…`, `bench`. */
+/**
+ * The folders of all workspace packages, below the root: `packages/clock`, …, `examples/…`,
+ * `bench`.
+ */
 export function workspaceDirs() {
   const below = (parent) => readdirSync(join(root, parent)).map((name) => `${parent}/${name}`);
   return [...below("packages"), ...below("apps"), ...below("examples"), "bench"].filter((dir) =>
@@ -26,15 +29,18 @@ export function publicPackages() {
     .filter(({ manifest }) => manifest.private !== true);
 }
 
-/** The environment without the variables that npm adds for scripts, for programs that behave differently under npm. */
+/**
+ * The environment without the variables that npm adds for scripts, for programs that behave
+ * differently under npm.
+ */
 export function plainEnv() {
   const added = /^npm_(?!config_)|^npm_config_(?:call|package|prefix|local_prefix|global_prefix)$/i;
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.test(name)));
 }
 
 /**
- * The environment for the workspace's tools. They come first on PATH, where turbo looks for pnpm. `VCLOCK_NODE` makes turbo's cached
- * results valid for one version of Node.
+ * The environment for the workspace's tools. They come first on PATH, where turbo looks for pnpm.
+ * `VCLOCK_NODE` makes turbo's cached results valid for one version of Node.
  */
 export function toolEnv() {
   return {

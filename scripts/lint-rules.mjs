@@ -1,4 +1,5 @@
 // Our own rules for oxlint.
+import { commentWidth } from "./comment-width.mjs";
 
 /** The names under which code holds the text of an error. */
 const TEXT = /^(?:message|reason|hint)$|[a-z](?:Message|Reason|Hint)$/;
@@ -9,7 +10,10 @@ const CONVERSIONS = /^(?:toLowerCase|toUpperCase|trim|trimStart|trimEnd|slice|to
 
 const nameOf = (node) => (node.type === "MemberExpression" ? node.property : node).name ?? "";
 
-/** Whether an expression is the text of an error: `error.message`, `hint ?? ""`, `messageOf(error)`, `String(error)`. */
+/**
+ * Whether an expression is the text of an error: `error.message`, `hint ?? ""`, `messageOf(error)`,
+ * `String(error)`.
+ */
 function isText(node) {
   switch (node?.type) {
     case "Identifier":
@@ -33,13 +37,19 @@ function isText(node) {
   }
 }
 
-/** Whether an expression is a sentence or a constant. A single word, as in `reason === "not-allowed"`, is a code. */
+/**
+ * Whether an expression is a sentence or a constant. A single word, as in
+ * `reason === "not-allowed"`, is a code.
+ */
 function isSentence(node) {
   if (node?.type === "Literal") return typeof node.value === "string" && node.value.includes(" ");
   return node?.type === "TemplateLiteral" || /^[A-Z][A-Z_]+$/.test(node?.name);
 }
 
-/** Forbids decisions by the text of an error: rewording it would change what the program does. Rewording it for display is allowed. */
+/**
+ * Forbids decisions by the text of an error: rewording it would change what the program does.
+ * Rewording it for display is allowed.
+ */
 const noErrorText = {
   create(context) {
     const report = (node) =>
@@ -70,4 +80,7 @@ const noErrorText = {
   },
 };
 
-export default { meta: { name: "vclock" }, rules: { "no-error-text": noErrorText } };
+export default {
+  meta: { name: "vclock" },
+  rules: { "comment-width": commentWidth, "no-error-text": noErrorText },
+};

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
@@ -41,4 +41,23 @@ it("the project's linter rejects decisions by the text of an error, and nothing 
   const found = [...stdout.matchAll(/sample\.ts:(\d+):.*no-error-text/g)];
   const numbers = found.map(([, line]) => Number(line)).toSorted((a, b) => a - b);
   expect(numbers.map((line) => lines[line - 1])).toEqual(FORBIDDEN);
+});
+
+it("the formatter wraps comments at 100 columns, and leaves their code as it is", () => {
+  const dir = mkdtempSync(join(tmpdir(), "vclock-lint-"));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  const words = (count: number): string => "word ".repeat(count).trim();
+  const example = `/**\n * @example\n * call(${words(30)})\n */\nlet c;\n`;
+  const file = join(dir, "sample.ts");
+  writeFileSync(
+    file,
+    `// ${words(25)}\nlet a;\n/** ${words(18)} @returns b */\nlet b;\n${example}`,
+  );
+  const oxlint = join(root, "node_modules/oxlint/bin/oxlint");
+  const args = [oxlint, "-c", "scripts/comment-width.json", "--fix", file];
+  spawnSync(process.execPath, args, { cwd: root });
+  const block = `/**\n * ${words(18)}\n * @returns b\n */`;
+  expect(readFileSync(file, "utf8")).toBe(
+    `// ${words(19)}\n// ${words(6)}\nlet a;\n${block}\nlet b;\n${example}`,
+  );
 });

@@ -1,4 +1,5 @@
-// `npm run pack`: writes a tarball of each published package into dist/. `npm install FILE` installs it anywhere.
+// `npm run pack`: writes a tarball of each published package into dist/. `npm install FILE`
+// installs it anywhere.
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";

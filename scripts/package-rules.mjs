@@ -1,5 +1,5 @@
-// The repository's own rules for the tarballs of published packages. check-package.mjs applies them; publint and attw, which it
-// runs too, have the general rules.
+// The repository's own rules for the tarballs of published packages. check-package.mjs applies
+// them; publint and attw, which it runs too, have the general rules.
 import { join } from "node:path";
 
 const site = "https://github.com/vclock/vclock";
@@ -10,7 +10,10 @@ const belongs = [
   /^dist\/.+\.(?:js|d\.ts)(?:\.map)?$/,
   /^src\/.+\.ts$/,
 ];
-/** The conditions of an entry point, in order. Only this repository's own tools use `@vclock/source`. */
+/**
+ * The conditions of an entry point, in order. Only this repository's own tools use
+ * `@vclock/source`.
+ */
 const conditions = ["@vclock/source", "types", "default"];
 const neverBelongs = /\.(?:test|bench)\.|\/testing\/|__snapshots__|(?:^|\/)\.|node_modules/;
 
@@ -106,7 +109,10 @@ function checkFiles({ manifest, files, licence }) {
 const passesOn = (text) =>
   text.split("\n").every((line) => /^(?:(?:im|ex)port (?:\{.*|"[^"]+");)?$/.test(line));
 
-/** Each built file with code has a map, and maps lead to sources that a debugger, or an editor, finds: packed too, or in the map itself. */
+/**
+ * Each built file with code has a map, and maps lead to sources that a debugger, or an editor,
+ * finds: packed too, or in the map itself.
+ */
 function checkMaps({ files }) {
   const mapOf = (path) => {
     const url = /^\/\/# sourceMappingURL=(.+)$/m.exec(files.get(path))?.[1];

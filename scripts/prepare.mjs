@@ -1,5 +1,6 @@
-// Makes the package that `npm install git+https://…` installs: builds `vc`, and writes it into dist/vc with all it needs of this
-// repository, and an entry point for its SDK. npm runs this in a clone of its own as `prepare`, pnpm as `prepack`.
+// Makes the package that `npm install git+https://…` installs: builds `vc`, and writes it into
+// dist/vc with all it needs of this repository, and an entry point for its SDK. npm runs this in a
+// clone of its own as `prepare`, pnpm as `prepack`.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,9 +12,10 @@ const {
   npm_command: command,
   npm_execpath: manager = "",
 } = process.env;
-// In a developer's checkout, pnpm runs `prepare` after each installation, and `npm run pack` runs `prepack`. For a package from git,
-// npm runs `prepare` twice: the first time, with this variable, after it has installed the dependencies in its clone. The user agent does
-// not tell npm from pnpm, because an npm that a pnpm script starts takes it over.
+// In a developer's checkout, pnpm runs `prepare` after each installation, and `npm run pack` runs
+// `prepack`. For a package from git, npm runs `prepare` twice: the first time, with this variable,
+// after it has installed the dependencies in its clone. The user agent does not tell npm from pnpm,
+// because an npm that a pnpm script starts takes it over.
 const isEarly = !/np[mx]-cli\.js$/.test(manager) || process.env._PACOTE_NO_PREPARE_ !== undefined;
 const isForPackage = event === "prepare" ? !isEarly : command !== "run-script";
 

@@ -1,5 +1,5 @@
-// A minimal package registry on this machine, to install tarballs that depend on each other by version. npm asks for a package's
-// document, then for its tarball.
+// A minimal package registry on this machine, to install tarballs that depend on each other by
+// version. npm asks for a package's document, then for its tarball.
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

@@ -1,6 +1,7 @@
-// Makes a whole release to a temporary registry on this machine: versions and changelogs from the changesets, build, publish,
-// install into an empty folder, `vc --version`. Then shows what npm would show for each package. Works in a copy
-// of the working tree. The registry is verdaccio, which npx downloads.
+// Makes a whole release to a temporary registry on this machine: versions and changelogs from the
+// changesets, build, publish, install into an empty folder, `vc --version`. Then shows what npm
+// would show for each package. Works in a copy of the working tree. The registry is verdaccio,
+// which npx downloads.
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {

@@ -1,5 +1,6 @@
-// Checks the versions that `changeset version` gave the packages. It can make a major release that no changeset asks for, when a package
-// leaves the range of a peer dependency, and the packages of a `fixed` group then all follow.
+// Checks the versions that `changeset version` gave the packages. It can make a major release that
+// no changeset asks for, when a package leaves the range of a peer dependency, and the packages of
+// a `fixed` group then all follow.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -22,7 +23,8 @@ export function versionsIn(copy) {
 /**
  * Calls `version`, which applies the changesets of a copy of the repository.
  *
- * @throws if a package gets a new major version although no changeset asks for one, or a `fixed` group has several versions
+ * @throws if a package gets a new major version although no changeset asks for one, or a `fixed`
+ *   group has several versions
  */
 export function checkVersions(copy, version) {
   const asksMajor = readdirSync(join(copy, ".changeset"))

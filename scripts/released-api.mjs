@@ -1,5 +1,6 @@
-// `released-api.txt` holds every line of the last release's API snapshots. Programs rely on them, so `npm run api` fails when one is
-// missing from the snapshots in `PACKAGE/api/`. `node scripts/released-api.mjs` records the current snapshots as released;
+// `released-api.txt` holds every line of the last release's API snapshots. Programs rely on them,
+// so `npm run api` fails when one is missing from the snapshots in `PACKAGE/api/`.
+// `node scripts/released-api.mjs` records the current snapshots as released;
 // `npm run release:version` runs it.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +10,10 @@ import { listFiles, root } from "./lib.mjs";
 
 const file = join(root, "scripts/released-api.txt");
 
-/** Whether a line is code of a declaration: not blank, a comment, an import, Markdown or only closing brackets. */
+/**
+ * Whether a line is code of a declaration: not blank, a comment, an import, Markdown or only
+ * closing brackets.
+ */
 const isPromise = (line) => !/^\s*(?:$|\/[/*]|\* |import |[#>`]|[\])};,]+$)/.test(line);
 
 /** The code of snapshots, each below its path. */
@@ -32,7 +36,10 @@ function* promises(text) {
   }
 }
 
-/** The lines of `released` that are missing from the snapshots, as messages with path and declaration. */
+/**
+ * The lines of `released` that are missing from the snapshots, as messages with path and
+ * declaration.
+ */
 export function missingPromises(released, snapshots) {
   const text = ({ path, declaration, line }) =>
     line.startsWith(declaration) ? `${path}: ${line}` : `${path}: ${declaration}: ${line}`;

@@ -7,8 +7,8 @@ import { root } from "./lib.mjs";
 const repeatMs = 500;
 
 /**
- * Turns one Ctrl-C into one SIGINT. The terminal signals npm and this process, and npm forwards its signal too, which a command
- * would take for a second Ctrl-C.
+ * Turns one Ctrl-C into one SIGINT. The terminal signals npm and this process, and npm forwards its
+ * signal too, which a command would take for a second Ctrl-C.
  */
 function ignoreRepeatedInterrupts() {
   const emit = process.emit.bind(process);
@@ -23,7 +23,10 @@ function ignoreRepeatedInterrupts() {
   };
 }
 
-/** Whether the shell finds the running command by its name, for example through a link to this clone in /usr/local/bin. */
+/**
+ * Whether the shell finds the running command by its name, for example through a link to this clone
+ * in /usr/local/bin.
+ */
 function isOnPath(file, { PATH = "", npm_lifecycle_event: byNpm }) {
   const isNamed = ["vc", "vclock"].includes(basename(file));
   return byNpm === undefined && isNamed && PATH.split(delimiter).includes(dirname(file));

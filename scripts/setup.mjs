@@ -1,6 +1,7 @@
-// Installs the dependencies when needed, with the pnpm version that package.json pins. After a clone, `npm test` and `npm start`
-// need only Node and npm. A stamp in node_modules/ records the last installation, so an up-to-date one costs milliseconds.
-// Prints on standard error only: the standard output belongs to `npm run vc`.
+// Installs the dependencies when needed, with the pnpm version that package.json pins. After a
+// clone, `npm test` and `npm start` need only Node and npm. A stamp in node_modules/ records the
+// last installation, so an up-to-date one costs milliseconds. Prints on standard error only: the
+// standard output belongs to `npm run vc`.
 import "./check-node.mjs";
 
 import { spawnSync } from "node:child_process";

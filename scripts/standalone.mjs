@@ -1,5 +1,6 @@
-// Packs a published package so that it installs by itself, from a file or from git: the packages of this repository that it needs are
-// in its node_modules. On npm, they are packages of their own. The adapters are the exception: they use the SDK of the project.
+// Packs a published package so that it installs by itself, from a file or from git: the packages of
+// this repository that it needs are in its node_modules. On npm, they are packages of their own.
+// The adapters are the exception: they use the SDK of the project.
 import {
   cpSync,
   existsSync,
@@ -14,8 +15,9 @@ import { join } from "node:path";
 import { publicPackages, root, runTool } from "./lib.mjs";
 
 /**
- * A program shares clients and errors with these, and npm never merges a bundled copy of the SDK with the program's.
- * `@vclock/local` cannot be one: it needs the same copy of `@vclock/clock` as its SDK.
+ * A program shares clients and errors with these, and npm never merges a bundled copy of the SDK
+ * with the program's. `@vclock/local` cannot be one: it needs the same copy of `@vclock/clock` as
+ * its SDK.
  */
 const adapters = new Set(["@vclock/keyv", "@vclock/unstorage"]);
 
@@ -44,7 +46,11 @@ export function externalsOf(manifests) {
   return Object.fromEntries(all.filter(([name]) => !own.has(name)).sort());
 }
 
-/** Packs a package of the workspace as for npm, unless `cache` has it, and copies its files into `target`. @returns its package.json */
+/**
+ * Packs a package of the workspace as for npm, unless `cache` has it, and copies its files into
+ * `target`.
+ * @returns its package.json
+ */
 function copyPacked({ dir, manifest: { name } }, target, cache) {
   const unpacked = join(cache, name);
   if (!existsSync(unpacked)) {
@@ -63,7 +69,8 @@ function writeManifest(folder, manifest) {
 }
 
 /**
- * Writes the package `name` into the folder `target`, with the packages of this repository that it needs.
+ * Writes the package `name` into the folder `target`, with the packages of this repository that it
+ * needs.
  *
  * @param cache a temporary folder, which several calls can share
  * @returns its version

@@ -1,5 +1,6 @@
-// `npm start`: builds, then runs three servers with the playground on this machine until Ctrl-C. Their data is in .vclock/.
-// Servers log warnings only, so the suggestions stay visible. `npm start -- --log-level info` shows more.
+// `npm start`: builds, then runs three servers with the playground on this machine until Ctrl-C.
+// Their data is in .vclock/. Servers log warnings only, so the suggestions stay visible.
+// `npm start -- --log-level info` shows more.
 import { ensureBuilt } from "./build.mjs";
 import { root } from "./lib.mjs";
 import { runVc } from "./run-vc.mjs";

@@ -32,8 +32,9 @@ const MESSAGE_LINES_MAX = 8;
 const lacksProgram = ({ status, fullName }) => status !== "passed" && /\bSKIPPED: /.test(fullName);
 
 /**
- * Counts passed and failed tests, and says where each failure is and how its message begins. A test file that fails as a whole
- * (it does not compile, for example) reports no test and counts as one failed test.
+ * Counts passed and failed tests, and says where each failure is and how its message begins. A test
+ * file that fails as a whole (it does not compile, for example) reports no test and counts as one
+ * failed test.
  *
  * @param needsPrograms whether a test that is skipped for a missing program counts as failed
  * @returns {{ passed: number, failed: number, failures: string[] }}

@@ -1,7 +1,7 @@
-// `npm test`: builds, checks and tests everything, and goes on when something fails. The last line is `N passed, N failed`. It counts
-// tests only; the exit code and the lines above it tell of the other checks.
-// `npm test -- --force` ignores turbo's cache. `npm run test:long` adds what takes longer: the files `*.long.test.ts`, and an installation of
-// the packages as users do it.
+// `npm test`: builds, checks and tests everything, and goes on when something fails. The last line
+// is `N passed, N failed`. It counts tests only; the exit code and the lines above it tell of the
+// other checks. `npm test -- --force` ignores turbo's cache. `npm run test:long` adds what takes
+// longer: the files `*.long.test.ts`, and an installation of the packages as users do it.
 import { spawn } from "node:child_process";
 
 import { root, toolEnv } from "./lib.mjs";

@@ -1,4 +1,5 @@
-// `./vc`, or `npm run --silent vc -- …`: the `vc` command from this checkout, installed and built first when needed.
+// `./vc`, or `npm run --silent vc -- …`: the `vc` command from this checkout, installed and built
+// first when needed.
 import "./setup.mjs";
 
 import { ensureBuilt } from "./build.mjs";

@@ -6,7 +6,8 @@ export default defineConfig({
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   build: {
     target: "es2023",
-    // One script, one style sheet: the content security policy allows no inline code and no data: modules.
+    // One script, one style sheet: the content security policy allows no inline code and no data:
+    // modules.
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     reportCompressedSize: true,

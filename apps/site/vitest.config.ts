@@ -17,7 +17,10 @@ const config = packageTests(
   withExamples,
 );
 
-/** The guides connect to localhost:9990, :9980 and :9999. Their examples run with the servers of `test/guide-servers.ts`. */
+/**
+ * The guides connect to localhost:9990, :9980 and :9999. Their examples run with the servers of
+ * `test/guide-servers.ts`.
+ */
 const guideServers = {
   name: "vclock:guide-servers",
   enforce: "pre" as const,

@@ -21,7 +21,10 @@ export function deviceOf(openCopy: (name: string) => Promise<Copy>): object {
   let changed = (): void => {};
   return {
     open: async (name: string) => void (copy = await openCopy(name)),
-    /** @returns how long it took to open and to sync. @throws unless so many values have the label */
+    /**
+     * @returns how long it took to open and to sync.
+     * @throws unless so many values have the label
+     */
     async pull(name: string, count: number, label: string) {
       const startMs = now();
       copy = await openCopy(name);

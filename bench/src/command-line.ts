@@ -1,5 +1,6 @@
 /**
- * `npm run bench -- [BENCHMARK…] [FLAGS]`: one table of flags, from which the command line is read and the help is written.
+ * `npm run bench -- [BENCHMARK…] [FLAGS]`: one table of flags, from which the command line is read
+ * and the help is written.
  */
 import { parseArgs } from "node:util";
 import type { Consistency } from "@vclock/sdk";

@@ -1,6 +1,6 @@
 /**
- * The command. Exits with 0 when everything was measured, 1 when something failed, 2 for a mistake on the command line, and 130
- * when it was interrupted.
+ * The command. Exits with 0 when everything was measured, 1 when something failed, 2 for a mistake
+ * on the command line, and 130 when it was interrupted.
  */
 import { UsageError } from "./command-line.js";
 import { run } from "./run.js";

@@ -8,8 +8,9 @@ export function median(values: readonly number[]): number {
 }
 
 /**
- * The median of the ratios of two lists of measurements, one ratio for each round that has both figures. A moment in which the
- * machine is slow then affects both sides of a ratio. `undefined` without any.
+ * The median of the ratios of two lists of measurements, one ratio for each round that has both
+ * figures. A moment in which the machine is slow then affects both sides of a ratio. `undefined`
+ * without any.
  */
 export function medianRatio<T>(
   ours: readonly T[],

@@ -1,5 +1,6 @@
 /**
- * What a benchmark starts and writes: processes and a folder, all gone when it ends, however it ends.
+ * What a benchmark starts and writes: processes and a folder, all gone when it ends, however it
+ * ends.
  */
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -36,7 +37,8 @@ export class Workspace {
   /**
    * Resolves with the result of `work`.
    *
-   * @throws the reason of the signal, or the error of a process that ended on its own; `work` then goes on without its processes
+   * @throws the reason of the signal, or the error of a process that ended on its own; `work` then
+   *   goes on without its processes
    */
   static async use<T>(
     { parent = tmpdir(), profiles, signal }: WorkspaceOptions,
@@ -64,7 +66,10 @@ export class Workspace {
     return mkdtemp(join(this.directory, `${name}-`));
   }
 
-  /** Starts a program, with `env` added to its environment. If it ends before it is stopped, the benchmark fails. */
+  /**
+   * Starts a program, with `env` added to its environment. If it ends before it is stopped, the
+   * benchmark fails.
+   */
   start(name: string, program: string, args: readonly string[], env = {}): ServerProcess {
     this.#end.signal.throwIfAborted();
     const started = new ServerProcess({

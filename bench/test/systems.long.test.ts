@@ -1,5 +1,6 @@
 /**
- * Each system for real: started, filled and used. Systems that are not installed are named and left out.
+ * Each system for real: started, filled and used. Systems that are not installed are named and left
+ * out.
  */
 import { describe, expect, it } from "vitest";
 import { BENCHMARKS } from "../src/benchmarks.js";

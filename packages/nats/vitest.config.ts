@@ -5,7 +5,10 @@ const config = packageTests(import.meta.dirname, {
   setupFiles: ["test/support/readme-server.ts"],
 });
 
-/** The README's examples talk to localhost:4222; when they run as tests, to a server of their own. Without one, they do nothing. */
+/**
+ * The README's examples talk to localhost:4222; when they run as tests, to a server of their own.
+ * Without one, they do nothing.
+ */
 const readmeServer = {
   name: "vclock:readme-server",
   enforce: "pre" as const,

@@ -6,7 +6,10 @@ const config = packageTests(import.meta.dirname, {
   setupFiles: ["test/support/readme-cluster.ts"],
 });
 
-/** The README's examples talk to localhost:9990, :9980 and :9999; when they run as tests, to servers of their own. */
+/**
+ * The README's examples talk to localhost:9990, :9980 and :9999; when they run as tests, to servers
+ * of their own.
+ */
 const readmeServers = {
   name: "vclock:readme-servers",
   enforce: "pre" as const,

@@ -14,7 +14,8 @@ import { readmeBlocks, readmeExamples } from "./readme.js";
  *
  * @param dir the package's folder: `import.meta.dirname` of its `vitest.config.ts`
  * @param test settings of `test` that this package wants different
- * @param documents globs, from the folder, of further Markdown files whose examples run as tests of this package
+ * @param documents globs, from the folder, of further Markdown files whose examples run as tests of
+ *   this package
  */
 export function packageTests(
   dir: string,
@@ -50,11 +51,13 @@ export function packageTests(
       hookTimeout: timeoutMs,
       expect: { poll: { timeout: (2 * timeoutMs) / 3 } },
       reporters: ["default", ["json", { outputFile: join(dir, "test-results.json") }]],
-      // The summary of a run has messages without diffs, and "expected [ Array(2) ]" explains no rare failure.
+      // The summary of a run has messages without diffs, and "expected [ Array(2) ]" explains no
+      // rare failure.
       chaiConfig: { truncateThreshold: 2_000 },
       disableConsoleIntercept: true,
       ...test,
-      // The published packages have msgpackr without its native part, which reads texts in its own way.
+      // The published packages have msgpackr without its native part, which reads texts in its own
+      // way.
       env: { MSGPACKR_NATIVE_ACCELERATION_DISABLED: "true", ...test.env },
       setupFiles: [...seed, ...[test.setupFiles ?? []].flat()],
     },

@@ -14,7 +14,9 @@ export interface ReadmeBlock {
   readonly runs: boolean;
 }
 
-/** Finds the ` ```ts ` blocks of a Markdown text, in order. Blocks in other languages are skipped. */
+/**
+ * Finds the ` ```ts ` blocks of a Markdown text, in order. Blocks in other languages are skipped.
+ */
 export function readmeBlocks(markdown: string): ReadmeBlock[] {
   const blocks: ReadmeBlock[] = [];
   let heading = "";
@@ -65,7 +67,8 @@ const blockId = /^(?<file>.*\.md)\.(?<line>\d+)\.ts$/;
  * Each block is a module of its own, so blocks may use `import` (the package by its name, too) and
  * `await` at the top, and share nothing. The module of the block in line 12 is `README.md.12.ts`.
  *
- * @param dir the folder of the package that files elsewhere import by name; the files' own unless told
+ * @param dir the folder of the package that files elsewhere import by name; the files' own unless
+ *   told
  */
 export function readmeExamples(dir?: string): Plugin {
   return {

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 "use strict";
-// CommonJS (see package.json beside it), because Node starts faster without its loader of ES modules.
+// CommonJS (see package.json beside it), because Node starts faster without its loader of ES
+// modules.
 const module_ = require("node:module");
 const { existsSync } = require("node:fs");
 const path = require("node:path");

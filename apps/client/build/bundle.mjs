@@ -1,5 +1,5 @@
-// Bundles the source into bundle/, which `bin/run.js` loads, so that a command loads few files. It is CommonJS, because Node's
-// loader of ES modules takes longer to start than reading a key takes.
+// Bundles the source into bundle/, which `bin/run.js` loads, so that a command loads few files. It
+// is CommonJS, because Node's loader of ES modules takes longer to start than reading a key takes.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -12,8 +12,8 @@ const out = join(dir, "bundle");
 const imported = /^const (\w+) = ((?:__import(?:Default|Star)\()?require\("[^"]+"\)\)?);$/gm;
 
 /**
- * oclif loads all of itself at the start, although a command needs only the parser. This plugin delays each `require` until its
- * module is used.
+ * oclif loads all of itself at the start, although a command needs only the parser. This plugin
+ * delays each `require` until its module is used.
  */
 const requireLate = {
   name: "require-late",
@@ -47,7 +47,10 @@ const commandLoaders = {
   },
 };
 
-/** What oclif needs only for help, plugins and spinners: the beginnings of paths. It is larger than all that a command uses of it. */
+/**
+ * What oclif needs only for help, plugins and spinners: the beginnings of paths. It is larger than
+ * all that a command uses of it.
+ */
 const SELDOM = [
   ...["help/command", "help/formatter", "help/index", "ux/", "module-loader", "performance"].map(
     (part) => `@oclif/core/lib/${part}`,
@@ -86,7 +89,10 @@ const findCommon = {
   },
 };
 
-/** Each file begins with this. It loads large modules that most commands do not need when one of their exports is first used. */
+/**
+ * Each file begins with this. It loads large modules that most commands do not need when one of
+ * their exports is first used.
+ */
 const LOAD_LATE = `{
   const load = require;
   const late = ["./seldom.cjs", "node:crypto", "node:http", "node:https", "node:tls"];
@@ -118,7 +124,8 @@ const bundle = await rolldown({
   cwd: dir,
   input: { vc: "src/start.ts" },
   platform: "node",
-  // Servers run in their own processes, oclif reads the installed packages, only one command makes certificates, and none uses a WebSocket.
+  // Servers run in their own processes, oclif reads the installed packages, only one command makes
+  // certificates, and none uses a WebSocket.
   external: [
     /^@vclock\/server(?!\/access)/,
     "@oclif/core/execute",
@@ -149,7 +156,8 @@ const { output } = await bundle.write({
   intro: LOAD_LATE,
   entryFileNames: "[name].cjs",
   chunkFileNames: "[name].cjs",
-  // One file for what most commands use, instead of one for each set of commands that share a part of it.
+  // One file for what most commands use, instead of one for each set of commands that share a part
+  // of it.
   codeSplitting: {
     includeDependenciesRecursively: false,
     groups: [

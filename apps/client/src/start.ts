@@ -1,6 +1,6 @@
 /**
- * The entry point of `vc`, which `bin/run.js` loads. To start faster, most commands run directly. Only help, completion and
- * unknown commands load oclif with its table of all commands.
+ * The entry point of `vc`, which `bin/run.js` loads. To start faster, most commands run directly.
+ * Only help, completion and unknown commands load oclif with its table of all commands.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Data that was served with an access file stays protected in a backup, and after a restore on another machine. */
+/**
+ * Data that was served with an access file stays protected in a backup, and after a restore on
+ * another machine.
+ */
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";

@@ -1,4 +1,7 @@
-/** Files of other tools, and files that could mean two things: what `vc import` stores, and what it says. */
+/**
+ * Files of other tools, and files that could mean two things: what `vc import` stores, and what it
+ * says.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

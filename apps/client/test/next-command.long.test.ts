@@ -1,5 +1,6 @@
 /**
- * Runs the commands that `vc` suggests exactly as printed. None of them may start a server without the user's data.
+ * Runs the commands that `vc` suggests exactly as printed. None of them may start a server without
+ * the user's data.
  */
 import { spawn, type ChildProcess } from "node:child_process";
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";

@@ -1,5 +1,6 @@
 /**
- * The files that npm publishes, in another folder: without the repository around them, and first without dependencies.
+ * The files that npm publishes, in another folder: without the repository around them, and first
+ * without dependencies.
  */
 import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";

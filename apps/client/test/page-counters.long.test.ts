@@ -1,5 +1,6 @@
 /**
- * Counters, values that expire and merged values on the page, while another client writes through another server.
+ * Counters, values that expire and merged values on the page, while another client writes through
+ * another server.
  */
 import { readFileSync } from "node:fs";
 

@@ -1,5 +1,6 @@
 /**
- * One key on the page: its value is edited, copied and saved, and a conflict is compared and merged, while another client writes as well.
+ * One key on the page: its value is edited, copied and saved, and a conflict is compared and
+ * merged, while another client writes as well.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,5 +1,6 @@
 /**
- * Keys on the page while another client writes as well: no value is lost, and none is changed by being edited.
+ * Keys on the page while another client writes as well: no value is lost, and none is changed by
+ * being edited.
  */
 import type { Client } from "@vclock/sdk";
 import { chromiumPath, skipped } from "@vclock/toolkit/browser";

@@ -29,7 +29,8 @@ describe.skipIf(chromiumPath === undefined)(`long names on the page${skipped}`, 
   });
 
   it("are shortened, and still differ", async () => {
-    // Only this key's events: a time is shown for the first event of each second, which could be a connection's.
+    // Only this key's events: a time is shown for the first event of each second, which could be a
+    // connection's.
     const page = await shared.look(`trace/${encodeURIComponent(KEY)}`);
     const lanes = page.locator(".lanes .server");
     await expect

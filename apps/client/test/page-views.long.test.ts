@@ -1,5 +1,6 @@
 /**
- * The servers' page in a real Chromium, used as a person uses it, while servers are disconnected, paused and restarted.
+ * The servers' page in a real Chromium, used as a person uses it, while servers are disconnected,
+ * paused and restarted.
  */
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * Commands in pipes and files: standard output has what a program needs, byte for byte, and nothing else.
+ * Commands in pipes and files: standard output has what a program needs, byte for byte, and nothing
+ * else.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -46,7 +46,10 @@ afterAll(async () => {
   files.remove();
 });
 
-/** Runs `vc` with the config file, as the user with this token; with an input as a process of its own. */
+/**
+ * Runs `vc` with the config file, as the user with this token; with an input as a process of its
+ * own.
+ */
 function vc(token: string | undefined, args: readonly string[], input?: string): Promise<Finished> {
   const env = { VC_CONFIG: files.config, ...(token === undefined ? {} : { VC_TOKEN: token }) };
   return input === undefined ? runCommand(args, env) : runVc(args, env, input);

@@ -1,6 +1,7 @@
 /**
- * Three servers behind real nginx and HAProxy, configured as docs/guides/load-balancers.md says: update, conflict, resolve and watch, from
- * curl and from the dashboard. Both map the name kv.example to this machine.
+ * Three servers behind real nginx and HAProxy, configured as docs/guides/load-balancers.md says:
+ * update, conflict, resolve and watch, from curl and from the dashboard. Both map the name
+ * kv.example to this machine.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";

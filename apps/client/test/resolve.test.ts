@@ -1,5 +1,6 @@
 /**
- * `vc resolve` replaces only what the user has seen: with a context, and with the commands that it suggests.
+ * `vc resolve` replaces only what the user has seen: with a context, and with the commands that it
+ * suggests.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 

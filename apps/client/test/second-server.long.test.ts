@@ -1,5 +1,6 @@
 /**
- * A second server of one name: what users see when their list of servers has a wrong address for a server that runs.
+ * A second server of one name: what users see when their list of servers has a wrong address for a
+ * server that runs.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -207,7 +207,8 @@ describe.skipIf(natsVersion === undefined)(`moving to a site${skipped}`, () => {
           /Interrupted\. Until then, .* keys were copied\.\n.*run the same command/,
         );
       }
-      // Every other key changes meanwhile, but none that a killed process may have left without a record.
+      // Every other key changes meanwhile, but none that a killed process may have left without a
+      // record.
       const copied = keys.slice(0, 100);
       await old?.updateMany(copied.map((key) => [key, "b"]));
       expect(await migrate()).toMatchObject({ conflicts: 0, changed: 5 });

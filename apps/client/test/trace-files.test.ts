@@ -1,5 +1,6 @@
 /**
- * `vc trace FILE...`: logs in the encodings and shapes in which people have them, in several files, and longer than a screen.
+ * `vc trace FILE...`: logs in the encodings and shapes in which people have them, in several files,
+ * and longer than a screen.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

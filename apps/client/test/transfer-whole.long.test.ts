@@ -1,4 +1,7 @@
-/** An export and an import keep all that a key has, also in another cluster: siblings, the time left, and counters. */
+/**
+ * An export and an import keep all that a key has, also in another cluster: siblings, the time
+ * left, and counters.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

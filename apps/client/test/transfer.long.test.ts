@@ -180,7 +180,8 @@ it("an export during updates is a causally consistent cut", async () => {
   const end = new AbortController();
   let n = 0;
   const writing = (async () => {
-    // Each update has seen the one before. In turn, a key is near the beginning and the end of an export.
+    // Each update has seen the one before. In turn, a key is near the beginning and the end of an
+    // export.
     while (!end.signal.aborted && n < keys) {
       n += 1;
       await client.update(`c:${n % 2 === 0 ? n : keys - n}`, n, { consistency: "one" });

@@ -85,7 +85,10 @@ function useTitle({ view, key = "" }: Place, cluster: Cluster | undefined): void
   useEffect(() => void (document.title = text), [text]);
 }
 
-/** The server of this page does not answer; others may. It is below the page, and always in sight, so that nothing moves while the reader types. */
+/**
+ * The server of this page does not answer; others may. It is below the page, and always in sight,
+ * so that nothing moves while the reader types.
+ */
 function Gone({ cluster, isSignedIn }: { cluster: Cluster | undefined; isSignedIn: boolean }) {
   const others = cluster?.members.filter(({ page }) => page !== undefined) ?? [];
   return (

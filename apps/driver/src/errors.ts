@@ -39,7 +39,10 @@ export class ServerProcessError extends DriverError {
   readonly code = "VC_DRIVER_SERVER";
 }
 
-/** A step that is impossible in the servers' current state, such as resuming a server that is not paused. */
+/**
+ * A step that is impossible in the servers' current state, such as resuming a server that is not
+ * paused.
+ */
 export class StepError extends DriverError {
   readonly code = "VC_DRIVER_STEP";
 }
@@ -80,7 +83,10 @@ export interface InputProblem {
   readonly message: string;
 }
 
-/** Histories or schedules that cannot be read. The message has one line for each mistake: `file:line: message`. */
+/**
+ * Histories or schedules that cannot be read. The message has one line for each mistake:
+ * `file:line: message`.
+ */
 export class InputSyntaxError extends DriverError {
   readonly code = "VC_DRIVER_INPUT";
   constructor(
@@ -105,7 +111,10 @@ export function reason(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Runs `act` on something that the user has named, such as a file. @throws UsageError `what: reason` if it fails */
+/**
+ * Runs `act` on something that the user has named, such as a file.
+ * @throws UsageError `what: reason` if it fails
+ */
 export function orUsageError<T>(what: string, act: () => T): T {
   try {
     return act();

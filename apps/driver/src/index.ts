@@ -1,5 +1,6 @@
 /**
- * Scenarios for a vclock cluster: real server processes, injected faults, and expectations that must hold.
+ * Scenarios for a vclock cluster: real server processes, injected faults, and expectations that
+ * must hold.
  *
  * The `vc-driver` command is built on this module. Tests of other programs can use it, too.
  *

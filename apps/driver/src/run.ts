@@ -21,7 +21,9 @@ export interface RunOptions {
   readonly fixedPorts?: boolean;
   /** Use these ports for every scenario. A scenario with fewer servers uses the first ones. */
   readonly ports?: readonly number[];
-  /** How many scenarios to play at a time: 1 by default, and always 1 unless ports are free ones. */
+  /**
+   * How many scenarios to play at a time: 1 by default, and always 1 unless ports are free ones.
+   */
   readonly jobs?: number;
   /** Skip all further scenarios once one has failed. */
   readonly bail?: boolean;

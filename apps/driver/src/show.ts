@@ -41,7 +41,9 @@ export function showDot(dot: Dot): string {
   return `${nameOf(dot.node)}:${dot.counter}`;
 }
 
-/** How many updates of each server a clock covers, by position. All incarnations of a server add up. */
+/**
+ * How many updates of each server a clock covers, by position. All incarnations of a server add up.
+ */
 export function countsOf(clock: VersionVector, servers: number): readonly number[] {
   const counts = Array.from({ length: servers }, () => 0);
   for (const [node, counter] of clock) {

@@ -14,22 +14,34 @@ export abstract class ServerError extends Error {
   }
 }
 
-/** Options that cannot be honoured; the message names the first field and says why. Nothing was started. */
+/**
+ * Options that cannot be honoured; the message names the first field and says why. Nothing was
+ * started.
+ */
 export class InvalidOptionsError extends ServerError {
   readonly code = "VC_SERVER_OPTIONS";
 }
 
-/** A port could not be bound: in use, not allowed, or no address of this machine. Nothing was started. */
+/**
+ * A port could not be bound: in use, not allowed, or no address of this machine. Nothing was
+ * started.
+ */
 export class ListenError extends ServerError {
   readonly code = "VC_SERVER_LISTEN";
 }
 
-/** The data directory was refused: damaged, foreign, of a newer format, or held by another process. `cause` is the store's. */
+/**
+ * The data directory was refused: damaged, foreign, of a newer format, or held by another process.
+ * `cause` is the store's.
+ */
 export class DataDirectoryError extends ServerError {
   readonly code = "VC_SERVER_DATA";
 }
 
-/** Another process runs under this server's name, with other data, and the cluster keeps that one. The message says which. */
+/**
+ * Another process runs under this server's name, with other data, and the cluster keeps that one.
+ * The message says which.
+ */
 export class NameTakenError extends ServerError {
   readonly code = "VC_SERVER_NAME_TAKEN";
 }
@@ -39,7 +51,10 @@ export class TooManyLivesError extends ServerError {
   readonly code = "VC_SERVER_LIVES";
 }
 
-/** The site of this worker cannot be reached, does not exist, or has a log that cannot be read. `cause` is the error of `@vclock/nats`. */
+/**
+ * The site of this worker cannot be reached, does not exist, or has a log that cannot be read.
+ * `cause` is the error of `@vclock/nats`.
+ */
 export class SiteFailedError extends ServerError {
   readonly code = "VC_SERVER_SITE";
 }

@@ -1,9 +1,10 @@
 /**
  * One server as a process.
  *
- * Takes its options as JSON from the first argument, or from VC_SERVER_CONFIG; a text that is not JSON names a file that is.
- * Says on standard output, in one line, where it listens; logs to standard error. SIGTERM and SIGINT stop it, a second one at
- * once. Exits with 0 when it was stopped, 1 when it failed, 2 for a configuration that cannot be honoured.
+ * Takes its options as JSON from the first argument, or from VC_SERVER_CONFIG; a text that is not
+ * JSON names a file that is. Says on standard output, in one line, where it listens; logs to
+ * standard error. SIGTERM and SIGINT stop it, a second one at once. Exits with 0 when it was
+ * stopped, 1 when it failed, 2 for a configuration that cannot be honoured.
  */
 import { readFileSync } from "node:fs";
 import { decodeFile } from "@vclock/trace";
@@ -14,9 +15,15 @@ import { Server } from "./server.js";
 
 const FAILED = 1;
 const USAGE = 2;
-/** A stop that takes so much longer than `limits.stopGraceMs` is cut short. A large store needs several seconds to empty its journal. */
+/**
+ * A stop that takes so much longer than `limits.stopGraceMs` is cut short. A large store needs
+ * several seconds to empty its journal.
+ */
 const STOP_OVERDUE_MS = 9_000;
-/** A terminal signals the whole process group, and a parent passes the signal on: so soon after the first it is no second. */
+/**
+ * A terminal signals the whole process group, and a parent passes the signal on: so soon after the
+ * first it is no second.
+ */
 const SAME_SIGNAL_MS = 500;
 
 function readSettings(): Settings {
@@ -107,7 +114,10 @@ function stopOnSignals(server: Server, stopMsMax: number, opened: OpenLog): void
   else stop("the parent's end");
 }
 
-/** With a channel to its parent, a server says when it is ready for requests: the parent may have no permission to ask. */
+/**
+ * With a channel to its parent, a server says when it is ready for requests: the parent may have no
+ * permission to ask.
+ */
 function notifyParent(): void {
   if (process.connected) process.send?.({ type: "serving" }, () => undefined);
 }

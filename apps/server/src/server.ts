@@ -36,9 +36,15 @@ const CLOSE_MS = 1_000;
 export type ClosedReason =
   /** `stop` was called. */
   | { readonly type: "stopped" }
-  /** Another process uses its id, because a data directory was copied. A person decides which one continues. */
+  /**
+   * Another process uses its id, because a data directory was copied. A person decides which one
+   * continues.
+   */
   | { readonly type: "twin"; readonly reason: string }
-  /** The disk or an invariant failed. End the process: it recovers from the disk when it starts again. */
+  /**
+   * The disk or an invariant failed. End the process: it recovers from the disk when it starts
+   * again.
+   */
   | { readonly type: "failed"; readonly error: unknown };
 
 export class Server {
@@ -70,7 +76,10 @@ export class Server {
   #over = false;
   #close: (reason: ClosedReason) => void = () => undefined;
 
-  /** @param ownsProcess whether the process does nothing but run this server. The metrics then cover the whole process. */
+  /**
+   * @param ownsProcess whether the process does nothing but run this server. The metrics then cover
+   *   the whole process.
+   */
   constructor(settings: Settings, log: Log, ownsProcess: boolean) {
     this.#settings = settings;
     this.#log = log;
@@ -237,8 +246,8 @@ export class Server {
   }
 
   /**
-   * Stops accepting connections, answers requests in flight while clients move to other servers, finishes the batch, and
-   * closes the store. Calling it again waits for the same.
+   * Stops accepting connections, answers requests in flight while clients move to other servers,
+   * finishes the batch, and closes the store. Calling it again waits for the same.
    */
   stop(): Promise<void> {
     this.#stopping ??= this.#stop();

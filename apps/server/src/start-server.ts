@@ -19,18 +19,23 @@ export interface RunningServer {
   /** The server's status; after it has stopped, the last one. */
   status(): ServerStatus;
   /**
-   * Resolves once the server is serving. On first start, the members have to meet first, and a member that lost its disk
-   * catches up: until then it forwards requests, or they wait. Later, the server may be busy again with a large transfer.
+   * Resolves once the server is serving. On first start, the members have to meet first, and a
+   * member that lost its disk catches up: until then it forwards requests, or they wait. Later, the
+   * server may be busy again with a large transfer.
    *
    * @throws ServerStoppedError if it stops, or has stopped
    */
   untilServing(): Promise<void>;
   /**
-   * Finishes requests in flight and rejects new ones with `stopped` until the clients have moved to other servers, at most
-   * for `limits.stopGraceMs`. Then finishes the batch and closes the store. Calling it again waits for the same.
+   * Finishes requests in flight and rejects new ones with `stopped` until the clients have moved to
+   * other servers, at most for `limits.stopGraceMs`. Then finishes the batch and closes the store.
+   * Calling it again waits for the same.
    */
   stop(): Promise<void>;
-  /** Resolves with the reason once the server has stopped; never rejects. After `failed`, end the process. */
+  /**
+   * Resolves with the reason once the server has stopped; never rejects. After `failed`, end the
+   * process.
+   */
   readonly closed: Promise<ClosedReason>;
   /** Stops the server at the end of the block: `await using server = await startServer(…)`. */
   [Symbol.asyncDispose](): Promise<void>;
@@ -42,7 +47,8 @@ type WithLatest = Omit<ServerOptions, "mergeRules"> & {
 };
 
 /**
- * Starts a server in this process. Resolves once it listens; `untilServing` resolves once it serves.
+ * Starts a server in this process. Resolves once it listens; `untilServing` resolves once it
+ * serves.
  *
  * @throws InvalidOptionsError for an invalid option
  * @throws DataDirectoryError if the data directory cannot be used
@@ -54,7 +60,10 @@ type WithLatest = Omit<ServerOptions, "mergeRules"> & {
  * await server.stop();
  */
 export function startServer(options: WithLatest): Promise<RunningServer>;
-/** The same without the merge rule `latest`. `Parameters<typeof startServer>` is that of the last signature. */
+/**
+ * The same without the merge rule `latest`. `Parameters<typeof startServer>` is that of the last
+ * signature.
+ */
 export function startServer(options: ServerOptions): Promise<RunningServer>;
 export async function startServer(options: WithLatest): Promise<RunningServer> {
   const settings = checkOptions(options as ServerOptions);
@@ -66,7 +75,8 @@ export async function startServer(options: WithLatest): Promise<RunningServer> {
 }
 
 /**
- * Starts a server for a test: alone, on a free port, in memory, without logs and a page. Resolves once it serves.
+ * Starts a server for a test: alone, on a free port, in memory, without logs and a page. Resolves
+ * once it serves.
  *
  * @param options those of `startServer` that should be different
  * @example

@@ -1,4 +1,7 @@
-/** What the admission guarantees for stalled readers of large replies, and for requests from many workers. */
+/**
+ * What the admission guarantees for stalled readers of large replies, and for requests from many
+ * workers.
+ */
 import { CausalContext } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { metric } from "./support/metrics.js";
@@ -16,7 +19,8 @@ const READS = [
   [`/v1/changes?prefix=${KEY}&since=beginning`, "changes"],
 ] as const;
 
-// Each has a host of its own: the replies to readers that are leaving would count for the next ones.
+// Each has a host of its own: the replies to readers that are leaving would count for the next
+// ones.
 it.each(HOSTS.flatMap((kind) => READS.map(([path, type]) => [kind, path, type] as const)))(
   "stalled readers of a %s get only the replies that fit in the budget: %s",
   async (kind, path, type) => {

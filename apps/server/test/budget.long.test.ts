@@ -8,7 +8,10 @@ import { metric } from "./support/metrics.js";
 import { waitFor } from "./support/wait-for.js";
 
 const MIB = 1 << 20;
-/** Together, clients may have this much in flight; each that has nothing may use a reserve of the same size. */
+/**
+ * Together, clients may have this much in flight; each that has nothing may use a reserve of the
+ * same size.
+ */
 const CLIENT_BYTES_MAX = 8 * MIB;
 /** The reserve, and the one request that each client may send beyond its share. */
 const HELD_MAX = 24;

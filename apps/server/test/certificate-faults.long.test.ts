@@ -1,4 +1,7 @@
-/** Certificates that openssl makes, as an operator's own authority would: a server names the reason why it could not connect with them. */
+/**
+ * Certificates that openssl makes, as an operator's own authority would: a server names the reason
+ * why it could not connect with them.
+ */
 import { execFileSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -20,7 +20,10 @@ const HELLO: Hello = {
   role: "client",
   agent: "test",
 };
-/** A client that was connected before still gets its answers: whatever happened closed one connection and nothing else. */
+/**
+ * A client that was connected before still gets its answers: whatever happened closed one
+ * connection and nothing else.
+ */
 async function stillServes(client: TestClient): Promise<void> {
   expect(await client.texts("any")).toEqual([]);
 }

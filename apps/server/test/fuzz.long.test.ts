@@ -1,4 +1,7 @@
-/** No body makes a server fail, or costs it more than linear time. The server runs in this process, so its CPU time is measured. */
+/**
+ * No body makes a server fail, or costs it more than linear time. The server runs in this process,
+ * so its CPU time is measured.
+ */
 import { fuzz } from "@vclock/toolkit/fuzz";
 import { expect, it } from "vitest";
 import { alone, ask, OURS, value } from "./support/http.js";

@@ -1,4 +1,7 @@
-/** What the admission guarantees: over every transport, at a server, and at a worker that passes the requests on. */
+/**
+ * What the admission guarantees: over every transport, at a server, and at a worker that passes the
+ * requests on.
+ */
 import { CausalContext } from "@vclock/clock";
 import { TTL_MS_MAX } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,7 @@
-/** What programs see of the HTTP port, as snapshots: the OpenAPI document, and the response to each kind of wrong request. */
+/**
+ * What programs see of the HTTP port, as snapshots: the OpenAPI document, and the response to each
+ * kind of wrong request.
+ */
 import { expect, it } from "vitest";
 import { TestAccess } from "./support/access.js";
 import { alone, ask, OURS } from "./support/http.js";
@@ -112,7 +115,10 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
 /** Headers that Node adds. */
 const OF_NODE = /^(date|connection|keep-alive|transfer-encoding|content-length)$/;
 
-/** One paragraph for each request. Headers are listed where they differ from those of the response before. */
+/**
+ * One paragraph for each request. Headers are listed where they differ from those of the response
+ * before.
+ */
 async function table(server: Parameters<typeof ask>[0], cases: readonly Case[]): Promise<string> {
   const paragraphs = [];
   let before = "";

@@ -49,7 +49,8 @@ describe("a server process", () => {
     const client = await untilServing(port);
     await client.update("large", new Uint8Array(1 << 20).fill(7));
     client.raw.socket.pause();
-    // In one piece: once the client does not read its replies, the server reads no more of its requests.
+    // In one piece: once the client does not read its replies, the server reads no more of its
+    // requests.
     client.raw.socket.cork();
     const ids = Array.from({ length: 40 }, () =>
       client.post({ type: "read", key: "large", ...defaults({}) }),

@@ -21,7 +21,10 @@ async function worker(): Promise<RunningServer> {
   return server;
 }
 
-/** How many values `act` packs, and how many bytes it checks and decodes. A naive merge packs each item. */
+/**
+ * How many values `act` packs, and how many bytes it checks and decodes. A naive merge packs each
+ * item.
+ */
 async function workOf(act: () => Promise<void>) {
   const pack = vi.spyOn(protocol, "packValue");
   const check = vi.spyOn(internal, "checkPacked");

@@ -7,7 +7,10 @@ import { waitFor } from "./support/wait-for.js";
 
 afterEach(() => void vi.restoreAllMocks());
 
-/** Starts one member of a cluster that begins for the first time: it serves when it has met the others. */
+/**
+ * Starts one member of a cluster that begins for the first time: it serves when it has met the
+ * others.
+ */
 async function startOf(count: number): Promise<(name: string) => Promise<RunningServer>> {
   const members = await localMembers(count);
   return (name) => startMember(name, { members });

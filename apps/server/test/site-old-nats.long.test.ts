@@ -1,4 +1,6 @@
-/** NATS 2.9, which Debian 12 has, is enough to try a site. All other tests run on a current version. */
+/**
+ * NATS 2.9, which Debian 12 has, is enough to try a site. All other tests run on a current version.
+ */
 import { NatsCluster, OLD_NATS } from "@vclock/toolkit/nats";
 import { programVersion } from "@vclock/toolkit/programs";
 import { expect, it } from "vitest";

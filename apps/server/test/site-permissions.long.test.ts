@@ -1,4 +1,7 @@
-/** The account of the guide, on three NATS servers: it allows all that a site needs, and nothing else. */
+/**
+ * The account of the guide, on three NATS servers: it allows all that a site needs, and nothing
+ * else.
+ */
 import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";

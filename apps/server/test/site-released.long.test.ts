@@ -1,6 +1,7 @@
 /**
- * A site as release 727507a left it: the messages of its log and of its snapshot, and the folder of its worker s1, each file as base64 of Brotli.
- * The worker was killed after these commands. It saved the snapshot between the two lines.
+ * A site as release 727507a left it: the messages of its log and of its snapshot, and the folder of
+ * its worker s1, each file as base64 of Brotli. The worker was killed after these commands. It
+ * saved the snapshot between the two lines.
  *
  *     update color blue; update gone x; update lunch pizza; update lunch sushi --context none; add visits 5; update session token --ttl 36000d
  *     delete gone; add visits 2; update late yes

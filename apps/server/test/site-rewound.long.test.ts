@@ -18,7 +18,10 @@ const REWOUND = {
   },
 };
 
-/** Copies the folder of each server while all are stopped. @param from and `to` are added to its name */
+/**
+ * Copies the folder of each server while all are stopped.
+ * @param from and `to` are added to its name
+ */
 async function copyFolders(nats: NatsCluster, from: string, to: string): Promise<void> {
   await nats.kill();
   for (const { config } of nats.servers) {

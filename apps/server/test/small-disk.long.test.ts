@@ -1,4 +1,7 @@
-/** One of three servers has a small disk, misses updates, and catches up after most keys are deleted (SPEC.md ). */
+/**
+ * One of three servers has a small disk, misses updates, and catches up after most keys are deleted
+ * (SPEC.md R-4, R-12).
+ */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";

@@ -1,4 +1,6 @@
-/** `Idempotency-Key` on updates, deletes and atomic batches, and that their receipts show nowhere. */
+/**
+ * `Idempotency-Key` on updates, deletes and atomic batches, and that their receipts show nowhere.
+ */
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { describe, expect, it, onTestFinished } from "vitest";

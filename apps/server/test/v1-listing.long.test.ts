@@ -18,7 +18,10 @@ const TAGS = ["{a}", "{b}", "{c}", "{d}"];
 const KEYS = 20;
 const PAGES = 6;
 
-/** Sets all keys of a tag to one number. @param moves also replaces a key that is named after the number */
+/**
+ * Sets all keys of a tag to one number.
+ * @param moves also replaces a key that is named after the number
+ */
 async function write(server: RunningServer, tag: string, n: number, moves: boolean): Promise<void> {
   const names = Array.from({ length: KEYS }, (_, i) => `${tag}${i}`);
   if (moves) names.push(`${tag}moved-${n}`);

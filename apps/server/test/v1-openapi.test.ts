@@ -1,4 +1,6 @@
-/** The OpenAPI document against the routes and real answers, and which web pages may use the API. */
+/**
+ * The OpenAPI document against the routes and real answers, and which web pages may use the API.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { Validator } from "@seriousme/openapi-schema-validator";
 import { Ajv2020 } from "ajv/dist/2020.js";

@@ -1,4 +1,6 @@
-/** Updates over HTTP whose outcome the client cannot know, with servers in processes of their own. */
+/**
+ * Updates over HTTP whose outcome the client cannot know, with servers in processes of their own.
+ */
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { freshDir, localMembers } from "./support/cluster.js";

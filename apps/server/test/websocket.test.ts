@@ -1,4 +1,7 @@
-/** The upgrade to a WebSocket. guarantees.long.test.ts has the limits that it shares with the other transports. */
+/**
+ * The upgrade to a WebSocket. guarantees.long.test.ts has the limits that it shares with the other
+ * transports.
+ */
 import { once } from "node:events";
 import { encodeHello, decodeHelloReply } from "@vclock/protocol";
 import { WEBSOCKET_MESSAGE_BYTES_MAX } from "@vclock/protocol/internal";

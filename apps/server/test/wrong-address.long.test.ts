@@ -8,7 +8,9 @@ import { collectLog } from "./support/log-lines.js";
 import { Protection, type Mode } from "./support/protection.js";
 import { waitFor } from "./support/wait-for.js";
 
-/** Short, so that s3 soon stops waiting for a call of s1, and a second s3 for the end of the first. */
+/**
+ * Short, so that s3 soon stops waiting for a call of s1, and a second s3 for the end of the first.
+ */
 const limits = { backoffMaxMs: 200, stopGraceMs: 500 };
 
 function nodeSeenBy(server: RunningServer, name: string): string | undefined {

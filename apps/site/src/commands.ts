@@ -1,4 +1,7 @@
-/** The reference of a command, as Markdown, from the manifest that oclif writes when the command is built. */
+/**
+ * The reference of a command, as Markdown, from the manifest that oclif writes when the command is
+ * built.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 

@@ -52,7 +52,8 @@ const LINK = /(\]\()([^)\s#]+)/g;
 const FENCE = /(^ *```[^]*?^ *```$)/m;
 
 /**
- * Reads a document, and points its links to pages and pictures of the site. Other files of the repository are shown on GitHub.
+ * Reads a document, and points its links to pages and pictures of the site. Other files of the
+ * repository are shown on GitHub.
  *
  * @param pages paths of all pages. A link to a folder means its README
  */

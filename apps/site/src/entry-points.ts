@@ -20,8 +20,8 @@ interface Manifest {
 }
 
 /**
- * A class that several entry points export is described at the first of them: first the ones that all others share, last the package itself, which
- * exports everything.
+ * A class that several entry points export is described at the first of them: first the ones that
+ * all others share, last the package itself, which exports everything.
  */
 const SHARED = ["./errors", "./version-vector"];
 

@@ -1,4 +1,7 @@
-/** `npm run site`: makes one site of the documents, the reference of the commands and the API reference. */
+/**
+ * `npm run site`: makes one site of the documents, the reference of the commands and the API
+ * reference.
+ */
 import { join } from "node:path";
 
 import {

@@ -30,7 +30,10 @@ export class SiteRouter extends StructureRouter {
 }
 
 export class SiteTheme extends DefaultTheme {
-  /** Adds what screen readers and keyboards need: landmarks, tables that can be scrolled, and no empty headers in them. */
+  /**
+   * Adds what screen readers and keyboards need: landmarks, tables that can be scrolled, and no
+   * empty headers in them.
+   */
   override render(page: PageEvent): string {
     return super
       .render(page)

@@ -1,4 +1,7 @@
-/** Runs the script for CI in "Getting started" as it is printed there, with other tests than `npm test`. */
+/**
+ * Runs the script for CI in "Getting started" as it is printed there, with other tests than
+ * `npm test`.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** Runs the commands of "Moving data in and out" and "Data types" as they are printed there, one after the other, on a new cluster. */
+/**
+ * Runs the commands of "Moving data in and out" and "Data types" as they are printed there, one
+ * after the other, on a new cluster.
+ */
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";

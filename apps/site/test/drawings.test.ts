@@ -1,6 +1,6 @@
 /**
- * The drawings of the guides are what our own writer makes of small executions. After a change of either:
- * `npx vitest run test/drawings.test.ts --update`.
+ * The drawings of the guides are what our own writer makes of small executions. After a change of
+ * either: `npx vitest run test/drawings.test.ts --update`.
  */
 import { join } from "node:path";
 

@@ -1,4 +1,7 @@
-/** Starts three servers for the examples of all guides, and hands their addresses to `vitest.config.ts`. */
+/**
+ * Starts three servers for the examples of all guides, and hands their addresses to
+ * `vitest.config.ts`.
+ */
 import { startServer } from "@vclock/server";
 import { freePorts } from "@vclock/toolkit/ports";
 import type { TestProject } from "vitest/node";

@@ -1,4 +1,7 @@
-/** Runs the commands of "Protecting a cluster" as they are printed there: first on one machine, then on a cluster while a client writes. */
+/**
+ * Runs the commands of "Protecting a cluster" as they are printed there: first on one machine, then
+ * on a cluster while a client writes.
+ */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";

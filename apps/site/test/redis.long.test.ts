@@ -1,4 +1,7 @@
-/** Runs the script of "From Redis" as it is printed there, against the installed Redis, and imports its output. */
+/**
+ * Runs the script of "From Redis" as it is printed there, against the installed Redis, and imports
+ * its output.
+ */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Runs the runbooks in "Operating", one after the other, on a protected cluster and on one without protection. */
+/**
+ * Runs the runbooks in "Operating", one after the other, on a protected cluster and on one without
+ * protection.
+ */
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 

@@ -1,6 +1,6 @@
 /**
- * Runs the commands of guides as they are printed there, on a cluster of this machine. Only paths and addresses differ: folders are
- * in a temporary one, and the machines are loopback addresses.
+ * Runs the commands of guides as they are printed there, on a cluster of this machine. Only paths
+ * and addresses differ: folders are in a temporary one, and the machines are loopback addresses.
  */
 import { execFile } from "node:child_process";
 import {
@@ -33,7 +33,10 @@ export function readGuide(name: string): string {
   return readFileSync(join(root, "docs/guides", name), "utf8");
 }
 
-/** The blocks of a part of a guide, by its headings. Those before the first heading have the name "". */
+/**
+ * The blocks of a part of a guide, by its headings. Those before the first heading have the name
+ * "".
+ */
 export function runbooksOf(markdown: string): ReadonlyMap<string, readonly Block[]> {
   const sections = markdown.split(/^##+ /m).map((section, i) => {
     const title = i === 0 ? "" : (/^.*/.exec(section)?.[0] ?? "");
@@ -70,7 +73,10 @@ export class Machines {
     this.systemd = new Systemd(this.dir);
   }
 
-  /** Does what "systemd" in deploy/README.md says, with these blocks of it, up to the start of the servers. */
+  /**
+   * Does what "systemd" in deploy/README.md says, with these blocks of it, up to the start of the
+   * servers.
+   */
   async protect([, files]: readonly Block[]): Promise<void> {
     const unit = join(this.dir, "units/vclock@.service.d");
     mkdirSync(unit);
@@ -92,7 +98,10 @@ export class Machines {
       .replaceAll("/tmp/old", join(this.dir, "old"));
   }
 
-  /** Runs the blocks in one shell, and compares what they print with the guide. `…` stands for any text. */
+  /**
+   * Runs the blocks in one shell, and compares what they print with the guide. `…` stands for any
+   * text.
+   */
   async run(start: readonly Block[], blocks: readonly Block[]): Promise<void> {
     const mark = "--- next block";
     const script = [...start, ...blocks]
@@ -133,7 +142,10 @@ export class Machines {
     }
   }
 
-  /** What a client passes to `connect`. Without `isProtected`, it has neither certificates nor a token. */
+  /**
+   * What a client passes to `connect`. Without `isProtected`, it has neither certificates nor a
+   * token.
+   */
   connectOptions(isProtected = true): ConnectOptions {
     const { VC_SERVERS = "", VC_TLS_CA, VC_TOKEN_FILE } = this.systemd.settings();
     const servers = VC_SERVERS.split(",").map((member) => member.replace(/^.*=/, ""));

@@ -1,4 +1,7 @@
-/** Follows "Shrink a data folder" in "Operating", with the commands of the runbooks that it refers to. */
+/**
+ * Follows "Shrink a data folder" in "Operating", with the commands of the runbooks that it refers
+ * to.
+ */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 

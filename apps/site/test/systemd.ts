@@ -1,7 +1,9 @@
 /**
- * Plays systemd for the runbooks: a program `systemctl` on the PATH, and servers on addresses of this machine.
+ * Plays systemd for the runbooks: a program `systemctl` on the PATH, and servers on addresses of
+ * this machine.
  *
- * An everyday run starts the servers in this process. With `LONG=1` each is a process that runs the command of the systemd unit.
+ * An everyday run starts the servers in this process. With `LONG=1` each is a process that runs the
+ * command of the systemd unit.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,7 +25,10 @@ export class Systemd {
   readonly #running = new Map<string, RunningServer | ChildProcess>();
   readonly #control: Server;
 
-  /** @param dir has the folders `bin` (on the PATH of the runbooks), `data`, `etc` (with vclock.env), and `units` */
+  /**
+   * @param dir has the folders `bin` (on the PATH of the runbooks), `data`, `etc` (with
+   *   vclock.env), and `units`
+   */
   constructor(dir: string) {
     this.#dir = dir;
     this.#control = createServer((request, response) => {

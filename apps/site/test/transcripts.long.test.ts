@@ -27,7 +27,10 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all(servers.map((server) => server.stop())));
 
-/** What a command prints on a terminal, with the same node ids every time, and without time and context of the answer. */
+/**
+ * What a command prints on a terminal, with the same node ids every time, and without time and
+ * context of the answer.
+ */
 async function print(command: string): Promise<string> {
   const vc = `${process.execPath} ${join(root, "apps/client/bin/run.js")}`;
   const words = `stty cols 120; ${command.replace(/^vc/, vc)}`;

@@ -4,7 +4,9 @@ import { STANDARD_LOAD, Workload } from "../load/workload.js";
 import { Cluster } from "../systems/vclock.js";
 
 const SERVERS = [1, 3, 5];
-/** For a cluster of three servers. The others get only the first, which also warms the servers up. */
+/**
+ * For a cluster of three servers. The others get only the first, which also warms the servers up.
+ */
 const CONNECTIONS = [50, 1, 1_000];
 const OPERATIONS = [
   { title: "update, quorum", readShare: 0, level: "quorum" },

@@ -89,7 +89,9 @@ async function startSite(
   });
 }
 
-/** The CPU time of NATS per operation, in microseconds, if its servers are the first of the case. */
+/**
+ * The CPU time of NATS per operation, in microseconds, if its servers are the first of the case.
+ */
 function natsCpuUs({ cost, operations }: LoadResult): number {
   const cpuMs = cost.eachCpuMs.slice(0, SERVERS).reduce<number>((sum, ms = 0) => sum + ms, 0);
   return (1_000 * cpuMs) / operations;

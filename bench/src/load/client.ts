@@ -12,5 +12,7 @@ export interface StoreClient {
 
 export type StoreRecord = readonly [key: string, value: Uint8Array];
 
-/** Opens a connection. They are counted from 0, so that a store of several servers can spread them. */
+/**
+ * Opens a connection. They are counted from 0, so that a store of several servers can spread them.
+ */
 export type Connect = (index: number) => Promise<StoreClient>;

@@ -4,7 +4,10 @@ import type { Connect } from "./client.js";
 import { runLoad, type LoadResult } from "./run-load.js";
 import type { Load } from "./workload.js";
 
-/** How long each case runs before it counts. A server in JavaScript compiles its code for some seconds of full load. */
+/**
+ * How long each case runs before it counts. A server in JavaScript compiles its code for some
+ * seconds of full load.
+ */
 const WARM_UP_MS = 3_000;
 
 /** A load on a store. */
@@ -23,7 +26,8 @@ export interface Measured<C extends Case> {
 }
 
 /**
- * Measures all cases in rounds, every other round in reverse, so that a slow moment of the machine affects all of them.
+ * Measures all cases in rounds, every other round in reverse, so that a slow moment of the machine
+ * affects all of them.
  *
  * @param roundsByDefault `--repetitions` overrides it
  * @param isWarm whether all cases were measured before. If not, a first round does not count

@@ -1,9 +1,10 @@
 /**
  * Puts a load on a store and measures it.
  *
- * Each connection keeps `depth` operations in flight, and starts the next when one ends.
- * An operation is measured if it starts within the measured time. The load continues until the last of these has ended, because
- * a store may be slower without it: an idle Redis confirms a replica's sync only once per second.
+ * Each connection keeps `depth` operations in flight, and starts the next when one ends. An
+ * operation is measured if it starts within the measured time. The load continues until the last of
+ * these has ended, because a store may be slower without it: an idle Redis confirms a replica's
+ * sync only once per second.
  */
 import { createHistogram } from "node:perf_hooks";
 import { setImmediate as nextTurn } from "node:timers/promises";

@@ -17,7 +17,9 @@ const INTRODUCTION = `# Results
 Written by \`npm run bench -- --write\`. [README.md](README.md) describes the method, and [PROFILES.md](PROFILES.md) shows where the time goes.
 `;
 
-/** @returns the file's new text: `result` replaces the section of its benchmark, and the others stay */
+/**
+ * @returns the file's new text: `result` replaces the section of its benchmark, and the others stay
+ */
 export function updateResults(
   text: string,
   benchmarks: readonly Benchmark[],

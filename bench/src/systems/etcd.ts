@@ -1,5 +1,6 @@
 /**
- * A cluster of etcd, with two clients. gRPC costs the servers least, but a Node client most. The JSON gateway is the other way round.
+ * A cluster of etcd, with two clients. gRPC costs the servers least, but a Node client most. The
+ * JSON gateway is the other way round.
  */
 import { join } from "node:path";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";

@@ -60,7 +60,10 @@ async function open(port: number): Promise<Redis> {
   return client;
 }
 
-/** @param wait `WAITAOF` waits until the primary and a replica have synced a write, and `WAIT` until a replica has received it */
+/**
+ * @param wait `WAITAOF` waits until the primary and a replica have synced a write, and `WAIT` until
+ *   a replica has received it
+ */
 function redisClient(client: Redis, wait: "WAIT" | "WAITAOF"): StoreClient {
   const copies = wait === "WAIT" ? [1] : [1, 1];
   return {

@@ -25,7 +25,9 @@ export interface StartedSystems {
   readonly notes: readonly string[];
 }
 
-/** Starts all systems that the user wants and that are installed. Each key of the load gets a value. */
+/**
+ * Starts all systems that the user wants and that are installed. Each key of the load gets a value.
+ */
 export async function startSystems({
   settings,
   workspace,

@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, vi } from "vitest";
 
-/** Time passes only within `finish`, so that a busy machine changes nothing. For all tests of a file. */
+/**
+ * Time passes only within `finish`, so that a busy machine changes nothing. For all tests of a
+ * file.
+ */
 export function simulateTime(): void {
   beforeEach(
     () => void vi.useFakeTimers({ toFake: ["performance", "setTimeout", "clearTimeout"] }),

@@ -1,8 +1,9 @@
 /**
- * A chat without a server: participants connect to each other over TCP. A `CausalBuffer` ensures that no reply is shown before its
- * question.
+ * A chat without a server: participants connect to each other over TCP. A `CausalBuffer` ensures
+ * that no reply is shown before its question.
  *
- * A connection carries two kinds of lines, as JSON: `{ message }`, and `{ have }`, which asks for all messages beyond a clock.
+ * A connection carries two kinds of lines, as JSON: `{ message }`, and `{ have }`, which asks for
+ * all messages beyond a clock.
  */
 import { randomUUID } from "node:crypto";
 import { connect, createServer, type AddressInfo, type Server, type Socket } from "node:net";
@@ -24,7 +25,10 @@ export class Chat {
   readonly name: string;
   readonly #tell: (happening: Happening, line: Line) => void;
   readonly #buffer: CausalBuffer<Line>;
-  /** All messages, for participants who missed them. To continue after a restart, store this and the buffer's clock on disk. */
+  /**
+   * All messages, for participants who missed them. To continue after a restart, store this and the
+   * buffer's clock on disk.
+   */
   readonly #log = new Map<string, CausalMessage<Line>>();
   readonly #connections = new Set<Socket>();
   readonly #server: Server;

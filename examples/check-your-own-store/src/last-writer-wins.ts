@@ -1,4 +1,7 @@
-/** The naive store: each write has a timestamp, and when two nodes synchronize, the later write wins. */
+/**
+ * The naive store: each write has a timestamp, and when two nodes synchronize, the later write
+ * wins.
+ */
 import { nodeId, VersionVector, type Dot, type NodeId } from "@vclock/clock";
 
 import type { StoreNode, Version } from "./store.js";

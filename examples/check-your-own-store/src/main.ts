@@ -1,4 +1,7 @@
-/** Records what clients do with two stores, and checks both histories. Given a folder, it also saves the histories there. */
+/**
+ * Records what clients do with two stores, and checks both histories. Given a folder, it also saves
+ * the histories there.
+ */
 import assert from "node:assert";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";

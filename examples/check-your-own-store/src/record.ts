@@ -1,8 +1,9 @@
 /**
- * Runs clients that read and write a store, and records what they did and saw: one JSON object a line, the input of the checker.
+ * Runs clients that read and write a store, and records what they did and saw: one JSON object a
+ * line, the input of the checker.
  *
- * To check your own store, replace the three calls marked "your store". The clients can also be real ones, in many processes and
- * any language: a history is only text.
+ * To check your own store, replace the three calls marked "your store". The clients can also be
+ * real ones, in many processes and any language: a history is only text.
  */
 import { CausalContext, formatDot } from "@vclock/clock";
 
@@ -64,7 +65,9 @@ export function record<Node extends StoreNode<Node>>(
   return history.map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
-/** Random numbers from 0 up to, not including, a limit: the linear congruential generator of ANSI C. */
+/**
+ * Random numbers from 0 up to, not including, a limit: the linear congruential generator of ANSI C.
+ */
 function generator(seed: number): (limit: number) => number {
   let state = seed;
   return (limit) => {

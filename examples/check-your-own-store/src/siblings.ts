@@ -1,4 +1,7 @@
-/** The store that passes: a write replaces the versions that its writer has seen; all others stay, as siblings. */
+/**
+ * The store that passes: a write replaces the versions that its writer has seen; all others stay,
+ * as siblings.
+ */
 import {
   dotsEqual,
   nodeId,

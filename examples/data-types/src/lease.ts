@@ -1,4 +1,7 @@
-/** A lease: a key with the name of its holder, which expires unless the holder renews it. It is not a lock: see the README. */
+/**
+ * A lease: a key with the name of its holder, which expires unless the holder renews it. It is not
+ * a lock: see the README.
+ */
 import type { Client, ReadResult } from "@vclock/sdk";
 
 export class Lease {
@@ -32,11 +35,13 @@ export class Lease {
   async #try(): Promise<boolean> {
     const before = await this.#client.read(this.#key);
     if (before.type !== "absent" && !this.#isMine(before)) return false;
-    // With this context, the update does not replace the name of a client that tries at the same time.
+    // With this context, the update does not replace the name of a client that tries at the same
+    // time.
     const options = { context: before.context, ttlMs: this.#ttlMs };
     const { context } = await this.#client.update(this.#key, this.#holder, options);
     if (this.#isMine(await this.#client.read(this.#key))) return true;
-    // Several have tried. Each that sees another one gives up. If all do, a random pause before they try again helps.
+    // Several have tried. Each that sees another one gives up. If all do, a random pause before
+    // they try again helps.
     await this.#client.delete(this.#key, { context });
     return false;
   }

@@ -1,4 +1,7 @@
-/** Starts three services as processes, kills one of them, and writes at two of them at the same time. */
+/**
+ * Starts three services as processes, kills one of them, and writes at two of them at the same
+ * time.
+ */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";

@@ -5,7 +5,8 @@
  *   PUT    /notes/KEY   204. With `if-match`, it replaces only the notes that the etag covers
  *   GET    /healthz     200 when this service is ready
  *
- * The etag of a response is the context of the read. A cookie contains the session, so clients see their own updates at every service.
+ * The etag of a response is the context of the read. A cookie contains the session, so clients see
+ * their own updates at every service.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -36,7 +37,8 @@ export async function startService({ name, members, dataDir, httpPort }: Service
   const replica = await startServer({ name, members, dataDir, admin: null, logLevel: "warn" });
   // The replica stops by itself if it cannot continue, for example after a disk failure.
   void replica.closed.then(({ type }) => type === "stopped" || process.exit(1));
-  // At level `one`, this replica answers alone. The others receive the updates when they can be reached.
+  // At level `one`, this replica answers alone. The others receive the updates when they can be
+  // reached.
   const servers = [`127.0.0.1:${replica.port}`];
   const client = await connect({ servers, consistency: "one" });
 
@@ -107,14 +109,16 @@ function fail(error: unknown, response: ServerResponse): void {
   // The session has seen an update that was lost with its disk. Start a new session.
   if (error instanceof LostError) response.setHeader("set-cookie", "session=; Max-Age=0; Path=/");
   const isOurs = !(error instanceof InvalidContextError || error instanceof InvalidKeyError);
-  // If `applied` is "unknown", the note may have been written. The client should read it before it tries again.
+  // If `applied` is "unknown", the note may have been written. The client should read it before it
+  // tries again.
   const { message, applied } = error;
   response.writeHead(isOurs ? 503 : 400).end(JSON.stringify({ error: message, applied }));
 }
 
 const cookie = (session: Session): string => `session=${session.toToken()}; HttpOnly; Path=/`;
 
-// As a process, it prints its address when it is ready: node dist/service.js '{"name":"s1","members":[…],"dataDir":"data/s1","httpPort":8080}'
+// As a process, it prints its address when it is ready: node dist/service.js
+// '{"name":"s1","members":[…],"dataDir":"data/s1","httpPort":8080}'
 if (process.argv[1] === import.meta.filename) {
   const service = await startService(JSON.parse(process.argv[2] ?? "{}") as ServiceOptions);
   process.once("SIGTERM", () => void service.stop());

@@ -18,7 +18,8 @@ export class Flags {
   }
 
   /**
-   * Follows the flags until `signal` is aborted. It first gets all existing flags, and then every change.
+   * Follows the flags until `signal` is aborted. It first gets all existing flags, and then every
+   * change.
    *
    * @param changed called with the name of each flag that was set
    */

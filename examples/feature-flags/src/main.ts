@@ -1,4 +1,7 @@
-/** A shop follows its flags while pipelines set them: one by itself, then one that a colleague gets ahead of. */
+/**
+ * A shop follows its flags while pipelines set them: one by itself, then one that a colleague gets
+ * ahead of.
+ */
 import { spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { delimiter, join } from "node:path";

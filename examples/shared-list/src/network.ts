@@ -1,4 +1,7 @@
-/** FOR DEMOS ONLY: cuts this window's WebSockets, because all windows of a browser share its network. */
+/**
+ * FOR DEMOS ONLY: cuts this window's WebSockets, because all windows of a browser share its
+ * network.
+ */
 let cut = new AbortController();
 
 globalThis.WebSocket = class extends WebSocket {

@@ -1,5 +1,6 @@
 /**
- * Checks histories, recorded from any store: of multi-value registers, of registers, of transactions.
+ * Checks histories, recorded from any store: of multi-value registers, of registers, of
+ * transactions.
  *
  * @packageDocumentation
  */

@@ -1,5 +1,6 @@
 /**
- * The result of a check: the rules, which of them the history violates, and the fewest operations that show it.
+ * The result of a check: the rules, which of them the history violates, and the fewest operations
+ * that show it.
  */
 
 /** One rule and its result. */
@@ -8,7 +9,10 @@ export interface CheckedRule {
   readonly rule: string;
   /** What it demands, in a sentence. */
   readonly demands: string;
-  /** `skipped` if the history lacks data for the rule, or if the violation of another rule leaves it undecided. */
+  /**
+   * `skipped` if the history lacks data for the rule, or if the violation of another rule leaves it
+   * undecided.
+   */
   readonly result: "holds" | "violated" | "skipped";
   /** Why it was skipped, or how many violations there are. */
   readonly note: string | undefined;

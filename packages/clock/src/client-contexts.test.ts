@@ -1,6 +1,6 @@
 /**
- * Clients that write through any server with what they have seen, gaps and all, beside plain sets of events. No type loses a value that
- * its writer had not seen, or keeps one that it had.
+ * Clients that write through any server with what they have seen, gaps and all, beside plain sets
+ * of events. No type loses a value that its writer had not seen, or keeps one that it had.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * What every entry point must do alike: refuse what its own decoder would refuse, take what `JSON.parse` made of a clock, and show
- * itself in `console.log`.
+ * What every entry point must do alike: refuse what its own decoder would refuse, take what
+ * `JSON.parse` made of a clock, and show itself in `console.log`.
  */
 import { inspect } from "node:util";
 import { describe, expect, it } from "vitest";

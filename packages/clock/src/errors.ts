@@ -1,5 +1,6 @@
 /**
- * The errors of this package. All extend `ClockError` and have a stable `code`; those of decoders also extend `InvalidBytesError`.
+ * The errors of this package. All extend `ClockError` and have a stable `code`; those of decoders
+ * also extend `InvalidBytesError`.
  *
  * @packageDocumentation
  */
@@ -25,7 +26,9 @@ export class InvalidNodeIdError extends ClockError {
   }
 }
 
-/** The counter is not an integer from 1 to 2^53 - 1. For a node without events, leave the entry out. */
+/**
+ * The counter is not an integer from 1 to 2^53 - 1. For a node without events, leave the entry out.
+ */
 export class InvalidCounterError extends ClockError {
   readonly code = "VC_CLOCK_INVALID_COUNTER";
 
@@ -109,7 +112,10 @@ export class UnknownFormatError extends InvalidBytesError {
   }
 }
 
-/** The value is not encoded as the encoder does it: it is unsorted, repeated, padded or not in normal form. */
+/**
+ * The value is not encoded as the encoder does it: it is unsorted, repeated, padded or not in
+ * normal form.
+ */
 export class NonCanonicalBytesError extends InvalidBytesError {
   readonly code = "VC_CLOCK_BYTES_NON_CANONICAL";
 
@@ -168,7 +174,10 @@ export class InvalidTimeError extends ClockError {
   }
 }
 
-/** The time is the greatest possible one and cannot advance. Reject stamps from far ahead, which cause this. */
+/**
+ * The time is the greatest possible one and cannot advance. Reject stamps from far ahead, which
+ * cause this.
+ */
 export class TimeOverflowError extends ClockError {
   readonly code = "VC_CLOCK_TIME_OVERFLOW";
 
@@ -191,7 +200,10 @@ export class LogicalOverflowError extends ClockError {
   }
 }
 
-/** A hybrid logical clock would run further ahead of the wall clock than allowed. Nothing was changed. */
+/**
+ * A hybrid logical clock would run further ahead of the wall clock than allowed. Nothing was
+ * changed.
+ */
 export class ClockDriftError extends ClockError {
   readonly code = "VC_CLOCK_DRIFT";
 
@@ -218,7 +230,10 @@ export class InvalidRangeError extends ClockError {
   }
 }
 
-/** The bitmap is not an integer from 0, or reaches past counter 2^53 - 1. Pass bitmaps above 2^53 - 1 as bigint. */
+/**
+ * The bitmap is not an integer from 0, or reaches past counter 2^53 - 1. Pass bitmaps above 2^53 -
+ * 1 as bigint.
+ */
 export class InvalidBitmapError extends ClockError {
   readonly code = "VC_CLOCK_INVALID_BITMAP";
 
@@ -256,7 +271,9 @@ export class AnonymousClockError extends ClockError {
   }
 }
 
-/** Two interval tree clocks own a common part: one was used again after a fork, a join or a copy. */
+/**
+ * Two interval tree clocks own a common part: one was used again after a fork, a join or a copy.
+ */
 export class OverlappingIdsError extends ClockError {
   readonly code = "VC_CLOCK_OVERLAPPING_IDS";
 
@@ -277,7 +294,10 @@ export class InvalidIntervalTreeError extends ClockError {
   }
 }
 
-/** An id or event tree would be deeper than `TREE_DEPTH_MAX`. Join clocks that are not needed any more. */
+/**
+ * An id or event tree would be deeper than `TREE_DEPTH_MAX`. Join clocks that are not needed any
+ * more.
+ */
 export class TreeTooDeepError extends ClockError {
   readonly code = "VC_CLOCK_TREE_TOO_DEEP";
 
@@ -295,7 +315,10 @@ export class InvalidMessageError extends ClockError {
   }
 }
 
-/** The message comes from, or follows a message of, a node that is not a member. Nothing was changed. */
+/**
+ * The message comes from, or follows a message of, a node that is not a member. Nothing was
+ * changed.
+ */
 export class UnknownMemberError extends ClockError {
   readonly code = "VC_CLOCK_UNKNOWN_MEMBER";
 
@@ -350,7 +373,10 @@ export class ConflictingMessageError extends ClockError {
   }
 }
 
-/** The message would have to wait, and the buffer is full. Nothing was changed; receive it again later. */
+/**
+ * The message would have to wait, and the buffer is full. Nothing was changed; receive it again
+ * later.
+ */
 export class CausalBufferFullError extends ClockError {
   readonly code = "VC_CLOCK_BUFFER_FULL";
 

@@ -1,8 +1,9 @@
 /**
  * The main theorem: in random executions, every pair of events is compared by every type of clock.
  *
- * Clocks that claim to characterise causality must say exactly what happened before what (Mattern 1989, theorem 10).
- * Lamport and hybrid logical clocks promise one direction only (Lamport 1978, Clock Condition).
+ * Clocks that claim to characterise causality must say exactly what happened before what (Mattern
+ * 1989, theorem 10). Lamport and hybrid logical clocks promise one direction only (Lamport 1978,
+ * Clock Condition).
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,7 +1,8 @@
 /**
  * Causality data types: who knew what when events happened. No dependency, no I/O, runs anywhere.
  *
- * Everything that the entry points export, and the few functions about ids and dots that none of them needs.
+ * Everything that the entry points export, and the few functions about ids and dots that none of
+ * them needs.
  *
  * @packageDocumentation
  *

@@ -1,7 +1,7 @@
 /**
- * Every clock is the set of what it knows: `compare` is how two sets relate, `merge` is their union, `meet` their intersection.
- * So `compare` is a partial order and `merge` a least upper bound. Where sets are too large to be listed, the laws of a lattice are
- * tested by themselves.
+ * Every clock is the set of what it knows: `compare` is how two sets relate, `merge` is their
+ * union, `meet` their intersection. So `compare` is a partial order and `merge` a least upper
+ * bound. Where sets are too large to be listed, the laws of a lattice are tested by themselves.
  */
 import fc from "fast-check";
 import { describe, expect } from "vitest";

@@ -1,5 +1,6 @@
 /**
- * Bundles what someone imports of this package, as their build would: one ES module, minified, unused code left out.
+ * Bundles what someone imports of this package, as their build would: one ES module, minified,
+ * unused code left out.
  */
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -12,11 +13,17 @@ export const packageDir: string = join(import.meta.dirname, "..");
 
 export interface Bundle {
   readonly code: string;
-  /** The folders and files of `src` that something of is in the bundle: `"lamport"`, `"core"`, `"errors.ts"`. */
+  /**
+   * The folders and files of `src` that something of is in the bundle: `"lamport"`, `"core"`,
+   * `"errors.ts"`.
+   */
   readonly parts: ReadonlySet<string>;
 }
 
-/** The entry points by what follows the package's name, each with its source file: `"lamport"` and so on, `""` for the root. */
+/**
+ * The entry points by what follows the package's name, each with its source file: `"lamport"` and
+ * so on, `""` for the root.
+ */
 export function entryPoints(): Map<string, string> {
   const { exports } = JSON.parse(readFileSync(join(packageDir, "package.json"), "utf8")) as {
     readonly exports: Readonly<Record<string, string | { readonly "@vclock/source": string }>>;

@@ -1,7 +1,9 @@
 /**
- * What an importer gets: nothing of entry points that were not asked for, and as many bytes as the README says.
+ * What an importer gets: nothing of entry points that were not asked for, and as many bytes as the
+ * README says.
  *
- * After a change that makes entries larger or smaller: LONG=1 VC_WRITE_SIZES=1 npx vitest run test/entries.long.test.ts
+ * After a change that makes entries larger or smaller: LONG=1 VC_WRITE_SIZES=1 npx vitest run
+ * test/entries.long.test.ts
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * The package as it is published, file by file and unchanged, in Node, in a worker of Node, in a page and in a worker of a real
- * Chromium: the same answers everywhere.
+ * The package as it is published, file by file and unchanged, in Node, in a worker of Node, in a
+ * page and in a worker of a real Chromium: the same answers everywhere.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -36,7 +36,8 @@ beforeAll(async () => {
 }, 60_000);
 
 /**
- * A module that loads every entry point from there, checks that they share their classes, and tells what came out.
+ * A module that loads every entry point from there, checks that they share their classes, and tells
+ * what came out.
  *
  * @param tell a statement that hands `result` on
  */

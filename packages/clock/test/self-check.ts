@@ -1,5 +1,6 @@
 /**
- * What has to come out the same wherever the package runs: bytes of every type, and the order of clocks.
+ * What has to come out the same wherever the package runs: bytes of every type, and the order of
+ * clocks.
  */
 import type * as Clock from "../src/index.js";
 

@@ -1,8 +1,14 @@
-/** Finds what the first release of this adapter stored under bare keys, among the keys of other programs. */
+/**
+ * Finds what the first release of this adapter stored under bare keys, among the keys of other
+ * programs.
+ */
 import type { Client, Entry, Version } from "@vclock/sdk";
 import { hasCode } from "@vclock/sdk/internal";
 
-/** Reads a key. Returns `undefined` unless it holds only records of Keyv. @param isAny whether every value counts as one */
+/**
+ * Reads a key. Returns `undefined` unless it holds only records of Keyv.
+ * @param isAny whether every value counts as one
+ */
 export async function readBareRecord(
   client: Client,
   key: string,

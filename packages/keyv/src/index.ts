@@ -23,8 +23,9 @@ export interface KeyvVclockOptions extends ClientOptions {
   /** Uses this client instead of connecting. `disconnect` does not close it. */
   readonly client?: Client | undefined;
   /**
-   * Takes every bare key for one that the adapter's first release stored, even if it has a colon or is not in Keyv's default format.
-   * Such a key may belong to another namespace or program, so use this only if nothing else uses the cluster.
+   * Takes every bare key for one that the adapter's first release stored, even if it has a colon or
+   * is not in Keyv's default format. Such a key may belong to another namespace or program, so use
+   * this only if nothing else uses the cluster.
    */
   readonly allBareKeys?: boolean | undefined;
 }
@@ -36,7 +37,8 @@ export interface KeyvVclockOptions extends ClientOptions {
  * const cache = new Keyv({ store: new KeyvVclock({ servers: "localhost:9990" }), namespace: "cache" });
  */
 export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
-  // Do not add all of `hasMany`, `setMany` and `deleteMany`: Keyv 6 would then stop prefixing keys, and mix up namespaces that share an adapter.
+  // Do not add all of `hasMany`, `setMany` and `deleteMany`: Keyv 6 would then stop prefixing keys,
+  // and mix up namespaces that share an adapter.
   readonly opts: KeyvVclockOptions;
   /** Set by Keyv 5. */
   declare namespace?: string | undefined;
@@ -45,7 +47,8 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
 
   constructor(options: KeyvVclockOptions = {}) {
     super();
-    // Keyv 5 offers `iterator()` only for the dialects that it knows. These are not enumerable, because `connect` warns about unknown options.
+    // Keyv 5 offers `iterator()` only for the dialects that it knows. These are not enumerable,
+    // because `connect` warns about unknown options.
     const { allBareKeys, ...others } = options;
     this.opts = Object.defineProperties(others, {
       dialect: { value: "etcd" },
@@ -76,7 +79,8 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
   /** @param ttl after so many milliseconds, the servers delete the value */
   async set(key: string, value: Storable, ttl: number | undefined): Promise<void>;
   async set(key: string, value: Storable, ttl?: number): Promise<void> {
-    // Keyv takes any number. It also puts the expiry inside the value, and hides the value then if the servers do not.
+    // Keyv takes any number. It also puts the expiry inside the value, and hides the value then if
+    // the servers do not.
     const ttlMs = ttl === undefined ? undefined : Math.max(1, ttl);
     const [bare] = await this.#withBare(key, (stored) => this.#cache.set(stored, value, ttlMs));
     await this.#deleteBare(bare);
@@ -115,7 +119,10 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
     await this.#cache.close();
   }
 
-  /** Runs `request` for the key's name in the cluster. If that has a prefix which Keyv did not pass, also looks under the bare key. */
+  /**
+   * Runs `request` for the key's name in the cluster. If that has a prefix which Keyv did not pass,
+   * also looks under the bare key.
+   */
   async #withBare<Result>(
     key: string,
     request: (stored: string, client: Client) => Promise<Result>,

@@ -1,8 +1,9 @@
 /**
  * Decides which keys of the cluster belong to a Keyv.
  *
- * Keyv 5 assigns its namespace to the adapter, and passes `namespace:key`, or with `useKeyPrefix: false` the bare key. Keyv 6 assigns
- * nothing, and passes `namespace::key`, or without a namespace the bare key. Prefixed keys are stored as they arrive, and bare ones as
+ * Keyv 5 assigns its namespace to the adapter, and passes `namespace:key`, or with
+ * `useKeyPrefix: false` the bare key. Keyv 6 assigns nothing, and passes `namespace::key`, or
+ * without a namespace the bare key. Prefixed keys are stored as they arrive, and bare ones as
  * `namespace::key`.
  */
 import { InvalidOptionError } from "@vclock/sdk";
@@ -27,8 +28,8 @@ export class Namespaces {
   }
 
   /**
-   * @param listeners how many error listeners the adapter has. A Keyv adds one before it first assigns its namespace, which tells a
-   * second Keyv from a renamed one.
+   * @param listeners how many error listeners the adapter has. A Keyv adds one before it first
+   *   assigns its namespace, which tells a second Keyv from a renamed one.
    */
   assign(name: string | undefined, listeners: number): void {
     this.#listenersOfFirst ||= listeners;
@@ -50,7 +51,10 @@ export class Namespaces {
     return key.includes(":", 1) && this.#ownerOf(key) === undefined;
   }
 
-  /** @param asked the namespace that Keyv passed, if any. Keyv 6 takes the prefix off the keys itself. */
+  /**
+   * @param asked the namespace that Keyv passed, if any. Keyv 6 takes the prefix off the keys
+   *   itself.
+   */
   range(asked?: string): Range {
     if (!this.isAssigned && asked) return { prefix: `${asked}::`, keyOf: (stored) => stored };
     const name = this.#only();
@@ -65,7 +69,9 @@ export class Namespaces {
     return [...this.#names].find((name) => name !== undefined && key.startsWith(`${name}:`));
   }
 
-  /** @throws {InvalidOptionError} if there are several: Keyv 5 does not say which of them is calling */
+  /**
+   * @throws {InvalidOptionError} if there are several: Keyv 5 does not say which of them is calling
+   */
   #only(): string | undefined {
     const [first, ...others] = this.#names;
     if (others.length === 0) return first;

@@ -1,4 +1,6 @@
-/** express-session in two processes, each connected to another server. They run the built adapter. */
+/**
+ * express-session in two processes, each connected to another server. They run the built adapter.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

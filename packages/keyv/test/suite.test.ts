@@ -16,7 +16,8 @@ vitest.afterAll(async () => {
 
 // The suite asks for a new store in each test, and never disconnects it.
 keyvTestSuite(vitest, Keyv, () => new KeyvVclock({ client }));
-// One of these iterates over the second of two namespaces on one adapter, and would get that one's keys from the first, too.
+// One of these iterates over the second of two namespaces on one adapter, and would get that one's
+// keys from the first, too.
 const it = (name: string, test: vitest.TestFunction): void => {
   if (name !== "iterator() doesn't yield values from other namespaces") vitest.it(name, test);
 };

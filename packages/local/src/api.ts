@@ -19,7 +19,10 @@ type Shared = "cluster" | "tls" | "resolver" | "schema" | "omitUndefined" | "val
 
 /** Options of `openLocal`. Those shared with the SDK's `connect` have the same meaning. */
 export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> {
-  /** Names the database in the browser's IndexedDB. Put the user's id into it. Pass either this or `storage`. */
+  /**
+   * Names the database in the browser's IndexedDB. Put the user's id into it. Pass either this or
+   * `storage`.
+   */
   readonly name?: string | undefined;
   /** Where to keep the data, if not in IndexedDB. `close` closes it. */
   readonly storage?: DeviceStorage | undefined;
@@ -27,14 +30,19 @@ export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> 
   readonly servers: string | readonly string[];
   /** The keys to copy: 1 to 16 prefixes. The user must be allowed to read all of each. */
   readonly prefixes: readonly string[];
-  /** The user's token. A function is called for each new connection, and again before a JWT expires. */
+  /**
+   * The user's token. A function is called for each new connection, and again before a JWT expires.
+   */
   readonly token?: string | (() => string | undefined | Promise<string | undefined>) | undefined;
   /** The timeout of each request to a server; default 10,000 ms. */
   readonly timeoutMs?: number | undefined;
 }
 
 export interface LocalWriteOptions {
-  /** The context of the read that the user saw when they started to edit. By default, the change replaces what the local copy shows now. */
+  /**
+   * The context of the read that the user saw when they started to edit. By default, the change
+   * replaces what the local copy shows now.
+   */
   readonly context?: ContextOption | undefined;
   /** Deletes the value after this TTL, unless it was replaced. */
   readonly ttlMs?: number | undefined;
@@ -43,7 +51,9 @@ export interface LocalWriteOptions {
 /** The result of a change that is stored on this device. */
 export interface LocalWritten {
   readonly key: string;
-  /** What the writer has seen, this change included. Pass it to the next change of the same edit. */
+  /**
+   * What the writer has seen, this change included. Pass it to the next change of the same edit.
+   */
   readonly context: CausalContext;
 }
 
@@ -73,11 +83,15 @@ export interface RejectedChange {
 
 /**
  * - `status`: `status` has changed.
- * - `rejected`: the servers rejected a change. The device keeps it until you discard it, and continues with the others.
- * - `signed-out`: the token is missing, invalid or expired. Changes wait until the `token` function returns a good one.
+ * - `rejected`: the servers rejected a change. The device keeps it until you discard it, and
+ *   continues with the others.
+ * - `signed-out`: the token is missing, invalid or expired. Changes wait until the `token` function
+ *   returns a good one.
  * - `storage-full`: the device has no room. The change that failed has also rejected its promise.
- * - `evicted`: the storage was cleared while the copy was open. The copy has stored its changes again.
- * - `reset`: the servers lost updates that this device had seen, as when a backup is restored. The copy now shows what they have.
+ * - `evicted`: the storage was cleared while the copy was open. The copy has stored its changes
+ *   again.
+ * - `reset`: the servers lost updates that this device had seen, as when a backup is restored. The
+ *   copy now shows what they have.
  */
 export type LocalEvent =
   | { readonly type: "status"; readonly status: LocalStatus }
@@ -87,31 +101,44 @@ export type LocalEvent =
 
 /** A counter that devices can increment while they are offline. Each increment counts once. */
 export interface LocalCounter {
-  /** Adds an integer, by default 1. With `ttlMs`, the first increment decides when the counter expires. */
+  /**
+   * Adds an integer, by default 1. With `ttlMs`, the first increment decides when the counter
+   * expires.
+   */
   add(amount?: number, options?: Pick<LocalWriteOptions, "ttlMs">): Promise<void>;
   /** @returns 0 if the key is absent */
   value(): Promise<number>;
 }
 
 /**
- * A copy of some prefixes that works without a network. Only `synced` waits for a server. Changes resolve when they are on this device's disk,
- * and reject with a `StoreFullError` or a `StoreFailedError` if they are not.
+ * A copy of some prefixes that works without a network. Only `synced` waits for a server. Changes
+ * resolve when they are on this device's disk, and reject with a `StoreFullError` or a
+ * `StoreFailedError` if they are not.
  */
 export interface Local {
   /** A new object after each change. */
   readonly status: LocalStatus;
   /** As in the SDK. A version that the servers have not confirmed yet has `pending: true`. */
   read<T = Data>(key: string): Promise<ReadResult<T>>;
-  /** The value, or `undefined`. @throws {ConflictError} for siblings that differ, without a resolver */
+  /**
+   * The value, or `undefined`.
+   * @throws {ConflictError} for siblings that differ, without a resolver
+   */
   get<T = Data>(
     key: string,
     options?: { readonly resolver?: Resolver<T> | false | undefined },
   ): Promise<T | undefined>;
-  /** The keys that start with `prefix`, in the order of their UTF-8 bytes, as they were at one moment. */
+  /**
+   * The keys that start with `prefix`, in the order of their UTF-8 bytes, as they were at one
+   * moment.
+   */
   entries<T = Data>(prefix?: string): AsyncIterableIterator<Entry<T>>;
   update(key: string, value: Storable, options?: LocalWriteOptions): Promise<LocalWritten>;
   delete(key: string, options?: Pick<LocalWriteOptions, "context">): Promise<LocalWritten>;
-  /** Changes up to 999 keys atomically. `remove` deletes a key. In a site, the keys must be in one part. */
+  /**
+   * Changes up to 999 keys atomically. `remove` deletes a key. In a site, the keys must be in one
+   * part.
+   */
   updateMany(
     updates: Iterable<readonly [string, Storable | typeof remove, LocalWriteOptions?]>,
   ): Promise<readonly LocalWritten[]>;
@@ -121,8 +148,8 @@ export interface Local {
   /** As in the SDK. Of its options, only `ttlMs` and `resolver` apply here. */
   map<T = Data>(name: string): StoredMap<T>;
   /**
-   * Calls the listener with all entries of a prefix, and then with the keys that change: here, in another tab, or at a server. A deleted key is
-   * `absent`. Atomic changes arrive in one call.
+   * Calls the listener with all entries of a prefix, and then with the keys that change: here, in
+   * another tab, or at a server. A deleted key is `absent`. Atomic changes arrive in one call.
    *
    * @returns ends the subscription
    */
@@ -137,8 +164,9 @@ export interface Local {
   /** Forgets a rejected change. */
   discard(id: number): Promise<void>;
   /**
-   * Resolves when no change is pending, and the copy has everything that servers acknowledged at `quorum` before the call. It makes the device
-   * try at once, and then waits for as long as it is offline.
+   * Resolves when no change is pending, and the copy has everything that servers acknowledged at
+   * `quorum` before the call. It makes the device try at once, and then waits for as long as it is
+   * offline.
    */
   synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
   /** Pending changes stay in the storage. */

@@ -1,5 +1,6 @@
 /**
- * A local copy of some keys, for apps that work offline. It syncs when it can, and keeps concurrent edits as siblings.
+ * A local copy of some keys, for apps that work offline. It syncs when it can, and keeps concurrent
+ * edits as siblings.
  *
  * @packageDocumentation
  */

@@ -52,7 +52,10 @@ import { failureOf } from "./sync/syncer.js";
 
 /** Pending and rejected changes together. */
 const OUTBOX_MAX = 100_000;
-/** After many failures, as on a device that was offline, Chromium delays each new WebSocket by up to 5 seconds. */
+/**
+ * After many failures, as on a device that was offline, Chromium delays each new WebSocket by up to
+ * 5 seconds.
+ */
 const CONNECTING = { connectTimeoutMs: 8_000, agent: "@vclock/local" };
 const OF_CONNECTIONS = ["servers", "cluster", "token", "tls", "timeoutMs"];
 const OF_VALUES = ["resolver", "schema", "omitUndefined", "valueBytesMax"];
@@ -90,7 +93,10 @@ export async function openLocal<T = Data>(options: LocalOptions<T>): Promise<Loc
 /** A change on its way to the storage. */
 interface Begun {
   readonly edit: Edit & { readonly context: CausalContext };
-  /** The app's previous change of this key, if this one replaces it although the state does not have it yet. */
+  /**
+   * The app's previous change of this key, if this one replaces it although the state does not have
+   * it yet.
+   */
   follows: Begun | undefined;
   /** The context after it, once its step has run. */
   seen?: CausalContext | undefined;
@@ -242,7 +248,10 @@ class LocalCopy implements Local {
     await this.#engine.database.idle;
   }
 
-  /** Takes the context at the call: when the change is stored, the state may have versions that the app could not see yet. */
+  /**
+   * Takes the context at the call: when the change is stored, the state may have versions that the
+   * app could not see yet.
+   */
   #begin(key: string, options: LocalWriteOptions = {}): Begun {
     this.#check(keyOf(key));
     const { state } = this.#engine.database;
@@ -268,7 +277,8 @@ class LocalCopy implements Local {
         return { key: begun.edit.key, context };
       });
     };
-    // A change that fails early still waits for its turn, so that it can pass on what the one before it has seen.
+    // A change that fails early still waits for its turn, so that it can pass on what the one
+    // before it has seen.
     const turn = Promise.allSettled([encoding, this.#queued]).then(() => encoding);
     const queued = turn.then(() => [database.run(step)] as const);
     this.#queued = queued.catch(() => undefined);

@@ -24,7 +24,8 @@ export function diskStorage(path: string): DeviceStorage {
     },
     async append({ after, position, bytes, replaces }) {
       try {
-        // If an asynchronous transaction fails, lmdb leaves rejections unhandled, which ends the process.
+        // If an asynchronous transaction fails, lmdb leaves rejections unhandled, which ends the
+        // process.
         return entries.transactionSync(() => {
           if (last() !== after) return false;
           const earlier = replaces ? [...entries.getKeys()] : [];

@@ -8,7 +8,10 @@ import { useCallback, useEffect, useState, useSyncExternalStore } from "react";
 import type { Local, LocalStatus } from "./api.js";
 import { compareKeys } from "./reader.js";
 
-/** A key's value or conflict, with its context. `undefined` until the first read, which does not wait for the network. */
+/**
+ * A key's value or conflict, with its context. `undefined` until the first read, which does not
+ * wait for the network.
+ */
 export function useKey<T = Data>(local: Local, key: string): ReadResult<T> | undefined {
   const [shown, show] = useState<{ local: Local; read: ReadResult<T> }>();
   useEffect(() => {
@@ -28,7 +31,10 @@ export function useKey<T = Data>(local: Local, key: string): ReadResult<T> | und
   return shown?.local === local && shown.read.key === key ? shown.read : undefined;
 }
 
-/** The entries of a prefix, in the order of their keys. An entry is the same object until its key changes. `undefined` until the first read. */
+/**
+ * The entries of a prefix, in the order of their keys. An entry is the same object until its key
+ * changes. `undefined` until the first read.
+ */
 export function usePrefix<T = Data>(local: Local, prefix: string): readonly Entry<T>[] | undefined {
   const [shown, show] = useState<{ local: Local; prefix: string; entries: Entry<T>[] }>();
   useEffect(() => {

@@ -89,7 +89,10 @@ function asReplied({ expiresAtMs, value, ...version }: Copied, nowMs: number): W
   };
 }
 
-/** The order of UTF-8 bytes, which is that of code points. JavaScript's own order differs after U+D7FF. */
+/**
+ * The order of UTF-8 bytes, which is that of code points. JavaScript's own order differs after
+ * U+D7FF.
+ */
 export function compareKeys(a: string, b: string): number {
   let at = 0;
   while (at < a.length && a.charCodeAt(at) === b.charCodeAt(at)) at++;

@@ -92,7 +92,10 @@ async function deviceOf(ports: readonly number[]) {
     tab: (token?: string, of: BrowserContext = profile) => openTab(of, app.origin, linked, token),
     profile,
     links,
-    /** Begins with the next large request, on its link. Any earlier, and the device could go offline before it has sent it. */
+    /**
+     * Begins with the next large request, on its link. Any earlier, and the device could go offline
+     * before it has sent it.
+     */
     loseReplies: () => void (isLosing = true),
     network(delivery: "pass" | "reset") {
       for (const link of links) {
@@ -131,7 +134,10 @@ async function startIssuer() {
   return { accessFile, token };
 }
 
-/** Stops all scripts of a tab. Like a browser, it does so between transactions. @returns wakes it */
+/**
+ * Stops all scripts of a tab. Like a browser, it does so between transactions.
+ * @returns wakes it
+ */
 async function freeze({ page, run }: Tab): Promise<() => Promise<unknown>> {
   const session = await page.context().newCDPSession(page);
   await session.send("Debugger.enable");

@@ -1,8 +1,10 @@
 /**
- * Every later release must open what a device has stored. Never change the files in `testdata`; add one for a new format.
+ * Every later release must open what a device has stored. Never change the files in `testdata`; add
+ * one for a new format.
  *
- * Format 1 has an entry that replaces the earlier ones, and entries that follow it. They hold versions, aliases, a rejected change, and changes
- * that are unsent, in flight, acknowledged after a repeat, and made to delete a duplicate.
+ * Format 1 has an entry that replaces the earlier ones, and entries that follow it. They hold
+ * versions, aliases, a rejected change, and changes that are unsent, in flight, acknowledged after
+ * a repeat, and made to delete a duplicate.
  */
 import { readFile } from "node:fs/promises";
 import { expect, it, onTestFinished, vi } from "vitest";

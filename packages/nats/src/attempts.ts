@@ -4,7 +4,10 @@ import { JetStreamApiCodes, JetStreamApiError, type StreamInfo } from "@nats-io/
 import { errors, RequestError } from "@nats-io/transport-node";
 import { LogRewoundError, NatsRefusedError, NatsUnavailableError, SiteError } from "./errors.js";
 
-/** Servers of NATS elect a leader after 4 to 9 seconds. On a slow machine, the first elections may fail. */
+/**
+ * Servers of NATS elect a leader after 4 to 9 seconds. On a slow machine, the first elections may
+ * fail.
+ */
 const WAIT_MS = 60_000;
 const RETRY_MS = 100;
 /** How long requests may fail before it is worth a message. */
@@ -13,7 +16,10 @@ const UNTOLD_MS = 2_000;
 const PASSING: ReadonlySet<number> = new Set([10_005, 10_118]);
 /** Errors of the system if no server listens. Those of certificates have other codes. */
 const NETWORK = /^(?:ECONN|EHOST|ENET|EPIPE|ETIMEDOUT|ENOTFOUND|EAI_AGAIN)/;
-/** What the client of NATS says if the connection is closed at once, as a proxy does without a server. */
+/**
+ * What the client of NATS says if the connection is closed at once, as a proxy does without a
+ * server.
+ */
 const CLOSED = /undefined error/;
 
 /** How long to wait for NATS: see `SiteOptions`. */
@@ -26,7 +32,9 @@ interface Patience {
 /** Makes a request, and may repeat it. */
 export type Attempts = <T>(request: () => Promise<T>) => Promise<T>;
 
-/** Repeats requests that change nothing, or that may be made twice, within one time for all of them. */
+/**
+ * Repeats requests that change nothing, or that may be made twice, within one time for all of them.
+ */
 export function attemptsWithin({ waitMs = WAIT_MS, onWait, signal }: Patience = {}): Attempts {
   const beganMs = performance.now();
   let isTold = false;
@@ -92,7 +100,10 @@ function silence(cause: unknown): NatsUnavailableError {
   return new NatsUnavailableError(`JetStream does not answer: ${reasonOf(cause)}`, { cause });
 }
 
-/** Why a request to JetStream failed. If no server takes it, the client of NATS says that JetStream is not enabled. */
+/**
+ * Why a request to JetStream failed. If no server takes it, the client of NATS says that JetStream
+ * is not enabled.
+ */
 export function reasonOf(error: unknown): string {
   if (isUnheard(error)) return "no majority of its servers is up, or it is not enabled";
   return error instanceof Error ? error.message : String(error);

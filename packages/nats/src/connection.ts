@@ -20,13 +20,15 @@ import { NatsUnavailableError, SiteError } from "./errors.js";
 /** How to reach NATS. */
 export interface NatsOptions {
   /**
-   * Addresses of servers, such as `nats://localhost:4222`. The others of their cluster are found by themselves. An address with `tls://`
-   * requires TLS.
+   * Addresses of servers, such as `nats://localhost:4222`. The others of their cluster are found by
+   * themselves. An address with `tls://` requires TLS.
    */
   readonly servers: readonly string[];
   /** The path of a `.creds` file, or of a file with an nkey seed, `user:password` or a token. */
   readonly credentialsFile?: string | undefined;
-  /** Requires TLS. Certificates and key are in PEM format; without `ca`, those of Node are trusted. */
+  /**
+   * Requires TLS. Certificates and key are in PEM format; without `ca`, those of Node are trusted.
+   */
   readonly tls?:
     | { readonly ca?: string; readonly cert?: string; readonly key?: string }
     | undefined;
@@ -82,7 +84,10 @@ export async function openNats(options: NatsOptions, name: string): Promise<Nats
   }
 }
 
-/** The JetStream of another site, over the same connection. @param apiPrefix such as `$JS.us.API`; without one, that of this site */
+/**
+ * The JetStream of another site, over the same connection.
+ * @param apiPrefix such as `$JS.us.API`; without one, that of this site
+ */
 export async function natsAt(nats: Nats, apiPrefix: string | undefined): Promise<Nats> {
   if (!apiPrefix) return nats;
   const { connection } = nats;
@@ -91,7 +96,10 @@ export async function natsAt(nats: Nats, apiPrefix: string | undefined): Promise
   return { connection, manager, client: jetstream(connection, options) };
 }
 
-/** A server without JetStream may be in a cluster with others that have it. @throws {NatsUnavailableError} */
+/**
+ * A server without JetStream may be in a cluster with others that have it.
+ * @throws {NatsUnavailableError}
+ */
 async function checkEnabled({ connection, manager }: Nats): Promise<void> {
   const cause: unknown = await manager.getAccountInfo().catch((error: unknown) => error);
   if (!isUnheard(cause)) return;
@@ -103,7 +111,8 @@ async function checkEnabled({ connection, manager }: Nats): Promise<void> {
 async function settingsOf(options: NatsOptions, name: string): Promise<NodeConnectionOptions> {
   const { servers, credentialsFile, tlsFiles } = options;
   const files = Object.entries(tlsFiles ?? {}).map(([field, path]) => [`${field}File`, path]);
-  // The client ignores the protocol of an address, and would connect without TLS where the server has none.
+  // The client ignores the protocol of an address, and would connect without TLS where the server
+  // has none.
   const hasTls = options.tls ?? tlsFiles ?? servers.some((server) => server.startsWith("tls://"));
   return {
     servers: [...servers],

@@ -27,13 +27,16 @@ export interface Copier {
   readonly name: string;
   /** The last entry that it is known to have. */
   readonly last: number;
-  /** For how long its copy has not heard from the log, in nanoseconds; negative if it never has, or does not answer. */
+  /**
+   * For how long its copy has not heard from the log, in nanoseconds; negative if it never has, or
+   * does not answer.
+   */
   readonly active: number;
 }
 
 /**
- * Asks the sites that may copy a log how far they are: those that its description names, and, because the first release named none,
- * those on the same servers and those that this site copies.
+ * Asks the sites that may copy a log how far they are: those that its description names, and,
+ * because the first release named none, those on the same servers and those that this site copies.
  */
 export async function copiersOf(nats: Nats, { name, site, stream }: Log): Promise<Copier[]> {
   const configOf = async (each: string) => (await nats.manager.streams.info(each)).config;

@@ -56,12 +56,18 @@ export class SiteMissingError extends SiteError {
   }
 }
 
-/** What exists does not fit what is wanted: another number of parts, or a stream of another program. Nothing was changed. */
+/**
+ * What exists does not fit what is wanted: another number of parts, or a stream of another program.
+ * Nothing was changed.
+ */
 export class SiteMismatchError extends SiteError {
   readonly code = "VC_SITE_MISMATCH";
 }
 
-/** The log no longer has the entries that a worker needs next. Start the worker from a newer snapshot. */
+/**
+ * The log no longer has the entries that a worker needs next. Start the worker from a newer
+ * snapshot.
+ */
 export class LogTrimmedError extends SiteError {
   readonly code = "VC_LOG_TRIMMED";
 
@@ -81,7 +87,10 @@ export class LogTrimmedError extends SiteError {
   }
 }
 
-/** The log has lost entries that a worker has already applied. NATS was restored from an older copy, lost its disk, or was not synced. */
+/**
+ * The log has lost entries that a worker has already applied. NATS was restored from an older copy,
+ * lost its disk, or was not synced.
+ */
 export class LogRewoundError extends SiteError {
   readonly code = "VC_LOG_REWOUND";
 
@@ -123,7 +132,9 @@ export class MessageTooLargeError extends SiteError {
   }
 }
 
-/** No worker serves a part at the moment, or it did not answer in time. A write may have been made. */
+/**
+ * No worker serves a part at the moment, or it did not answer in time. A write may have been made.
+ */
 export class WorkerUnavailableError extends SiteError {
   readonly code = "VC_WORKER_UNAVAILABLE";
 

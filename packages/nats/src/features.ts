@@ -1,4 +1,7 @@
-/** Whether a log takes batches and stamps, at which older workers stop. It says so in its metadata, which NATS 2.9 does not have. */
+/**
+ * Whether a log takes batches and stamps, at which older workers stop. It says so in its metadata,
+ * which NATS 2.9 does not have.
+ */
 import type { StreamConfig } from "@nats-io/jetstream";
 import type { Nats } from "./connection.js";
 

@@ -15,7 +15,10 @@ import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 export interface SiteHealth {
   /** The server that we are connected to; `undefined` if none answers. */
   readonly server: { readonly name: string; readonly version: string } | undefined;
-  /** What the site's account may use on the disks of NATS. Without a limit, only the disks themselves are one. */
+  /**
+   * What the site's account may use on the disks of NATS. Without a limit, only the disks
+   * themselves are one.
+   */
   readonly storage: { readonly usedBytes: number; readonly limitBytes: number | undefined };
   /** The logs that answer: the site's own, and the copies of others. */
   readonly logs: readonly LogHealth[];

@@ -1,6 +1,6 @@
 /**
- * Makes sure that a log still has the entries that a worker has passed. No consumer outlasts a restore of NATS, so a check before
- * each new consumer is enough. It appends nothing.
+ * Makes sure that a log still has the entries that a worker has passed. No consumer outlasts a
+ * restore of NATS, so a check before each new consumer is enough. It appends nothing.
  *
  * @see SPEC.md S-11
  */
@@ -13,7 +13,10 @@ import { logSubjects, parseDescription } from "./names.js";
 import { Puller } from "./puller.js";
 import type { Log, LogSetup } from "./log-options.js";
 
-/** A leader that was deposed, or was just elected, may lack the newest entries. It does not lead a majority for so long, though. */
+/**
+ * A leader that was deposed, or was just elected, may lack the newest entries. It does not lead a
+ * majority for so long, though.
+ */
 const SHORT_MS = 5_000;
 const HEARD_MS = 2_000;
 
@@ -44,14 +47,18 @@ export class History {
     this.#stored = this.#stored.filter((stamp) => stamp.sequence > sequence);
   }
 
-  /** The log has given this number to a new entry. @param before the newest entry that was passed when it was sent */
+  /**
+   * The log has given this number to a new entry.
+   * @param before the newest entry that was passed when it was sent
+   */
   appended(sequence: number, before: Stamp): void {
     if (sequence > before.sequence) return;
     this.#setup.failed(new LogRewoundError(this.#log.stream, before.sequence, sequence - 1));
   }
 
   /**
-   * @returns the entry after which to read on. What a consumer has skipped beyond it may have been replaced
+   * @returns the entry after which to read on. What a consumer has skipped beyond it may have been
+   *   replaced
    * @throws {LogRewoundError} After any other error, check again
    */
   async check(): Promise<number> {
@@ -89,7 +96,10 @@ export class History {
     return config.num_replicas === 1 || nowMs - this.#shortSinceMs > SHORT_MS;
   }
 
-  /** Uses a consumer, which also works while the log has no leader. @returns `undefined` if the entry was removed */
+  /**
+   * Uses a consumer, which also works while the log has no leader.
+   * @returns `undefined` if the entry was removed
+   */
   async #timeOf(sequence: number): Promise<number | undefined> {
     const { stream, name } = this.#log;
     let found: { readonly timeMs: number | undefined } | undefined;

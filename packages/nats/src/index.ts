@@ -1,5 +1,6 @@
 /**
- * Runs vclock on NATS JetStream: the replicated log of a site, copies of other sites' logs, and requests between workers.
+ * Runs vclock on NATS JetStream: the replicated log of a site, copies of other sites' logs, and
+ * requests between workers.
  *
  * @packageDocumentation
  *

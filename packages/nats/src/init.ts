@@ -37,18 +37,25 @@ import { checkServers, type Unchecked, type Warning } from "./warnings.js";
 export interface InitOptions extends NatsOptions {
   /** The name of the site: letters, digits and hyphens. */
   readonly site: string;
-  /** How many parts the keys are distributed over: a power of two, and the same at all sites. It cannot be changed. Default 64. */
+  /**
+   * How many parts the keys are distributed over: a power of two, and the same at all sites. It
+   * cannot be changed. Default 64.
+   */
   readonly parts?: number | undefined;
   /** On how many servers each entry is stored: 1, 3 or 5. Default 1, or what the site's log has. */
   readonly replicas?: number | undefined;
   /** The other sites whose updates this one copies. */
   readonly copies?: readonly OtherSite[] | undefined;
   /**
-   * Whether workers put several requests into one entry, which is much faster. It needs NATS 2.10, and stops workers of release 727507a, also
-   * at the sites that copy this one. By default, a new log takes batches if NATS allows it, and another one stays as it is.
+   * Whether workers put several requests into one entry, which is much faster. It needs NATS 2.10,
+   * and stops workers of release 727507a, also at the sites that copy this one. By default, a new
+   * log takes batches if NATS allows it, and another one stays as it is.
    */
   readonly batches?: boolean | undefined;
-  /** Whether versions get a time and a user. Like `batches`, but it stops workers of release 8f84eff, too. */
+  /**
+   * Whether versions get a time and a user. Like `batches`, but it stops workers of release
+   * 8f84eff, too.
+   */
   readonly stamps?: boolean | undefined;
   /** The names of sites that are gone for good. The log of this site keeps no entries for them. */
   readonly drop?: readonly string[] | undefined;
@@ -89,8 +96,9 @@ const DUPLICATES_MS = 2 * 60 * 1000;
 const CONNECT_MS = 3_000;
 
 /**
- * Creates the log of a site, the copies of other sites' logs, and the object store for snapshots. What exists already is kept, and
- * only its number of replicas, `batches` and `stamps` are changed, and a limit on the age of its entries removed.
+ * Creates the log of a site, the copies of other sites' logs, and the object store for snapshots.
+ * What exists already is kept, and only its number of replicas, `batches` and `stamps` are changed,
+ * and a limit on the age of its entries removed.
  *
  * @throws {NatsUnavailableError}, {NatsRefusedError}
  * @throws {SiteOptionError}
@@ -241,7 +249,10 @@ class Plan {
     await this.#ensure(what, found?.info, stream, change, isDropped ? undefined : change);
   }
 
-  /** The domain of the servers that we are connected to. Under its name, they copy nothing from themselves. */
+  /**
+   * The domain of the servers that we are connected to. Under its name, they copy nothing from
+   * themselves.
+   */
   async #domain(): Promise<string | undefined> {
     const { manager } = this.#nats;
     return (await this.#attempt(() => manager.getAccountInfo())).domain;

@@ -19,7 +19,10 @@ export interface LogOptions {
   readonly range: Range;
   /** What the worker has on disk. The logs are read from there on. */
   readonly clock: VersionVector;
-  /** What `storedStamps` finds on that disk. Without them, a rewound log is only noticed while it is too short. */
+  /**
+   * What `storedStamps` finds on that disk. Without them, a rewound log is only noticed while it is
+   * too short.
+   */
   readonly stamps?: readonly Stamp[] | undefined;
   /** The clock of the replica's steps, in milliseconds. */
   readonly now: () => number;

@@ -48,7 +48,9 @@ export class LogWriter {
     this.#history = history;
   }
 
-  /** Why NATS has no room for the log, if it has refused the last message or stays without a leader. */
+  /**
+   * Why NATS has no room for the log, if it has refused the last message or stays without a leader.
+   */
   get whyFull(): string | undefined {
     return this.#refusal ?? (this.#isStuck ? NO_LEADER : undefined);
   }
@@ -108,8 +110,8 @@ export class LogWriter {
   }
 
   /**
-   * A leader that has reached `max_file_store` refuses one message and steps down, and no full server stands for election. So other
-   * writers see only that the log stays without a leader.
+   * A leader that has reached `max_file_store` refuses one message and steps down, and no full
+   * server stands for election. So other writers see only that the log stays without a leader.
    */
   #fullBy(error: unknown): string | undefined {
     if (error instanceof JetStreamApiError && FULL.has(error.code)) {
@@ -122,7 +124,10 @@ export class LogWriter {
   }
 }
 
-/** Whether the log certainly did not take the message. A leader also reports that it cannot store one that a majority has. */
+/**
+ * Whether the log certainly did not take the message. A leader also reports that it cannot store
+ * one that a majority has.
+ */
 function isRefusal(error: unknown, isAlone: boolean): boolean {
   // Without a leader, no server listens for the log's messages.
   if (!(error instanceof JetStreamApiError)) return isUnheard(error);

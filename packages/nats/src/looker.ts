@@ -1,9 +1,11 @@
 /**
- * Answers a worker's looks: finds out where a log ends, and reports it when the worker has read that far.
+ * Answers a worker's looks: finds out where a log ends, and reports it when the worker has read
+ * that far.
  *
- * A server that says where the log ends may have been replaced as its leader without knowing it. So a look that must not miss anything
- * appends a mark, a message that changes nothing: a majority acknowledges it, behind all that was acknowledged before. A mark has no id,
- * because the acknowledgement of a duplicate proves nothing.
+ * A server that says where the log ends may have been replaced as its leader without knowing it. So
+ * a look that must not miss anything appends a mark, a message that changes nothing: a majority
+ * acknowledges it, behind all that was acknowledged before. A mark has no id, because the
+ * acknowledgement of a duplicate proves nothing.
  *
  * @see SPEC.md S-6
  */
@@ -102,7 +104,10 @@ export class Looker {
     return writer?.append({ subject, data: new Uint8Array() }, leftMs);
   }
 
-  /** The log's time is never ahead of its leader's, because a message takes some time to come back. The fastest was the closest. */
+  /**
+   * The log's time is never ahead of its leader's, because a message takes some time to come back.
+   * The fastest was the closest.
+   */
   #setClock(timeMs: number | undefined): void {
     const { now, put } = this.#setup;
     if (!timeMs) return;

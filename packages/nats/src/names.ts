@@ -1,7 +1,8 @@
 /**
  * The names that a site has in NATS: of its streams, and of its subjects.
  *
- * A subject spells the part in binary, one token for each bit. So a single wildcard covers an aligned range of parts.
+ * A subject spells the part in binary, one token for each bit. So a single wildcard covers an
+ * aligned range of parts.
  */
 import type { StreamConfig } from "@nats-io/jetstream";
 import { isNodeId, type NodeId } from "@vclock/clock";
@@ -22,17 +23,24 @@ export interface Description {
   /** The site's name and random bits: a new log is a new site. */
   readonly site: NodeId;
   readonly parts: number;
-  /** For how long workers of the first release let NATS keep entries, in milliseconds. If it is negative, they set no limit. */
+  /**
+   * For how long workers of the first release let NATS keep entries, in milliseconds. If it is
+   * negative, they set no limit.
+   */
   readonly keptMs?: number | undefined;
   /**
-   * The sites that copy the log, each with the prefix of its JetStream API; `null` for one that was dropped.
+   * The sites that copy the log, each with the prefix of its JetStream API; `null` for one that was
+   * dropped.
    *
    * @internal
    */
   readonly copiers?: Readonly<Record<string, string | null>> | undefined;
 }
 
-/** The settings with which NATS removes no entry of a log by itself. An operator's limit stays, if the log refuses new entries there. */
+/**
+ * The settings with which NATS removes no entry of a log by itself. An operator's limit stays, if
+ * the log refuses new entries there.
+ */
 export function keepingAll({
   discard,
   max_msgs = -1,
@@ -40,7 +48,10 @@ export function keepingAll({
   return { max_age: 0, max_msgs: discard === "new" ? max_msgs : -1, discard: "new" };
 }
 
-/** Workers of the first release set `max_age` if their snapshots are younger than half of `keptMs`. By no clock they are. */
+/**
+ * Workers of the first release set `max_age` if their snapshots are younger than half of `keptMs`.
+ * By no clock they are.
+ */
 export const KEPT_MS: number = Number.MIN_SAFE_INTEGER;
 
 /** @throws {SiteOptionError} */
@@ -111,7 +122,8 @@ export function batchSubject(name: string, range: Range, parts: number): string 
 }
 
 /**
- * The filters for the smallest aligned range around some parts, and for the batches of wider ones. They may let in entries of others.
+ * The filters for the smallest aligned range around some parts, and for the batches of wider ones.
+ * They may let in entries of others.
  *
  * @example
  * filtersOf("eu", { first: 1, last: 3 }, 8) //=> ["vc.op.eu.0.>", "vc.op.eu.b.>"]

@@ -1,7 +1,8 @@
 /**
  * One consumer of a stream: requests messages, and notices when one was lost.
  *
- * It exists for one reader, in the memory of one server, and is given up at the first sign of trouble. The reader then opens another.
+ * It exists for one reader, in the memory of one server, and is given up at the first sign of
+ * trouble. The reader then opens another.
  */
 import {
   AckPolicy,
@@ -117,8 +118,8 @@ export class Puller {
   /**
    * Makes the consumer look for messages up to the end of the stream, and say how far that is.
    *
-   * Messages that the filter keeps out do not wake a consumer, and regular heartbeats are rare. But a request wakes it, and one with
-   * a short heartbeat gets an answer at once.
+   * Messages that the filter keeps out do not wake a consumer, and regular heartbeats are rare. But
+   * a request wakes it, and one with a short heartbeat gets an answer at once.
    */
   probe(): void {
     if (this.#isProbing) return;
@@ -191,13 +192,19 @@ export class Puller {
   }
 }
 
-/** NATS 2.9 has only one filter for a consumer, and several later versions have skipped messages if there were more. */
+/**
+ * NATS 2.9 has only one filter for a consumer, and several later versions have skipped messages if
+ * there were more.
+ */
 function filtering({ connection }: Nats, filters: readonly string[]): Partial<ConsumerConfig> {
   if (filters.length === 1) return { filter_subject: filters[0] as string };
   return hasVersion(connection.info, 15) ? { filter_subjects: [...filters] } : {};
 }
 
-/** Whether a request has ended as it should: after its time, or because the next message exceeds its `max_bytes`. */
+/**
+ * Whether a request has ended as it should: after its time, or because the next message exceeds its
+ * `max_bytes`.
+ */
 function isOver(headers: MsgHdrs | undefined): boolean {
   const { code = 0, description = "" } = headers ?? {};
   return code === 404 || code === 408 || (code === 409 && /MaxBytes|Batch Comp/i.test(description));
@@ -212,7 +219,8 @@ interface Position {
 
 /**
  * Reads where a message is in its stream from the subject for its acknowledgement:
- * `$JS.ACK.STREAM.CONSUMER.times.sequence.delivery.nanoseconds.pending`. Later servers have two more tokens before the stream.
+ * `$JS.ACK.STREAM.CONSUMER.times.sequence.delivery.nanoseconds.pending`. Later servers have two
+ * more tokens before the stream.
  */
 function parsePosition(reply: string): Position {
   const tokens = reply.split(".");

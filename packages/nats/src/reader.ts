@@ -1,9 +1,10 @@
 /**
- * Reads a stream in order, from a sequence on, as long as it is open. Lost connections, servers and consumers only delay it, and it
- * never skips a message silently.
+ * Reads a stream in order, from a sequence on, as long as it is open. Lost connections, servers and
+ * consumers only delay it, and it never skips a message silently.
  *
- * A consumer passes over removed messages just as over those that its filter keeps out. So after a jump in the sequences, the reader of a
- * log holds messages back until it knows that the log still had everything in between.
+ * A consumer passes over removed messages just as over those that its filter keeps out. So after a
+ * jump in the sequences, the reader of a log holds messages back until it knows that the log still
+ * had everything in between.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { repeat } from "./attempts.js";
@@ -18,9 +19,15 @@ export interface ReaderOptions {
   readonly filters: readonly string[];
   /** The sequence after which to begin; if it is left out, with the oldest message. */
   readonly after?: number;
-  /** Called before each new consumer. @returns the sequence after which it begins: none later was given to `take` */
+  /**
+   * Called before each new consumer.
+   * @returns the sequence after which it begins: none later was given to `take`
+   */
   readonly resume?: () => Promise<number>;
-  /** For a log, with `resume`: the filter that lets everything in, and whether it is a copy, which may be appended to after a gap. */
+  /**
+   * For a log, with `resume`: the filter that lets everything in, and whether it is a copy, which
+   * may be appended to after a gap.
+   */
   readonly log?: { readonly subjects: string; readonly isCopy: boolean };
   /** Takes each message, in order. */
   readonly take: (message: StreamMessage) => void;
@@ -222,7 +229,10 @@ export class Reader {
     for (const { resolve } of reached) resolve();
   }
 
-  /** If nothing shows that a goal is reached, asks how far the consumer is. While messages are to come, they show it. */
+  /**
+   * If nothing shows that a goal is reached, asks how far the consumer is. While messages are to
+   * come, they show it.
+   */
   #seek(): void {
     const isShort = this.#goals.some(({ sequence }) => sequence > this.#received);
     if (isShort && this.#puller?.pending === 0) this.#puller.probe();
@@ -233,7 +243,10 @@ function sequenceOf(item: StreamMessage | number): number {
   return typeof item === "number" ? item : item.sequence;
 }
 
-/** Waits as long as the reader advances. If it does not, its consumer may be on a server that is cut off, and is replaced. */
+/**
+ * Waits as long as the reader advances. If it does not, its consumer may be on a server that is cut
+ * off, and is replaced.
+ */
 export async function reaches(reader: Reader, sequence: number, stallMs: number): Promise<boolean> {
   let { passed } = reader;
   let timer: NodeJS.Timeout | undefined;

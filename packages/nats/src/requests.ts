@@ -1,7 +1,8 @@
 /**
  * Requests between the workers of a site.
  *
- * NATS gives each request to one of the workers that serve its part. A long reply comes in pieces, each when the asker has room.
+ * NATS gives each request to one of the workers that serve its part. A long reply comes in pieces,
+ * each when the asker has room.
  */
 import { once } from "node:events";
 import { setImmediate as nextTurn, setTimeout as delay } from "node:timers/promises";
@@ -21,20 +22,32 @@ import { Window } from "./window.js";
 /** How long a request may take, and who can end it. */
 export interface RequestOptions {
   readonly timeoutMs: number;
-  /** Ends the request at the worker, too. For requests that wait for long: it costs another subscription. */
+  /**
+   * Ends the request at the worker, too. For requests that wait for long: it costs another
+   * subscription.
+   */
   readonly signal?: AbortSignal | undefined;
-  /** The same for requests that are seldom ended: it costs nothing until then, and then a message to every worker. */
+  /**
+   * The same for requests that are seldom ended: it costs nothing until then, and then a message to
+   * every worker.
+   */
   readonly cancel?: AbortSignal | undefined;
   /** Whose share of the worker's limits the request uses. */
   readonly user?: string | undefined;
 }
 
-/** Answers a request. `signal`: the other worker does not wait any more. An optional third parameter gets the `user` of its options. */
+/**
+ * Answers a request. `signal`: the other worker does not wait any more. An optional third parameter
+ * gets the `user` of its options.
+ */
 export type Answer = (request: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>;
 
 /** A worker that takes requests. */
 export interface Serving {
-  /** Takes no more requests, and resolves when those in flight are answered. Those that wait for long go to another worker. */
+  /**
+   * Takes no more requests, and resolves when those in flight are answered. Those that wait for
+   * long go to another worker.
+   */
   close(): Promise<void>;
 }
 
@@ -49,7 +62,10 @@ const DRAIN_MS = 1_000;
 const QUEUE = "workers";
 /** On a piece of a reply that others follow. */
 const MORE = "Vclock-More";
-/** On the last piece of such a reply: how many came before it. NATS drops messages when a route or connection fails. */
+/**
+ * On the last piece of such a reply: how many came before it. NATS drops messages when a route or
+ * connection fails.
+ */
 const BEFORE = "Vclock-Before";
 /** On an empty message: the size of the next piece. */
 const OFFER = "Vclock-Offer";
@@ -192,7 +208,10 @@ export class Requests {
     return { close };
   }
 
-  /** Resolves when NATS has the short replies of this turn of the event loop and that of the `Answer` with `signal`, or is lost. */
+  /**
+   * Resolves when NATS has the short replies of this turn of the event loop and that of the
+   * `Answer` with `signal`, or is lost.
+   */
   async flush(signal?: AbortSignal): Promise<void> {
     // They are published in the next one.
     await nextTurn();

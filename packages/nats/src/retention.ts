@@ -1,5 +1,6 @@
 /**
- * Removes the entries of a site's logs that snapshots and other sites have. NATS removes none by itself.
+ * Removes the entries of a site's logs that snapshots and other sites have. NATS removes none by
+ * itself.
  *
  * @see SPEC.md S-12
  */
@@ -19,7 +20,10 @@ import { PLACES, type Snapshot } from "./snapshots.js";
 export interface Retention {
   /** False as long as a part has no snapshot that is young enough. The logs then only grow. */
   readonly isTrimming: boolean;
-  /** The time of the snapshot whose part has waited the longest for another, in milliseconds since 1970; 0 if a part has none. */
+  /**
+   * The time of the snapshot whose part has waited the longest for another, in milliseconds since
+   * 1970; 0 if a part has none.
+   */
   readonly oldestMs: number;
 }
 
@@ -83,7 +87,8 @@ async function trim(manager: JetStreamManager, { site, stream }: Log, seq: numbe
   // The log was created again, or has lost its end.
   if (parseDescription(config.description)?.site !== site || seq > state.last_seq) return;
   if (!config.deny_purge) return void (await streams.purge(stream, { seq }));
-  // Logs of the first release can never be purged, but a limit that is set for a moment drops the oldest entries, too.
+  // Logs of the first release can never be purged, but a limit that is set for a moment drops the
+  // oldest entries, too.
   const max_msgs = state.last_seq - seq + 1 + APPENDED_MAX;
   // A follower may not know the length, and a copy that catches up outgrows it.
   const isKnown = hasLeader(info) && (mirror?.lag ?? 0) < APPENDED_MAX / 2;

@@ -1,6 +1,6 @@
 /**
- * The settings of NATS' servers. Neither the greeting nor the API of JetStream has them: only the system account may ask, or an
- * account that imports this one service from it.
+ * The settings of NATS' servers. Neither the greeting nor the API of JetStream has them: only the
+ * system account may ask, or an account that imports this one service from it.
  */
 import type { Nats } from "./connection.js";
 

@@ -30,7 +30,8 @@ export interface SiteOptions extends NatsOptions {
 }
 
 /**
- * Connects to a site that `initSite` has created. A connection that is lost later is restored without end.
+ * Connects to a site that `initSite` has created. A connection that is lost later is restored
+ * without end.
  *
  * @throws {NatsUnavailableError}, {NatsRefusedError}
  * @throws {SiteMissingError}
@@ -49,7 +50,9 @@ export async function connectSite(options: SiteOptions): Promise<Site> {
 
 export class Site {
   readonly name: string;
-  /** The site's id: its name and random bits. A site whose log was created again has another one. */
+  /**
+   * The site's id: its name and random bits. A site whose log was created again has another one.
+   */
   readonly id: NodeId;
   readonly parts: number;
   /** The site's own log, then the copies of others'. */
@@ -103,7 +106,8 @@ export class Site {
   /**
    * Starts to read the logs for a worker.
    *
-   * @throws {LogTrimmedError} if a log no longer has what the worker needs next. Start it from a newer snapshot
+   * @throws {LogTrimmedError} if a log no longer has what the worker needs next. Start it from a
+   *   newer snapshot
    * @throws {LogRewoundError} if a log has lost entries that the worker has
    */
   async open(options: LogOptions): Promise<SiteLog> {
@@ -117,12 +121,18 @@ export class Site {
     return log;
   }
 
-  /** Removes the entries that all snapshots and all other sites have. Call it at the start, and after each snapshot. */
+  /**
+   * Removes the entries that all snapshots and all other sites have. Call it at the start, and
+   * after each snapshot.
+   */
   async guardLogs(): Promise<Retention> {
     return guardLogs(this.#nats, this.logs, this.parts, () => this.snapshots.list());
   }
 
-  /** What was removed from the logs. A store or a snapshot can only continue if its clock covers this. */
+  /**
+   * What was removed from the logs. A store or a snapshot can only continue if its clock covers
+   * this.
+   */
   async trimmed(): Promise<VersionVector> {
     const firsts = this.logs.map(async ({ site, stream }) => {
       const { state } = await repeat(() => this.#nats.manager.streams.info(stream));
@@ -143,7 +153,10 @@ export class Site {
     return healthOf(this.#nats, this.logs);
   }
 
-  /** The warning that NATS has no room for the entries of this process, as of now. `health` knows only the limits that NATS shows. */
+  /**
+   * The warning that NATS has no room for the entries of this process, as of now. `health` knows
+   * only the limits that NATS shows.
+   */
   get refusal(): Warning | undefined {
     const why = [...this.#open].find((log) => log.whyFull)?.whyFull;
     return why !== undefined && this.#isConnected ? refusing(why) : undefined;

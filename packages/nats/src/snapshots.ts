@@ -1,7 +1,8 @@
 /**
  * Copies of workers' stores, in an object store of NATS.
  *
- * Each range of parts has two places. A new copy replaces the older one, so that the newest can be loaded meanwhile.
+ * Each range of parts has two places. A new copy replaces the older one, so that the newest can be
+ * loaded meanwhile.
  */
 import { Readable } from "node:stream";
 import { type NodeId, VersionVector } from "@vclock/clock";
@@ -71,7 +72,8 @@ export class Snapshots {
   /** The copies that there are, the newest first. */
   async list(): Promise<Snapshot[]> {
     const { infos, subjects } = await this.#attempt(() => this.#contents());
-    // The client deletes the pieces if it misses the acknowledgement of the description, which NATS may have stored.
+    // The client deletes the pieces if it misses the acknowledgement of the description, which NATS
+    // may have stored.
     const whole = infos.filter((info) => info.chunks === 0 || subjects.has(piecesOf(info)));
     return whole.flatMap((info) => this.#parse(info)).toSorted((a, b) => b.savedMs - a.savedMs);
   }
@@ -123,7 +125,10 @@ export class Snapshots {
     return this.#attempt(() => new Objm(this.#nats.client).open(BUCKET));
   }
 
-  /** The objects, and the subjects of pieces. The client's list may be that of a lagging server, and fails if full ones elect no leader. */
+  /**
+   * The objects, and the subjects of pieces. The client's list may be that of a lagging server, and
+   * fails if full ones elect no leader.
+   */
   async #contents(): Promise<{ infos: ObjectInfo[]; subjects: Set<string> }> {
     const subjects_filter = piecesOf({ nuid: ">" });
     const { state } = await this.#nats.manager.streams.info(STREAM, { subjects_filter });
@@ -154,7 +159,10 @@ export class Snapshots {
     return [{ id: name, first, last, savedMs, bytes: size, clock, skippedFrom, skippedTo }];
   }
 
-  /** Deletes copies all of whose parts have newer ones, and pieces that workers have left when they were killed. */
+  /**
+   * Deletes copies all of whose parts have newer ones, and pieces that workers have left when they
+   * were killed.
+   */
   async #clean(store: ObjectStore): Promise<void> {
     const newer = new Map<number, number>();
     for (const { id, first, last } of await this.list()) {

@@ -1,4 +1,7 @@
-/** Warns before NATS has no room left. An account, a server and a stream each have a limit of their own. */
+/**
+ * Warns before NATS has no room left. An account, a server and a stream each have a limit of their
+ * own.
+ */
 import type { JetStreamAccountStats, StreamInfo } from "@nats-io/jetstream";
 import type { ServerFacts } from "./servers.js";
 import type { Warning } from "./warnings.js";
@@ -10,7 +13,10 @@ export interface Storage {
 
 const NEARLY_FULL = 0.8;
 
-/** An account has one limit for all copies together, or one for each number of replicas, which counts a single copy. */
+/**
+ * An account has one limit for all copies together, or one for each number of replicas, which
+ * counts a single copy.
+ */
 export function accountStorage(
   account: JetStreamAccountStats | undefined,
   replicas: number,

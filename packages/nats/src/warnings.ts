@@ -6,13 +6,16 @@ import { type ServerFacts, VARZ } from "./servers.js";
 
 export interface Warning {
   /**
-   * Stable across releases. From `disconnected` on, they need a running site, so only `health` has them:
+   * Stable across releases. From `disconnected` on, they need a running site, so only `health` has
+   * them:
    *
    * - `old-server`: a server does not sync each update to its disk.
    * - `disconnected`: NATS does not answer.
-   * - `log-unavailable`: a log has no leader. If it is the site's own, updates fail; otherwise, those of another site are missing.
+   * - `log-unavailable`: a log has no leader. If it is the site's own, updates fail; otherwise,
+   *   those of another site are missing.
    * - `replica-behind`: a server of NATS is down, or lacks entries.
-   * - `copy-behind`: nothing comes from another site, or it has stopped copying the log of this one.
+   * - `copy-behind`: nothing comes from another site, or it has stopped copying the log of this
+   *   one.
    * - `copy-incomplete`: the other site removed entries before they were copied.
    * - `old-snapshots`: only workers of the first release report it. See `Retention`.
    * - `storage-full`: 80 % of the storage of the account, a server or a stream are used.
@@ -30,7 +33,10 @@ export interface Warning {
     | "storage-full";
   /** With `log-unavailable`: the log does not exist any more. */
   readonly detail?: "log-lost";
-  /** With `old-server`: its version could, but the `setting` is missing. With `storage-full`: NATS is `refusing` updates. */
+  /**
+   * With `old-server`: its version could, but the `setting` is missing. With `storage-full`: NATS
+   * is `refusing` updates.
+   */
   readonly reason?: "setting" | "refusing";
   /** What is wrong, for people. */
   readonly message: string;

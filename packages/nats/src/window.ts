@@ -1,4 +1,7 @@
-/** Limits the bytes that are on their way. NATS drops a connection for which 64 MB wait (`max_pending`). */
+/**
+ * Limits the bytes that are on their way. NATS drops a connection for which 64 MB wait
+ * (`max_pending`).
+ */
 const BYTES_MAX = 8 * 2 ** 20;
 
 export class Window {

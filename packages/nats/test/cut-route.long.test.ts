@@ -1,4 +1,7 @@
-/** The leader of a log loses its route to one follower, which the third server then elects. For a moment, there are two leaders. */
+/**
+ * The leader of a log loses its route to one follower, which the third server then elects. For a
+ * moment, there are two leaders.
+ */
 import { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import { natsVersion, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
@@ -130,7 +133,8 @@ it.skipIf(natsVersion === undefined)(
     for (const link of between(first, follower!)) link.set("pass");
     const empty = (await listing).filter((list) => list.length === 0);
     await vi.waitFor(save, PATIENT);
-    // A slow machine leaves time for an election, during which any server says where the stream ends.
+    // A slow machine leaves time for an election, during which any server says where the stream
+    // ends.
     const isLed = before === (await vi.waitFor(reign, PATIENT)) && before.startsWith(first.name);
     expect(isLed ? empty : []).toEqual([]);
   },

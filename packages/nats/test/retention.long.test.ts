@@ -92,7 +92,8 @@ describe.skipIf(natsVersion === undefined)(`trimming${skipped}`, () => {
     await trimsTo(site, 50);
     const { config } = await streams.info("VC_b");
     expect(config).toMatchObject({ max_age: 0, max_msgs: 50_000, discard: "new" });
-    // Its workers set max_age again if a snapshot is younger than half of this, even one from the future.
+    // Its workers set max_age again if a snapshot is younger than half of this, even one from the
+    // future.
     expect(JSON.parse(config.description!).keptMs / 2).toBeLessThan(-365 * DAY_MS);
   }, 120_000);
 

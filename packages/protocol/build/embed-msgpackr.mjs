@@ -1,5 +1,5 @@
-// Copies msgpackr into dist/, without its optional native part. That part has an install script, which pnpm rejects, and it gains
-// nothing for messages as short as ours. Runs after tsc.
+// Copies msgpackr into dist/, without its optional native part. That part has an install script,
+// which pnpm rejects, and it gains nothing for messages as short as ours. Runs after tsc.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
-/** How far a follower of changes has come. Decides gaps and tokens, which must mean the same to every client and over HTTP. */
+/**
+ * How far a follower of changes has come. Decides gaps and tokens, which must mean the same to
+ * every client and over HTTP.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply } from "./messages/client-messages.js";
 
@@ -22,11 +25,14 @@ export class ChangeCursor {
   /** For the next request. Changes beyond `since` were read at this clock. */
   session: VersionVector | undefined;
   /**
-   * Continues after the items that were taken. It covers only complete replies: one for a part would depend on the disk of the server
-   * that sent it.
+   * Continues after the items that were taken. It covers only complete replies: one for a part
+   * would depend on the disk of the server that sent it.
    */
   token: string | undefined;
-  /** The clock of the first reply to a follower that started with nothing, which misses no delete up to it. */
+  /**
+   * The clock of the first reply to a follower that started with nothing, which misses no delete up
+   * to it.
+   */
   #begun = VersionVector.empty;
 
   constructor(since: VersionVector | undefined, session: VersionVector | undefined) {

@@ -1,10 +1,11 @@
 /**
- * Encodes messages as frames, and decodes frame bodies. Each direction has its own pair of functions, so that a client cannot
- * send what only a server may.
+ * Encodes messages as frames, and decodes frame bodies. Each direction has its own pair of
+ * functions, so that a client cannot send what only a server may.
  *
- * A decoded message has exactly its TypeScript type: node ids are checked, clocks are `VersionVector`s, absent fields are
- * `undefined`. The receiver owns its byte arrays. Keeping one keeps at most about twice its size in memory, or 2 KiB: small
- * values in requests and between servers share buffers.
+ * A decoded message has exactly its TypeScript type: node ids are checked, clocks are
+ * `VersionVector`s, absent fields are `undefined`. The receiver owns its byte arrays. Keeping one
+ * keeps at most about twice its size in memory, or 2 KiB: small values in requests and between
+ * servers share buffers.
  *
  * @example
  * const frame = encodeClientRequest({ type: "status", id: 1 });
@@ -80,7 +81,8 @@ export function encodeCredentials(message: Credentials | Challenge | Proof): Uin
  * Encodes a request as a whole frame.
  *
  * @throws {ShapeError} if a field breaks its limits.
- * @throws {FrameTooLargeError} past `PEER_FRAME_BYTES_MAX`. A server may allow less: see `requestFrameBytesMax`.
+ * @throws {FrameTooLargeError} past `PEER_FRAME_BYTES_MAX`. A server may allow less: see
+ *   `requestFrameBytesMax`.
  */
 export function encodeClientRequest(message: ClientRequest): Uint8Array {
   return packFrame(CLIENT_REQUESTS.encode(message), PEER_FRAME_BYTES_MAX);
@@ -113,7 +115,8 @@ export function encodePeerMessage(message: PeerMessage, stamp?: VectorClock): Ui
 /**
  * Decodes the first frame of an accepted connection.
  *
- * @throws {UnsupportedVersionError} for a hello of another version, whatever else it holds; answer with its `refusal`.
+ * @throws {UnsupportedVersionError} for a hello of another version, whatever else it holds; answer
+ *   with its `refusal`.
  * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but a hello.
  */
 export function decodeHello(body: Uint8Array): Hello {
@@ -131,7 +134,8 @@ export function decodeOpening(body: Uint8Array): Hello | Credentials {
 }
 
 /**
- * Decodes what the servers send each other after a server's credentials. Returns a refusal instead of throwing it.
+ * Decodes what the servers send each other after a server's credentials. Returns a refusal instead
+ * of throwing it.
  *
  * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything else.
  */
@@ -142,11 +146,12 @@ export function decodeProof(body: Uint8Array): Challenge | Proof | Refusal {
 }
 
 /**
- * Decodes the first frame of a dialled connection. Returns a refusal instead of throwing it; `HelloRejectedError` can wrap
- * it.
+ * Decodes the first frame of a dialled connection. Returns a refusal instead of throwing it;
+ * `HelloRejectedError` can wrap it.
  *
  * @throws {UnsupportedVersionError} for a hello of another version.
- * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but an answer to a hello.
+ * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but an answer to a
+ *   hello.
  */
 export function decodeHelloReply(body: Uint8Array): ServerHello | Refusal {
   return decodeGreeting(HELLO_REPLIES, unpackGreeting(body));
@@ -174,7 +179,8 @@ export function decodeClientReply(body: Uint8Array): ClientReply {
 /**
  * Decodes a server's frame to another server after its hello.
  *
- * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but a message between servers.
+ * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but a message between
+ *   servers.
  */
 export function decodePeerFrame(body: Uint8Array): PeerFrame {
   const decode = (bytes: Uint8Array): PeerMessage | Traced =>
@@ -194,7 +200,10 @@ function unpackGreeting(body: Uint8Array): unknown {
   return unpackScanned(body, scanMessage(body, HELLO_SCAN, undefined));
 }
 
-/** Recognises a hello of another version by its code and version alone: that version may have changed everything else. */
+/**
+ * Recognises a hello of another version by its code and version alone: that version may have
+ * changed everything else.
+ */
 function decodeGreeting<M extends Hello | Refusal>(set: MessageSet<M>, plain: unknown): M {
   if (Array.isArray(plain) && set.isVersioned(plain[0])) {
     const version: unknown = plain[HELLO_VERSION_INDEX];

@@ -6,8 +6,8 @@ import { SHORT_BYTES_MAX } from "./msgpack/short-limits.js";
 import type { MessageSet } from "./schema/message-set.js";
 
 /**
- * Bodies of at least this size are checked against their message's shape before they are decoded. Shorter ones cost little,
- * and the decoder's error names the field.
+ * Bodies of at least this size are checked against their message's shape before they are decoded.
+ * Shorter ones cost little, and the decoder's error names the field.
  */
 export const SHAPED_BYTES_MIN = 4096;
 

@@ -1,9 +1,9 @@
 /**
  * Everything that can go wrong between the two ends of a connection, one class each.
  *
- * All classes extend `ProtocolError` and have a stable `code`. Faults in the msgpack below a message also extend
- * `StructureError`. After an error from a `FrameDecoder` or a `decode…` function, close the connection: the other end is
- * faulty, hostile, or not a vclock program.
+ * All classes extend `ProtocolError` and have a stable `code`. Faults in the msgpack below a
+ * message also extend `StructureError`. After an error from a `FrameDecoder` or a `decode…`
+ * function, close the connection: the other end is faulty, hostile, or not a vclock program.
  */
 import { KEY_BYTES_MAX, PROSE_BYTES_MAX } from "./limits.js";
 import type { Refusal } from "./messages/hello.js";
@@ -21,7 +21,10 @@ export abstract class ProtocolError extends Error {
   }
 }
 
-/** A frame's header announces more bytes than allowed. Close the connection: the next frame cannot be found. */
+/**
+ * A frame's header announces more bytes than allowed. Close the connection: the next frame cannot
+ * be found.
+ */
 export class FrameTooLargeError extends ProtocolError {
   readonly code = "VC_FRAME_TOO_LARGE";
 
@@ -64,7 +67,10 @@ export class TrailingBytesError extends StructureError {
   }
 }
 
-/** A type that is not allowed at this position: an extension, a map, the byte 0xc1, or an array where the message has none. */
+/**
+ * A type that is not allowed at this position: an extension, a map, the byte 0xc1, or an array
+ * where the message has none.
+ */
 export class ForbiddenTypeError extends StructureError {
   readonly code = "VC_STRUCTURE_FORBIDDEN_TYPE";
 
@@ -164,7 +170,10 @@ export class UnknownMessageError extends ProtocolError {
   }
 }
 
-/** The other end uses another version of the protocol. An accepting server answers with `refusal` and closes. */
+/**
+ * The other end uses another version of the protocol. An accepting server answers with `refusal`
+ * and closes.
+ */
 export class UnsupportedVersionError extends ProtocolError {
   readonly code = "VC_UNSUPPORTED_VERSION";
   readonly refusal: Refusal;

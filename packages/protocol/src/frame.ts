@@ -1,5 +1,6 @@
 /**
- * Splits a byte stream into frames: a length in four bytes, big-endian, and a body of that many bytes.
+ * Splits a byte stream into frames: a length in four bytes, big-endian, and a body of that many
+ * bytes.
  *
  * @example
  * const decoder = new FrameDecoder();
@@ -19,11 +20,15 @@ const EMPTIED_CHUNKS_MAX = 1024;
 /**
  * Splits a byte stream into frame bodies, whatever the chunks it arrives in.
  *
- * Takes time linear in the bytes pushed, and holds at most about twice the bytes received, never what a header merely
- * announces. A frame within one chunk is returned as a view of it; a split frame gets a buffer of its own.
+ * Takes time linear in the bytes pushed, and holds at most about twice the bytes received, never
+ * what a header merely announces. A frame within one chunk is returned as a view of it; a split
+ * frame gets a buffer of its own.
  */
 export class FrameDecoder {
-  /** The longest body allowed. Raise it once a hello is accepted; it applies to the frames that `next` has not begun. */
+  /**
+   * The longest body allowed. Raise it once a hello is accepted; it applies to the frames that
+   * `next` has not begun.
+   */
   frameBytesMax: number;
 
   private chunks: Uint8Array[] = [];
@@ -42,12 +47,18 @@ export class FrameDecoder {
     this.frameBytesMax = frameBytesMax;
   }
 
-  /** Received bytes that `next` has not returned. If this is not 0 when a stream ends, a frame was cut off. */
+  /**
+   * Received bytes that `next` has not returned. If this is not 0 when a stream ends, a frame was
+   * cut off.
+   */
   get bufferedBytes(): number {
     return this.unread + this.filled + (this.body === undefined ? 0 : FRAME_HEADER_BYTES);
   }
 
-  /** Takes ownership of a chunk. It must not change afterwards, because bodies may be views of it. O(1). */
+  /**
+   * Takes ownership of a chunk. It must not change afterwards, because bodies may be views of it.
+   * O(1).
+   */
   push(chunk: Uint8Array): void {
     if (chunk.length === 0) return;
     this.chunks.push(chunk);
@@ -133,7 +144,10 @@ export class FrameDecoder {
   }
 }
 
-/** Returns the buffer, or one of at least twice its size with the same content, so that filling it byte by byte stays linear. */
+/**
+ * Returns the buffer, or one of at least twice its size with the same content, so that filling it
+ * byte by byte stays linear.
+ */
 function grown(body: Uint8Array, bytesNeeded: number, bytesMax: number): Uint8Array {
   if (bytesNeeded <= body.length) return body;
   const larger = new Uint8Array(Math.min(bytesMax, Math.max(2 * body.length, bytesNeeded)));

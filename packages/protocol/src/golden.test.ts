@@ -51,8 +51,8 @@ type Row = readonly [
   (m: never) => Uint8Array,
   (body: Uint8Array) => unknown,
 ];
-// With UPDATE_WIRE=1 the bytes of new messages are recorded. Those on record never change: other bytes are another version of
-// the protocol.
+// With UPDATE_WIRE=1 the bytes of new messages are recorded. Those on record never change: other
+// bytes are another version of the protocol.
 const file = new URL("../testdata/golden.json", import.meta.url);
 const update = process.env["UPDATE_WIRE"] === "1";
 
@@ -106,7 +106,10 @@ if (update) {
   writeFileSync(file, `${JSON.stringify(Object.fromEntries(recorded), undefined, 2)}\n`);
 }
 const frames = read(file) as Readonly<Record<string, string>>;
-/** Several frames of each type as the first released version wrote them, of random messages. Nothing writes this file. */
+/**
+ * Several frames of each type as the first released version wrote them, of random messages. Nothing
+ * writes this file.
+ */
 const released = read(new URL("../testdata/released.json", import.meta.url)) as Readonly<
   Record<string, readonly string[]>
 >;

@@ -1,4 +1,7 @@
-/** What the other packages of vclock share, but users do not need. It can change in any minor release. */
+/**
+ * What the other packages of vclock share, but users do not need. It can change in any minor
+ * release.
+ */
 export * from "./address.js";
 export * from "./change-cursor.js";
 export * from "./client-requests.js";

@@ -1,4 +1,7 @@
-/** Keys: any text of 1 to 1,024 bytes of UTF-8. Keys are not normalised, so two spellings are two keys. */
+/**
+ * Keys: any text of 1 to 1,024 bytes of UTF-8. Keys are not normalised, so two spellings are two
+ * keys.
+ */
 import { InvalidKeyError } from "./errors.js";
 import { KEY_BYTES_MAX } from "./limits.js";
 import { utf8Length } from "./msgpack/utf8.js";

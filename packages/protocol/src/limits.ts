@@ -6,13 +6,19 @@ const MIB = 1024 * KIB;
 /** The size of the length before each frame's body: one unsigned integer, big-endian. */
 export const FRAME_HEADER_BYTES = 4;
 
-/** The longest frame body before a hello is accepted, which bounds the memory that unknown clients can take. */
+/**
+ * The longest frame body before a hello is accepted, which bounds the memory that unknown clients
+ * can take.
+ */
 export const HELLO_FRAME_BYTES_MAX: number = 16 * KIB;
 
 /** The longest frame body from a server to a client: all versions of a key, or a page of keys. */
 export const REPLY_FRAME_BYTES_MAX: number = 128 * MIB;
 
-/** The longest frame body between servers. High enough that a large container never stops replication. */
+/**
+ * The longest frame body between servers. High enough that a large container never stops
+ * replication.
+ */
 export const PEER_FRAME_BYTES_MAX: number = 128 * MIB;
 
 /** The default for the longest value: 1 MiB of text or bytes, and msgpack's header. */
@@ -21,7 +27,9 @@ export const VALUE_BYTES_MAX: number = 1 * MIB + 16;
 /** The longest key, in bytes of UTF-8. The shortest has 1. */
 export const KEY_BYTES_MAX = 1024;
 
-/** The space in a request for everything but key and value: context, session clock, small fields. */
+/**
+ * The space in a request for everything but key and value: context, session clock, small fields.
+ */
 export const REQUEST_SLACK_BYTES: number = 256 * KIB;
 
 /** The longest name of a server or a cluster, in bytes of UTF-8. */
@@ -58,7 +66,8 @@ export const TTL_MS_MAX: number = 36_525 * 24 * 60 * 60 * 1000;
 export const PAGE_KEYS_MAX: number = 2 ** 31 - 1;
 
 /**
- * The longest frame body that a server accepts from a client after its hello. About 1.25 MiB by default.
+ * The longest frame body that a server accepts from a client after its hello. About 1.25 MiB by
+ * default.
  *
  * @param valueBytesMax the server's limit for one value
  * @example
@@ -85,7 +94,9 @@ export interface ScanLimits {
   readonly itemsMax: number;
   /** Whether maps are allowed. Messages and stored records have none. */
   readonly maps: boolean;
-  /** Whether the timestamp extension (type -1) is allowed. Messages and stored records have none. */
+  /**
+   * Whether the timestamp extension (type -1) is allowed. Messages and stored records have none.
+   */
   readonly timestamps: boolean;
 }
 

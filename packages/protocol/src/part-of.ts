@@ -1,4 +1,7 @@
-/** Distributes the keys of a site over parts. All workers, sites and clients must agree, so these functions never change. */
+/**
+ * Distributes the keys of a site over parts. All workers, sites and clients must agree, so these
+ * functions never change.
+ */
 
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
@@ -7,8 +10,8 @@ const encoder = new TextEncoder();
 /**
  * The part of a key: a number from 0 to `parts - 1`.
  *
- * Keys with the same text between the first `{` and the next `}` are in the same part, as in Redis Cluster. With twice as many
- * parts, part `p` becomes the parts `2p` and `2p + 1`.
+ * Keys with the same text between the first `{` and the next `}` are in the same part, as in Redis
+ * Cluster. With twice as many parts, part `p` becomes the parts `2p` and `2p + 1`.
  *
  * @param parts a power of two, 1 to 1,024
  * @example
@@ -23,7 +26,10 @@ export function hasPart({ first, last }: { first: number; last: number }, part: 
   return part >= first && part <= last;
 }
 
-/** A hash of the text's UTF-8, 0 to 2^32 - 1: FNV-1a, and MurmurHash3's last step, which mixes the bits. */
+/**
+ * A hash of the text's UTF-8, 0 to 2^32 - 1: FNV-1a, and MurmurHash3's last step, which mixes the
+ * bits.
+ */
 export function hashOf(text: string): number {
   let hash = 0x811c9dc5;
   let at = 0;

@@ -1,6 +1,6 @@
 /**
- * Receipts as they are stored: ordinary replicated versions, under keys that clients can neither read nor write. Servers of all releases
- * must agree, so these forms never change.
+ * Receipts as they are stored: ordinary replicated versions, under keys that clients can neither
+ * read nor write. Servers of all releases must agree, so these forms never change.
  *
  * @see SPEC.md R-17
  */
@@ -12,7 +12,10 @@ import { partOf } from "./part-of.js";
 import { arrayOf, integer, list, Mismatch } from "./schema/kind.js";
 import { type Value, ValueTag, type Version } from "./values/value.js";
 
-/** Starts the key of every receipt. Only keys that also start with two U+10FFFF, the last code point, can sort after these. */
+/**
+ * Starts the key of every receipt. Only keys that also start with two U+10FFFF, the last code
+ * point, can sort after these.
+ */
 export const RECEIPTS_PREFIX = "\u{10FFFF}\u{10FFFF}receipt/";
 
 /** Whether a key, or every key with this prefix, is in the range of receipts. */
@@ -20,12 +23,18 @@ export function isReceiptKey(key: string): boolean {
   return key.startsWith(RECEIPTS_PREFIX);
 }
 
-/** The prefix of a writer's receipts, and of no other's. In a cluster, it is also their only key. It has no tag. */
+/**
+ * The prefix of a writer's receipts, and of no other's. In a cluster, it is also their only key. It
+ * has no tag.
+ */
 export function receiptPrefix(writerId: string): string {
   return `${RECEIPTS_PREFIX}${encodeURIComponent(writerId)}/`;
 }
 
-/** The key of a writer's receipts in a part of a site. Its tag is the first integer that is in that part. */
+/**
+ * The key of a writer's receipts in a part of a site. Its tag is the first integer that is in that
+ * part.
+ */
 export function receiptKeyIn(writerId: string, part: number, parts: number): string {
   let tag = 0;
   while (partOf(String(tag), parts) !== part) tag++;
@@ -33,9 +42,11 @@ export function receiptKeyIn(writerId: string, part: number, parts: number): str
 }
 
 /**
- * The value of a receipt. A site gives out dots only after the value is in its log, so the value has their distances.
+ * The value of a receipt. A site gives out dots only after the value is in its log, so the value
+ * has their distances.
  *
- * @param distances for each change, how many dots it comes before the receipt; 0 for one without a dot
+ * @param distances for each change, how many dots it comes before the receipt; 0 for one without a
+ *   dot
  */
 export function receiptValue(number: number, print: number, distances: readonly number[]): Value {
   return { tag: ValueTag.msgpack, bytes: pack([number, print, distances]) };
@@ -51,8 +62,8 @@ function receiptOf({ dot, value }: Pick<Version, "dot" | "value">): Receipt {
 }
 
 /**
- * Decodes the versions of a receipt key, as a read shows them. It skips values that {@link receiptValue} did not make: a release without
- * receipts lets clients write under any key.
+ * Decodes the versions of a receipt key, as a read shows them. It skips values that
+ * {@link receiptValue} did not make: a release without receipts lets clients write under any key.
  */
 export function receiptsOf(versions: readonly Pick<Version, "dot" | "value">[]): Receipt[] {
   return versions.flatMap((version) => {
@@ -65,7 +76,10 @@ export function receiptsOf(versions: readonly Pick<Version, "dot" | "value">[]):
   });
 }
 
-/** The writer of one write that a user has given an id; `undefined` unless the id has 1 to 255 printable ASCII characters. */
+/**
+ * The writer of one write that a user has given an id; `undefined` unless the id has 1 to 255
+ * printable ASCII characters.
+ */
 export function singleWriter(id: unknown): Writer | undefined {
   if (typeof id !== "string" || id.length > WRITER_ID_BYTES_MAX || !/^[ -~]+$/.test(id))
     return undefined;

@@ -3,7 +3,9 @@ import { REPLY_FRAME_BYTES_MAX, VALUE_BYTES_MAX } from "@vclock/protocol";
 import { InvalidConfigError } from "./errors.js";
 import type { MergeRules } from "./values/merge-rules.js";
 
-/** Names a replica and its cluster, and sets its limits. Sizes are in bytes, times in milliseconds. */
+/**
+ * Names a replica and its cluster, and sets its limits. Sizes are in bytes, times in milliseconds.
+ */
 export interface ReplicaConfig {
   readonly cluster: string;
   /** This server's stable name. */
@@ -11,40 +13,68 @@ export interface ReplicaConfig {
   /** Names of all members, this server's among them. Quorums are majorities of these. */
   readonly members: readonly string[];
   /**
-   * The node id to use if the store is empty, or if the id in it cannot be confirmed: `<name>~<at least 64 random bits>`. Make a
-   * new one for each start of the process. After an end of type `new-id`, pass the same one again.
+   * The node id to use if the store is empty, or if the id in it cannot be confirmed:
+   * `<name>~<at least 64 random bits>`. Make a new one for each start of the process. After an end
+   * of type `new-id`, pass the same one again.
    */
   readonly freshNode: NodeId;
-  /** The boot id: names this start of the process. At least 64 random bits, never the same twice. */
+  /**
+   * The boot id: names this start of the process. At least 64 random bits, never the same twice.
+   */
   readonly run: string;
   readonly tuning: Tuning;
-  /** Whether the store has lost a batch that was durable. No more operations are then issued under the id in it. */
+  /**
+   * Whether the store has lost a batch that was durable. No more operations are then issued under
+   * the id in it.
+   */
   readonly storeWentBack?: boolean | undefined;
-  /** The wall clock when `nowMs` was 0, in milliseconds since 1970. Values expire by it. 0 if it is left out. */
+  /**
+   * The wall clock when `nowMs` was 0, in milliseconds since 1970. Values expire by it. 0 if it is
+   * left out.
+   */
   readonly epochMs?: number | undefined;
-  /** How siblings are merged for readers, by the prefix of the key. Give all servers the same rules. */
+  /**
+   * How siblings are merged for readers, by the prefix of the key. Give all servers the same rules.
+   */
   readonly mergeRules?: MergeRules | undefined;
-  /** Whether new versions get a time and a user, once all members have listed the capability `stamps`. Default false. */
+  /**
+   * Whether new versions get a time and a user, once all members have listed the capability
+   * `stamps`. Default false.
+   */
   readonly stamps?: boolean | undefined;
-  /** Whether each step reports what it did, in `Effects.events`. Costs an object for each operation. */
+  /**
+   * Whether each step reports what it did, in `Effects.events`. Costs an object for each operation.
+   */
   readonly events?: boolean | undefined;
 }
 
 export interface Tuning {
-  /** How often peers are sent the clock. A shorter time finds lost messages sooner, and costs a small frame for each peer. */
+  /**
+   * How often peers are sent the clock. A shorter time finds lost messages sooner, and costs a
+   * small frame for each peer.
+   */
   readonly heartbeatMs: number;
-  /** A peer that sends nothing for this long counts as down. Allow several heartbeats, or a busy peer goes up and down. */
+  /**
+   * A peer that sends nothing for this long counts as down. Allow several heartbeats, or a busy
+   * peer goes up and down.
+   */
   readonly silenceMs: number;
   /** How long to wait for a missing operation that may still be in transit, before it is pulled. */
   readonly graceMs: number;
-  /** How long a restarted server waits for the others to confirm its id before it takes a new one (SPEC.md R-8). */
+  /**
+   * How long a restarted server waits for the others to confirm its id before it takes a new one
+   * (SPEC.md R-8).
+   */
   readonly confirmMs: number;
   /**
-   * How long a pull may go unanswered before it is repeated; after two repetitions another peer is asked. A slow source gets up to
-   * four times as long.
+   * How long a pull may go unanswered before it is repeated; after two repetitions another peer is
+   * asked. A slow source gets up to four times as long.
    */
   readonly pullTimeoutMs: number;
-  /** Content of one pull reply. A larger difference is staged. A single larger container still goes in one reply. */
+  /**
+   * Content of one pull reply. A larger difference is staged. A single larger container still goes
+   * in one reply.
+   */
   readonly pullBytesMax: number;
   /** Index entries or keys that one reply reads. Limits how long a reply holds up other work. */
   readonly pullEntriesMax: number;
@@ -55,7 +85,10 @@ export interface Tuning {
   readonly waitingOperationBytesMax: number;
   /** Requests that wait for peers, for the disk or for a transfer. Further ones are rejected. */
   readonly waitingRequestsMax: number;
-  /** Deletes remembered for absent members. If there are more, those members compare key by key when they return. */
+  /**
+   * Deletes remembered for absent members. If there are more, those members compare key by key when
+   * they return.
+   */
   readonly rememberedDeletesMax: number;
   /** The newest increments to a counter that a server can tell from repetitions. */
   readonly newAdditionsMax?: number;

@@ -11,7 +11,10 @@ export const LAST: Uint8Array = new Uint8Array(KEY_BYTES_MAX + 1).fill(0xff);
 
 export type Pair = readonly [key: string, value: string];
 
-/** Strings stand for bytes here, a character a byte: they compare like the bytes do, and failures can be read. */
+/**
+ * Strings stand for bytes here, a character a byte: they compare like the bytes do, and failures
+ * can be read.
+ */
 export function bytes(text: string): Uint8Array {
   return Uint8Array.from(text, (character) => character.charCodeAt(0));
 }

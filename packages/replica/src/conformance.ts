@@ -1,5 +1,6 @@
 /**
- * What every {@link Store} must do, as tests: an adapter's own test calls {@link storeConformance} and is done.
+ * What every {@link Store} must do, as tests: an adapter's own test calls {@link storeConformance}
+ * and is done.
  *
  * @packageDocumentation
  *
@@ -39,7 +40,10 @@ import type { Store } from "./store.js";
 /** A fresh, empty store for one test. */
 export interface StoreUnderTest {
   readonly store: Store;
-  /** Opens again what a closed store left behind. Absent when nothing outlives a store: what needs it is then not run. */
+  /**
+   * Opens again what a closed store left behind. Absent when nothing outlives a store: what needs
+   * it is then not run.
+   */
   reopen?(): Promise<Store>;
   /** Called when the test is over. The store, or what was reopened, is closed by then. */
   cleanup?(): Promise<void> | void;
@@ -47,7 +51,10 @@ export interface StoreUnderTest {
 
 export interface StoreConformanceOptions {
   open(): Promise<StoreUnderTest>;
-  /** Repeats a random run that failed. Another one each time when absent; the test's name says which. */
+  /**
+   * Repeats a random run that failed. Another one each time when absent; the test's name says
+   * which.
+   */
   readonly seed?: number;
 }
 

@@ -14,7 +14,10 @@ export class StoreReadError extends StoreError {
   readonly code = "VC_STORE_READ";
 }
 
-/** The value of one key is damaged on disk. Other keys can still be read, and this one can be overwritten or deleted. */
+/**
+ * The value of one key is damaged on disk. Other keys can still be read, and this one can be
+ * overwritten or deleted.
+ */
 export class DamagedValueError extends StoreReadError {
   /** @param key the store's key */
   constructor(
@@ -26,12 +29,18 @@ export class DamagedValueError extends StoreReadError {
   }
 }
 
-/** The store is full, and nothing of the batch was written. Reads still work, and writes do when there is room again. */
+/**
+ * The store is full, and nothing of the batch was written. Reads still work, and writes do when
+ * there is room again.
+ */
 export class StoreFullError extends StoreError {
   readonly code = "VC_STORE_FULL";
 }
 
-/** A write failed, and it is unknown what is on disk. Stop the process; the next start continues from the disk. */
+/**
+ * A write failed, and it is unknown what is on disk. Stop the process; the next start continues
+ * from the disk.
+ */
 export class StoreWriteError extends StoreError {
   readonly code = "VC_STORE_WRITE";
 }

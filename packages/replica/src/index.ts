@@ -1,6 +1,6 @@
 /**
- * One server's part of the store, as a pure state machine: it takes inputs and the time, and returns a batch for the disk, messages and
- * replies.
+ * One server's part of the store, as a pure state machine: it takes inputs and the time, and
+ * returns a batch for the disk, messages and replies.
  *
  * @packageDocumentation
  */

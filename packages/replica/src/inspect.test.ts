@@ -89,7 +89,8 @@ describe("what a replica has left", () => {
       for (const name of world.names) world.commit(name);
       if (flight === undefined) world.pass(25);
     }
-    // A delete takes two entries: the container without what it deleted, and the delete to be remembered.
+    // A delete takes two entries: the container without what it deleted, and the delete to be
+    // remembered.
     expect(seen).toEqual([
       "0 staged, 1 here",
       "1 staged, 1 here",

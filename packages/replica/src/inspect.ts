@@ -1,5 +1,6 @@
 /**
- * Reads what a replica has stored, without opening a replica: for tests, and to see what is on a disk.
+ * Reads what a replica has stored, without opening a replica: for tests, and to see what is on a
+ * disk.
  *
  * @packageDocumentation
  *
@@ -52,7 +53,10 @@ export interface Inspection {
   readonly versions: readonly IndexEntry[];
   /** The index of remembered deletes, in order of the dots. */
   readonly deletes: readonly IndexEntry[];
-  /** The index of values that expire, with their times by the clock of the server that coordinated the update. */
+  /**
+   * The index of values that expire, with their times by the clock of the server that coordinated
+   * the update.
+   */
   readonly expiries: readonly (IndexEntry & { readonly atMs: number })[];
   /** Entries in the staging area. They are not part of the cut. */
   readonly staged: number;
@@ -63,7 +67,8 @@ export interface Inspection {
 }
 
 /**
- * Everything in the store, or `undefined` if no replica has used it. Time and memory grow with the store.
+ * Everything in the store, or `undefined` if no replica has used it. Time and memory grow with the
+ * store.
  *
  * @throws StoreReadError, StoreDamagedError
  */

@@ -19,9 +19,15 @@ export type Input =
     }
   /** The client does not wait for answers any more. Its writes may still be made. */
   | { readonly type: "clientGone"; readonly client: ClientHandle }
-  /** These requests of a client must not take effect. Each fails with `stopped`, unless it is a write that may have been made. */
+  /**
+   * These requests of a client must not take effect. Each fails with `stopped`, unless it is a
+   * write that may have been made.
+   */
   | { readonly type: "cancel"; readonly client: ClientHandle; readonly ids: readonly number[] }
-  /** A peer is connected, after both sides said hello. Replaces an earlier connection to that name. `run` is the peer's boot id. */
+  /**
+   * A peer is connected, after both sides said hello. Replaces an earlier connection to that name.
+   * `run` is the peer's boot id.
+   */
   | {
       readonly type: "peerUp";
       readonly peer: string;
@@ -37,11 +43,17 @@ export type Input =
   | { readonly type: "durable" }
   /** The store was too full for the last batch, and nothing of it was written. */
   | { readonly type: "storeFull" }
-  /** The wall clock was changed, or `nowMs` stood still: `epochMs` of the configuration has this value now. */
+  /**
+   * The wall clock was changed, or `nowMs` stood still: `epochMs` of the configuration has this
+   * value now.
+   */
   | {
       readonly type: "epoch";
       readonly epochMs: number;
-      /** How far the wall clock is ahead of the slowest member's. Values are hidden that much later. 0 if it is left out. */
+      /**
+       * How far the wall clock is ahead of the slowest member's. Values are hidden that much later.
+       * 0 if it is left out.
+       */
       readonly leadMs?: number | undefined;
     }
   /** Time has passed. */
@@ -49,10 +61,14 @@ export type Input =
 
 export type RequestInput = Extract<Input, { readonly type: "request" }>;
 
-/** What the caller must do. Messages and replies can be sent at once: they never depend on a batch that is not durable yet. */
+/**
+ * What the caller must do. Messages and replies can be sent at once: they never depend on a batch
+ * that is not durable yet.
+ */
 export interface Effects {
   /**
-   * Make this durable, then step `durable`, or `storeFull` if there was no room. The next batch comes only after that.
+   * Make this durable, then step `durable`, or `storeFull` if there was no room. The next batch
+   * comes only after that.
    */
   readonly batch: Batch | undefined;
   /** To connected peers; keep their order for each peer. A lost message is repaired later. */
@@ -64,7 +80,10 @@ export interface Effects {
   readonly end: End | undefined;
   /** Lines for a log. */
   readonly notes: readonly Note[];
-  /** What the step did, in order, for checks and diagrams. Empty unless the configuration asks for `events`. */
+  /**
+   * What the step did, in order, for checks and diagrams. Empty unless the configuration asks for
+   * `events`.
+   */
   readonly events: readonly ReplicaEvent[];
 }
 
@@ -111,17 +130,23 @@ export interface Reply {
 
 export interface End {
   /**
-   * - `new-life`: this server needs a new incarnation, because its storage went back in time or its id was retired. Set the directory
-   *   aside, and open a replica on an empty store with a fresh id.
-   * - `new-id`: the id in the store could not be confirmed, and was replaced by a fresh one. Open a replica on the same store, with
-   *   the same `freshNode` and a new `run`. Connect to the peers again; clients can stay connected.
-   * - `twin`: a duplicate id: two processes run under the id of this server. Stop, and ask the operator which one to keep.
+   * - `new-life`: this server needs a new incarnation, because its storage went back in time or its
+   *   id was retired. Set the directory aside, and open a replica on an empty store with a fresh
+   *   id.
+   * - `new-id`: the id in the store could not be confirmed, and was replaced by a fresh one. Open a
+   *   replica on the same store, with the same `freshNode` and a new `run`. Connect to the peers
+   *   again; clients can stay connected.
+   * - `twin`: a duplicate id: two processes run under the id of this server. Stop, and ask the
+   *   operator which one to keep.
    */
   readonly type: "new-life" | "new-id" | "twin";
   readonly reason: string;
   /** With `new-id`: requests that were not processed yet. Step them into the next replica. */
   readonly requests?: readonly RequestInput[] | undefined;
-  /** With `new-life` of a worker: a log has lost entries up to here. The store is intact, so keep it until copies have replaced it. */
+  /**
+   * With `new-life` of a worker: a log has lost entries up to here. The store is intact, so keep it
+   * until copies have replaced it.
+   */
   readonly gap?: VersionVector | undefined;
 }
 

@@ -1,8 +1,9 @@
 /**
  * A {@link Store} in memory: for tests, and for servers that keep nothing on disk.
  *
- * Pairs are sorted by key in a list of bounded chunks. A look-up takes two binary searches, and an insertion moves at most one chunk
- * and the list of chunks. That is fast enough for millions of pairs.
+ * Pairs are sorted by key in a list of bounded chunks. A look-up takes two binary searches, and an
+ * insertion moves at most one chunk and the list of chunks. That is fast enough for millions of
+ * pairs.
  */
 import { assert } from "./assert.js";
 import { compareBytes } from "./compare-bytes.js";
@@ -20,8 +21,9 @@ interface Chunk {
 /**
  * The store in memory.
  *
- * It is as strict as a store on a disk: a batch takes effect only when the promise of `write` resolves, bytes are copied on
- * `write` and on `get`, and a second write at the same time is an error.
+ * It is as strict as a store on a disk: a batch takes effect only when the promise of `write`
+ * resolves, bytes are copied on `write` and on `get`, and a second write at the same time is an
+ * error.
  *
  * @example
  * const store = new MemoryStore();
@@ -130,7 +132,10 @@ export class MemoryStore implements Store {
     return { chunk, chunkAt, at, isThere: found !== undefined && compareBytes(found, key) === 0 };
   }
 
-  /** The only chunk that can have the key: the last whose first key is not above it. -1 if there is none. */
+  /**
+   * The only chunk that can have the key: the last whose first key is not above it. -1 if there is
+   * none.
+   */
   #chunkFor(key: Uint8Array): number {
     let low = 0;
     let high = this.#chunks.length;

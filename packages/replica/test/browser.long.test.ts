@@ -1,4 +1,7 @@
-/** The example of the README, bundled with the built packages as an app's bundler would, in Chromium. */
+/**
+ * The example of the README, bundled with the built packages as an app's bundler would, in
+ * Chromium.
+ */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";

@@ -32,7 +32,10 @@ import type { DeleteResult, UpdateResult, Written } from "./keys/write-result.js
 
 /** Certificates and keys in PEM format: their contents, not the paths of files. */
 export interface TlsOptions {
-  /** The authorities that may have signed the servers' certificates; default: those that Node trusts. */
+  /**
+   * The authorities that may have signed the servers' certificates; default: those that Node
+   * trusts.
+   */
   readonly ca?: string | Uint8Array | undefined;
   /** The client's own certificate. It can name a user, so that no token is needed. */
   readonly cert?: string | Uint8Array | undefined;
@@ -47,41 +50,57 @@ export interface TlsOptions {
  */
 export interface ConnectOptions<T = Data> {
   /**
-   * `"host:port"` of each server, or `"[::1]:9990"` for IPv6. `"ws://host:port"` and `"wss://host"` reach the HTTP port
-   * by a WebSocket, as browsers must. The client tries them in this order, and keeps the first that answers.
+   * `"host:port"` of each server, or `"[::1]:9990"` for IPv6. `"ws://host:port"` and `"wss://host"`
+   * reach the HTTP port by a WebSocket, as browsers must. The client tries them in this order, and
+   * keeps the first that answers.
    */
   readonly servers: readonly string[];
   /** The cluster's name; default `"vclock"`. Servers of other clusters reject the client. */
   readonly cluster?: string | undefined;
   /** The token of a user, for servers that require one. It appears in no error, event or log. */
   readonly token?: string | undefined;
-  /** Returns the token, if it can change: each new connection calls this function. It replaces `token`. */
+  /**
+   * Returns the token, if it can change: each new connection calls this function. It replaces
+   * `token`.
+   */
   readonly readToken?: (() => string | undefined) | undefined;
   /** Encrypts the connections, and checks the servers' certificates. `true` is the same as `{}`. */
   readonly tls?: TlsOptions | boolean | undefined;
-  /** Names for {@link Access.at}, until a server has sent its own; default `s1`, `s2`, … in the order of `servers`. */
+  /**
+   * Names for {@link Access.at}, until a server has sent its own; default `s1`, `s2`, … in the
+   * order of `servers`.
+   */
   readonly serverNames?: readonly string[] | undefined;
   /** The default for all requests; `"quorum"` if not given. */
   readonly consistency?: Consistency | undefined;
   /** The default for all requests, and the limit for connecting; 5,000 ms if not given. */
   readonly timeoutMs?: number | undefined;
-  /** How long to wait for one server to accept the connection before trying the next; default 1,500 ms, or 4,000 ms for a single WebSocket address. */
+  /**
+   * How long to wait for one server to accept the connection before trying the next; default 1,500
+   * ms, or 4,000 ms for a single WebSocket address.
+   */
   readonly connectTimeoutMs?: number | undefined;
   /** The most requests in flight per server; further ones are queued. Default 1,024. */
   readonly inFlightMax?: number | undefined;
-  /** The largest value, in bytes; larger ones are rejected before anything is sent. Default 1 MiB, as at the servers. */
+  /**
+   * The largest value, in bytes; larger ones are rejected before anything is sent. Default 1 MiB,
+   * as at the servers.
+   */
   readonly valueBytesMax?: number | undefined;
   /**
-   * Resolves conflicts in `get`, `getMany`, `update(key, fn)` and `read(key, { resolve: true })`, for every key. If your keys
-   * hold different types, pass a resolver to each call instead, or look at the key.
+   * Resolves conflicts in `get`, `getMany`, `update(key, fn)` and `read(key, { resolve: true })`,
+   * for every key. If your keys hold different types, pass a resolver to each call instead, or look
+   * at the key.
    */
   readonly resolver?: Resolver<T> | undefined;
-  /** Leaves out properties that are `undefined`, as JSON does. By default, `update` rejects them. */
+  /**
+   * Leaves out properties that are `undefined`, as JSON does. By default, `update` rejects them.
+   */
   readonly omitUndefined?: boolean | undefined;
   /**
-   * Returns the schema for the values of a key: of Zod, Valibot, ArkType or any other library that follows Standard Schema.
-   * `update` rejects other values. A read returns what the schema makes of the stored value, and `undecodable` if it is not
-   * valid.
+   * Returns the schema for the values of a key: of Zod, Valibot, ArkType or any other library that
+   * follows Standard Schema. `update` rejects other values. A read returns what the schema makes of
+   * the stored value, and `undecodable` if it is not valid.
    */
   readonly schema?: SchemaOf | undefined;
   /** Identifies this client in the servers' logs. */
@@ -89,8 +108,9 @@ export interface ConnectOptions<T = Data> {
   /** Aborts connecting. It has no effect on a connected client. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * How long to wait for the first server, in milliseconds, if none can be reached yet. Default 0: the client tries each
-   * server once. Servers that reject the client, or have another certificate, are not waited for.
+   * How long to wait for the first server, in milliseconds, if none can be reached yet. Default 0:
+   * the client tries each server once. Servers that reject the client, or have another certificate,
+   * are not waited for.
    */
   readonly waitMs?: number | undefined;
 }
@@ -98,12 +118,12 @@ export interface ConnectOptions<T = Data> {
 /** {@link ConnectOptions} with `servers` in any form, or without. */
 export interface ClientOptions<T = Data> extends Omit<ConnectOptions<T>, "servers"> {
   /**
-   * A list as in {@link ConnectOptions}, or one text with commas. Each address may have the server's name before it:
-   * `"s1=host:port"`.
+   * A list as in {@link ConnectOptions}, or one text with commas. Each address may have the
+   * server's name before it: `"s1=host:port"`.
    *
-   * Without `servers`, the environment describes the cluster, as for `vc`: `VC_SERVERS` (default: the servers of `vc serve` on
-   * this machine), and where the options are missing, `VC_CLUSTER`, `VC_TOKEN` or `VC_TOKEN_FILE`, `VC_TLS_CA`,
-   * `VC_TLS_CERT` and `VC_TLS_KEY`.
+   * Without `servers`, the environment describes the cluster, as for `vc`: `VC_SERVERS` (default:
+   * the servers of `vc serve` on this machine), and where the options are missing, `VC_CLUSTER`,
+   * `VC_TOKEN` or `VC_TOKEN_FILE`, `VC_TLS_CA`, `VC_TLS_CERT` and `VC_TLS_KEY`.
    */
   readonly servers?: string | readonly string[] | undefined;
 }
@@ -139,8 +159,8 @@ export interface Access {
   read<T = Data>(key: string, options?: ReadOptions<T>): Promise<ReadResult<T>>;
 
   /**
-   * Returns the value of a key, `undefined` if the key is absent, or what the resolver makes of a conflict; without a resolver,
-   * siblings that differ throw.
+   * Returns the value of a key, `undefined` if the key is absent, or what the resolver makes of a
+   * conflict; without a resolver, siblings that differ throw.
    *
    * @throws {ConflictError} with the siblings
    * @throws {UnresolvableError} if a version cannot be decoded
@@ -148,8 +168,8 @@ export interface Access {
   get<T = Data>(key: string, options?: GetOptions<T>): Promise<T | undefined>;
 
   /**
-   * Does the same as {@link get} for up to 1,000 keys. The values are in the order of the keys, and may be from different
-   * moments.
+   * Does the same as {@link get} for up to 1,000 keys. The values are in the order of the keys, and
+   * may be from different moments.
    */
   getMany<T = Data>(
     keys: readonly string[],
@@ -157,9 +177,9 @@ export interface Access {
   ): Promise<readonly (T | undefined)[]>;
 
   /**
-   * Reads the key, resolves a conflict, computes the new value, and writes it with exactly the context that was read. If a
-   * concurrent update arrives in between, the resolver merges it afterwards. Without a resolver, or if ever new updates
-   * arrive, the result has `conflict: true`.
+   * Reads the key, resolves a conflict, computes the new value, and writes it with exactly the
+   * context that was read. If a concurrent update arrives in between, the resolver merges it
+   * afterwards. Without a resolver, or if ever new updates arrive, the result has `conflict: true`.
    *
    * Calls of one client for the same key run one after the other.
    *
@@ -174,8 +194,8 @@ export interface Access {
   update<T = Data>(key: string, value: Storable, options?: WriteOptions): Promise<Written<T>>;
 
   /**
-   * Reads up to 1,000 keys from one cut: if another client changes several of them with one {@link updateMany}, the results show all of
-   * its changes, or none.
+   * Reads up to 1,000 keys from one cut: if another client changes several of them with one
+   * {@link updateMany}, the results show all of its changes, or none.
    *
    * @returns one result for each key, in their order
    * @throws {OutdatedServerError} if the server runs an earlier release
@@ -186,15 +206,17 @@ export interface Access {
   ): Promise<readonly ReadResult<T>[]>;
 
   /**
-   * Writes up to 1,000 keys and 16 MiB, such as `Object.entries({ a: 1, b: 2 })` or a `Map`. All values are checked before
-   * the first one is sent.
+   * Writes up to 1,000 keys and 16 MiB, such as `Object.entries({ a: 1, b: 2 })` or a `Map`. All
+   * values are checked before the first one is sent.
    *
-   * Updates of about 1 MiB together are atomic: all of them are applied, or none, and no reader sees only some. Larger ones are written
-   * one by one, and so are all if the server runs an earlier release, or if a site has the keys in different parts. With `atomic: true`,
-   * these calls fail instead.
+   * Updates of about 1 MiB together are atomic: all of them are applied, or none, and no reader
+   * sees only some. Larger ones are written one by one, and so are all if the server runs an
+   * earlier release, or if a site has the keys in different parts. With `atomic: true`, these calls
+   * fail instead.
    *
    * @returns one result for each key, in their order
-   * @throws {PartlyAppliedError} if some updates were applied, or may have been, and others were not
+   * @throws {PartlyAppliedError} if some updates were applied, or may have been, and others were
+   *   not
    */
   updateMany<T = Data>(
     updates: Iterable<readonly [key: string, value: Storable]>,
@@ -210,7 +232,9 @@ export interface Access {
     updates: Iterable<KeyUpdate>,
     options?: UpdateManyOptions,
   ): Promise<readonly (Written<T> | DeleteResult<T>)[]>;
-  /** The first form again. It comes last because `ReturnType` and `Parameters` take the last one. */
+  /**
+   * The first form again. It comes last because `ReturnType` and `Parameters` take the last one.
+   */
   updateMany<T = Data>(
     updates: Iterable<readonly [key: string, value: Storable]>,
     options?: WriteOptions,
@@ -219,38 +243,48 @@ export interface Access {
   /** Returns the counter that a key holds. Sends nothing. */
   counter(key: string): Counter;
 
-  /** Returns the set whose members are the keys below `name`, such as `cart:42/apples`. Sends nothing. */
+  /**
+   * Returns the set whose members are the keys below `name`, such as `cart:42/apples`. Sends
+   * nothing.
+   */
   set(name: string): StoredSet;
 
-  /** Returns the map whose entries are the keys below `name`, such as `cart:42/apples`. Sends nothing. */
+  /**
+   * Returns the map whose entries are the keys below `name`, such as `cart:42/apples`. Sends
+   * nothing.
+   */
   map<T = Data>(name: string): StoredMap<T>;
 
   /** Deletes the versions that the context covers. */
   delete<T = Data>(key: string, options?: WriteOptions): Promise<DeleteResult<T>>;
 
   /**
-   * Lists the keys that start with `prefix` (default: all), in the order of their UTF-8 bytes. Continues at another server if
-   * one fails. This is not a snapshot: keys that are created or deleted meanwhile may be missing.
+   * Lists the keys that start with `prefix` (default: all), in the order of their UTF-8 bytes.
+   * Continues at another server if one fails. This is not a snapshot: keys that are created or
+   * deleted meanwhile may be missing.
    */
   keys(prefix?: string, options?: KeysOptions): AsyncIterableIterator<KeyEntry>;
 
   /**
-   * Lists like {@link keys}, and reads each key. An entry is what `read` returns, so it shows conflicts, and has the context to
-   * update the key with. Keys are read at different moments, so the entries can show half of an `updateMany`; {@link readMany} cannot.
+   * Lists like {@link keys}, and reads each key. An entry is what `read` returns, so it shows
+   * conflicts, and has the context to update the key with. Keys are read at different moments, so
+   * the entries can show half of an `updateMany`; {@link readMany} cannot.
    */
   entries<T = Data>(prefix?: string, options?: EntriesOptions): AsyncIterableIterator<Entry<T>>;
 
   /**
-   * Follows the keys that start with `prefix` (default: all), from now on or from a token. Skips no change when connections
-   * break or another server answers, but may repeat some, and tell several updates of a key as one.
+   * Follows the keys that start with `prefix` (default: all), from now on or from a token. Skips no
+   * change when connections break or another server answers, but may repeat some, and tell several
+   * updates of a key as one.
    *
    * @throws {LostError} if earlier changes existed only on a lost disk: start again without a token
    */
   changes<T = Data>(prefix?: string, options?: ChangesOptions): Changes<T>;
 
   /**
-   * Follows the events of the server that answers, each stamped with a vector clock. Use it with `client.at(server).trace()`:
-   * if another server takes over, its events are told from the beginning.
+   * Follows the events of the server that answers, each stamped with a vector clock. Use it with
+   * `client.at(server).trace()`: if another server takes over, its events are told from the
+   * beginning.
    *
    * @throws {BadRequestError} if the server does not trace
    */
@@ -260,7 +294,8 @@ export interface Access {
   status(options?: RequestOptions): Promise<ServerStatus>;
 
   /**
-   * Returns the same access through one server only, without failover. Shares the client's connections.
+   * Returns the same access through one server only, without failover. Shares the client's
+   * connections.
    *
    * @param server its index in `servers`, from 0, or its name or address
    */
@@ -271,9 +306,9 @@ export interface Access {
 }
 
 /**
- * Reads and writes that see each other at any server: read your writes, monotonic reads, monotonic writes, writes follow
- * reads. A server that lacks what the session has seen catches up first, or answers `behind`. Does not cover `keys` and
- * `status`.
+ * Reads and writes that see each other at any server: read your writes, monotonic reads, monotonic
+ * writes, writes follow reads. A server that lacks what the session has seen catches up first, or
+ * answers `behind`. Does not cover `keys` and `status`.
  */
 export interface Session extends Access {
   /** What the session has seen. */
@@ -290,11 +325,14 @@ export interface Client extends Access {
   readonly servers: readonly ServerInfo[];
   /** The server in use; `undefined` if there is none. */
   readonly using: ServerInfo | undefined;
-  /** Asks all configured servers at once, in the order of `servers`. Reports servers that fail instead of throwing. */
+  /**
+   * Asks all configured servers at once, in the order of `servers`. Reports servers that fail
+   * instead of throwing.
+   */
   statusAll(options?: RequestOptions): Promise<readonly ServerReport[]>;
   /**
-   * Follows the events of all configured servers, each server's in their order. A server that cannot be reached is reported
-   * once, and retried until `signal` fires or the client is closed.
+   * Follows the events of all configured servers, each server's in their order. A server that
+   * cannot be reached is reported once, and retried until `signal` fires or the client is closed.
    */
   traceAll(options?: TraceAllOptions): AsyncIterableIterator<TraceItem>;
   /** Follows the client's own events until `close`. A slow consumer misses the oldest. */

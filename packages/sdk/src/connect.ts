@@ -21,7 +21,8 @@ import { retry } from "./time/retry.js";
 const BACKOFF = { firstMs: 50, maxMs: 1000 };
 
 /**
- * Connects to the first server that answers, in the order given. The client connects to others when it needs them.
+ * Connects to the first server that answers, in the order given. The client connects to others when
+ * it needs them.
  *
  * @typeParam T the type of the values that `resolver` merges
  * @throws {NoServerError} if no server answers; its `attempts` say why
@@ -31,15 +32,24 @@ const BACKOFF = { firstMs: 50, maxMs: 1000 };
  * const client = await connect({ servers: ["localhost:9990", "localhost:9980", "localhost:9999"] });
  */
 export function connect<T = Data>(options?: ClientOptions<T>): Promise<Client>;
-/** Connects to these servers: `connect("localhost:9990")` is the same as `connect({ servers: "localhost:9990" })`. */
+/**
+ * Connects to these servers: `connect("localhost:9990")` is the same as
+ * `connect({ servers: "localhost:9990" })`.
+ */
 export function connect(servers: string | readonly string[]): Promise<Client>;
-/** With a function as `token`, each new connection calls it, and an open one is renewed before its JWT expires. */
+/**
+ * With a function as `token`, each new connection calls it, and an open one is renewed before its
+ * JWT expires.
+ */
 export function connect<T = Data>(
   options: Omit<ClientOptions<T>, "token"> & {
     readonly token?: string | (() => string | undefined | Promise<string | undefined>) | undefined;
   },
 ): Promise<Client>;
-/** The first form again. It comes last because `Parameters<typeof connect>` is that of the last signature. */
+/**
+ * The first form again. It comes last because `Parameters<typeof connect>` is that of the last
+ * signature.
+ */
 export function connect<T = Data>(options: ConnectOptions<T>): Promise<Client>;
 export async function connect<T = Data>(
   given: Given<T> | string | readonly string[] = {},
@@ -57,7 +67,9 @@ export async function connect<T = Data>(
   return new PooledClient({ settings, pool, turns: new Turns() }, new AnyServer(pool), undefined);
 }
 
-/** Anything else stands for the servers. Ignored, it would lead to the servers of the environment. */
+/**
+ * Anything else stands for the servers. Ignored, it would lead to the servers of the environment.
+ */
 function isOptions<T>(given: Given<T> | string | readonly string[]): given is Given<T> {
   return typeof given === "object" && given !== null && !Array.isArray(given);
 }

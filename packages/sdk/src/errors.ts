@@ -1,13 +1,14 @@
 /**
- * All errors of this package. `applied` answers the first question of a caller: was the write certainly not applied, or may
- * it have been?
+ * All errors of this package. `applied` answers the first question of a caller: was the write
+ * certainly not applied, or may it have been?
  */
 import type { Dot } from "@vclock/clock";
 import type { DetailCode } from "@vclock/protocol";
 import type { ConflictRead } from "./keys/read-result.js";
 
 /**
- * The reason for an error, where its `code` covers several: one that a server reports, or one of these. Later releases may add names.
+ * The reason for an error, where its `code` covers several: one that a server reports, or one of
+ * these. Later releases may add names.
  *
  * - `connection-refused`: nothing listens at the address.
  * - `no-answer`: the server did not complete the connection in time.
@@ -16,7 +17,8 @@ import type { ConflictRead } from "./keys/read-result.js";
  * - `token-failed`: a server answers, but the `token` function failed. Its error is the `cause`.
  * - `no-permission`: the user may not make this request.
  * - `no-tls`: the client uses TLS, but the server's port does not.
- * - `unknown-authority`, `wrong-host`, `certificate-expired`, `certificate-not-yet-valid`: faults of the server's certificate.
+ * - `unknown-authority`, `wrong-host`, `certificate-expired`, `certificate-not-yet-valid`: faults
+ *   of the server's certificate.
  * - `tls-failed`: any other fault of TLS.
  */
 export type ErrorDetailCode =
@@ -56,7 +58,10 @@ export abstract class VclockError extends Error {
   declare readonly detail?: ErrorDetailCode;
   /** With the detail `connection-limit`: the name of the user. */
   declare readonly user?: string;
-  /** `"no"`: nothing was changed. `"unknown"`: the write may have been applied, and may still spread. */
+  /**
+   * `"no"`: nothing was changed. `"unknown"`: the write may have been applied, and may still
+   * spread.
+   */
   readonly applied: "no" | "unknown";
   /** What to do next, for people. */
   readonly hint: string | undefined;
@@ -96,8 +101,8 @@ export class BehindError extends VclockError {
 }
 
 /**
- * The context or session names an update that the servers have lost. Read again for a new context. A session says this once, and then begins
- * again with nothing seen.
+ * The context or session names an update that the servers have lost. Read again for a new context.
+ * A session says this once, and then begins again with nothing seen.
  */
 export class LostError extends VclockError {
   readonly code = "VC_LOST";
@@ -138,7 +143,10 @@ export class BadRequestError extends VclockError {
   readonly code = "VC_BAD_REQUEST";
 }
 
-/** The user has no permission for the request, or the server rejected the connection: it requires a token, or another one. */
+/**
+ * The user has no permission for the request, or the server rejected the connection: it requires a
+ * token, or another one.
+ */
 export class NotAllowedError extends VclockError {
   readonly code = "VC_NOT_ALLOWED";
 }
@@ -150,7 +158,10 @@ export class StoppedError extends VclockError {
 
 // Errors between client and server.
 
-/** The connection broke before the reply arrived. `applied` is `"unknown"` for a write that was sent. */
+/**
+ * The connection broke before the reply arrived. `applied` is `"unknown"` for a write that was
+ * sent.
+ */
 export class ConnectionLostError extends VclockError {
   readonly code = "VC_CONNECTION_LOST";
 }
@@ -161,15 +172,18 @@ export class TimeoutError extends VclockError {
 }
 
 /**
- * The caller's `AbortSignal` fired; its reason is the `cause`. `applied` is `"unknown"` for a write that was sent. Its `name` is
- * that of all aborted calls in JavaScript.
+ * The caller's `AbortSignal` fired; its reason is the `cause`. `applied` is `"unknown"` for a write
+ * that was sent. Its `name` is that of all aborted calls in JavaScript.
  */
 export class AbortedError extends VclockError {
   override readonly name = "AbortError";
   readonly code = "VC_ABORTED";
 }
 
-/** The client was closed before or during the call. `applied` is `"unknown"` for a write that was sent. */
+/**
+ * The client was closed before or during the call. `applied` is `"unknown"` for a write that was
+ * sent.
+ */
 export class ClosedError extends VclockError {
   readonly code = "VC_CLOSED";
 }
@@ -179,7 +193,10 @@ export class ProtocolViolationError extends VclockError {
   readonly code = "VC_PROTOCOL_VIOLATION";
 }
 
-/** The server runs an earlier release that does not know the request. Nothing was sent. Update the servers first. */
+/**
+ * The server runs an earlier release that does not know the request. Nothing was sent. Update the
+ * servers first.
+ */
 export class OutdatedServerError extends VclockError {
   readonly code = "VC_OUTDATED_SERVER";
 }
@@ -232,7 +249,10 @@ export class RefusedError extends VclockError {
 
 // Mistakes of the caller; nothing was sent.
 
-/** The value is not plain data, or is nested too deeply; `path` names the part. Or a resolver returned something else than a value. */
+/**
+ * The value is not plain data, or is nested too deeply; `path` names the part. Or a resolver
+ * returned something else than a value.
+ */
 export class InvalidValueError extends VclockError {
   readonly code = "VC_INVALID_VALUE";
   constructor(
@@ -265,12 +285,18 @@ export class UnknownServerError extends VclockError {
   readonly code = "VC_UNKNOWN_SERVER";
 }
 
-/** Siblings cannot be resolved: one cannot be decoded, or a built-in resolver does not fit their types. */
+/**
+ * Siblings cannot be resolved: one cannot be decoded, or a built-in resolver does not fit their
+ * types.
+ */
 export class UnresolvableError extends VclockError {
   readonly code = "VC_UNRESOLVABLE";
 }
 
-/** `get` or `getMany` met a conflict, and there is no resolver. `read` has the siblings, and the context to resolve them with. */
+/**
+ * `get` or `getMany` met a conflict, and there is no resolver. `read` has the siblings, and the
+ * context to resolve them with.
+ */
 export class ConflictError extends VclockError {
   readonly code = "VC_CONFLICT";
   /** Private, because loggers print the properties of errors. */
@@ -292,7 +318,10 @@ export class ConflictError extends VclockError {
   }
 }
 
-/** `updateMany` failed after some updates were applied, or may have been. The first error is the `cause`. */
+/**
+ * `updateMany` failed after some updates were applied, or may have been. The first error is the
+ * `cause`.
+ */
 export class PartlyAppliedError extends VclockError {
   readonly code = "VC_PARTLY_APPLIED";
 

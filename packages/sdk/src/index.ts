@@ -1,6 +1,6 @@
 /**
- * The client library of vclock: reads that show conflicts, updates with the context of a read, sessions, and changes as they
- * happen.
+ * The client library of vclock: reads that show conflicts, updates with the context of a read,
+ * sessions, and changes as they happen.
  *
  * @packageDocumentation
  */

@@ -1,4 +1,6 @@
-/** What the adapters for caches share, but users do not need. It can change in any minor release. */
+/**
+ * What the adapters for caches share, but users do not need. It can change in any minor release.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { TTL_MS_MAX } from "@vclock/protocol";
 import type { Client, ClientOptions } from "./client.js";
@@ -13,12 +15,18 @@ type CacheOptions = ClientOptions & { readonly client?: Client | undefined };
 /** How many keys `clear` deletes with one request. */
 const DELETES = 1_000;
 
-/** A cluster as a cache, whose reads always return one value. It connects when it is used for the first time. */
+/**
+ * A cluster as a cache, whose reads always return one value. It connects when it is used for the
+ * first time.
+ */
 export class Cache {
   readonly #options: () => CacheOptions;
   #connecting: Promise<Client> | undefined;
 
-  /** @param options called for each use. With a `client`, the cache uses that one, and does not close it */
+  /**
+   * @param options called for each use. With a `client`, the cache uses that one, and does not
+   *   close it
+   */
   constructor(options: () => CacheOptions) {
     this.#options = options;
   }
@@ -34,8 +42,9 @@ export class Cache {
   }
 
   /**
-   * Resolves a conflict with the resolver of the options, or else that of the client. Without one, it picks the sibling that was
-   * written last, as `latest` does. If none has a time, the one that expires last stands in for it.
+   * Resolves a conflict with the resolver of the options, or else that of the client. Without one,
+   * it picks the sibling that was written last, as `latest` does. If none has a time, the one that
+   * expires last stands in for it.
    */
   async get(key: string): Promise<unknown> {
     const resolver = this.#options().resolver as Resolver<unknown> | undefined;
@@ -47,7 +56,8 @@ export class Cache {
       const isTimed = siblings.some(({ writtenAt }) => writtenAt !== undefined);
       const ordered = isTimed ? siblings : siblings.toSorted((a, b) => staysMs(a) - staysMs(b));
       const winner = latest(ordered.map((each) => holding(each, each)));
-      // Older values must not come back when it expires. A reader that may not delete them still gets its value.
+      // Older values must not come back when it expires. A reader that may not delete them still
+      // gets its value.
       const dots = siblings.filter((each) => staysMs(each) > staysMs(winner)).map(({ dot }) => dot);
       const context = CausalContext.of(VersionVector.empty, dots);
       if (dots.length > 0) await (await this.open()).delete(key, { context }).catch(() => {});
@@ -55,7 +65,10 @@ export class Cache {
     }
   }
 
-  /** @param ttlMs the value never expires if this is longer than servers accept, or if they run a release without TTLs */
+  /**
+   * @param ttlMs the value never expires if this is longer than servers accept, or if they run a
+   *   release without TTLs
+   */
   async set(key: string, value: Storable, ttlMs: number | undefined): Promise<void> {
     const client = await this.open();
     const accepted = ttlMs !== undefined && ttlMs <= TTL_MS_MAX ? Math.ceil(ttlMs) : undefined;

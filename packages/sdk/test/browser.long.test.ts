@@ -28,7 +28,10 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, () => {
     app.close();
   });
 
-  /** Runs the body of a function in a tab. It is text, because the test's compiler would rewrite its import. */
+  /**
+   * Runs the body of a function in a tab. It is text, because the test's compiler would rewrite its
+   * import.
+   */
   const run = (tab: Page, body: string): Promise<unknown> =>
     tab.evaluate(`(async () => {
       const sdk = await import("/sdk.js");

@@ -1,4 +1,7 @@
-/** What requests leave behind. If they outlive V8's young generation while a program starts, V8 puts all later ones into the old one. */
+/**
+ * What requests leave behind. If they outlive V8's young generation while a program starts, V8 puts
+ * all later ones into the old one.
+ */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";

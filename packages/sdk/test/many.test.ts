@@ -1,4 +1,6 @@
-/** `get`, `getMany`, `updateMany` and `entries`, against a real server and against ones that fail. */
+/**
+ * `get`, `getMany`, `updateMany` and `entries`, against a real server and against ones that fail.
+ */
 import { inspect } from "node:util";
 import { nodeId } from "@vclock/clock";
 import type { ErrorCode, ReadReply } from "@vclock/protocol";
@@ -141,7 +143,10 @@ describe("many keys", () => {
 describe("reads of many keys", () => {
   const keys = Array.from({ length: 60 }, (_, i) => `k${i}`);
 
-  /** Has all keys, and answers reads of several ones only if `groups` says so. Fails for `k30`, if told so. */
+  /**
+   * Has all keys, and answers reads of several ones only if `groups` says so. Fails for `k30`, if
+   * told so.
+   */
   const holds =
     (groups: "answers" | ErrorCode, bad?: ErrorCode): Behaviour =>
     ({ request, reply }) => {

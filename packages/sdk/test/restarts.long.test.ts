@@ -1,4 +1,7 @@
-/** Servers that stop in good order and come back, and connections that are dead though their server lives. */
+/**
+ * Servers that stop in good order and come back, and connections that are dead though their server
+ * lives.
+ */
 import { expect, it } from "vitest";
 import { eventually } from "./support/eventually.js";
 import { answer, errorTo, type Exchange, type FakeServer } from "./support/fake-server.js";

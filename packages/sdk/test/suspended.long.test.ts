@@ -1,4 +1,7 @@
-/** A process that is suspended and continued: its deadlines have not come nearer, and no change is lost. */
+/**
+ * A process that is suspended and continued: its deadlines have not come nearer, and no change is
+ * lost.
+ */
 import { nodeId } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { connect } from "../src/connect.js";

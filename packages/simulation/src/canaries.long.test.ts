@@ -1,6 +1,7 @@
 /**
- * Replicas and disks with one broken rule each: the simulator must find every one. Each test starts with a seed that is known to find its
- * canary. If a change of the replica moves the fault to another seed, the test prints the new one; put it into the table.
+ * Replicas and disks with one broken rule each: the simulator must find every one. Each test starts
+ * with a seed that is known to find its canary. If a change of the replica moves the fault to
+ * another seed, the test prints the new one; put it into the table.
  */
 import { describe, expect, it } from "vitest";
 import { broken } from "../test/support/canaries/broken.js";

@@ -1,4 +1,7 @@
-/** Clients that follow the changes get all of them under every fault (P-10), and the simulator finds replicas that skip some. */
+/**
+ * Clients that follow the changes get all of them under every fault (P-10), and the simulator finds
+ * replicas that skip some.
+ */
 import type { ChangesReply } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";
 import type { System } from "./system.js";

@@ -1,6 +1,6 @@
 /**
- * Simulated clusters: 30 in an everyday run, 1,000 with `LONG=1`. `SEED=n SEEDS=m` runs others, and `vc-driver simulate --replay SEED`
- * shows one.
+ * Simulated clusters: 30 in an everyday run, 1,000 with `LONG=1`. `SEED=n SEEDS=m` runs others, and
+ * `vc-driver simulate --replay SEED` shows one.
  */
 import { describe, expect, it } from "vitest";
 import { judgeClients } from "./judge.js";

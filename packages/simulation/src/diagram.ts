@@ -1,5 +1,6 @@
 /**
- * Space–time diagrams of traces as plain text: a column for each server, time downwards, and messages as arrows where they arrive.
+ * Space–time diagrams of traces as plain text: a column for each server, time downwards, and
+ * messages as arrows where they arrive.
  *
  * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System
  * @example
@@ -17,8 +18,9 @@ export interface DiagramOptions {
   /** Characters a line; 110 by default, at least 40. */
   readonly width?: number;
   /**
-   * Whether to draw entries without consequences: the first contact of the servers, messages with a clock only, and the reads at the end. By
-   * default, a short diagram has those that are an action of the schedule, because an action that is left after shrinking matters.
+   * Whether to draw entries without consequences: the first contact of the servers, messages with a
+   * clock only, and the reads at the end. By default, a short diagram has those that are an action
+   * of the schedule, because an action that is left after shrinking matters.
    */
   readonly all?: boolean;
   /** The latest lines are kept; 400 by default. */
@@ -37,7 +39,8 @@ const VIOLATION_LINES_MAX = 12;
 /**
  * Draws what happened.
  *
- * @returns lines of at most `width` characters, each with a line feed; the same for the same trace; empty for an empty trace
+ * @returns lines of at most `width` characters, each with a line feed; the same for the same trace;
+ *   empty for an empty trace
  */
 export function diagram(
   trace: readonly TraceEntry[],
@@ -137,7 +140,8 @@ class Pen {
   }
 
   /**
-   * Node ids without their incarnation, unless it is not the server's first; and no control characters, which would break the columns.
+   * Node ids without their incarnation, unless it is not the server's first; and no control
+   * characters, which would break the columns.
    */
   #plain(text: string): string {
     return text

@@ -1,5 +1,6 @@
 /**
- * A whole cluster in one thread from one seed, and checkers for histories: of multi-value registers, of registers, of transactions.
+ * A whole cluster in one thread from one seed, and checkers for histories: of multi-value
+ * registers, of registers, of transactions.
  *
  * @packageDocumentation
  *

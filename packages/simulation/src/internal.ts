@@ -1,4 +1,7 @@
-/** For the tests of other packages, which bring their own clients. It can change in any minor release. */
+/**
+ * For the tests of other packages, which bring their own clients. It can change in any minor
+ * release.
+ */
 export { SimulatedCluster } from "./cluster/cluster.js";
 export { heal, healOnce, settle } from "./cluster/heal.js";
 export { perform } from "./cluster/perform.js";

@@ -1,4 +1,7 @@
-/** Groups of changes, counters and values that expire keep their promises under faults, and the simulator finds replicas that break them. */
+/**
+ * Groups of changes, counters and values that expire keep their promises under faults, and the
+ * simulator finds replicas that break them.
+ */
 import type { Operation, PeerMessage, UpdateRequest } from "@vclock/protocol";
 import { type Batch, type Input, Replica } from "@vclock/replica";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,7 @@
-/** The course of every run: first with faults, when only safety is checked; then everything heals, and all must come to rest. */
+/**
+ * The course of every run: first with faults, when only safety is checked; then everything heals,
+ * and all must come to rest.
+ */
 import type { Clients } from "./cluster/clients.js";
 import type { Journal } from "./cluster/journal.js";
 import type { SimulationResult, Statistics } from "./result.js";

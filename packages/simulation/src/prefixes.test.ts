@@ -1,4 +1,7 @@
-/** Clients that follow a prefix get all of its changes, in clusters and sites, and the simulator finds replicas that skip some. */
+/**
+ * Clients that follow a prefix get all of its changes (R-10), in clusters and sites, and the
+ * simulator finds replicas that skip some.
+ */
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
 import type { Store } from "@vclock/replica";
 import { describe, expect, it } from "vitest";

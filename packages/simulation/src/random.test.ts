@@ -3,7 +3,9 @@ import { describe, expect, it } from "vitest";
 import { Random } from "./random.js";
 import { InvalidSeedError, SEED_MAX } from "./seed.js";
 
-/** The algorithms exactly as published, in big integers: slow, but easy to compare with the papers. */
+/**
+ * The algorithms exactly as published, in big integers: slow, but easy to compare with the papers.
+ */
 function* splitMix64(seed: bigint): Generator<bigint, never> {
   let state = seed;
   for (;;) {

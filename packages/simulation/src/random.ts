@@ -1,8 +1,9 @@
 /**
- * The only source of randomness in a simulation. A 64-bit seed gives the same sequence on every machine.
+ * The only source of randomness in a simulation. A 64-bit seed gives the same sequence on every
+ * machine.
  *
- * The generator is xoshiro128**, and splitmix64 fills its state, as its authors advise. A draw takes a few 32-bit operations. Only the constructor
- * and `fork` use big integers.
+ * The generator is xoshiro128**, and splitmix64 fills its state, as its authors advise. A draw
+ * takes a few 32-bit operations. Only the constructor and `fork` use big integers.
  *
  * @see Blackman and Vigna 2021, Scrambled Linear Pseudorandom Number Generators, §5.4
  * @see Steele, Lea and Flood 2014, Fast Splittable Pseudorandom Number Generators, §4

@@ -1,4 +1,6 @@
-/** Replays every schedule that showed a bug in the code or in a design: `regressions/*.schedule`. */
+/**
+ * Replays every schedule that showed a bug in the code or in a design: `regressions/*.schedule`.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -11,20 +11,27 @@ export interface SimulationOptions {
   /** The number of actions that a seed draws before everything heals. */
   readonly actions?: number;
   /**
-   * The number of further actions, in which clients also change several keys at once, add to a counter and write values that expire. Default:
-   * 300, or none if `actions` is given or the system does not declare `dataTypes`.
+   * The number of further actions, in which clients also change several keys at once, add to a
+   * counter and write values that expire. Default: 300, or none if `actions` is given or the system
+   * does not declare `dataTypes`.
    */
   readonly mixedActions?: number;
   /**
-   * Whether one server has a small disk, which clients fill and empty in turns. Default: for the real replica with every tenth seed, unless
-   * `actions` is given.
+   * Whether one server has a small disk, which clients fill and empty in turns. Default: for the
+   * real replica with every tenth seed, unless `actions` is given.
    */
   readonly smallDisk?: boolean;
-  /** Whether to simulate sites, whose workers have logs between them, instead of a cluster of servers. */
+  /**
+   * Whether to simulate sites, whose workers have logs between them, instead of a cluster of
+   * servers.
+   */
   readonly sites?: boolean;
   /** Whether to keep a trace, which costs more than the simulation itself. */
   readonly trace?: boolean;
-  /** Whether to check against the exact causal histories; on by default. When off, only the history shows faults. */
+  /**
+   * Whether to check against the exact causal histories; on by default. When off, only the history
+   * shows faults.
+   */
   readonly model?: boolean;
 }
 
@@ -33,7 +40,10 @@ export interface SimulationResult {
   readonly schedule: Schedule;
   /** The first broken rule. */
   readonly violation: Violation | undefined;
-  /** The number of the action that showed the violation, counted from 1; one more than the last if it showed after healing. */
+  /**
+   * The number of the action that showed the violation, counted from 1; one more than the last if
+   * it showed after healing.
+   */
   readonly violatedAt: number | undefined;
   /** Empty without the option `trace`. */
   readonly trace: readonly TraceEntry[];

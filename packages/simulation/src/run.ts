@@ -1,6 +1,6 @@
 /**
- * Runs one simulated cluster. During the faults, only safety is checked. Then everything heals, and the cluster must come to rest with all
- * servers equal and nothing left over.
+ * Runs one simulated cluster. During the faults, only safety is checked. Then everything heals, and
+ * the cluster must come to rest with all servers equal and nothing left over.
  *
  * @example
  * const result = simulate(42n);

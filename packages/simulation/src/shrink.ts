@@ -1,6 +1,7 @@
 /**
- * Makes a failing schedule small enough to understand: fewer servers, keys, faults and actions, simpler actions, and only the tuning that
- * matters. It uses delta debugging with steps for each part of a schedule.
+ * Makes a failing schedule small enough to understand: fewer servers, keys, faults and actions,
+ * simpler actions, and only the tuning that matters. It uses delta debugging with steps for each
+ * part of a schedule.
  *
  * @see Zeller and Hildebrandt 2002, Simplifying and Isolating Failure-Inducing Input, §3
  * @example
@@ -30,7 +31,9 @@ import {
 export type { ShrinkProgress };
 
 export interface ShrinkOptions {
-  /** Calls of `isFailing`; 3,000 by default. After that, the smallest schedule so far is returned. */
+  /**
+   * Calls of `isFailing`; 3,000 by default. After that, the smallest schedule so far is returned.
+   */
   readonly attemptsMax?: number;
   /** Called after each attempt. */
   readonly onProgress?: (progress: ShrinkProgress) => void;
@@ -69,8 +72,8 @@ const STEPS: readonly ((search: Search) => void)[] = [
 ];
 
 /**
- * Shrinks a failing schedule until no step makes it smaller, or there are no attempts left. Deterministic if `isFailing` is. If attempts are
- * left, every action of the result is necessary.
+ * Shrinks a failing schedule until no step makes it smaller, or there are no attempts left.
+ * Deterministic if `isFailing` is. If attempts are left, every action of the result is necessary.
  *
  * @param isFailing must distinguish this failure from others: compare the violated rule
  * @throws NotFailingError if the schedule does not fail

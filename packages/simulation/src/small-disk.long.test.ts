@@ -1,4 +1,7 @@
-/** Canaries for servers that make room. Each replays runs of the real replica with a small disk. */
+/**
+ * Canaries for servers that make room (R-4, R-12). Each replays runs of the real replica with a
+ * small disk.
+ */
 import { pack, type Plain, unpack } from "@vclock/protocol";
 import { expect, it } from "vitest";
 import { broken, type Changes } from "../test/support/canaries/broken.js";

@@ -10,7 +10,10 @@ export interface Process {
   readonly node: NodeId;
   step(nowMs: number, inputs: readonly Input[]): Effects;
   status(nowMs: number): ServerStatus;
-  /** The size of a value. A server that has this is asked for it before each read, as `@vclock/server` does. */
+  /**
+   * The size of a value. A server that has this is asked for it before each read, as
+   * `@vclock/server` does.
+   */
   valueBytes?(key: string): number;
   /** Answers a read without a step if it can. `@vclock/server` tries this before a step. */
   readNow?(nowMs: number, request: ReadRequest): ReadReply | undefined;
@@ -23,8 +26,8 @@ export interface System {
   /** Returns an empty disk; by default one that is atomic and durable. */
   newDisk?(): SimulatedDisk;
   /**
-   * Whether its processes handle counters, TTLs and requests with several keys. Seeds draw these requests only for such a system. Default:
-   * true only if `open` is that of {@link REPLICA}.
+   * Whether its processes handle counters, TTLs and requests with several keys. Seeds draw these
+   * requests only for such a system. Default: true only if `open` is that of {@link REPLICA}.
    */
   readonly dataTypes?: boolean;
   /** The workers of simulated sites; by default the real ones. */

@@ -1,7 +1,13 @@
-/** The events of a simulated cluster, in order. The same schedule gives the same trace, byte for byte. */
+/**
+ * The events of a simulated cluster, in order. The same schedule gives the same trace, byte for
+ * byte.
+ */
 
 export interface TraceEntry {
-  /** The action that caused it, counted from 1. 0 before the first; one more than the last during healing. */
+  /**
+   * The action that caused it, counted from 1. 0 before the first; one more than the last during
+   * healing.
+   */
   readonly step: number;
   /** Simulated time. */
   readonly atMs: number;

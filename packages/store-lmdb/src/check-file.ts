@@ -1,9 +1,9 @@
 /**
  * Checks a data file for damage before LMDB maps it.
  *
- * Visits the tree and the list of free pages breadth first, until a budget is spent. Checks page numbers, types, bounds, the
- * order of the keys, and that no free page is in use. A value is checked when it is read, because damage to it affects only
- * one key.
+ * Visits the tree and the list of free pages breadth first, until a budget is spent. Checks page
+ * numbers, types, bounds, the order of the keys, and that no free page is in use. A value is
+ * checked when it is read, because damage to it affects only one key.
  */
 import { closeSync, fstatSync, openSync } from "node:fs";
 
@@ -26,7 +26,9 @@ import { unseal } from "./seal.js";
 
 /** What the file is found to be. */
 export interface FileReport {
-  /** What is wrong, completing "the data file is damaged: …"; `undefined` when nothing was found. */
+  /**
+   * What is wrong, completing "the data file is damaged: …"; `undefined` when nothing was found.
+   */
   readonly problem: string | undefined;
   /** Entries of the last commit; 0 when the header cannot be read. */
   readonly entries: number;
@@ -34,10 +36,16 @@ export interface FileReport {
   readonly firstValue: Buffer | undefined;
 }
 
-/** Times that headers are read before they are called bad: a process that has the store open may be changing them. */
+/**
+ * Times that headers are read before they are called bad: a process that has the store open may be
+ * changing them.
+ */
 const HEADER_TRIES = 5;
 
-/** Checks the headers only; lmdb crashes on bad ones. Also works while another process has the file open. */
+/**
+ * Checks the headers only; lmdb crashes on bad ones. Also works while another process has the file
+ * open.
+ */
 export function checkHeaders(path: string): FileReport {
   let report = withFile(path, () => undefined);
   for (let tries = 1; report.problem !== undefined && tries < HEADER_TRIES; tries++) {
@@ -193,7 +201,10 @@ function compareTransactions(a: Buffer, b: Buffer): number {
   return Number(a.readBigUInt64LE() - b.readBigUInt64LE());
 }
 
-/** Pages of one entry of the free list: a count, then 0 for nothing, a page, or a negative length and the first page. */
+/**
+ * Pages of one entry of the free list: a count, then 0 for nothing, a page, or a negative length
+ * and the first page.
+ */
 function* freePagesIn(list: Buffer, meta: Meta): Generator<number> {
   const broken = "its list of free pages is broken";
   const count = list.length < 8 ? -1 : Number(list.readBigInt64LE());

@@ -1,4 +1,7 @@
-/** Copies bytes out of a buffer that is used again. Small copies share blocks: each with a buffer of its own would take several times as long. */
+/**
+ * Copies bytes out of a buffer that is used again. Small copies share blocks: each with a buffer of
+ * its own would take several times as long.
+ */
 
 const BLOCK_BYTES = 16_384;
 const SHARED_BYTES_MAX = 2_048;

@@ -1,11 +1,13 @@
 /**
  * The LMDB environment of one directory: lmdb with the options that make it safe.
  *
- * - `overlappingSync: false`: a commit's promise resolves only once pages and header are on the disk.
- * - `eventTurnBatching: false`, and a `batchStartThreshold` that is never reached: a batch reaches the writing thread as a
- *   whole. If its commit fails, its own promise rejects. By default, another promise rejects that nothing can handle, which
- *   ends the process.
- * - a map of the final size: lmdb would otherwise map the file again during a transaction, and crash if that fails.
+ * - `overlappingSync: false`: a commit's promise resolves only once pages and header are on the
+ *   disk.
+ * - `eventTurnBatching: false`, and a `batchStartThreshold` that is never reached: a batch reaches
+ *   the writing thread as a whole. If its commit fails, its own promise rejects. By default,
+ *   another promise rejects that nothing can handle, which ends the process.
+ * - a map of the final size: lmdb would otherwise map the file again during a transaction, and
+ *   crash if that fails.
  */
 import { openAsClass, type RootDatabaseOptionsWithPath } from "lmdb";
 
@@ -48,7 +50,10 @@ interface DatabaseClass {
   readonly prototype: Database & { readerList(): string };
 }
 
-/** Two keys are not a user's, and below all of them: what names the store, and what says how far the journal is in LMDB. */
+/**
+ * Two keys are not a user's, and below all of them: what names the store, and what says how far the
+ * journal is in LMDB.
+ */
 export const MARKER_KEY: Uint8Array = Buffer.from("format");
 export const JOURNAL_KEY: Uint8Array = Buffer.from("journal");
 
@@ -61,7 +66,10 @@ export const LAST_KEY: Uint8Array = new Uint8Array(KEY_BYTES_MAX).fill(0xff);
 /** The end of a range that has every key. */
 export const AFTER_ALL_KEYS: Uint8Array = new Uint8Array(KEY_BYTES_MAX + 1).fill(0xff);
 
-/** A byte goes before each key, so that one tree has room for the store's pairs and for its own records. */
+/**
+ * A byte goes before each key, so that one tree has room for the store's pairs and for its own
+ * records.
+ */
 const keyEncoder = {
   writeKey(key: Uint8Array, target: Uint8Array, start: number): number {
     target[start] = key === MARKER_KEY || key === JOURNAL_KEY ? 0 : 1;
@@ -78,7 +86,10 @@ const encoder = {
   decode: (source: Uint8Array): Uint8Array => copied(source, 0, source.length),
 };
 
-/** An open environment. Its database is opened apart: that waits for a commit in flight in another process. */
+/**
+ * An open environment. Its database is opened apart: that waits for a commit in flight in another
+ * process.
+ */
 export class Environment {
   readonly #options: object;
   readonly #Database: DatabaseClass;
@@ -121,7 +132,8 @@ export class Environment {
 
   /** To be called when no batch is in flight. */
   async close(): Promise<void> {
-    // lmdb closes an environment through one of its databases only; this stands in for one that was never opened.
+    // lmdb closes an environment through one of its databases only; this stands in for one that was
+    // never opened.
     const database =
       this.#database ??
       (Object.assign(Object.create(this.#Database.prototype), { isRoot: true }) as Database);

@@ -1,7 +1,9 @@
 /** Errors of opening a directory as a store. */
 import { StoreError } from "@vclock/replica";
 
-/** The base of this package's errors. The directory was not opened, and nothing in it was changed. */
+/**
+ * The base of this package's errors. The directory was not opened, and nothing in it was changed.
+ */
 export abstract class StoreDirectoryError extends StoreError {
   /**
    * @param directory the directory that was to be opened
@@ -76,7 +78,10 @@ export class DirectoryNewerError extends StoreDirectoryError {
 export class DirectoryHeldError extends StoreDirectoryError {
   readonly code = "VC_STORE_DIRECTORY_HELD";
 
-  /** @param holder the holder's process id, as far as known. In another container, it is that container's number. */
+  /**
+   * @param holder the holder's process id, as far as known. In another container, it is that
+   *   container's number.
+   */
   constructor(
     directory: string,
     readonly holder: number | undefined,
@@ -91,7 +96,10 @@ export class DirectoryHeldError extends StoreDirectoryError {
   }
 }
 
-/** The operating system does not let the directory be used: no permission, not a directory, no address space. */
+/**
+ * The operating system does not let the directory be used: no permission, not a directory, no
+ * address space.
+ */
 export class DirectoryUnusableError extends StoreDirectoryError {
   readonly code = "VC_STORE_DIRECTORY_UNUSABLE";
 

@@ -5,8 +5,9 @@ import { copyFile, link, mkdir, open, readdir, rename, unlink } from "node:fs/pr
 import { dirname, join } from "node:path";
 
 /**
- * Whether a write with O_DSYNC survives a power failure. On macOS, it can stay in the drive's cache. Node's `fsync` and
- * `fdatasync` flush that cache there, with F_FULLFSYNC. On Windows, Node has no such flag.
+ * Whether a write with O_DSYNC survives a power failure. On macOS, it can stay in the drive's
+ * cache. Node's `fsync` and `fdatasync` flush that cache there, with F_FULLFSYNC. On Windows, Node
+ * has no such flag.
  */
 export function isDsyncDurable(): boolean {
   return process.platform === "linux";
@@ -65,8 +66,8 @@ export async function createFile(directory: string, name: string, bytes: number)
 }
 
 /**
- * Gives a file its own blocks. A copy may share blocks with the original until one of them is written. On a full disk, that
- * write fails, and ends the process if the file is mapped.
+ * Gives a file its own blocks. A copy may share blocks with the original until one of them is
+ * written. On a full disk, that write fails, and ends the process if the file is mapped.
  *
  * @param at the offset in each of `blockBytes` where writing a zero changes nothing
  */

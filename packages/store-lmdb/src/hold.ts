@@ -1,9 +1,9 @@
 /**
  * Ensures that only one process at a time has a directory open as a store.
  *
- * The kernel releases LMDB's own locks as soon as the process closes any descriptor of `lock.mdb`, as copying the directory
- * does. This lock is on the directory, belongs to one descriptor, and is released when the process ends. On Windows, LMDB's
- * locks behave like this.
+ * The kernel releases LMDB's own locks as soon as the process closes any descriptor of `lock.mdb`,
+ * as copying the directory does. This lock is on the directory, belongs to one descriptor, and is
+ * released when the process ends. On Windows, LMDB's locks behave like this.
  */
 import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -56,7 +56,10 @@ export class Hold {
   }
 }
 
-/** Whether a process has the store in a directory open. On Windows, this is unknown, and the answer is no. */
+/**
+ * Whether a process has the store in a directory open. On Windows, this is unknown, and the answer
+ * is no.
+ */
 export function isStoreOpen(directory: string): boolean {
   if (!existsSync(directory)) return false;
   const hold = Hold.take(directory);

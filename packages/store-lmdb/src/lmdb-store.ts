@@ -21,7 +21,10 @@ export class LmdbStore implements Store {
   readonly directory: string;
   readonly #tree: Tree;
   readonly #journal: Journal;
-  /** The last batch before a crash, if it is damaged on disk. The store has everything before it, and nothing of it. */
+  /**
+   * The last batch before a crash, if it is damaged on disk. The store has everything before it,
+   * and nothing of it.
+   */
   readonly lostBatch: LostBatch | undefined;
   /** Copies that are being made. */
   readonly #copies = new Set<Copying>();
@@ -90,8 +93,9 @@ export class LmdbStore implements Store {
   }
 
   /**
-   * Reads all pairs, and raises the store's format number if one of them needs it. `write` does that for each batch, so this is
-   * only for data that an earlier release wrote. Do not write or close the store meanwhile.
+   * Reads all pairs, and raises the store's format number if one of them needs it. `write` does
+   * that for each batch, so this is only for data that an earlier release wrote. Do not write or
+   * close the store meanwhile.
    *
    * @throws StoreReadError, StoreFullError, StoreWriteError
    */
@@ -102,10 +106,11 @@ export class LmdbStore implements Store {
   }
 
   /**
-   * Copies the store while it is in use. The copy has exactly the batches that were durable at one moment, shortly before its
-   * end. Save it as it is, or give it to `loadCopy`.
+   * Copies the store while it is in use. The copy has exactly the batches that were durable at one
+   * moment, shortly before its end. Save it as it is, or give it to `loadCopy`.
    *
-   * Reading the copy slowly does not hold up batches, and takes no room on the disk. Memory is limited to about 100 MiB.
+   * Reading the copy slowly does not hold up batches, and takes no room on the disk. Memory is
+   * limited to about 100 MiB.
    *
    * @throws CopyError if batches change the store faster than the copy is read
    * @throws StoreReadError if a value is damaged, or the store is closed
@@ -150,7 +155,10 @@ export class LmdbStore implements Store {
     return format;
   }
 
-  /** Comes before the data that needs it: a crash in between leaves a number that is too high, never one that is too low. */
+  /**
+   * Comes before the data that needs it: a crash in between leaves a number that is too high, never
+   * one that is too low.
+   */
   async #raiseFormat(format: number): Promise<void> {
     const marker = withVersion(this.#marker, format);
     try {

@@ -1,8 +1,9 @@
 /**
  * The record that identifies a store of this package and its format.
  *
- * It is stored twice: as a file, which is read before LMDB opens the directory, and in LMDB, which reveals a directory that
- * was assembled from two stores. Only the file follows the format when that rises.
+ * It is stored twice: as a file, which is read before LMDB opens the directory, and in LMDB, which
+ * reveals a directory that was assembled from two stores. Only the file follows the format when
+ * that rises.
  */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";

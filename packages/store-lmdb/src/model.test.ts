@@ -1,6 +1,7 @@
 /**
- * A store beside a map, over thousands of random steps: small batches, long ones and deletes, with segments so small that the
- * journal goes round all the time, and reads at every moment of it, also while a batch is in flight.
+ * A store beside a map, over thousands of random steps: small batches, long ones and deletes, with
+ * segments so small that the journal goes round all the time, and reads at every moment of it, also
+ * while a batch is in flight.
  */
 import { setImmediate } from "node:timers/promises";
 

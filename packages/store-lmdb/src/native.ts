@@ -22,16 +22,21 @@ const mmap = libc?.func(
 const munmap = libc?.func("int munmap(intptr_t at, size_t bytes)") as typeof mmap;
 
 /**
- * Locks an open file or directory for this descriptor alone, until it is closed or its process ends.
+ * Locks an open file or directory for this descriptor alone, until it is closed or its process
+ * ends.
  *
- * @returns false when another descriptor has the lock, of whatever process. True also on file systems without such locks.
+ * @returns false when another descriptor has the lock, of whatever process. True also on file
+ *   systems without such locks.
  */
 export function tryLock(file: number): boolean {
   if (flock === undefined || flock(file, LOCK_EXCLUSIVE | LOCK_NONBLOCKING) === 0) return true;
   return koffi.errno() !== constants.errno.EWOULDBLOCK;
 }
 
-/** Whether the process has so much address space in one piece. Found out by mapping it, which takes no memory. */
+/**
+ * Whether the process has so much address space in one piece. Found out by mapping it, which takes
+ * no memory.
+ */
 export function canMap(bytes: number): boolean {
   if (munmap === undefined) return true;
   const at = reserve(bytes);

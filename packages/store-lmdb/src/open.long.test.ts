@@ -36,8 +36,9 @@ import { generator, randomSeed } from "../test/support/random.js";
 import { pairsIn } from "../test/support/twin.js";
 
 /**
- * Chosen by what it makes the numbers of the last two transactions: of other pairs, one bit turns the last into what LMDB
- * leaves behind when it could not write a header, and then the one before is rightly taken for the last.
+ * Chosen by what it makes the numbers of the last two transactions: of other pairs, one bit turns
+ * the last into what LMDB leaves behind when it could not write a header, and then the one before
+ * is rightly taken for the last.
  */
 const LAST_BATCH = 79;
 const ROUNDS = process.env["LONG"] === undefined ? 32 : 200;

@@ -33,18 +33,23 @@ import { DATA_FILE, LOCK_FILE, damagedData, markerIn, survey, type Survey } from
 import { Tree } from "./tree.js";
 
 export interface LmdbStoreOptions {
-  /** Where the store's files are. Made when missing, for its owner alone. Nothing else should be kept there. */
+  /**
+   * Where the store's files are. Made when missing, for its owner alone. Nothing else should be
+   * kept there.
+   */
   readonly directory: string;
   /**
-   * The largest size of the data file, in bytes. Beyond it, batches that put something fail with `StoreFullError`. The file
-   * can exceed it by one batch and the content of the journal, which takes up to another 128 MiB. Address space of this size is
-   * reserved at once, memory and disk only as needed. Default 1 TiB, or less if the process has less address space: 64 GiB
-   * with addresses of 39 bits.
+   * The largest size of the data file, in bytes. Beyond it, batches that put something fail with
+   * `StoreFullError`. The file can exceed it by one batch and the content of the journal, which
+   * takes up to another 128 MiB. Address space of this size is reserved at once, memory and disk
+   * only as needed. Default 1 TiB, or less if the process has less address space: 64 GiB with
+   * addresses of 39 bits.
    */
   readonly mapSizeMax?: number;
   /**
-   * How many bytes of the data file to check for damage when opening it, the upper levels of its tree first. Takes 1 ms for a
-   * MiB of large values, about 20 ms for a MiB of small ones. Default 16 MiB; the rest is checked when it is read.
+   * How many bytes of the data file to check for damage when opening it, the upper levels of its
+   * tree first. Takes 1 ms for a MiB of large values, about 20 ms for a MiB of small ones. Default
+   * 16 MiB; the rest is checked when it is read.
    */
   readonly checkBytesMax?: number;
 }
@@ -54,13 +59,19 @@ const MAP_SIZE_DEFAULT = 2 ** 40;
 const MAP_SIZE_MIN = MIB;
 const CHECK_BYTES_DEFAULT = 16 * MIB;
 
-/** LMDB's lock file. Written whole before it is mapped: on a full disk, touching a hole in it would end the process. */
+/**
+ * LMDB's lock file. Written whole before it is mapped: on a full disk, touching a hole in it would
+ * end the process.
+ */
 const LOCK_FILE_BYTES = 32 * 1024;
 
 /** LMDB keeps 64 bytes for each reader and uses 24: the last byte of each block means nothing. */
 const LOCK_BLOCK_BYTES = 4096;
 
-/** What a store needs at first, as a trial of the disk: lmdb crashes when it finds none while it makes its file. */
+/**
+ * What a store needs at first, as a trial of the disk: lmdb crashes when it finds none while it
+ * makes its file.
+ */
 const FIRST_BYTES = 64 * 1024;
 
 /** Each of the journal's two files, before it has been full. */
@@ -73,10 +84,11 @@ const HELD_RETRY_MS = 25;
 /**
  * Opens the store in a directory, or creates it.
  *
- * Only one process can have a store open, and only once. The kernel releases the lock when the process ends.
+ * Only one process can have a store open, and only once. The kernel releases the lock when the
+ * process ends.
  *
- * @throws DirectoryHeldError, DirectoryDamagedError, DirectoryForeignError, DirectoryNewerError, DirectoryUnusableError if it
- * cannot be opened; nothing was changed
+ * @throws DirectoryHeldError, DirectoryDamagedError, DirectoryForeignError, DirectoryNewerError,
+ *   DirectoryUnusableError if it cannot be opened; nothing was changed
  * @throws StoreFullError if there is no room to create it
  * @throws InvalidConfigError for an invalid size
  */
@@ -199,9 +211,10 @@ async function withJournal(
 /**
  * Claims the store for this process, unless another has it.
  *
- * LMDB's lock file counts the reader slots in use. The count restarts when the file is opened while no other process has it
- * open. So it is above 0 exactly if another opener has taken a slot and the file has been open ever since. Checking and
- * claiming happen under LMDB's write lock, so one of two openers comes second.
+ * LMDB's lock file counts the reader slots in use. The count restarts when the file is opened while
+ * no other process has it open. So it is above 0 exactly if another opener has taken a slot and the
+ * file has been open ever since. Checking and claiming happen under LMDB's write lock, so one of
+ * two openers comes second.
  *
  * @param fresh the marker for a new store
  */

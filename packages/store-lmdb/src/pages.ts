@@ -1,8 +1,9 @@
 /**
- * Reads LMDB's data file without LMDB: data version 2, 64 bits, little-endian, as lmdb 3.x writes it.
+ * Reads LMDB's data file without LMDB: data version 2, 64 bits, little-endian, as lmdb 3.x writes
+ * it.
  *
- * lmdb crashes on a file with a bad header, and LMDB follows page numbers without checking them. So the file is checked
- * here first.
+ * lmdb crashes on a file with a bad header, and LMDB follows page numbers without checking them. So
+ * the file is checked here first.
  *
  * @see `MDB_meta`, `MDB_page` and `MDB_node` in liblmdb's mdb.c
  */
@@ -61,7 +62,10 @@ export interface Leaf {
     | undefined;
 }
 
-/** The file was not written by LMDB, or is damaged. The message completes "the data file is damaged: …". */
+/**
+ * The file was not written by LMDB, or is damaged. The message completes "the data file is damaged:
+ * …".
+ */
 export class PageError extends Error {}
 
 /**
@@ -86,7 +90,8 @@ export function readMetas(file: number, fileBytes: number): readonly [Meta, Meta
     check(isDataPage(tree.root, metas[0]), "its header names an impossible root");
     check(tree.root <= lastPage, "it was truncated");
   }
-  // Pages that were taken and given back in one transaction are counted though they are not in the file.
+  // Pages that were taken and given back in one transaction are counted though they are not in the
+  // file.
   check(metas[0].lastPage <= lastPage + PAGES_MISSING_MAX, "its header names an impossible size");
   return metas;
 }
@@ -155,8 +160,8 @@ export function readPage(file: number, meta: Meta, number: number, count: number
 /**
  * Where the nodes of a branch or leaf page begin, in the order of their keys.
  *
- * They fill the end of the page without gaps. LMDB moves them by the sizes that they name, so one wrong size would cost others
- * on the page, too.
+ * They fill the end of the page without gaps. LMDB moves them by the sizes that they name, so one
+ * wrong size would cost others on the page, too.
  */
 function nodesOf(page: Page): readonly number[] {
   const { bytes, number } = page;
@@ -231,7 +236,10 @@ export function check(condition: boolean, problem: string): asserts condition {
   if (!condition) throw new PageError(problem);
 }
 
-/** Above what a number holds exactly it is garbage anyhow, and found out by what it is compared with. */
+/**
+ * Above what a number holds exactly it is garbage anyhow, and found out by what it is compared
+ * with.
+ */
 export function number64(bytes: Buffer, at: number): number {
   return Number(bytes.readBigUInt64LE(at));
 }

@@ -1,9 +1,9 @@
 /**
  * Reserves disk space for a batch before LMDB writes it.
  *
- * A batch in the journal is acknowledged long before LMDB writes it, and LMDB reports a write that a full disk cuts short as
- * `EIO`, like a broken disk. So this module first extends the file with zeros. A full disk is then an ordinary error before
- * anything was written.
+ * A batch in the journal is acknowledged long before LMDB writes it, and LMDB reports a write that
+ * a full disk cuts short as `EIO`, like a broken disk. So this module first extends the file with
+ * zeros. A full disk is then an ordinary error before anything was written.
  */
 import { constants as flags } from "node:fs";
 import { open, statfs, truncate, type FileHandle } from "node:fs/promises";
@@ -21,8 +21,8 @@ const GROWTH_BYTES_MIN = 256 * 1024;
 const GROWTH_BYTES_MAX = 16 * 1024 * 1024;
 
 /**
- * Zeros are written in small pieces, many at once. Linux may cache a file in units as large as the writes that made it, and then
- * goes through a whole unit whenever LMDB writes one page of it.
+ * Zeros are written in small pieces, many at once. Linux may cache a file in units as large as the
+ * writes that made it, and then goes through a whole unit whenever LMDB writes one page of it.
  */
 const ZEROS = Buffer.alloc(16 * 1024);
 const PIECES_AT_ONCE = 256;
@@ -34,23 +34,24 @@ const SPARE_TIMES = 4;
 const DISK_SPARE_BYTES = 64 * 1024;
 
 /**
- * File systems where a file's blocks may have to be rewritten elsewhere, so that owning them is not enough: btrfs, ZFS and
- * bcachefs always do so, XFS and OCFS2 after a file was copied by sharing its blocks; overlayfs may lie on any of them.
+ * File systems where a file's blocks may have to be rewritten elsewhere, so that owning them is not
+ * enough: btrfs, ZFS and bcachefs always do so, XFS and OCFS2 after a file was copied by sharing
+ * its blocks; overlayfs may lie on any of them.
  */
 const COPY_ON_WRITE_TYPES: ReadonlySet<number> = new Set([
   0x9123683e, 0x2fc12fc1, 0xca451a4e, 0x58465342, 0x7461636f, 0x794c7630,
 ]);
 
 /**
- * A full store keeps an eighth of its size back, within these bounds: deleting takes room before it gives any back, and so
- * does following the other servers.
+ * A full store keeps an eighth of its size back, within these bounds: deleting takes room before it
+ * gives any back, and so does following the other servers.
  */
 const RESERVE_PAGES_MIN = 64;
 const RESERVE_PAGES_MAX = 1024;
 
 /**
- * Once full, a store has to have more room than it needs, or it would be full and not full in turns: an eighth of its pages,
- * at most this many.
+ * Once full, a store has to have more room than it needs, or it would be full and not full in
+ * turns: an eighth of its pages, at most this many.
  */
 const RESUME_PAGES_MAX = 256;
 
@@ -63,7 +64,10 @@ const RESUME_PAGES_MAX = 256;
  */
 export type Claim = "ordinary" | "reserve" | "freeing" | "owed";
 
-/** What a batch may claim. Deletes alone are always let in; with them may go the records that remember them. */
+/**
+ * What a batch may claim. Deletes alone are always let in; with them may go the records that
+ * remember them.
+ */
 export function claimOf({ puts, deletes, reserve }: Batch): Claim {
   if (puts.length === 0) return "owed";
   if (reserve !== true) return "ordinary";
@@ -75,7 +79,10 @@ const NODE_HEADER_BYTES = 9;
 const PAGE_NUMBER_BYTES = 8;
 const PAGES_SPARE = 8;
 
-/** How much larger a new leaf may be than the entries in it. LMDB splits by number of entries, not by size. */
+/**
+ * How much larger a new leaf may be than the entries in it. LMDB splits by number of entries, not
+ * by size.
+ */
 const LEAF_EMPTINESS_MAX = 8;
 
 /** Transactions are made this small where there is little room. */
@@ -142,7 +149,8 @@ export class Room {
   /**
    * Makes sure that what waits to be committed will have room, in small transactions if need be.
    *
-   * @param bytes what the pairs that wait take up in LMDB when pages are full; they may be half full
+   * @param bytes what the pairs that wait take up in LMDB when pages are full; they may be half
+   *   full
    * @throws NoRoomError, and errors of the file system.
    */
   async expect(bytes: number, claim: Claim): Promise<void> {
@@ -193,8 +201,9 @@ export class Room {
   }
 
   /**
-   * A file that cannot grow has room again when pages in it were freed. These lie anywhere in it, and its end stays as short
-   * as it became: so `spare` pages have to be free in all, and only `spareAtEnd` of them at the end.
+   * A file that cannot grow has room again when pages in it were freed. These lie anywhere in it,
+   * and its end stays as short as it became: so `spare` pages have to be free in all, and only
+   * `spareAtEnd` of them at the end.
    */
   async #makeSpare(needed: number, spare: number, spareAtEnd: number, stats: Stats): Promise<void> {
     try {
@@ -262,7 +271,8 @@ export class Room {
         for (const write of writes) at += (await write).bytesWritten;
       }
     } catch (error) {
-      // Windows does not truncate through a handle that appends. If this fails, a few zeros stay, which does no harm.
+      // Windows does not truncate through a handle that appends. If this fails, a few zeros stay,
+      // which does no harm.
       await truncate(this.path, this.#fileBytes).catch(() => undefined);
       throw error;
     }
@@ -303,8 +313,8 @@ function pagesOf({ treeBranchPageCount, treeLeafPageCount, overflowPages }: Stat
 /**
  * The most pages that a batch can take: LMDB copies the pages that it changes.
  *
- * Large values lie on pages of their own. Of the other entries, each can change its leaf, split it or merge it with its
- * neighbour, and the same with the branches above, which many have in common.
+ * Large values lie on pages of their own. Of the other entries, each can change its leaf, split it
+ * or merge it with its neighbour, and the same with the branches above, which many have in common.
  */
 export function pagesNeeded(batch: Batch, stats: Stats): number {
   const { pageSize } = stats.root;

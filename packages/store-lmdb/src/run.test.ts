@@ -34,7 +34,8 @@ it("fills pages with new keys that come in order before others, and keeps those"
   );
   for (let batch = 0; batch < 10; batch++) {
     const puts = keysOf(batch).map((key) => [key, value] as const);
-    // The pairs behind the new keys change in the same batch: one is replaced, one deleted, and one is new.
+    // The pairs behind the new keys change in the same batch: one is replaced, one deleted, and one
+    // is new.
     const others = [["mb", `after ${batch}`] as const, [`m${batch}`, "new"] as const];
     await write([...puts, ...others], [`m${"cdefgh".charAt(batch) ?? "x"}`]);
   }

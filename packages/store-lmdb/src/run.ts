@@ -1,8 +1,9 @@
 /**
  * Keeps LMDB's pages full when many new keys come in order.
  *
- * LMDB fills a page if each new key comes behind all others in it. Otherwise it halves the page, and the halves stay half empty. So the
- * pairs behind the new keys are taken out, and put back after them.
+ * LMDB fills a page if each new key comes behind all others in it. Otherwise it halves the page,
+ * and the halves stay half empty. So the pairs behind the new keys are taken out, and put back
+ * after them.
  */
 import type { Batch } from "@vclock/replica";
 
@@ -16,7 +17,10 @@ const PAGE_BYTES = 4096;
 export interface Run {
   /** How many puts it has, from the first on. */
   readonly run: number;
-  /** The pairs behind it on its page, with sealed values. All of their keys are greater than those of the run. */
+  /**
+   * The pairs behind it on its page, with sealed values. All of their keys are greater than those
+   * of the run.
+   */
   readonly behind: readonly (readonly [key: Uint8Array, sealed: Uint8Array])[];
 }
 

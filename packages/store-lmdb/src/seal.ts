@@ -1,7 +1,8 @@
 /**
  * Stores a value in LMDB with a CRC-32 of key and value.
  *
- * LMDB has no checksums. Without these, a flipped bit would be another value, and would spread to the other servers.
+ * LMDB has no checksums. Without these, a flipped bit would be another value, and would spread to
+ * the other servers.
  */
 import { checksum } from "./checksum.js";
 
@@ -10,7 +11,8 @@ export const SEAL_BYTES = 4;
 /**
  * Seals the values of a batch, one after the other, in one buffer.
  *
- * lmdb writes the bytes from `start` to `end` of an array that has these properties. So one array serves for all values.
+ * lmdb writes the bytes from `start` to `end` of an array that has these properties. So one array
+ * serves for all values.
  */
 export class Sealer {
   readonly #sealed: Uint8Array & { start: number; end: number };

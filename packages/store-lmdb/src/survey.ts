@@ -27,14 +27,18 @@ const HARMLESS_FILES: ReadonlySet<string> = new Set(["lost+found", ".DS_Store"])
 
 /**
  * - `empty`: there is no store, and room for one
- * - `unfinished`: the process that made the store died before it was done; the record within LMDB is there
+ * - `unfinished`: the process that made the store died before it was done; the record within LMDB
+ *   is there
  * - `store`: the files are all there, and the data file has the headers of one
  */
 export type Survey =
   | { readonly type: "empty" }
   | { readonly type: "unfinished" | "store"; readonly marker: Marker };
 
-/** @throws DirectoryForeignError, DirectoryDamagedError, DirectoryNewerError, and errors of the file system. */
+/**
+ * @throws DirectoryForeignError, DirectoryDamagedError, DirectoryNewerError, and errors of the file
+ *   system.
+ */
 export async function survey(directory: string): Promise<Survey> {
   const names = await readdir(directory);
   const marker = await readMarker(directory);

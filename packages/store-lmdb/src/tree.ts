@@ -1,6 +1,7 @@
 /**
- * The pairs in LMDB. A commit is one LMDB transaction: it writes the changed pages, calls `fdatasync`, and writes the header
- * with `O_DSYNC`. Where that is not durable, another sync follows before its promise resolves.
+ * The pairs in LMDB. A commit is one LMDB transaction: it writes the changed pages, calls
+ * `fdatasync`, and writes the header with `O_DSYNC`. Where that is not durable, another sync
+ * follows before its promise resolves.
  */
 import {
   DamagedValueError,

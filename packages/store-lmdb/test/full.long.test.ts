@@ -16,7 +16,10 @@ const MIB = 2 ** 20;
 /** The store reserves room in pages. */
 const SCALE = await pageScale();
 
-/** For a disk that has room for that reserve, but not for all that a child keeps, which does not grow with the pages. */
+/**
+ * For a disk that has room for that reserve, but not for all that a child keeps, which does not
+ * grow with the pages.
+ */
 const TIGHT_SCALE = (1 + SCALE) / 2;
 
 /** Small enough for small disks. */
@@ -24,7 +27,10 @@ const SEGMENT_BYTES = `${64 * 1024}`;
 
 const program = childProgram();
 
-/** A child that fills its store is full, stays full, reads all the while, and goes on once there is room again. */
+/**
+ * A child that fills its store is full, stays full, reads all the while, and goes on once there is
+ * room again.
+ */
 async function fillsAndGoesOn(child: Child, makeRoom: () => void): Promise<number> {
   const full = await child.next("full");
   const n = full["n"] as number;

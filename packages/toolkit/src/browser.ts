@@ -12,7 +12,10 @@ import { delimiter, join } from "node:path";
 import type { AxeResults } from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
 
-/** The browser in `VC_CHROMIUM`, or one on the `PATH`. Chrome comes first, because Ubuntu does not allow every Chromium its sandbox. */
+/**
+ * The browser in `VC_CHROMIUM`, or one on the `PATH`. Chrome comes first, because Ubuntu does not
+ * allow every Chromium its sandbox.
+ */
 export const chromiumPath: string | undefined =
   process.env["VC_CHROMIUM"] ?? onPath("google-chrome") ?? onPath("chromium");
 
@@ -35,7 +38,10 @@ export function launch(flags: readonly string[] = []): Promise<Browser> {
   });
 }
 
-/** Opens a page. @returns also a list that gets its errors, its warnings, and its requests to other hosts */
+/**
+ * Opens a page.
+ * @returns also a list that gets its errors, its warnings, and its requests to other hosts
+ */
 export async function open(
   browser: Browser,
   address: string,
@@ -47,7 +53,8 @@ export async function open(
   const wrong: string[] = [];
   page.on("pageerror", (error) => wrong.push(error.message));
   page.on("console", (message) => {
-    // The page itself shows answers such as 503. On a page from a file, Chromium complains about icons and styles that it does show.
+    // The page itself shows answers such as 503. On a page from a file, Chromium complains about
+    // icons and styles that it does show.
     const isExpected = message.text().startsWith("Failed to load resource");
     if (!isExpected && address.startsWith("http")) wrong.push(message.text());
   });
@@ -63,7 +70,10 @@ export async function open(
 
 const axePath = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
 
-/** What axe finds wrong by WCAG 2.2 AA, one line each, and whether the page needs a scroll bar below. */
+/**
+ * What axe finds wrong by WCAG 2.2 AA, one line each, and whether the page needs a scroll bar
+ * below.
+ */
 export async function axe(page: Page): Promise<string[]> {
   if (!(await page.evaluate<boolean>("'axe' in globalThis"))) {
     await page.evaluate(readFileSync(axePath, "utf8"));

@@ -1,5 +1,6 @@
 /**
- * Makes certificates: a small authority, and what it signs for servers and clients. Keys are P-256, which all TLS libraries know.
+ * Makes certificates: a small authority, and what it signs for servers and clients. Keys are P-256,
+ * which all TLS libraries know.
  */
 import "reflect-metadata";
 import type { webcrypto } from "node:crypto";
@@ -82,7 +83,10 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
   return crypto.subtle.generateKey(ALGORITHM, true, ["sign", "verify"]);
 }
 
-/** From an hour ago, because clocks differ. Both ends belong to the time, which is exactly so many days. */
+/**
+ * From an hour ago, because clocks differ. Both ends belong to the time, which is exactly so many
+ * days.
+ */
 function validity(days: number): { notBefore: Date; notAfter: Date } {
   const start = Date.now() - HOUR_MS;
   return { notBefore: new Date(start), notAfter: new Date(start + days * DAY_MS - SECOND_MS) };

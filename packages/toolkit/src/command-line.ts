@@ -1,8 +1,9 @@
 /**
- * What `vc` and `vc-driver` share around oclif: errors in the command line as our own sentences, and one report when the
- * output cannot be written.
+ * What `vc` and `vc-driver` share around oclif: errors in the command line as our own sentences,
+ * and one report when the output cannot be written.
  *
- * The sentences are made from the documented fields of oclif's errors and from the definitions of flags, never from its texts.
+ * The sentences are made from the documented fields of oclif's errors and from the definitions of
+ * flags, never from its texts.
  */
 import { Command } from "@oclif/core/command";
 import { CLIError, ExitError } from "@oclif/core/errors";
@@ -56,7 +57,10 @@ interface ParserError extends Error {
 
 /** The base of all commands. `catch` gets its errors from {@link usageProblem}. */
 export abstract class CheckedCommand extends Command {
-  /** Whether the output is to be JSON. Known before the flags are parsed, so that it holds for errors of the parser, too. */
+  /**
+   * Whether the output is to be JSON. Known before the flags are parsed, so that it holds for
+   * errors of the parser, too.
+   */
   protected get wantsJson(): boolean {
     const end = this.argv.indexOf("--");
     return this.argv.slice(0, end === -1 ? undefined : end).includes("--json");
@@ -98,11 +102,11 @@ export function usageProblem(error: unknown): UsageProblem | undefined {
 }
 
 /**
- * Reports once that standard output cannot be written, such as to a full disk, and makes the process fail. A reader that closes a
- * pipe early is no failure.
+ * Reports once that standard output cannot be written, such as to a full disk, and makes the
+ * process fail. A reader that closes a pipe early is no failure.
  *
- * Call it before anything else listens for errors of standard output: it replaces the listener that oclif adds when it is loaded,
- * which throws.
+ * Call it before anything else listens for errors of standard output: it replaces the listener that
+ * oclif adds when it is loaded, which throws.
  */
 export function reportOutputFailure(report: (message: string) => void): void {
   const { stdout, stderr } = process;
@@ -129,7 +133,10 @@ function mapped<T>(
   );
 }
 
-/** The same definition, but a wrong value is a {@link ValueError}: oclif's own errors for these have no fields. */
+/**
+ * The same definition, but a wrong value is a {@link ValueError}: oclif's own errors for these have
+ * no fields.
+ */
 function withOwnErrors<D extends Definition>(definition: D, name: string): D {
   const { options, parse, ...others } = definition;
   const check: Definition["parse"] = async (input, context, itself) => {
@@ -215,7 +222,10 @@ function wrongArguments(
   return { message, hint: flag && beforeFlag(`--${flag}`) };
 }
 
-/** The flags that are missing, or the first pair that exclude each other, or of which one needs the other. */
+/**
+ * The flags that are missing, or the first pair that exclude each other, or of which one needs the
+ * other.
+ */
 function brokenRelation(
   flags: Definitions,
   { flags: given, metadata }: ParserOutput,

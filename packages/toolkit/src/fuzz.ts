@@ -1,5 +1,6 @@
 /**
- * Fuzzes a parser in a test: it may throw only its own errors, and its cost per byte may not grow with the input.
+ * Fuzzes a parser in a test: it may throw only its own errors, and its cost per byte may not grow
+ * with the input.
  *
  * @example
  * await fuzz(parseJson, { samples: ['{"a":"b\\"c"}'], fragments: ['"f{n}":1,'], errors: [HttpError] });
@@ -28,7 +29,10 @@ export interface Pump {
 }
 
 const AWKWARD = [...Array.from('\0\t\n\r "\\,-.09:=[]{}%\u00ff'), "\ud800", "__proto__", "1e999"];
-/** Each takes the place of every word and number of a sample: they keep JSON valid, but change its shape. */
+/**
+ * Each takes the place of every word and number of a sample: they keep JSON valid, but change its
+ * shape.
+ */
 const MISFITS = [
   "null",
   "[]",
@@ -40,7 +44,10 @@ const MISFITS = [
   "9".repeat(400),
   "[".repeat(20_000) + "]".repeat(20_000),
 ];
-/** One long input is compared with this many short ones. It costs a linear parser as much, and a quadratic one 32 times as much. */
+/**
+ * One long input is compared with this many short ones. It costs a linear parser as much, and a
+ * quadratic one 32 times as much.
+ */
 const PIECES = 32;
 const GROWTH_MAX = 6;
 /** The lengths to try, and the CPU time below which each is too cheap to be quadratic. */
@@ -103,9 +110,11 @@ export async function fuzz(parse: Parse, options: FuzzOptions): Promise<void> {
 }
 
 /**
- * Whether the cost per byte stays the same for long inputs. Compares CPU times with each other, so neither load nor a slow machine matters.
+ * Whether the cost per byte stays the same for long inputs. Compares CPU times with each other, so
+ * neither load nor a slow machine matters.
  *
- * @param lengthMin for a slow parser, whose linear part would hide a quadratic one in shorter inputs
+ * @param lengthMin for a slow parser, whose linear part would hide a quadratic one in shorter
+ *   inputs
  */
 export async function isLinear(parse: Parse, pump: Pump, lengthMin = 0): Promise<boolean> {
   for (const { length, cheapMs } of STEPS) {

@@ -1,5 +1,6 @@
 /**
- * NATS servers for tests: real processes with JetStream on free ports of 127.0.0.1, each with an empty folder.
+ * NATS servers for tests: real processes with JetStream on free ports of 127.0.0.1, each with an
+ * empty folder.
  *
  * @example
  * const nats = await NatsCluster.start({ count: 3 });
@@ -25,18 +26,27 @@ export const skipped: string =
 /** The oldest version on which sites run, by the name that `.ci/install` gives it. */
 export const OLD_NATS = "nats-server-2.9";
 
-/** How many servers the site of a test has: three in a long run, as in production, and otherwise one, which needs no election. */
+/**
+ * How many servers the site of a test has: three in a long run, as in production, and otherwise
+ * one, which needs no election.
+ */
 export const SITE_SERVERS: number = process.env["LONG"] ? 3 : 1;
 
 const READY_MS = 30_000;
 
-/** From 2.10 on, NATS can sync each message to disk. Earlier versions reject the setting, and sync every two minutes. */
+/**
+ * From 2.10 on, NATS can sync each message to disk. Earlier versions reject the setting, and sync
+ * every two minutes.
+ */
 export function canSyncEachWrite(version: string): boolean {
   const [major = 0, minor = 0] = version.split(".").map(Number);
   return major > 2 || (major === 2 && minor >= 10);
 }
 
-/** The settings of JetStream with which an acknowledged message survives a power failure, where the version can do that. */
+/**
+ * The settings of JetStream with which an acknowledged message survives a power failure, where the
+ * version can do that.
+ */
 export function jetstreamSettings(folder: string, version: string): object {
   return { store_dir: folder, ...(canSyncEachWrite(version) ? { sync_interval: "always" } : {}) };
 }
@@ -68,7 +78,10 @@ export class NatsCluster {
     this.#folder = folder;
   }
 
-  /** Resolves when all servers accept clients. A cluster may need some seconds more to elect its leaders. */
+  /**
+   * Resolves when all servers accept clients. A cluster may need some seconds more to elect its
+   * leaders.
+   */
   static async start({ count = 1, ...setup }: NatsSetup = {}): Promise<NatsCluster> {
     const { program = "nats-server", text = "" } = setup;
     const version = programVersion(program) ?? "";
@@ -138,9 +151,11 @@ function leafSettings({ leafLink }: NatsCluster): object {
 }
 
 /**
- * Clients learn no addresses from these servers, so that a test can put a `TcpLink` in front of one.
+ * Clients learn no addresses from these servers, so that a test can put a `TcpLink` in front of
+ * one.
  *
- * @param name no other cluster has it: one that was given the port of a killed server would otherwise be joined
+ * @param name no other cluster has it: one that was given the port of a killed server would
+ *   otherwise be joined
  */
 function clusterSettings(routes: readonly string[], at: number, name: string): object {
   const others = routes.map((route) => `nats-route://${route}`);

@@ -33,7 +33,10 @@ export async function forEachParallel<T>(
 /** How long work that has begun may take after an interrupt. */
 const FINISH_MS = 1_000;
 
-/** Waits for `work`. Once `signal` fires, it waits only a moment longer, since servers may not answer. */
+/**
+ * Waits for `work`. Once `signal` fires, it waits only a moment longer, since servers may not
+ * answer.
+ */
 export async function untilStopped(signal: AbortSignal, work: Promise<void>): Promise<void> {
   let timer: NodeJS.Timeout | undefined;
   let onAbort = (): void => undefined;

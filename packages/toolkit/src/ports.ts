@@ -6,16 +6,22 @@ import { createServer } from "node:net";
 export const LOOPBACK = "127.0.0.1";
 
 /**
- * Below the ports that operating systems give to outgoing connections. Otherwise a connection could take a port between
- * the moment it was found free and the moment a server listens there.
+ * Below the ports that operating systems give to outgoing connections. Otherwise a connection could
+ * take a port between the moment it was found free and the moment a server listens there.
  */
 const FIRST = 10_100;
 const LAST = 32_000;
 
-/** Each process starts somewhere else, so that test files that run at the same time do not get the same ports. */
+/**
+ * Each process starts somewhere else, so that test files that run at the same time do not get the
+ * same ports.
+ */
 let last = randomInt(FIRST, LAST);
 
-/** Ports on which nothing listens, all different. No later call of this process returns them again soon. */
+/**
+ * Ports on which nothing listens, all different. No later call of this process returns them again
+ * soon.
+ */
 export async function freePorts(count: number): Promise<number[]> {
   const found: number[] = [];
   while (found.length < count) {
@@ -26,7 +32,10 @@ export async function freePorts(count: number): Promise<number[]> {
   return found;
 }
 
-/** Why a server cannot listen at an address, as an error code such as `EADDRINUSE`; `undefined` when it can. */
+/**
+ * Why a server cannot listen at an address, as an error code such as `EADDRINUSE`; `undefined` when
+ * it can.
+ */
 export function listenError(address: {
   readonly host: string;
   readonly port: number;

@@ -40,7 +40,10 @@ export interface Exit {
   readonly signal: NodeJS.Signals | null;
 }
 
-/** A process could not be started, ended early, or took too long. The message has the last lines of its log. */
+/**
+ * A process could not be started, ended early, or took too long. The message has the last lines of
+ * its log.
+ */
 export class ProcessError extends Error {
   override readonly name = "ProcessError";
 }
@@ -62,8 +65,8 @@ export function serverCommand(
 }
 
 /**
- * Limits V8's young generation to the size that it has in Node 20. On Node 24, that saves a quarter of the memory of a busy
- * server. With little memory, V8 takes less by itself.
+ * Limits V8's young generation to the size that it has in Node 20. On Node 24, that saves a quarter
+ * of the memory of a busy server. With little memory, V8 takes less by itself.
  *
  * @param usersOptions `NODE_OPTIONS`, which the command line would override
  */
@@ -92,10 +95,12 @@ export class ServerProcess {
     const [program, ...args] = command;
     const file = typeof log === "string" ? openSync(log, "a") : undefined;
     const child = spawn(program, args, {
-      // A server that has a channel to its parent stops when the parent is gone, even if that was killed.
+      // A server that has a channel to its parent stops when the parent is gone, even if that was
+      // killed.
       stdio: ["ignore", "pipe", file ?? "pipe", "ipc"],
       env: { ...process.env, ...env },
-      // In a process group of its own, so that Ctrl-C reaches only this process, which then ends its servers in order.
+      // In a process group of its own, so that Ctrl-C reaches only this process, which then ends
+      // its servers in order.
       detached: !IS_WINDOWS,
     });
     if (file !== undefined) closeSync(file);
@@ -153,7 +158,10 @@ export class ServerProcess {
     }
   }
 
-  /** Rejects with a {@link ProcessError} when the process ends although this object did not end it; never resolves. */
+  /**
+   * Rejects with a {@link ProcessError} when the process ends although this object did not end it;
+   * never resolves.
+   */
   async failure(): Promise<never> {
     const exit = await this.ended;
     if (this.#isExpectedToEnd) return new Promise<never>(() => undefined);
@@ -172,7 +180,10 @@ export class ServerProcess {
     this.isPaused = false;
   }
 
-  /** Asks the process to end with SIGTERM. Ends it with SIGKILL when it takes longer than `withinMs`. */
+  /**
+   * Asks the process to end with SIGTERM. Ends it with SIGKILL when it takes longer than
+   * `withinMs`.
+   */
   async stop(withinMs: number = STOP_MS): Promise<Exit> {
     this.signal("SIGTERM");
     const timer = setTimeout(() => this.signal("SIGKILL"), withinMs);
@@ -186,7 +197,10 @@ export class ServerProcess {
     return this.ended;
   }
 
-  /** Sends a signal that ends the process, and does not wait. A paused process is resumed, so that it notices. */
+  /**
+   * Sends a signal that ends the process, and does not wait. A paused process is resumed, so that
+   * it notices.
+   */
   signal(signal: "SIGINT" | "SIGTERM" | "SIGKILL"): void {
     this.#isExpectedToEnd = true;
     if (this.exit !== undefined) return;
@@ -224,7 +238,10 @@ function parseListening(line: string): Listening | undefined {
   return JSON.parse(line) as Listening;
 }
 
-/** Whether all threads of a process are stopped. Without `/proc`, sending the signal has to be enough. */
+/**
+ * Whether all threads of a process are stopped. Without `/proc`, sending the signal has to be
+ * enough.
+ */
 function isStopped(pid: number | undefined): boolean {
   try {
     return readdirSync(`/proc/${pid}/task`).every((thread) => {

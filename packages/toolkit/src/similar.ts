@@ -1,7 +1,8 @@
 /** "Did you mean …?" */
 
 /**
- * The candidate that was most likely meant: one that the word begins, or one that differs by few typing errors.
+ * The candidate that was most likely meant: one that the word begins, or one that differs by few
+ * typing errors.
  *
  * @example
  * closest("udpate", ["read", "update"]) //=> "update"
@@ -19,7 +20,9 @@ export function closest(word: string, candidates: readonly string[]): string | u
   return best;
 }
 
-/** Characters to insert, delete, replace or swap with their neighbour (Damerau 1964). O(|a| · |b|) */
+/**
+ * Characters to insert, delete, replace or swap with their neighbour (Damerau 1964). O(|a| · |b|)
+ */
 export function distance(a: string, b: string): number {
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, column) => column)];
   const cell = (row: number, column: number): number => rows[row]?.[column] ?? 0;

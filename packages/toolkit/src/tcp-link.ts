@@ -1,9 +1,9 @@
 /**
- * A TCP connection that can be disturbed: a proxy that clients dial in place of a server. Each direction can be held back,
- * lost or reset by itself.
+ * A TCP connection that can be disturbed: a proxy that clients dial in place of a server. Each
+ * direction can be held back, lost or reset by itself.
  *
- * A stream that has lost bytes never continues: when its direction passes again, the connection is reset, as after a
- * real outage, and the client has to reconnect.
+ * A stream that has lost bytes never continues: when its direction passes again, the connection is
+ * reset, as after a real outage, and the client has to reconnect.
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
@@ -15,7 +15,8 @@ import { LOOPBACK } from "./ports.js";
  * - `pass`: they arrive.
  * - `hold`: they wait in the proxy, as in front of a busy process.
  * - `drop`: they vanish, and neither side notices.
- * - `swallow`: whole messages vanish and the connection survives. Needs a {@link Filter}; without one it is `drop`.
+ * - `swallow`: whole messages vanish and the connection survives. Needs a {@link Filter}; without
+ *   one it is `drop`.
  * - `reset`: the connection is reset, and new ones are rejected.
  */
 export type Delivery = "pass" | "hold" | "drop" | "swallow" | "reset";
@@ -29,7 +30,8 @@ export interface Directions<T> {
 /** Reads, and may change, what one direction of a connection carries. */
 export interface Filter {
   /**
-   * Takes bytes that arrived, and emits what shall pass, at once or later. When it throws, the connection is reset.
+   * Takes bytes that arrived, and emits what shall pass, at once or later. When it throws, the
+   * connection is reset.
    *
    * @param isLost the bytes vanish on the link: emit nothing for them
    */
@@ -66,11 +68,15 @@ export class TcpLink {
     this.#target = target;
     this.#makeFilters = makeFilters;
     server.on("connection", (client) => this.#accept(client));
-    // Without a free file descriptor, the connection does not come about, and the client tries again.
+    // Without a free file descriptor, the connection does not come about, and the client tries
+    // again.
     server.on("error", () => undefined);
   }
 
-  /** @param target the server's address; without one, connections are rejected until {@link aim} gives it */
+  /**
+   * @param target the server's address; without one, connections are rejected until {@link aim}
+   *   gives it
+   */
   static async open(target?: Address, makeFilters: MakeFilters = NO_FILTERS): Promise<TcpLink> {
     const server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true });
     server.listen(0, LOOPBACK);
@@ -163,7 +169,8 @@ class Connection {
   destroy(): void {
     this.#close();
     for (const socket of this.#sockets) {
-      // There is nothing to reset before the connection exists. After `end`, a reset never completes and keeps the process alive.
+      // There is nothing to reset before the connection exists. After `end`, a reset never
+      // completes and keeps the process alive.
       if (socket.connecting || socket.writableEnded) socket.destroy();
       else socket.resetAndDestroy();
     }
@@ -181,7 +188,9 @@ class Connection {
 /** One direction of a connection. */
 class Pipe {
   #delivery: Delivery = "pass";
-  /** Bytes, or the end of the stream, were lost: the receiver must not see what comes after them. */
+  /**
+   * Bytes, or the end of the stream, were lost: the receiver must not see what comes after them.
+   */
   #isTorn = false;
   #hasEnded = false;
 

@@ -20,12 +20,17 @@ export function escapeControls(text: string): string {
   return text.replace(UNSAFE, escapeCharacter);
 }
 
-/** Shows all control characters, line breaks and tabs too, for text that has to stay in one line. */
+/**
+ * Shows all control characters, line breaks and tabs too, for text that has to stay in one line.
+ */
 export function escapeInLine(text: string): string {
   return text.replace(UNSAFE_IN_LINE, escapeCharacter);
 }
 
-/** Quotes `text` so that a POSIX shell takes it as one word. Control characters become visible: `$'a\012b'`. */
+/**
+ * Quotes `text` so that a POSIX shell takes it as one word. Control characters become visible:
+ * `$'a\012b'`.
+ */
 export function shellWord(text: string): string {
   if (/^[A-Za-z0-9_@%+=:,./-]+$/.test(text)) return text;
   if (escapeInLine(text) === text) return `'${text.replaceAll("'", `'\\''`)}'`;

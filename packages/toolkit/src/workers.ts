@@ -1,6 +1,8 @@
 /** What the workers of a site say, for the commands and the page. */
 
-/** A log that has not answered for so long has a problem: workers look at each log every 5 seconds. */
+/**
+ * A log that has not answered for so long has a problem: workers look at each log every 5 seconds.
+ */
 export const SILENT_MS = 15_000;
 
 /** Parts in succession, the last one included. */
@@ -31,7 +33,10 @@ export interface WorkerLog {
   /** The newest entry that the worker knows of. */
   readonly end: number;
   readonly lag: number;
-  /** The ids of sites on whose updates those in this log depend, but whose logs the site does not copy. */
+  /**
+   * The ids of sites on whose updates those in this log depend, but whose logs the site does not
+   * copy.
+   */
   readonly lacks?: readonly string[];
   /** Since when the log has not answered; left out if it never did. */
   readonly silentMs?: number;

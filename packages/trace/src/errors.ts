@@ -1,4 +1,7 @@
-/** Errors of callers. Errors in logs are not thrown: readers report them as problems, the checker as violations. */
+/**
+ * Errors of callers. Errors in logs are not thrown: readers report them as problems, the checker as
+ * violations.
+ */
 import { quote } from "./characters/escape.js";
 
 /** Base class of the errors of this package. */

@@ -7,6 +7,8 @@ export interface TraceEvent {
   readonly text: string;
   /** Further values from the log, by name. The object has no prototype. */
   readonly fields: Readonly<Record<string, string>>;
-  /** The line of the log in which the event begins, from 1. Absent for events that come from no log. */
+  /**
+   * The line of the log in which the event begins, from 1. Absent for events that come from no log.
+   */
   readonly line?: number;
 }

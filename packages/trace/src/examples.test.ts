@@ -1,4 +1,7 @@
-/** Runs the `@example` of every docstring: each line `expression //=> value` is an assertion. The exports of the module are in scope. */
+/**
+ * Runs the `@example` of every docstring: each line `expression //=> value` is an assertion. The
+ * exports of the module are in scope.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { runInThisContext } from "node:vm";

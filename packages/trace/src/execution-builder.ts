@@ -5,11 +5,15 @@ import { Execution } from "./execution.js";
 import { quote } from "./characters/escape.js";
 import { EventTable } from "./table/event-table.js";
 
-/** A vector timestamp: the number of events of each host, as an object, a map, or pairs. Zeros mean the same as missing entries. */
+/**
+ * A vector timestamp: the number of events of each host, as an object, a map, or pairs. Zeros mean
+ * the same as missing entries.
+ */
 export type ClockEntries = Readonly<Record<string, number>> | Iterable<readonly [string, number]>;
 
 /**
- * Collects events in any order, also those with invalid clocks, for the checker. Executions that it has made do not change.
+ * Collects events in any order, also those with invalid clocks, for the checker. Executions that it
+ * has made do not change.
  *
  * @example
  * const builder = new ExecutionBuilder();
@@ -41,7 +45,8 @@ export class ExecutionBuilder {
    * @param text what happened.
    * @param fields further values by name.
    * @param line where the event begins in a log, from 1.
-   * @throws {InvalidEventError} when the host has no name, or a count is not an integer from 0 to 2^53 - 1. Nothing is added.
+   * @throws {InvalidEventError} when the host has no name, or a count is not an integer from 0 to
+   *   2^53 - 1. Nothing is added.
    */
   add(
     host: string,
@@ -70,7 +75,10 @@ export class ExecutionBuilder {
     table.commit(own, text, Object.entries(fields).flat(), line ?? 0);
   }
 
-  /** The execution of the events added so far, without those whose clocks contradict others: see `checkExecution`. O(entries). */
+  /**
+   * The execution of the events added so far, without those whose clocks contradict others: see
+   * `checkExecution`. O(entries).
+   */
   build(): Execution {
     return Execution.of(this.label, this.examine({ violationsMax: 0 }).index);
   }
@@ -87,10 +95,12 @@ export class ExecutionBuilder {
 }
 
 /**
- * Checks the clocks of an execution, or of the events in a builder. O(entries) where events have few direct causes.
+ * Checks the clocks of an execution, or of the events in a builder. O(entries) where events have
+ * few direct causes.
  *
- * A builder has all events that were added. An execution has only those that contradict no other one, so the checker can only find events
- * missing from it. What follows from a reported violation is not reported again.
+ * A builder has all events that were added. An execution has only those that contradict no other
+ * one, so the checker can only find events missing from it. What follows from a reported violation
+ * is not reported again.
  *
  * @returns the violations, in the order of the log.
  * @example

@@ -11,7 +11,10 @@ function views(execution: Execution, recorded: readonly HistoryEvent[]): TraceEv
   return recorded.map(({ host, index }) => execution.event(host, index)!);
 }
 
-/** The direct causes on other hosts by definition: in the event's past, but not in that of its predecessor or of another cause. */
+/**
+ * The direct causes on other hosts by definition: in the event's past, but not in that of its
+ * predecessor or of another cause.
+ */
 function remoteCauses(recorded: readonly HistoryEvent[], event: HistoryEvent): string[] {
   const before = recorded.find(
     (other) => other.host === event.host && other.index === event.index - 1,

@@ -14,7 +14,8 @@ export interface Message {
 }
 
 /**
- * A cut: the last event of each host, by its own counter. Hosts without an event in the cut are left out.
+ * A cut: the last event of each host, by its own counter. Hosts without an event in the cut are
+ * left out.
  *
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems, §4
  */
@@ -28,10 +29,12 @@ export interface EventRange {
 }
 
 /**
- * Events of several hosts and their order. An event happened before another when the other's clock counts it.
+ * Events of several hosts and their order. An event happened before another when the other's clock
+ * counts it.
  *
- * Immutable; made by `ExecutionBuilder` and by the readers. Equal events are the same object: `event(host, index) === event(host, index)`.
- * Where the log lacks events, own counters have gaps, and direct causes are found among the events that are there.
+ * Immutable; made by `ExecutionBuilder` and by the readers. Equal events are the same object:
+ * `event(host, index) === event(host, index)`. Where the log lacks events, own counters have gaps,
+ * and direct causes are found among the events that are there.
  *
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems
  * @example
@@ -80,7 +83,10 @@ export class Execution {
     return this.index.size;
   }
 
-  /** The event of a host with this own counter. O(1) where no events are missing, else O(log events). */
+  /**
+   * The event of a host with this own counter. O(1) where no events are missing, else O(log
+   * events).
+   */
   event(host: string, index: number): TraceEvent | undefined {
     const id = this.index.find(this.#numbers.get(host) ?? -1, index);
     return id < 0 ? undefined : this.#event(id);
@@ -95,17 +101,26 @@ export class Execution {
     return Array.from({ length }, (_, at) => this.#event(first + at));
   }
 
-  /** All events, each after those that happened before it. The order depends only on the clocks and on the order of `hosts`. O(events). */
+  /**
+   * All events, each after those that happened before it. The order depends only on the clocks and
+   * on the order of `hosts`. O(events).
+   */
   *all(): IterableIterator<TraceEvent> {
     for (const id of this.#sorted()) yield this.#event(id);
   }
 
-  /** The events of `all()` from one position up to another, from 0. O(to - from), except for the first call. */
+  /**
+   * The events of `all()` from one position up to another, from 0. O(to - from), except for the
+   * first call.
+   */
   slice(from: number, to: number): TraceEvent[] {
     return Array.from(this.#sorted().subarray(from, to), (id) => this.#event(id));
   }
 
-  /** The event's vector timestamp, without zeros. It may name hosts that have no events in this execution. O(entries). */
+  /**
+   * The event's vector timestamp, without zeros. It may name hosts that have no events in this
+   * execution. O(entries).
+   */
   clock(event: TraceEvent): ReadonlyMap<string, number> {
     const { table } = this.index;
     const clock = new Map<string, number>();
@@ -133,7 +148,10 @@ export class Execution {
     return this.compare(a, b) === "before";
   }
 
-  /** The direct causes of an event: first the previous one on its host, then those on other hosts. O(entries), for each cause. */
+  /**
+   * The direct causes of an event: first the previous one on its host, then those on other hosts.
+   * O(entries), for each cause.
+   */
   parents(event: TraceEvent): TraceEvent[] {
     const id = this.#id(event);
     const parents = remoteParents(this.index, id);
@@ -141,7 +159,10 @@ export class Execution {
     return parents.map((parent) => this.#event(parent));
   }
 
-  /** All messages, by their receiving events in the order of `all()`. O(entries) where events have few direct causes. */
+  /**
+   * All messages, by their receiving events in the order of `all()`. O(entries) where events have
+   * few direct causes.
+   */
   *messages(): IterableIterator<Message> {
     for (const id of this.#sorted()) {
       for (const from of remoteParents(this.index, id)) {
@@ -150,13 +171,19 @@ export class Execution {
     }
   }
 
-  /** The smallest consistent cut with the event: the event and all that happened before it. O(hosts). */
+  /**
+   * The smallest consistent cut with the event: the event and all that happened before it.
+   * O(hosts).
+   */
   past(event: TraceEvent): Cut {
     const id = this.#id(event);
     return this.#cut((host) => this.index.latest(host, this.index.count(id, host)));
   }
 
-  /** The largest consistent cut without the event: all but the event and those that it happened before. O(hosts × log events). */
+  /**
+   * The largest consistent cut without the event: all but the event and those that it happened
+   * before. O(hosts × log events).
+   */
   future(event: TraceEvent): Cut {
     const id = this.#id(event);
     return this.#cut((host) => {
@@ -165,7 +192,10 @@ export class Execution {
     });
   }
 
-  /** The events that are concurrent with this one, as a range for each host that has some. O(hosts × log events). */
+  /**
+   * The events that are concurrent with this one, as a range for each host that has some. O(hosts ×
+   * log events).
+   */
   concurrentWith(event: TraceEvent): EventRange[] {
     const id = this.#id(event);
     const { index } = this;
@@ -179,8 +209,8 @@ export class Execution {
   }
 
   /**
-   * Whether the cut is consistent: no event in it has a cause outside. Only such a cut can have been a state of the whole system.
-   * O(hosts²).
+   * Whether the cut is consistent: no event in it has a cause outside. Only such a cut can have
+   * been a state of the whole system. O(hosts²).
    *
    * @throws {UnknownHostError} when the cut names a host without events.
    */
@@ -208,9 +238,9 @@ export class Execution {
   }
 
   /**
-   * The shortest causal path from `a` to `b`: events of which each is a direct cause of the next. It has the fewest messages, then the fewest
-   * events. `undefined` when `a` did not happen before `b`; for equal events that one event.
-   * O(entries of the events in between).
+   * The shortest causal path from `a` to `b`: events of which each is a direct cause of the next.
+   * It has the fewest messages, then the fewest events. `undefined` when `a` did not happen before
+   * `b`; for equal events that one event. O(entries of the events in between).
    */
   path(a: TraceEvent, b: TraceEvent): TraceEvent[] | undefined {
     const [from, to] = [this.#id(a), this.#id(b)];
@@ -242,7 +272,10 @@ export class Execution {
     return id;
   }
 
-  /** The first event of a host that knows the event or is it; one past the host's last when there is none. */
+  /**
+   * The first event of a host that knows the event or is it; one past the host's last when there is
+   * none.
+   */
   #firstAfter(id: number, host: number): number {
     const { index } = this;
     return firstWhere(index.first(host), index.end(host), (other) => index.knows(other, id));

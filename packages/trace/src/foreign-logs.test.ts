@@ -40,7 +40,8 @@ function countOf({ clock }: LoggedEvent, host: string): number {
 
 const BREAKS: Partial<Record<Rule, Break>> = {
   "own-entry": (log, draw) => {
-    // Not the last of its host: messages that it sent would then come from an event that no clock counts.
+    // Not the last of its host: messages that it sent would then come from an event that no clock
+    // counts.
     const index = some(log, draw, (i) =>
       log.slice(i + 1).some(({ host }) => host === log[i]?.host),
     );

@@ -35,7 +35,8 @@ describe("readers without regular expressions agree with those expressions", () 
     fc.assert(
       fc.property(lines, (drawn) => {
         const log = `${drawn.join("\n")}\n`;
-        // An empty lookahead makes it another expression that matches the same. Readers also accept blanks after a clock.
+        // An empty lookahead makes it another expression that matches the same. Readers also accept
+        // blanks after a clock.
         const pattern = PATTERNS[name].replace(String.raw`})\n`, String.raw`})[^\S\n]*\n`);
         const slow = readLog(log, { format: { pattern: `${pattern}(?=)` } });
         const fast = readLog(log, { format: name });

@@ -7,7 +7,10 @@ import { decodeFile } from "./read/file-decoder.js";
 
 vi.setConfig({ testTimeout: 300_000 });
 
-/** A log, and a part of which a long log has many. No log names its own pattern, since that may be as slow as it likes. */
+/**
+ * A log, and a part of which a long log has many. No log names its own pattern, since that may be
+ * as slow as it likes.
+ */
 const LOGS = {
   jsonl: [
     '{"host":"a","clock":{"a":1},"event":"x","fields":{"k":"v"},"trace":"t"}\n',

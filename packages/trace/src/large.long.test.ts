@@ -1,4 +1,7 @@
-/** Executions of many events and of many hosts. A quadratic algorithm would take hours, and exceed the time limit. */
+/**
+ * Executions of many events and of many hosts. A quadratic algorithm would take hours, and exceed
+ * the time limit.
+ */
 import { describe, expect, it } from "vitest";
 
 import { largeExecution } from "../test/support/drawings.js";

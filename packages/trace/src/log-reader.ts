@@ -20,8 +20,9 @@ interface FormatSource {
 }
 
 /**
- * Reads a log that comes in chunks. The result is that of `readLog` on the whole text, which is never in memory as one string; except with a
- * regular expression that is not that of a named format.
+ * Reads a log that comes in chunks. The result is that of `readLog` on the whole text, which is
+ * never in memory as one string; except with a regular expression that is not that of a named
+ * format.
  *
  * @example
  * const reader = new LogReader();
@@ -52,12 +53,14 @@ export class LogReader {
   /**
    * Reads the next chunk, which may end anywhere. O(length), except with slow regular expressions.
    *
-   * @throws {InvalidPatternError} when the log's header has a regular expression that cannot be used.
+   * @throws {InvalidPatternError} when the log's header has a regular expression that cannot be
+   *   used.
    * @throws {ReaderEndedError} after `end`.
    */
   push(chunk: string): void;
   /**
-   * The same with the bytes of a file in UTF-8 or UTF-16. Bytes that are neither are read as Windows-1252; see `format.encoding` in the result.
+   * The same with the bytes of a file in UTF-8 or UTF-16. Bytes that are neither are read as
+   * Windows-1252; see `format.encoding` in the result.
    */
   push(chunk: Uint8Array): void;
   push(chunk: string | Uint8Array): void {
@@ -73,8 +76,8 @@ export class LogReader {
   }
 
   /**
-   * Continues the log with another file: GoVector, for example, writes one for each process. The format is detected again, executions with the
-   * same label are joined, and line numbers continue.
+   * Continues the log with another file: GoVector, for example, writes one for each process. The
+   * format is detected again, executions with the same label are joined, and line numbers continue.
    *
    * @returns the number of the new file's first line.
    * @throws {InvalidPatternError}, {ReaderEndedError} as `push` does.
@@ -186,10 +189,12 @@ export class LogReader {
 }
 
 /**
- * Reads a log: detects its format, and finds its executions and their events. Never fails because of the text: skipped text, invalid events and
- * contradicting clocks are in the result. O(length), except with slow regular expressions.
+ * Reads a log: detects its format, and finds its executions and their events. Never fails because
+ * of the text: skipped text, invalid events and contradicting clocks are in the result. O(length),
+ * except with slow regular expressions.
  *
- * @throws {InvalidPatternError} when a regular expression, from the options or from the log's header, cannot be used.
+ * @throws {InvalidPatternError} when a regular expression, from the options or from the log's
+ *   header, cannot be used.
  * @example
  * const { executions, skipped, format } = readLog('starts\na {"a": 1}\n\nwhat is this?\n');
  * executions[0].event("a", 1).text //=> "starts"
@@ -203,8 +208,9 @@ export function readLog(text: string, options: ReadOptions = {}): ReadResult {
 }
 
 /**
- * Reads JSON lines: `readLog` with the format `jsonl`. Each line is an object with `host`, `clock` and `event`, and optional `fields` and `trace`, the
- * label of the execution. Other members are ignored. Fields that are not strings are kept as JSON.
+ * Reads JSON lines: `readLog` with the format `jsonl`. Each line is an object with `host`, `clock`
+ * and `event`, and optional `fields` and `trace`, the label of the execution. Other members are
+ * ignored. Fields that are not strings are kept as JSON.
  *
  * @example
  * const { executions } = readJsonLines('{"host":"a","clock":{"a":1},"event":"starts","fields":{"key":"fruit"}}');

@@ -1,4 +1,7 @@
-/** The first integer from `low` on for which `test` returns true, `high` when there is none before. False comes before true. O(log n). */
+/**
+ * The first integer from `low` on for which `test` returns true, `high` when there is none before.
+ * False comes before true. O(log n).
+ */
 export function firstWhere(low: number, high: number, test: (at: number) => boolean): number {
   let [from, to] = [low, high];
   while (from < to) {

@@ -1,18 +1,25 @@
-/** Updates among the events of vclock servers. An event's index counts the events of its server; an update's dot counts the server's updates. */
+/**
+ * Updates among the events of vclock servers. An event's index counts the events of its server; an
+ * update's dot counts the server's updates.
+ */
 import type { TraceEvent } from "./event.js";
 import type { Execution } from "./execution.js";
 
-/** The dot of the update that a vclock server accepted with this event; `undefined` for deletes and all other events. */
+/**
+ * The dot of the update that a vclock server accepted with this event; `undefined` for deletes and
+ * all other events.
+ */
 export function updateDot({ text, fields }: TraceEvent): string | undefined {
   return fields["kind"] === "accepted" && text.startsWith("update ") ? fields["dot"] : undefined;
 }
 
 /**
- * Whether the later update left the value of the earlier one in place, because its client had not seen it. The events can be in order
- * all the same: those of one server always are.
+ * Whether the later update left the value of the earlier one in place, because its client had not
+ * seen it. The events can be in order all the same: those of one server always are.
  *
- * An update replaces every value that its client has seen. If another update had replaced the value before, or if the trace lacks
- * an update in between, the answer is `false`: the trace does not tell. O(events).
+ * An update replaces every value that its client has seen. If another update had replaced the value
+ * before, or if the trace lacks an update in between, the answer is `false`: the trace does not
+ * tell. O(events).
  */
 export function isUnseenUpdate(
   execution: Execution,

@@ -39,14 +39,17 @@ interface Cause<E> {
 }
 
 /**
- * Makes an execution of a window of a longer one: of the events in a ring buffer, of several rings, or of some hosts only.
+ * Makes an execution of a window of a longer one: of the events in a ring buffer, of several rings,
+ * or of some hosts only.
  *
- * Such events have gaps in their counters and know events that are not there. Here the events of each host are counted from 1, and each entry
- * becomes the number of events in the window that it includes. The order of two events does not change, and the result has no violations.
+ * Such events have gaps in their counters and know events that are not there. Here the events of
+ * each host are counted from 1, and each entry becomes the number of events in the window that it
+ * includes. The order of two events does not change, and the result has no violations.
  *
- * Events whose clocks do not count them are left out, and so are all but the first with the same host and counter. Entries that an event lacks
- * are taken from the events that it knows. Where clocks contradict each other, as those of a cycle do, some entries are lowered.
- * O(events × hosts).
+ * Events whose clocks do not count them are left out, and so are all but the first with the same
+ * host and counter. Entries that an event lacks are taken from the events that it knows. Where
+ * clocks contradict each other, as those of a cycle do, some entries are lowered. O(events ×
+ * hosts).
  *
  * @returns the events with their new clocks, in the given order.
  * @example
@@ -123,7 +126,10 @@ function countAll<E>(all: readonly Line<E>[], lines: ReadonlyMap<string, Line<E>
   }
 }
 
-/** Makes the clock of a line's next event: the maximum of those of the event before it and of its causes, and itself. */
+/**
+ * Makes the clock of a line's next event: the maximum of those of the event before it and of its
+ * causes, and itself.
+ */
 function countNext<E>(line: Line<E>, causes: readonly Cause<E>[]): void {
   const { counts } = line.rows[line.done] as Row<E>;
   const before = line.rows[line.done - 1];
@@ -153,8 +159,8 @@ function causesOf<E>(line: Line<E>, lines: ReadonlyMap<string, Line<E>>): Cause<
 }
 
 /**
- * Display names for hosts that are named by server and run, `s1#k3q9x7`: the server's name, and for its other runs `s1 (2)` and so on, in the given
- * order. Names without `#` stay as they are.
+ * Display names for hosts that are named by server and run, `s1#k3q9x7`: the server's name, and for
+ * its other runs `s1 (2)` and so on, in the given order. Names without `#` stay as they are.
  *
  * @example
  * [...runNames(["s1#a", "s2#b", "s1#c"]).values()] //=> ["s1", "s2", "s1 (2)"]

@@ -9,9 +9,15 @@ import type { Driver } from "unstorage";
 
 /** The options of `connect`, and where the items are. */
 export interface VclockDriverOptions extends ClientOptions {
-  /** Comes before all keys, with a colon. By default, the driver has all keys of the cluster, and `clear` deletes them. */
+  /**
+   * Comes before all keys, with a colon. By default, the driver has all keys of the cluster, and
+   * `clear` deletes them.
+   */
   readonly base?: string | undefined;
-  /** After so many seconds, the servers delete an item that was written without a `ttl` of its own. By default, it stays. */
+  /**
+   * After so many seconds, the servers delete an item that was written without a `ttl` of its own.
+   * By default, it stays.
+   */
   readonly ttl?: number | undefined;
   /** Uses this client instead of connecting. Disposing of the storage does not close it. */
   readonly client?: Client | undefined;
@@ -65,7 +71,10 @@ export default function vclockDriver(
   };
 }
 
-/** Bytes in any form as a `Buffer`, which unstorage's own drivers return. `undefined` for other values. */
+/**
+ * Bytes in any form as a `Buffer`, which unstorage's own drivers return. `undefined` for other
+ * values.
+ */
 function bufferOf(value: unknown): Buffer | undefined {
   if (value instanceof ArrayBuffer) return Buffer.from(value);
   if (!ArrayBuffer.isView(value)) return undefined;

@@ -57,7 +57,10 @@ export async function editAccess<T extends { readonly document: AccessDocument }
   }
 }
 
-/** @throws ConfigError if the file is invalid. An empty one is too: it may have lost its users by accident. */
+/**
+ * @throws ConfigError if the file is invalid. An empty one is too: it may have lost its users by
+ *   accident.
+ */
 function readIfPresent(path: string): AccessDocument | undefined {
   try {
     const content = readFileSync(path);

@@ -1,6 +1,6 @@
 /**
- * The questions of `vc ask`: what to do, with which key, and what to do about a conflict. After each answer, it names the command
- * that does the same.
+ * The questions of `vc ask`: what to do, with which key, and what to do about a conflict. After
+ * each answer, it names the command that does the same.
  */
 import { confirm, select, text } from "@clack/prompts";
 import type { Access, Client, Data, ReadResult } from "@vclock/sdk";
@@ -173,7 +173,10 @@ function checkKey(key: string): void {
   if (key === "") throw new Error("Type a key.");
 }
 
-/** Of the notes about a conflict, the reason. A question takes the place of the command that resolves it. */
+/**
+ * Of the notes about a conflict, the reason. A question takes the place of the command that
+ * resolves it.
+ */
 function withoutCommand(report: Report): Report {
   return { ...report, notes: report.notes?.slice(0, 1) ?? [] };
 }

@@ -1,7 +1,10 @@
 /** The errors of `vc backup` and `vc restore`. */
 import { CliError, ExitCode } from "../cli/errors.js";
 
-/** A backup could not be made or restored. Nothing that was there has changed, unless the message says so. */
+/**
+ * A backup could not be made or restored. Nothing that was there has changed, unless the message
+ * says so.
+ */
 export class BackupError extends CliError {
   readonly code = "VC_BACKUP";
   readonly exitCode: ExitCode = ExitCode.unexpected;

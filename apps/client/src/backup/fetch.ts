@@ -138,7 +138,8 @@ async function save(
   response.socket.setTimeout(SILENCE_MS);
   const server = checkName(String(response.headers["vclock-server"]), "the server's answer");
   const path = join(dir, server);
-  // Whether the server has an access file. An older server does not say: the token is then the best evidence.
+  // Whether the server has an access file. An older server does not say: the token is then the best
+  // evidence.
   const said = response.headers["vclock-protected"] ?? String(credentials.token !== undefined);
   let bytes = 0;
   async function* counted(): AsyncGenerator<Uint8Array, void> {

@@ -4,7 +4,10 @@ import { connect } from "node:net";
 import type { ServerAddress } from "../settings/address.js";
 import { connectTimeoutMs } from "../settings/connect.js";
 
-/** The state of each server: `up` if it accepts connections, `unknown` if its machine does not answer. */
+/**
+ * The state of each server: `up` if it accepts connections, `unknown` if its machine does not
+ * answer.
+ */
 export function findRunning(
   servers: readonly ServerAddress[],
   timeoutMs: number,

@@ -36,7 +36,8 @@ export interface Certificates {
 }
 
 /**
- * Keeps the authority in `dir`, or creates one. Makes new certificates for the servers, and one for clients.
+ * Keeps the authority in `dir`, or creates one. Makes new certificates for the servers, and one for
+ * clients.
  *
  * @param moreHostsOf further host names of a server
  * @throws ConfigError if the folder has files that would be lost, or an authority that cannot sign
@@ -91,7 +92,9 @@ export async function makeCertificates(
 
 type Named = Required<Omit<Subject, "days">>;
 
-/** Each keeps the hosts of its present certificate: clients may still use them while a server moves. */
+/**
+ * Each keeps the hosts of its present certificate: clients may still use them while a server moves.
+ */
 function subjectsIn(
   dir: string,
   servers: readonly ServerAddress[],

@@ -1,5 +1,6 @@
 /**
- * What a command says about itself besides its flags, and the statements that several commands share.
+ * What a command says about itself besides its flags, and the statements that several commands
+ * share.
  */
 
 /** An exit code, and when a command ends with it. */
@@ -8,7 +9,10 @@ export interface Exit {
   readonly when: string;
 }
 
-/** The static fields of a command that oclif copies into its manifest. Help, manual page and suggestions read them there. */
+/**
+ * The static fields of a command that oclif copies into its manifest. Help, manual page and
+ * suggestions read them there.
+ */
 export interface About {
   /** Its exit codes, besides those of every command. */
   readonly exits?: readonly Exit[];

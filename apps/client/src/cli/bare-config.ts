@@ -1,5 +1,6 @@
 /**
- * oclif's `Config` for a command that runs directly: has what the command needs, and does not load manifests or plugins.
+ * oclif's `Config` for a command that runs directly: has what the command needs, and does not load
+ * manifests or plugins.
  */
 import { Config } from "@oclif/core/config";
 

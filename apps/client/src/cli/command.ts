@@ -192,7 +192,10 @@ export abstract class VcCommand extends CheckedCommand {
     process.exitCode = report.exitCode ?? ExitCode.done;
   }
 
-  /** Fires on the first Ctrl-C, and on SIGTERM, which `timeout` and CI systems send. The second one ends the process at once. */
+  /**
+   * Fires on the first Ctrl-C, and on SIGTERM, which `timeout` and CI systems send. The second one
+   * ends the process at once.
+   */
   protected interruptSignal(): AbortSignal {
     const controller = new AbortController();
     const interrupt = (exitCode: ExitCode): void => {
@@ -217,7 +220,9 @@ export abstract class VcCommand extends CheckedCommand {
     this.release();
   }
 
-  /** Reports an error and sets its exit code. oclif's own handler loses the exit code with `--json`. */
+  /**
+   * Reports an error and sets its exit code. oclif's own handler loses the exit code with `--json`.
+   */
   override async catch(error: unknown): Promise<void> {
     const { isWrite, ifUnknown, asked } = this;
     const { security, consistency } = asked ?? {};
@@ -283,8 +288,9 @@ function endIfUnread(): void {
 }
 
 /**
- * Rejects arguments that are not valid UTF-8. Node replaces their invalid bytes, so different keys would become the same one.
- * Only Linux shows the bytes of the arguments. Elsewhere, all are accepted.
+ * Rejects arguments that are not valid UTF-8. Node replaces their invalid bytes, so different keys
+ * would become the same one. Only Linux shows the bytes of the arguments. Elsewhere, all are
+ * accepted.
  */
 function checkArguments(argv: readonly string[]): void {
   // What Node puts in place of invalid bytes. It may also be what the user typed.

@@ -1,5 +1,6 @@
 /**
- * The errors that `vc` throws on purpose. Each has a code for programs, an exit code and, if there is one, a hint: what to do next.
+ * The errors that `vc` throws on purpose. Each has a code for programs, an exit code and, if there
+ * is one, a hint: what to do next.
  */
 import { advice, vc, type Hint } from "./hint.js";
 
@@ -36,7 +37,10 @@ export const OTHER_CLUSTER =
 /** A hint for an invalid context token. */
 export const COPY_TOKEN = "Copy the whole token that vc printed.";
 
-/** After a failed command that changes keys: whether nothing was changed, or something may have been. */
+/**
+ * After a failed command that changes keys: whether nothing was changed, or something may have
+ * been.
+ */
 export type Applied = "no" | "unknown";
 
 /** The base of these errors. */
@@ -63,7 +67,9 @@ export class UsageError extends CliError {
   readonly exitCode: ExitCode = ExitCode.usage;
 }
 
-/** A setting is invalid. The message names the flag, the variable, or the config file and its field. */
+/**
+ * A setting is invalid. The message names the flag, the variable, or the config file and its field.
+ */
 export class ConfigError extends CliError {
   readonly code = "VC_CONFIG";
   readonly exitCode: ExitCode = ExitCode.usage;

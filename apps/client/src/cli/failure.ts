@@ -95,7 +95,10 @@ interface Meaning {
   readonly exitCode?: ExitCode;
   /** `undefined`: no hint, not even that of the code. */
   readonly hint?: Hint | undefined;
-  /** The hint if a protected cluster rejects the client, or TLS fails. It names the settings that the user gave. */
+  /**
+   * The hint if a protected cluster rejects the client, or TLS fails. It names the settings that
+   * the user gave.
+   */
   readonly securityHint?: (security: Security, trouble: Trouble) => Hint;
 }
 

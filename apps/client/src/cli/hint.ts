@@ -1,6 +1,6 @@
 /**
- * Hints: what to do next. A command in a hint is a value. It becomes text only when it is printed, because only then is it known
- * how the user called `vc`, and with which key.
+ * Hints: what to do next. A command in a hint is a value. It becomes text only when it is printed,
+ * because only then is it known how the user called `vc`, and with which key.
  *
  * @example
  * hintText(advice`To see which servers are up:  ${vc("status")}`, call) //=> "To see which servers are up:  npx vc status --ports 1 2"

@@ -1,5 +1,6 @@
 /**
- * A progress line on standard error, for work that takes more than a second. Shown only on a terminal.
+ * A progress line on standard error, for work that takes more than a second. Shown only on a
+ * terminal.
  */
 import { duration, escapeInLine } from "@vclock/toolkit/text";
 

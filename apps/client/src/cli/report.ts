@@ -1,6 +1,6 @@
 /**
- * What a command has to say, before anything is printed: the document for `--json`, the text for standard output, the rest for
- * standard error, and the exit code.
+ * What a command has to say, before anything is printed: the document for `--json`, the text for
+ * standard output, the rest for standard error, and the exit code.
  */
 import type { Dot } from "@vclock/clock";
 import type { Participation, ReadResult, WriteBase } from "@vclock/sdk";
@@ -12,7 +12,10 @@ import type { Style } from "./style.js";
 export interface Report {
   /** The one JSON document of `--json`. */
   readonly document: unknown;
-  /** The result, for standard output. Ends with one line break, added if it has none. Empty: nothing is printed. */
+  /**
+   * The result, for standard output. Ends with one line break, added if it has none. Empty: nothing
+   * is printed.
+   */
   readonly text: string;
   /** Printed instead of the text, byte for byte. */
   readonly bytes?: Uint8Array | undefined;

@@ -15,7 +15,10 @@ export interface Style {
   readonly nth: (n: number, text: string) => string;
 }
 
-/** The colours of hosts in the diagrams of `@vclock/trace`, so that `s2` has the same colour everywhere. */
+/**
+ * The colours of hosts in the diagrams of `@vclock/trace`, so that `s2` has the same colour
+ * everywhere.
+ */
 const SERVER_COLOURS = [36, 33, 35, 32, 34, 96, 93, 95, 92, 94];
 
 /** Whether to colour what is written to `stream`. */

@@ -1,6 +1,6 @@
 /**
- * Commands that `vc` suggests. Each works exactly as printed: it starts as this command did and includes the flags that the
- * user gave.
+ * Commands that `vc` suggests. Each works exactly as printed: it starts as this command did and
+ * includes the flags that the user gave.
  */
 import { resolve } from "node:path";
 
@@ -16,13 +16,21 @@ export interface Call {
   readonly vc: string;
   /** The flags that suggested commands include, in the order given. */
   readonly flags: readonly GivenFlag[];
-  /** The variables that name the cluster, as `NAME=VALUE`, quoted for a shell. Another terminal may not have them. */
+  /**
+   * The variables that name the cluster, as `NAME=VALUE`, quoted for a shell. Another terminal may
+   * not have them.
+   */
   readonly env: readonly string[];
   /** In the shell: its commands, which are typed without `vc` and these flags. */
   readonly shellCommands?: readonly string[];
-  /** The workers of a site that ran where servers are missing. `vc serve` alone would start others. */
+  /**
+   * The workers of a site that ran where servers are missing. `vc serve` alone would start others.
+   */
   readonly workers?: readonly WorkerStart[];
-  /** The servers of this machine, if they keep their data in several folders. One `vc serve` would start some of them empty. */
+  /**
+   * The servers of this machine, if they keep their data in several folders. One `vc serve` would
+   * start some of them empty.
+   */
   readonly apart?: readonly WorkerStart[];
 }
 
@@ -32,7 +40,10 @@ export interface WorkerStart {
   readonly name: string;
   /** The whole command. */
   readonly line: string;
-  /** Its site, and which parts of it, as `--worker` or `--serve-parts` name them; `undefined`: all, or unknown. */
+  /**
+   * Its site, and which parts of it, as `--worker` or `--serve-parts` name them; `undefined`: all,
+   * or unknown.
+   */
   readonly site?: string;
   readonly parts?: string | undefined;
 }
@@ -51,7 +62,9 @@ const TLS = ["tls-ca", "tls-cert", "tls-key"];
 const CLIENT = [...CLUSTER, ...TLS, "token-file"];
 const SERVER = ["cluster-secret-file", "access-file", "data", "http-ports"];
 const SITE = ["nats", "site", "nats-creds", "nats-ca", "nats-cert", "nats-key"];
-/** The flags that a suggested command takes over from this call. Most commands read or write keys. */
+/**
+ * The flags that a suggested command takes over from this call. Most commands read or write keys.
+ */
 const KEY_COMMAND = [...CLIENT, "server", "consistency"];
 /** The same for the other commands that `vc` suggests, by name or by topic. */
 const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
@@ -83,7 +96,8 @@ const FILE_FLAG =
   /^--(?:config|tls-ca|tls-cert|tls-key|token-file|cluster-secret-file|access-file|nats-\w+)$/;
 
 /**
- * The flag of each port after the first, by its position. A list of ports ends at the first other word, so arguments can follow it.
+ * The flag of each port after the first, by its position. A list of ports ends at the first other
+ * word, so arguments can follow it.
  *
  * @example
  * furtherPorts(["--ports", "1", "2", "color", "3"]) //=> Map { 2 => "--ports" }
@@ -177,7 +191,8 @@ export function commandLine(
 }
 
 /**
- * Sets the variables of this call in another terminal. So the commands work that the first ones there suggest, too.
+ * Sets the variables of this call in another terminal. So the commands work that the first ones
+ * there suggest, too.
  *
  * @returns `undefined` if there are none for clients
  */
@@ -191,7 +206,10 @@ export function clusterVariables({ env }: Call): readonly string[] {
   return env.filter((each) => CLUSTER_VARIABLES.some((name) => each.startsWith(`${name}=`)));
 }
 
-/** The commands that start servers one by one. Each runs until Ctrl-C, so it needs a terminal of its own. */
+/**
+ * The commands that start servers one by one. Each runs until Ctrl-C, so it needs a terminal of its
+ * own.
+ */
 export function startOfAll(starts: readonly WorkerStart[]): string {
   return starts.map(({ line }) => line).join("\nIn another terminal:  ");
 }

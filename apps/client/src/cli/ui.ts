@@ -12,7 +12,8 @@ import { makeStyle, wantsColour, type View } from "./style.js";
 import { DEFAULT_CALL, type Call } from "./suggestions.js";
 
 /**
- * Reports once that standard output cannot be written, and makes the process fail. Call it before `new Ui`.
+ * Reports once that standard output cannot be written, and makes the process fail. Call it before
+ * `new Ui`.
  *
  * @param lost what the user must know of the output that is lost
  */
@@ -47,7 +48,9 @@ export interface Sink {
 /** The output of one command. */
 export class Ui {
   view: View;
-  /** Whether standard output is closed: the reader has finished, as `head` does, or writing failed. */
+  /**
+   * Whether standard output is closed: the reader has finished, as `head` does, or writing failed.
+   */
   outputClosed = false;
 
   constructor(
@@ -110,7 +113,10 @@ export class Ui {
     if (this.stderr.isTTY === true) this.note(text);
   }
 
-  /** Many lines on standard output. Resolves when the reader is ready for more, or has closed the pipe. */
+  /**
+   * Many lines on standard output. Resolves when the reader is ready for more, or has closed the
+   * pipe.
+   */
   async lines(text: string): Promise<void> {
     if (this.outputClosed || this.#write(text)) return;
     await new Promise<void>((resolve) => {
@@ -122,7 +128,9 @@ export class Ui {
     });
   }
 
-  /** A pipe gets text as it is. Nothing else gets a control sequence, whichever text it came with. */
+  /**
+   * A pipe gets text as it is. Nothing else gets a control sequence, whichever text it came with.
+   */
   #write(text: string): boolean {
     return this.stdout.write(this.json || this.view.terminal ? harmless(text) : text);
   }
@@ -149,8 +157,9 @@ const CONTROL =
   /\u001b\[(?:0;)?(?:[012]|22|3[1-69]|9[2-6])m|(?![\n\t])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 /**
- * Makes output safe for a terminal: `JSON.stringify` leaves DEL, C1 and changes of text direction as they are.
- * Escapes as JSON does, so a JSON text keeps its value. Keeps line breaks, tabs and our colours.
+ * Makes output safe for a terminal: `JSON.stringify` leaves DEL, C1 and changes of text direction
+ * as they are. Escapes as JSON does, so a JSON text keeps its value. Keeps line breaks, tabs and
+ * our colours.
  */
 export function harmless(text: string): string {
   return text.replace(CONTROL, (found) =>

@@ -1,8 +1,10 @@
 /**
- * Ends work that waits for something to print when the reader has closed the pipe, as `head -n 1` does after its line.
+ * Ends work that waits for something to print when the reader has closed the pipe, as `head -n 1`
+ * does after its line.
  *
- * Node notices a closed pipe only when it writes. Like Python's asyncio, this polls the writing end for reading: the system reports an
- * error there once the reader is gone. If Node's internals change, the command ends at its next write instead.
+ * Node notices a closed pipe only when it writes. Like Python's asyncio, this polls the writing end
+ * for reading: the system reports an error there once the reader is gone. If Node's internals
+ * change, the command ends at its next write instead.
  */
 import { constants, fstatSync, openSync } from "node:fs";
 import { Socket } from "node:net";
@@ -22,8 +24,9 @@ interface Handle {
 }
 
 /**
- * Runs `work`. Its signal fires with `signal`, when the reader is gone, on SIGTERM, which `timeout` and CI systems send, and
- * on SIGHUP, which a closed terminal sends. So the command can print how to continue.
+ * Runs `work`. Its signal fires with `signal`, when the reader is gone, on SIGTERM, which `timeout`
+ * and CI systems send, and on SIGHUP, which a closed terminal sends. So the command can print how
+ * to continue.
  *
  * @returns `undefined` if the reader is gone, or nothing was begun before such a signal
  */
@@ -67,7 +70,10 @@ function whenReaderGone(listener: () => void): () => void {
   return () => undefined;
 }
 
-/** Polls a second descriptor, because libuv polls each only for one handle. Only its TCP handles poll a writing end for reading. */
+/**
+ * Polls a second descriptor, because libuv polls each only for one handle. Only its TCP handles
+ * poll a writing end for reading.
+ */
 function watchPipe(listener: () => void): () => void {
   const { binding } = process as unknown as {
     readonly binding: (name: "tcp_wrap") => {

@@ -129,7 +129,9 @@ export default class Doctor extends VcCommand {
     return { findings, call: { ...withRunningRules(local.call, pages), workers } };
   }
 
-  /** Asks all servers, and asks again after a moment if one is behind: under load, that is normal. */
+  /**
+   * Asks all servers, and asks again after a moment if one is behind: under load, that is normal.
+   */
   private async look(settings: Settings): Promise<{ before: ClusterState; after: ClusterState }> {
     const { cluster, timeoutMs } = settings;
     try {

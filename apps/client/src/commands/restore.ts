@@ -59,7 +59,8 @@ export default class Restore extends VcCommand {
       settings.servers.map(({ name }) => name),
     );
     const local = this.serversHere(settings, copy);
-    // Each server may have a folder of its own. The user may also restore a copy of the cluster, in a new folder.
+    // Each server may have a folder of its own. The user may also restore a copy of the cluster, in
+    // a new folder.
     const folderOf = (name: string): string =>
       flags.data === undefined ? (dataOf(given, name, records) ?? start.data) : given.data;
     const here = local.map((server) => ({ ...server, data: folderOf(server.name) }));

@@ -200,7 +200,9 @@ export default class Serve extends VcCommand {
     return chooseData(settings, flags, { call: this.ui.view.call, argv: this.argv }, warn);
   }
 
-  /** The words of this call for another terminal, which may be in a folder without this config file. */
+  /**
+   * The words of this call for another terminal, which may be in a folder without this config file.
+   */
   private wordsAnywhere(flags: ClusterFlags): string[] {
     const isNamed = namedConfigFile(flags, process.env) !== undefined;
     return inAnyFolder(this.argv, isNamed ? undefined : findConfigFile(process.cwd()));

@@ -48,7 +48,8 @@ export default class Shell extends VcCommand {
     const stdin = standardInput();
     const interactive = this.canAsk;
     const history = statePath(env, "shell_history");
-    // Without the flags of this call: suggested commands are for the shell, which knows its cluster.
+    // Without the flags of this call: suggested commands are for the shell, which knows its
+    // cluster.
     const ui = interactive ? new Ui(stdout, stderr, env, false) : this.ui;
     ui.view = { ...ui.view, mayLackWrite: mayLackWrite(settings.security) };
     const outside = await this.startCall();

@@ -215,8 +215,8 @@ export default class Trace extends VcCommand {
 }
 
 /**
- * Whether a program gets an empty list instead of an error. A log without any events is an error: it was probably read in the wrong
- * format.
+ * Whether a program gets an empty list instead of an error. A log without any events is an error:
+ * it was probably read in the wrong format.
  */
 function isEmptyList({ print, files }: OutputPlan, { executions, log }: Source): boolean {
   const isForProgram = print === "document" || print === "jsonl";

@@ -36,13 +36,16 @@ type Page = Pick<HttpTarget, "host" | "port">;
 
 interface PageAnswer {
   readonly statusCode: number | undefined;
-  /** How far its wall clock is ahead of ours at least, in milliseconds; negative if it is behind. */
+  /**
+   * How far its wall clock is ahead of ours at least, in milliseconds; negative if it is behind.
+   */
   readonly apartMs: number;
   readonly status: PageStatus;
 }
 
 /**
- * With TLS, the server has proved who it is. Without, only a program that asks for the token gets it.
+ * With TLS, the server has proved who it is. Without, only a program that asks for the token gets
+ * it.
  *
  * @returns `undefined` without an answer
  */

@@ -1,5 +1,6 @@
 /**
- * Checks certificates: when they expire, in files and as servers show them, and whether servers can connect with them.
+ * Checks certificates: when they expire, in files and as servers show them, and whether servers can
+ * connect with them.
  */
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
@@ -39,7 +40,10 @@ export function checkExpiry(
   return finding.warning("certificate", message, renew);
 }
 
-/** Checks the servers' files on this machine as a server does when it starts. Workers of a site do not connect to each other. */
+/**
+ * Checks the servers' files on this machine as a server does when it starts. Workers of a site do
+ * not connect to each other.
+ */
 export async function checkServerCertificates(
   security: Security,
   servers: readonly ServerAddress[],

@@ -12,7 +12,10 @@ import type { PageReport } from "./pages.js";
 
 type Pages = readonly Pick<PageReport, "name" | "members">[];
 
-/** How many node ids of earlier incarnations are normal. Each disappears when all members have what was written under it. */
+/**
+ * How many node ids of earlier incarnations are normal. Each disappears when all members have what
+ * was written under it.
+ */
 const FORMER_IDS_MAX = 16;
 
 const finding = findingsOf("cluster");

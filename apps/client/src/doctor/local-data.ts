@@ -18,7 +18,10 @@ import { findingsOf, type Finding } from "./finding.js";
 
 const finding = findingsOf("machine");
 
-/** @returns also the servers that the data belongs to, and a call whose suggested commands start them with it */
+/**
+ * @returns also the servers that the data belongs to, and a call whose suggested commands start
+ *   them with it
+ */
 export async function checkLocalData(
   settings: Settings,
   given: Call,

@@ -27,7 +27,9 @@ export interface Examined {
 /** A finding whose hint has become text. */
 type Printed = Omit<Finding, "hint"> & { readonly hint?: string };
 
-/** The exit code is 1 when there is a problem, and 6 when no server shows its state to this user. */
+/**
+ * The exit code is 1 when there is a problem, and 6 when no server shows its state to this user.
+ */
 export function doctorReport(
   found: readonly Finding[],
   { cluster, configFile, strict }: Examined,

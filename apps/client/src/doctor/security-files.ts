@@ -1,5 +1,6 @@
 /**
- * Checks of the files that protect a cluster: can others read them, are they valid, do certificates expire.
+ * Checks of the files that protect a cluster: can others read them, are they valid, do certificates
+ * expire.
  */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";

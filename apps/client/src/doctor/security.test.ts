@@ -1,5 +1,6 @@
 /**
- * The checks of `vc doctor` for a protected cluster, without servers. `test/protected.long.test.ts` has them with servers.
+ * The checks of `vc doctor` for a protected cluster, without servers. `test/protected.long.test.ts`
+ * has them with servers.
  */
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

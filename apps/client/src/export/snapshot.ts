@@ -1,8 +1,9 @@
 /**
  * Takes a consistent copy of all keys with a prefix, without stopping updates.
  *
- * It follows the changes from the beginning until it has all that its server has. A key that changes meanwhile is sent again. So the
- * latest states of all keys are the state at the clock of the last answer.
+ * It follows the changes from the beginning until it has all that its server has. A key that
+ * changes meanwhile is sent again. So the latest states of all keys are the state at the clock of
+ * the last answer.
  *
  * @see SPEC.md R-10
  */

@@ -1,6 +1,6 @@
 /**
- * Holds lines in a temporary file that only this user can read. A line replaces an earlier one of the same key. Only keys are in
- * memory.
+ * Holds lines in a temporary file that only this user can read. A line replaces an earlier one of
+ * the same key. Only keys are in memory.
  */
 import { closeSync, mkdtempSync, openSync, readSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -34,7 +34,8 @@ export class Spool {
     } catch (error) {
       throw cannotWrite(error);
     }
-    // The open file stays usable, and nothing is left if this process is killed. Windows keeps the file until it is closed.
+    // The open file stays usable, and nothing is left if this process is killed. Windows keeps the
+    // file until it is closed.
     if (process.platform !== "win32") this.#remove();
   }
 
@@ -59,7 +60,10 @@ export class Spool {
     this.#places.delete(key);
   }
 
-  /** The header, and then all lines in the order of their keys. Lines that follow each other in the file are read at once. */
+  /**
+   * The header, and then all lines in the order of their keys. Lines that follow each other in the
+   * file are read at once.
+   */
   *lines(header: string): Generator<string, void> {
     yield header;
     this.#flush();

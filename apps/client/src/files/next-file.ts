@@ -1,6 +1,7 @@
 /**
- * Replaces a file atomically: the next content is written to `NAME.lock` beside it, and then takes its place. While that file
- * exists, other commands wait. The file keeps its mode and owner, and a symbolic link stays one.
+ * Replaces a file atomically: the next content is written to `NAME.lock` beside it, and then takes
+ * its place. While that file exists, other commands wait. The file keeps its mode and owner, and a
+ * symbolic link stays one.
  */
 import {
   closeSync,
@@ -38,7 +39,8 @@ export class NextFile {
   }
 
   /**
-   * Waits until no other command is changing the file. Then call `write` and `replace`, or `discard`, soon.
+   * Waits until no other command is changing the file. Then call `write` and `replace`, or
+   * `discard`, soon.
    *
    * @throws ConfigError if its folder cannot be written, or if another command does not finish
    */
@@ -128,7 +130,8 @@ export async function replaceFiles(
 }
 
 /**
- * Saves bytes in a file. If that fails, the file is as it was before. Devices and pipes are written directly.
+ * Saves bytes in a file. If that fails, the file is as it was before. Devices and pipes are written
+ * directly.
  *
  * @throws FileError
  */

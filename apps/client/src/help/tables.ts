@@ -1,5 +1,6 @@
 /**
- * The tables of flags, exit codes and JSON documents, derived from what each command says about itself.
+ * The tables of flags, exit codes and JSON documents, derived from what each command says about
+ * itself.
  */
 import type { Command } from "@oclif/core";
 
@@ -65,7 +66,9 @@ export function placeholder(flag: Command.Flag.Cached): string {
   return ` ${String(value)}${multiple === true ? "..." : ""}`;
 }
 
-/** The exit codes of these commands. A code with the same meaning in several of them has one row. */
+/**
+ * The exit codes of these commands. A code with the same meaning in several of them has one row.
+ */
 export function exitTable(commands: readonly Described[]): readonly Exit[] {
   const all = [...COMMON_EXITS, ...commands.flatMap(({ exits = [] }) => exits)];
   return [...new Map(all.map((exit) => [exit.when, exit])).values()].sort(
@@ -73,7 +76,10 @@ export function exitTable(commands: readonly Described[]): readonly Exit[] {
   );
 }
 
-/** What these commands print with `--json`, in their order. A shared document follows the last command that has it. */
+/**
+ * What these commands print with `--json`, in their order. A shared document follows the last
+ * command that has it.
+ */
 export function documentTable(commands: readonly Described[]): readonly DocumentRow[] {
   const rows = new Map<string, readonly string[]>();
   for (const { id, documents = {} } of commands) {

@@ -1,4 +1,7 @@
-/** What the commands share that write many keys: `vc import`, `vc delete --prefix` and `vc site migrate`. */
+/**
+ * What the commands share that write many keys: `vc import`, `vc delete --prefix` and
+ * `vc site migrate`.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { ExitCode, type Applied } from "../cli/errors.js";
@@ -50,7 +53,10 @@ export class KeyQueue {
   }
 }
 
-/** The writes of a command that makes many: whether a failure of the command leaves something changed. */
+/**
+ * The writes of a command that makes many: whether a failure of the command leaves something
+ * changed.
+ */
 export class Writes {
   /** Those that are not known to have changed nothing. */
   #perhaps = 0;

@@ -1,8 +1,9 @@
 /**
- * Removes the copies that arise when two imports write the same value to the same key at the same time.
+ * Removes the copies that arise when two imports write the same value to the same key at the same
+ * time.
  *
- * Each import looks for copies after its updates were acknowledged. So the import that looks last sees those of both. Of equal
- * values, all imports keep the same ones: those with the first dots.
+ * Each import looks for copies after its updates were acknowledged. So the import that looks last
+ * sees those of both. Of equal values, all imports keep the same ones: those with the first dots.
  */
 import { CausalContext, compareDots, type Dot, VersionVector } from "@vclock/clock";
 import type { Client, Version, Written } from "@vclock/sdk";
@@ -73,7 +74,8 @@ export class Copies {
 }
 
 /**
- * Of equal values, as many stay as the import has written. Equal values of which it wrote none all stay.
+ * Of equal values, as many stay as the import has written. Equal values of which it wrote none all
+ * stay.
  *
  * @param written the dots of the import
  */

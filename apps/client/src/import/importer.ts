@@ -1,6 +1,6 @@
 /**
- * Writes records into the cluster, many at a time. To import a file again is safe: each key is read first, and a value that it has
- * already is not written again.
+ * Writes records into the cluster, many at a time. To import a file again is safe: each key is read
+ * first, and a value that it has already is not written again.
  */
 import type { CausalContext } from "@vclock/clock";
 import { checkKey } from "@vclock/protocol";
@@ -45,8 +45,9 @@ export interface Rejected {
 
 export class Importer {
   /**
-   * Keys by what happened to them. `unchanged`: had the same values already; `kept`: have others; `expired`: the time of all their
-   * values is up; `expiring`: had a time to live that the file does not tell well enough.
+   * Keys by what happened to them. `unchanged`: had the same values already; `kept`: have others;
+   * `expired`: the time of all their values is up; `expiring`: had a time to live that the file
+   * does not tell well enough.
    */
   readonly counts = { written: 0, unchanged: 0, kept: 0, rejected: 0, expiring: 0, expired: 0 };
   /** The first ones. */
@@ -87,7 +88,10 @@ export class Importer {
     return written + unchanged + kept + rejected + expired;
   }
 
-  /** Once `signal` fires, it finishes the keys that it has begun. @throws the first error that concerns more than one key */
+  /**
+   * Once `signal` fires, it finishes the keys that it has begun.
+   * @throws the first error that concerns more than one key
+   */
   async run(records: AsyncIterable<FileRecord>, signal: AbortSignal): Promise<void> {
     const all = records[Symbol.asyncIterator]();
     let isEnd = false;
@@ -143,7 +147,10 @@ export class Importer {
     if (this.rejected.length < REJECTED_SHOWN_MAX) this.rejected.push({ line, key, message });
   }
 
-  /** @param isRepeated after a failed write, which may have reached other servers: then more than one is asked */
+  /**
+   * @param isRepeated after a failed write, which may have reached other servers: then more than
+   *   one is asked
+   */
   async #put(
     record: FileRecord,
     isRepeated: boolean,
@@ -181,7 +188,10 @@ export class Importer {
     return this.#client.session(clock);
   }
 
-  /** The context covers none of these values. So they stay side by side, as does an update that came between. */
+  /**
+   * The context covers none of these values. So they stay side by side, as does an update that came
+   * between.
+   */
   async #write(
     key: string,
     given: readonly Given[],

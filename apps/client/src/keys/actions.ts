@@ -1,5 +1,6 @@
 /**
- * The actions on one key, for the commands, the shell and `vc ask`. Each sends its requests and returns the report.
+ * The actions on one key, for the commands, the shell and `vc ask`. Each sends its requests and
+ * returns the report.
  */
 import type { CausalContext } from "@vclock/clock";
 import type { Access, Data, ReadResult, WriteBase, Client } from "@vclock/sdk";
@@ -93,7 +94,10 @@ export async function remove(
   return { type: "write", answer, report: deleteReport(answer, timed(scope), ui.view) };
 }
 
-/** @param choose called only if there is a conflict. Its time is the user's, and does not count as elapsed */
+/**
+ * @param choose called only if there is a conflict. Its time is the user's, and does not count as
+ *   elapsed
+ */
 export async function resolve(
   scope: Scope,
   key: string,
@@ -132,7 +136,10 @@ async function countMerged(
   return merged?.versions.length;
 }
 
-/** Whether a key without a value has members, as sets and maps do: keys that continue it after a slash. */
+/**
+ * Whether a key without a value has members, as sets and maps do: keys that continue it after a
+ * slash.
+ */
 async function hasMembers(
   { client, signal }: Scope,
   { key, versions }: ReadResult,

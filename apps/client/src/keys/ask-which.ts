@@ -1,5 +1,6 @@
 /**
- * Asks the user which value to keep. The question goes to standard error, so that standard output has only the result.
+ * Asks the user which value to keep. The question goes to standard error, so that standard output
+ * has only the result.
  */
 import type { Readable, Writable } from "node:stream";
 

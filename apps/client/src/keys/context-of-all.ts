@@ -8,10 +8,12 @@ import { isSdkError } from "../cli/failure.js";
 const ONLY_WITH_ALL = "\0";
 
 /**
- * A context that covers every update that was acknowledged before this call. It comes with a read, at the level of the settings.
+ * A context that covers every update that was acknowledged before this call. It comes with a read,
+ * at the level of the settings.
  *
  * @param need how the caller is going to find the keys
- * @throws RequestFailedError if the user may see only some of the keys with this prefix: the caller would miss the others
+ * @throws RequestFailedError if the user may see only some of the keys with this prefix: the caller
+ *   would miss the others
  */
 export async function contextOfAll(
   client: Client,

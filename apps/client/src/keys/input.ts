@@ -16,7 +16,8 @@ import { parseJsonValue } from "../values/value.js";
 const INPUT_BYTES_MAX = 64 << 20;
 
 /**
- * @param argument `-` for standard input, which is stored as text if it is valid UTF-8, else as bytes
+ * @param argument `-` for standard input, which is stored as text if it is valid UTF-8, else as
+ *   bytes
  * @param parse takes the text as JSON
  * @throws UsageError for invalid JSON and for too much input
  */
@@ -58,7 +59,10 @@ async function readAll(stdin: Readable): Promise<Uint8Array> {
   return new Uint8Array(Buffer.concat(chunks));
 }
 
-/** @throws FileError if it is a folder: Node takes that for an empty file, and `vc` would write an empty value */
+/**
+ * @throws FileError if it is a folder: Node takes that for an empty file, and `vc` would write an
+ *   empty value
+ */
 export function standardInput(): NodeJS.ReadStream & { fd: 0 } {
   if (!isatty(0) && fstatSync(0).isDirectory())
     throw new FileError("Cannot read standard input: it is a folder.");

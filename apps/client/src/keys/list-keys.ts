@@ -1,5 +1,6 @@
 /**
- * Prints keys, with or without their values, as a stream: few of them are in memory, and servers are asked only for those that the reader takes.
+ * Prints keys, with or without their values, as a stream: few of them are in memory, and servers
+ * are asked only for those that the reader takes.
  */
 import type { KeyEntry, Client, ReadResult } from "@vclock/sdk";
 import { escapeInLine, count } from "@vclock/toolkit/text";
@@ -98,7 +99,10 @@ interface PrintOptions {
   readonly silent: boolean;
 }
 
-/** Prints each key with its value on a line. A program gets no conflicting values, which it could mistake for one value. */
+/**
+ * Prints each key with its value on a line. A program gets no conflicting values, which it could
+ * mistake for one value.
+ */
 export async function printKeys(
   reads: AsyncIterable<ReadResult>,
   ui: Ui,

@@ -1,6 +1,7 @@
 /**
- * Resolves a conflict: reads the key, and writes the chosen value with the context of that read, or with one that the user
- * gives. A value that the context does not cover is therefore not lost: it causes the next conflict.
+ * Resolves a conflict: reads the key, and writes the chosen value with the context of that read, or
+ * with one that the user gives. A value that the context does not cover is therefore not lost: it
+ * causes the next conflict.
  */
 import type { CausalContext, Dot } from "@vclock/clock";
 import type { Access, Data, DeleteResult, ReadResult, Version, Written } from "@vclock/sdk";
@@ -101,7 +102,10 @@ export async function resolveKey(
   };
 }
 
-/** Reads the values that a merge rule shows as one. `undefined` if the key has one value, or none, or a conflict. */
+/**
+ * Reads the values that a merge rule shows as one. `undefined` if the key has one value, or none,
+ * or a conflict.
+ */
 export async function mergedFrom(
   access: Access,
   { key, versions }: ReadResult,
@@ -141,7 +145,10 @@ export function isForJson(versions: readonly Version[]): boolean {
   return versions.every((version) => ["JSON", "data"].includes(kindOf(version) ?? "text"));
 }
 
-/** A value that the user typed to replace these. @throws UsageError when it must be JSON and is not */
+/**
+ * A value that the user typed to replace these.
+ * @throws UsageError when it must be JSON and is not
+ */
 export function typedValue(text: string, versions: readonly Version[]): Data {
   return isForJson(versions) ? parseJsonValue(text, 'For a string, use quotes: "tea"') : text;
 }

@@ -1,9 +1,13 @@
 /**
- * Keeps tokens out of messages. Users sometimes put a token where a name belongs, and errors quote names.
+ * Keeps tokens out of messages. Users sometimes put a token where a name belongs, and errors quote
+ * names.
  */
 import { ConfigError } from "../cli/errors.js";
 
-/** Begins like a token of `vc access add`. The characters that a copy may lack are too many to guess. */
+/**
+ * Begins like a token of `vc access add`. The characters that a copy may lack are too many to
+ * guess.
+ */
 const TOKEN = /vc_[\w-]{21,}/g;
 
 /** Other programs make tokens too: long words with digits, which few files have as a name. */

@@ -15,7 +15,8 @@ export function ttlOption(flag: string | undefined): { readonly ttlMs?: number }
 }
 
 /**
- * The TTL of a value that replaces these: it expires with the last of them, however long the user took to type it.
+ * The TTL of a value that replaces these: it expires with the last of them, however long the user
+ * took to type it.
  *
  * @param readMs when they were read, by `performance.now()`
  * @returns `undefined` if there is none, or one has no TTL

@@ -14,7 +14,10 @@ import { showValueInLine, wholeValueInLine } from "../values/value.js";
 /** The width of a terminal that is kept for keys. */
 const KEY_COLUMNS = 24;
 
-/** Prints each change on a line, until there are no more or the reader closes the pipe. @returns how many keys changed */
+/**
+ * Prints each change on a line, until there are no more or the reader closes the pipe.
+ * @returns how many keys changed
+ */
 export async function watchChanges(changes: Changes, ui: Ui): Promise<number> {
   let count = 0;
   for await (const change of changes) {
@@ -25,7 +28,10 @@ export async function watchChanges(changes: Changes, ui: Ui): Promise<number> {
   return count;
 }
 
-/** Reports on a terminal that no server can be reached, and when one answers again. Ends with the client, or when the signal fires. */
+/**
+ * Reports on a terminal that no server can be reached, and when one answers again. Ends with the
+ * client, or when the signal fires.
+ */
 export async function reportOutages(
   client: Pick<Client, "events" | "servers">,
   ui: Ui,
@@ -57,7 +63,10 @@ async function print(change: Change, ui: Ui): Promise<void> {
   }
 }
 
-/** The key, a tab, and its value or values. A terminal gets values that fit its width, a program whole ones. */
+/**
+ * The key, a tab, and its value or values. A terminal gets values that fit its width, a program
+ * whole ones.
+ */
 export function changeLine(
   { key, versions }: Pick<KeyChange, "key" | "versions">,
   view: View,

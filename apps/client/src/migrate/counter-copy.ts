@@ -1,7 +1,9 @@
 /**
- * Copies counters that both sides add to: the site's counter gets what the cluster's has counted since the last copy.
+ * Copies counters that both sides add to: the site's counter gets what the cluster's has counted
+ * since the last copy.
  *
- * The record has an increment before it is sent, with an id. So it counts once, although a copy may be interrupted.
+ * The record has an increment before it is sent, with an id. So it counts once, although a copy may
+ * be interrupted.
  */
 import { randomBytes } from "node:crypto";
 
@@ -22,7 +24,10 @@ export interface CounterState {
 
 /** Remembers the counters between copies. */
 export interface CounterRecord extends Copied {
-  /** What the keys of counters start with, as the first copy was given. None of them was ever copied as a value. */
+  /**
+   * What the keys of counters start with, as the first copy was given. None of them was ever copied
+   * as a value.
+   */
   readonly prefixes: readonly string[];
   counterOf(key: string): CounterState | undefined;
   setCounter(key: string, state: CounterState): void;
@@ -48,7 +53,8 @@ export class CounterCopy {
 
   /**
    * @param isReported whether the cluster has reported that the key has changed since the last copy
-   * @returns `undefined` if the key is no counter, or if it was copied as a value and has not changed in the cluster since
+   * @returns `undefined` if the key is no counter, or if it was copied as a value and has not
+   *   changed in the cluster since
    */
   async put(
     key: string,
@@ -102,7 +108,8 @@ export class CounterCopy {
   /**
    * How much of a counter the site has got before the record knew it as one.
    *
-   * @returns `undefined` if it is all that the cluster has. `"unknown"`: both sides may have added to a number that was copied as a value
+   * @returns `undefined` if it is all that the cluster has. `"unknown"`: both sides may have added
+   *   to a number that was copied as a value
    */
   #copiedOf(
     key: string,

@@ -13,7 +13,10 @@ function versions(texts: readonly string[]): DottedVersion[] {
   });
 }
 
-/** The dots of the cluster `s1` that were copied, and those of the site `eu` that a copy has written. */
+/**
+ * The dots of the cluster `s1` that were copied, and those of the site `eu` that a copy has
+ * written.
+ */
 const KNOWN = BitmappedVersionVector.of({ s1: 9, eu: 9 });
 const copied = {
   hasCopied: (dot: ReturnType<typeof parseDot>) => KNOWN.covers(dot),

@@ -1,7 +1,9 @@
 /**
- * What has to change in a site, so that a key there has the values that it has in the cluster it is copied from.
+ * What has to change in a site, so that a key there has the values that it has in the cluster it is
+ * copied from.
  *
- * The dots of both sides tell what an earlier copy did. So what clients have written, replaced or deleted in the site since then stays.
+ * The dots of both sides tell what an earlier copy did. So what clients have written, replaced or
+ * deleted in the site since then stays.
  */
 import type { Dot } from "@vclock/clock";
 import type { Storable } from "@vclock/sdk";
@@ -59,7 +61,10 @@ export function difference(
   };
 }
 
-/** Versions of the site that a copy may have written without a record of it, because it was interrupted. */
+/**
+ * Versions of the site that a copy may have written without a record of it, because it was
+ * interrupted.
+ */
 export function unrecorded(
   source: readonly DottedVersion[],
   target: readonly DottedVersion[],

@@ -1,8 +1,9 @@
 /**
- * The file in which `vc site migrate` remembers what it has copied: the dots of the cluster's versions, and the dots of their copies.
+ * The file in which `vc site migrate` remembers what it has copied: the dots of the cluster's
+ * versions, and the dots of their copies.
  *
- * The first line has what was known when the file was opened, and each further line one key that was copied since. So a copy that is killed
- * loses only the keys that it was writing.
+ * The first line has what was known when the file was opened, and each further line one key that
+ * was copied since. So a copy that is killed loses only the keys that it was writing.
  */
 import { closeSync, createReadStream, existsSync, openSync, writeSync } from "node:fs";
 import { createInterface } from "node:readline";

@@ -1,6 +1,7 @@
 /**
- * Copies the keys of a cluster into a site, while clients use both. Each further copy carries over what has changed since: updates and
- * deletes. If a key has changed on both sides, both values stay, as a conflict.
+ * Copies the keys of a cluster into a site, while clients use both. Each further copy carries over
+ * what has changed since: updates and deletes. If a key has changed on both sides, both values
+ * stay, as a conflict.
  */
 import { CausalContext, type Dot, VersionVector } from "@vclock/clock";
 import type { Access, Client, Session, Version } from "@vclock/sdk";
@@ -29,8 +30,9 @@ const OF_SESSION = { consistency: "one", unmerged: true } as const;
 /**
  * What became of a key.
  *
- * `conflict`: copied, and the site had another value from a client; `same`: nothing to do; `changed`: nothing to do, but the site has other
- * values, because clients have written or deleted there; `absent`: on both sides.
+ * `conflict`: copied, and the site had another value from a client; `same`: nothing to do;
+ * `changed`: nothing to do, but the site has other values, because clients have written or deleted
+ * there; `absent`: on both sides.
  */
 type Outcome = "copied" | "deleted" | "conflict" | "same" | "changed" | "absent" | "rejected";
 
@@ -56,7 +58,10 @@ export interface MigrationOptions {
 export class Migration {
   /** Keys that were written in the site, deleted there, and that are now in conflict there. */
   readonly written = { copied: 0, deleted: 0, conflict: 0 };
-  /** The last comparison: keys with the same values on both sides, and those that clients have changed in the site. */
+  /**
+   * The last comparison: keys with the same values on both sides, and those that clients have
+   * changed in the site.
+   */
   readonly compared = { same: 0, changed: 0 };
   /** How many keys with integers were copied as values. They may be counters. */
   numbers = 0;
@@ -72,7 +77,10 @@ export class Migration {
   readonly #options: MigrationOptions;
   readonly #queue = new KeyQueue();
   readonly #counters: CounterCopy;
-  /** Has what the site had when a pass over many keys began. A key is read faster there than in the newest state. */
+  /**
+   * Has what the site had when a pass over many keys began. A key is read faster there than in the
+   * newest state.
+   */
   #reader: Access | undefined;
 
   constructor(options: MigrationOptions) {
@@ -85,7 +93,10 @@ export class Migration {
     return copied + deleted + conflict;
   }
 
-  /** Carries over what has changed, compares all keys, and then carries over what has changed meanwhile. */
+  /**
+   * Carries over what has changed, compares all keys, and then carries over what has changed
+   * meanwhile.
+   */
   async run(): Promise<void> {
     const { site, signal } = this.#options;
     const begin = async (): Promise<void> => {
@@ -210,7 +221,10 @@ export class Migration {
     return source.length === 0 ? "absent" : "same";
   }
 
-  /** @param context covers none of the values, so they stay side by side @returns how many the key has then */
+  /**
+   * @param context covers none of the values, so they stay side by side
+   * @returns how many the key has then
+   */
   async #write(
     key: string,
     versions: readonly DottedVersion[],

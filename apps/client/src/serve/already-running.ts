@@ -1,6 +1,6 @@
 /**
- * Prevents that a server starts without its data while it runs at an address that this list of servers does not have. The others would
- * take the second one for its successor.
+ * Prevents that a server starts without its data while it runs at an address that this list of
+ * servers does not have. The others would take the second one for its successor.
  */
 import { setTimeout as delay } from "node:timers/promises";
 

@@ -1,5 +1,6 @@
 /**
- * Makes sure that `vc serve` starts each server with its own data, and records the start for the next one.
+ * Makes sure that `vc serve` starts each server with its own data, and records the start for the
+ * next one.
  */
 import { join } from "node:path";
 
@@ -118,7 +119,8 @@ async function wantsFormerData({ names, dir }: FormerData, present: string): Pro
 }
 
 /**
- * Prevents that servers of a cluster take the place of workers by mistake, as if all keys were gone.
+ * Prevents that servers of a cluster take the place of workers by mistake, as if all keys were
+ * gone.
  *
  * @param isChosen whether the user gave the folder for the data
  * @throws ConfigError if workers ran at these addresses, with their data in the same folder
@@ -146,7 +148,10 @@ export function checkNoWorkers(
   );
 }
 
-/** Records the servers that run now. Those that keep nothing, and are no workers, leave the records as they are. */
+/**
+ * Records the servers that run now. Those that keep nothing, and are no workers, leave the records
+ * as they are.
+ */
 export function rememberStart(
   { settings, doubtful = [] }: ChosenData,
   plans: readonly ServerPlan[],

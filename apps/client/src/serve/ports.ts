@@ -1,6 +1,6 @@
 /**
- * The ports of `vc serve`: chooses free ones, and checks all before the first server starts, so that the user gets one error instead
- * of three.
+ * The ports of `vc serve`: chooses free ones, and checks all before the first server starts, so
+ * that the user gets one error instead of three.
  */
 import { freePorts, listenError, LOOPBACK } from "@vclock/toolkit/ports";
 
@@ -10,8 +10,8 @@ import { ServeError } from "../cli/errors.js";
 import { ADMIN_PORT_BELOW, type ServerPlan } from "./plan.js";
 
 /**
- * Replaces each 0 after `--ports` and `--http-ports` by a free port. So everything else, such as the commands that
- * `vc serve` suggests, sees ports as if the user had chosen them.
+ * Replaces each 0 after `--ports` and `--http-ports` by a free port. So everything else, such as
+ * the commands that `vc serve` suggests, sees ports as if the user had chosen them.
  *
  * @param argv the words after `vc serve`
  */

@@ -1,5 +1,6 @@
 /**
- * How `vc serve` protects its servers. Loads the server's part for users only if there is an access file.
+ * How `vc serve` protects its servers. Loads the server's part for users only if there is an access
+ * file.
  */
 import { existsSync } from "node:fs";
 
@@ -55,7 +56,8 @@ function tlsOf(tls: NonNullable<Security["tls"]>, name: string): NonNullable<Pro
 }
 
 /**
- * Checks the files before the first server starts, so that the user gets one error instead of three.
+ * Checks the files before the first server starts, so that the user gets one error instead of
+ * three.
  *
  * @returns how the cluster is protected, in one line
  * @throws ConfigError that names the setting and the file

@@ -1,8 +1,12 @@
 /**
- * Handles Ctrl-C and other signals for `vc serve`: the first one stops the servers, a later one stops them faster.
+ * Handles Ctrl-C and other signals for `vc serve`: the first one stops the servers, a later one
+ * stops them faster.
  */
 
-/** One Ctrl-C can arrive several times: the terminal sends it to the whole process group, and npm and npx forward theirs. */
+/**
+ * One Ctrl-C can arrive several times: the terminal sends it to the whole process group, and npm
+ * and npx forward theirs.
+ */
 const SAME_WITHIN_MS = 500;
 const CHECK_PARENT_MS = 250;
 

@@ -24,7 +24,9 @@ export function firstCommands(
   ];
 }
 
-/** How clients call `vc`: without the servers' certificates, if the authority's is enough for TLS. */
+/**
+ * How clients call `vc`: without the servers' certificates, if the authority's is enough for TLS.
+ */
 export function forClients(call: Call): Call {
   const isOwn = (text: string): boolean => /^(?:--tls-|VC_TLS_)(?:cert|key)\b/i.test(text);
   const all = [...call.flags.map(({ text }) => text), ...call.env];
@@ -53,7 +55,8 @@ export function howToSeeMore(level: string, script: string | undefined): string 
  * The command that starts some of the servers again, without a playground, which needs all servers.
  *
  * @param names none for the worker of a site, which is always alone
- * @param data an absolute path, because the other terminal may be in another folder; `null` with `--memory`
+ * @param data an absolute path, because the other terminal may be in another folder; `null` with
+ *   `--memory`
  */
 export function restartCommand(
   call: Call,

@@ -1,6 +1,6 @@
 /**
- * Runs servers until the user stops them or none is left. A server that stops by itself is not started again: the user should
- * find out why, and the others work without it.
+ * Runs servers until the user stops them or none is left. A server that stops by itself is not
+ * started again: the user should find out why, and the others work without it.
  */
 import { createRequire } from "node:module";
 
@@ -37,7 +37,10 @@ export class Supervisor {
   readonly listening: Promise<boolean> = new Promise((resolve) => {
     this.allListening = resolve;
   });
-  /** Resolves when all servers that run are ready for requests, to these. A server that listens may still have to catch up. */
+  /**
+   * Resolves when all servers that run are ready for requests, to these. A server that listens may
+   * still have to catch up.
+   */
   private readonly serving: Promise<readonly ServerPlan[]> = new Promise((resolve) => {
     this.allServing = resolve;
   });
@@ -115,7 +118,10 @@ export class Supervisor {
     return started;
   }
 
-  /** @returns the servers that are ready for requests; none if `stopped` resolves first, or no server is left */
+  /**
+   * @returns the servers that are ready for requests; none if `stopped` resolves first, or no
+   *   server is left
+   */
   async untilServing(stopped: Promise<void>): Promise<readonly ServerPlan[]> {
     const timer = setTimeout(() => {
       const waiting = this.running().filter(({ isServing }) => !isServing);

@@ -1,8 +1,8 @@
 /**
  * `vc serve --nats`: the worker of a site that this process starts.
  *
- * Workers know nothing of each other's addresses. So each is planned as a server alone, and the list of servers only says where
- * clients look for them.
+ * Workers know nothing of each other's addresses. So each is planned as a server alone, and the
+ * list of servers only says where clients look for them.
  */
 import { join } from "node:path";
 
@@ -37,7 +37,10 @@ const CHECK_NATS = "check that a majority of the NATS servers runs";
 interface Share {
   /** As the server takes it; `undefined`: all parts. */
   readonly parts: string | undefined;
-  /** The worker's place in the list of servers, from 1. Workers with different parts have different ones. */
+  /**
+   * The worker's place in the list of servers, from 1. Workers with different parts have different
+   * ones.
+   */
   readonly place: number;
 }
 
@@ -63,8 +66,8 @@ export function planWorker(
 }
 
 /**
- * Connects to the site of a worker, so that the user gets an error instead of a server that stops. Waits for NATS without end: after a
- * power failure, it may start later.
+ * Connects to the site of a worker, so that the user gets an error instead of a server that stops.
+ * Waits for NATS without end: after a power failure, it may start later.
  *
  * @param signal ends that
  * @param warn takes why it waits, and what to check
@@ -139,7 +142,10 @@ const PORTS_APART = 10;
 /** More would need the HTTP ports of others. */
 const PLACES_MAX = 99;
 
-/** The only server that the user lists, or the one at this place in the list. The default list goes on without end. */
+/**
+ * The only server that the user lists, or the one at this place in the list. The default list goes
+ * on without end.
+ */
 function addressOf({ servers, serversSource }: Settings, place: number): ServerAddress {
   const [only] = servers;
   const name = `s${place}`;
@@ -157,7 +163,10 @@ function addressOf({ servers, serversSource }: Settings, place: number): ServerA
   );
 }
 
-/** Warns if a worker does not get the name in its address. It cannot: its data folder and certificate go by its number. */
+/**
+ * Warns if a worker does not get the name in its address. It cannot: its data folder and
+ * certificate go by its number.
+ */
 export function checkWorkerName(
   { servers: [listed, ...others], serversSource }: Settings,
   [plan]: readonly ServerPlan[],

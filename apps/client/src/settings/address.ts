@@ -25,7 +25,10 @@ export const DEFAULT_SERVERS: readonly ServerAddress[] = [
   { name: "s3", host: "localhost", port: 9999 },
 ];
 
-/** @returns `undefined` unless `text` is an integer from 1 to 65535; the end of a Windows line may follow */
+/**
+ * @returns `undefined` unless `text` is an integer from 1 to 65535; the end of a Windows line may
+ *   follow
+ */
 export function parsePort(text: string): number | undefined {
   if (!/^\d{1,5}\r?$/.test(text)) return undefined;
   const port = Number(text);
@@ -78,8 +81,8 @@ export function serverNamed(
 }
 
 /**
- * Combines `--hosts` and `--ports` into servers `s1`, `s2`, … in order. One host is used for all ports, and one port for
- * all hosts. Without `--ports`, each host includes its port.
+ * Combines `--hosts` and `--ports` into servers `s1`, `s2`, … in order. One host is used for all
+ * ports, and one port for all hosts. Without `--ports`, each host includes its port.
  *
  * @throws UsageError when the two do not fit together
  */

@@ -1,5 +1,6 @@
 /**
- * The config file: `vclock.json` or `.config/vclock.json`, in the current folder or the nearest one above that has either.
+ * The config file: `vclock.json` or `.config/vclock.json`, in the current folder or the nearest one
+ * above that has either.
  *
  * @example
  * { "cluster": "shop", "servers": ["localhost:9990", { "name": "b", "host": "10.0.0.2", "port": 9990 }],

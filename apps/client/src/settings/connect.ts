@@ -29,7 +29,10 @@ export async function openClient(settings: Settings, signal: AbortSignal): Promi
   });
 }
 
-/** How long one server may take: a fraction of the timeout, because a silent server must leave time for the others. */
+/**
+ * How long one server may take: a fraction of the timeout, because a silent server must leave time
+ * for the others.
+ */
 export function connectTimeoutMs(timeoutMs: number, servers: number): number {
   const partMs = Math.ceil(timeoutMs / (servers + 1));
   return servers === 1 ? partMs : Math.min(CONNECT_TIMEOUT_MS, partMs);

@@ -1,5 +1,6 @@
 /**
- * Reads tokens, certificates, keys and the cluster secret. Errors name the setting and the file, and quote no content.
+ * Reads tokens, certificates, keys and the cluster secret. Errors name the setting and the file,
+ * and quote no content.
  */
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { accessSync, constants, readFileSync } from "node:fs";
@@ -39,8 +40,8 @@ export function readCredentials({ token, tls, fallback }: Security): Credentials
 }
 
 /**
- * The token for each new connection of a client: its file may have changed since the last one. While the file is invalid, the
- * last token is used.
+ * The token for each new connection of a client: its file may have changed since the last one.
+ * While the file is invalid, the last token is used.
  */
 export function latestToken(
   { token: setting }: Security,
@@ -68,8 +69,8 @@ function checkToken(token: string, source: string): string {
 }
 
 /**
- * With `{name}` in its path, a client's own certificate is optional: the same vclock.json is also for clients that have a token
- * instead.
+ * With `{name}` in its path, a client's own certificate is optional: the same vclock.json is also
+ * for clients that have a token instead.
  */
 function clientTls(tls: TlsSettings): TlsContents {
   const { cert, key } = tls;

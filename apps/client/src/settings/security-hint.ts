@@ -1,6 +1,6 @@
 /**
- * What to do when a protected cluster rejects a client, or when TLS fails. The SDK's hints name options of functions; these name
- * the settings that the user gave.
+ * What to do when a protected cluster rejects a client, or when TLS fails. The SDK's hints name
+ * options of functions; these name the settings that the user gave.
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -25,7 +25,10 @@ export function signInHint(token: TokenSetting | undefined): Hint {
   return advice`The token is from ${from}. For a new one, run this on a machine with the access file:  ${vc("access add", "NAME", "--new-token")}`;
 }
 
-/** How to start servers that are down. The settings of a client may lack the files that protect them. */
+/**
+ * How to start servers that are down. The settings of a client may lack the files that protect
+ * them.
+ */
 export function howToStart({ tls, token, accessFile }: Security): Hint {
   const lacksFiles =
     (tls !== undefined && tls.cert === undefined) ||

@@ -1,6 +1,6 @@
 /**
- * The settings for a protected cluster. No file is read here: `vc serve` passes them to the servers, and `credentials.ts` reads
- * those of a client.
+ * The settings for a protected cluster. No file is read here: `vc serve` passes them to the
+ * servers, and `credentials.ts` reads those of a client.
  */
 import { resolve } from "node:path";
 
@@ -45,7 +45,10 @@ export interface Security {
   /** More names of the servers. Each may have `{name}` in it: see {@link allowedHostsOf}. */
   readonly allowedHosts?: readonly string[] | undefined;
   readonly token: TokenSetting | undefined;
-  /** The token or certificate takes the place of an empty variable. It may be that of another user, so a client does not use it. */
+  /**
+   * The token or certificate takes the place of an empty variable. It may be that of another user,
+   * so a client does not use it.
+   */
   readonly fallback?: { readonly variable: string; readonly source: Source } | undefined;
   /** For workers and `vc site init`. */
   readonly nats?: Readonly<Record<"creds" | "ca" | "cert" | "key", NamedFile | undefined>>;
@@ -142,7 +145,10 @@ export function natsFilesOf(
   };
 }
 
-/** The flags that protect servers as these settings do, in any folder. A config file stands for all that it names. */
+/**
+ * The flags that protect servers as these settings do, in any folder. A config file stands for all
+ * that it names.
+ */
 export function protectionByFlag(security: Security): Readonly<Record<string, string>> {
   const { tls, clusterSecretFile, accessFile } = security;
   const files = {

@@ -1,6 +1,6 @@
 /**
- * The settings of a command: which cluster, and how to send requests. Each setting comes from its flag, else from its
- * variable, else from the config file, else from the default.
+ * The settings of a command: which cluster, and how to send requests. Each setting comes from its
+ * flag, else from its variable, else from the config file, else from the default.
  */
 import { resolve } from "node:path";
 

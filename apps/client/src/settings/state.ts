@@ -1,6 +1,6 @@
 /**
- * Small files that `vc` keeps between runs. They are useful but not necessary: a missing or damaged file is empty, and a failure to
- * write is ignored.
+ * Small files that `vc` keeps between runs. They are useful but not necessary: a missing or damaged
+ * file is empty, and a failure to write is ignored.
  */
 import * as fs from "node:fs";
 import { homedir } from "node:os";
@@ -9,7 +9,10 @@ import { dirname, join } from "node:path";
 import { ignoringErrors } from "../cli/errors.js";
 import type { Env } from "./table.js";
 
-/** A path in the user's state directory: `$XDG_STATE_HOME/vclock`, by default `~/.local/state/vclock`. */
+/**
+ * A path in the user's state directory: `$XDG_STATE_HOME/vclock`, by default
+ * `~/.local/state/vclock`.
+ */
 export function statePath(env: Env, file: string): string {
   return join(env["XDG_STATE_HOME"] || join(homedir(), ".local", "state"), "vclock", file);
 }

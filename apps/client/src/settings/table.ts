@@ -1,5 +1,6 @@
 /**
- * Every setting, once: its field in the config file, its flag with help text, its variable, and the type of its value.
+ * Every setting, once: its field in the config file, its flag with help text, its variable, and the
+ * type of its value.
  */
 import { durationMs, list } from "@vclock/toolkit/text";
 

@@ -1,6 +1,6 @@
 /**
- * Separates the flags of a shell command from its arguments, and rejects the flags that only the command line has. Otherwise
- * they would become part of a value.
+ * Separates the flags of a shell command from its arguments, and rejects the flags that only the
+ * command line has. Otherwise they would become part of a value.
  */
 import { escapeInLine, shellWord } from "@vclock/toolkit/text";
 
@@ -23,7 +23,9 @@ const ELSEWHERE: ReadonlyMap<string, string> = new Map([
 export interface Syntax {
   readonly name: string;
   readonly usage: string;
-  /** Its flags, which may stand anywhere before a double dash. One that ends with `=` has a value. */
+  /**
+   * Its flags, which may stand anywhere before a double dash. One that ends with `=` has a value.
+   */
   readonly flags?: readonly string[];
   /** How many arguments it takes; by default any number. */
   readonly wordsMax?: number;
@@ -37,7 +39,8 @@ export interface Arguments {
 /**
  * A double dash before the first argument ends the flags. Later ones are text.
  *
- * @param isFromVc whether the line began with `vc`. Then the double dash may be anywhere, as on the command line.
+ * @param isFromVc whether the line began with `vc`. Then the double dash may be anywhere, as on the
+ *   command line.
  * @throws UsageError for a flag of the command line, and for too many arguments
  */
 export function parseArguments(
@@ -81,7 +84,10 @@ export function flagValue(flags: ReadonlySet<string>, name: string): string | un
   return found?.slice(name.length + 1);
 }
 
-/** Joins flags with the value after them: `--ttl 30m` becomes `--ttl=30m`. @throws UsageError if there is none */
+/**
+ * Joins flags with the value after them: `--ttl 30m` becomes `--ttl=30m`.
+ * @throws UsageError if there is none
+ */
 function withValues(line: readonly string[], own: readonly string[]): readonly string[] {
   const at = line.findIndex((word) => word === "--" || own.includes(`${word}=`));
   const [flag, value] = line.slice(at);

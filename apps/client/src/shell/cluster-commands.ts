@@ -1,5 +1,6 @@
 /**
- * The commands of the shell that show or choose servers, and those that show what the shell remembers.
+ * The commands of the shell that show or choose servers, and those that show what the shell
+ * remembers.
  */
 
 import { serverNamed } from "../settings/address.js";

@@ -28,7 +28,9 @@ export async function complete(
   return startingWith(command?.takesKey ? await keysLike(session, word) : []);
 }
 
-/** Keys that the server has or, if it does not answer quickly, those that were used in this shell. */
+/**
+ * Keys that the server has or, if it does not answer quickly, those that were used in this shell.
+ */
 async function keysLike(session: ShellSession, start: string): Promise<string[]> {
   const found = new Set([...session.contexts.keys()].filter((key) => key.startsWith(start)));
   try {

@@ -1,5 +1,6 @@
 /**
- * What the user of the shell has seen of each key. The next write to a key then replaces exactly what was on the screen.
+ * What the user of the shell has seen of each key. The next write to a key then replaces exactly
+ * what was on the screen.
  */
 import type { CausalContext, Dot } from "@vclock/clock";
 import type { WriteBase } from "@vclock/sdk";
@@ -8,7 +9,10 @@ export interface Remembered {
   /** The command that the context comes from; `none` if the user chose to replace nothing. */
   readonly origin: "read" | "write" | "none";
   readonly context: CausalContext | "none";
-  /** The values on the screen, in this order. After a write, these may be more than its context covers. */
+  /**
+   * The values on the screen, in this order. After a write, these may be more than its context
+   * covers.
+   */
   readonly shown: readonly Dot[];
 }
 

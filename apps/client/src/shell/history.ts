@@ -1,5 +1,6 @@
 /**
- * The history of the shell, in the user's state directory. Only the user can read the file, because lines have keys and values.
+ * The history of the shell, in the user's state directory. Only the user can read the file, because
+ * lines have keys and values.
  */
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
@@ -8,7 +9,10 @@ import { ignoringErrors } from "../cli/errors.js";
 
 const LINES_MAX = 1_000;
 
-/** The lines of earlier sessions, newest first, as readline expects them. Empty if the file cannot be read. */
+/**
+ * The lines of earlier sessions, newest first, as readline expects them. Empty if the file cannot
+ * be read.
+ */
 export function loadHistory(path: string): string[] {
   const text = ignoringErrors(() => readFileSync(path, "utf8")) ?? "";
   let lines = text.split("\n").filter((line) => line !== "");

@@ -1,5 +1,6 @@
 /**
- * A session of the shell: runs each line, and remembers the server and the contexts that the next one uses.
+ * A session of the shell: runs each line, and remembers the server and the contexts that the next
+ * one uses.
  */
 import type { Access, Client } from "@vclock/sdk";
 import { closest } from "@vclock/toolkit/similar";
@@ -119,7 +120,10 @@ export class ShellSession {
     return this.progress?.asking(async () => this.ask?.(text));
   }
 
-  /** An argument of a command. Asks for it if it is missing. @throws UsageError when the user gives none */
+  /**
+   * An argument of a command. Asks for it if it is missing.
+   * @throws UsageError when the user gives none
+   */
   async word(word: string | undefined, what: string, { usage }: ShellCommand): Promise<string> {
     const given = word ?? (await this.question(`${what}: `));
     if (given === undefined || (given === "" && what === "key")) {

@@ -46,7 +46,10 @@ function fromOctal(escapes: string): string {
   return Buffer.from(digits.map((byte) => Number.parseInt(byte, 8))).toString();
 }
 
-/** Within single quotes, a backslash escapes nothing; within double quotes, only a double quote or a backslash. */
+/**
+ * Within single quotes, a backslash escapes nothing; within double quotes, only a double quote or a
+ * backslash.
+ */
 function mayEscape(quote: string, next: string): boolean {
   return quote === "" || (quote === '"' && (next === '"' || next === "\\"));
 }

@@ -17,7 +17,10 @@ function siteOf(first: number, last: number, more: Partial<WorkerSite> = {}): Wo
   return { name: "eu", parts: 64, first, last, updates: 0, logs: [LOG], ...more };
 }
 
-/** The default list, where workers have these sites; `undefined`: no server runs there. `null`: a worker without a page. */
+/**
+ * The default list, where workers have these sites; `undefined`: no server runs there. `null`: a
+ * worker without a page.
+ */
 function stateOf(sites: readonly (WorkerSite | null | undefined)[], serversSource = FROM_DEFAULT) {
   const servers = DEFAULT_SERVERS;
   const reports = servers.map(({ name, ...address }, index) => {

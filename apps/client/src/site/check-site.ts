@@ -1,5 +1,6 @@
 /**
- * Checks of workers together: whether they serve all parts, how far they have read the logs, and what NATS reports.
+ * Checks of workers together: whether they serve all parts, how far they have read the logs, and
+ * what NATS reports.
  */
 import { count, duration, escapeInLine, list } from "@vclock/toolkit/text";
 import { coverOf, rangeText, SILENT_MS, type WorkerSite } from "@vclock/toolkit/workers";
@@ -98,7 +99,10 @@ function unknownParts(site: string): Finding {
   );
 }
 
-/** Updates wait for those that they depend on. So a site also needs the logs that the sites it copies do. */
+/**
+ * Updates wait for those that they depend on. So a site also needs the logs that the sites it
+ * copies do.
+ */
 function missingCopies(site: string, reports: readonly WorkerSite[], call: Call): Finding[] {
   const [one] = reports;
   if (one === undefined) return [];

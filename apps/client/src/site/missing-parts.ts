@@ -58,7 +58,9 @@ function serves({ parts }: WorkerStart, { first, last }: Range, count: number): 
   return from <= last && to >= first;
 }
 
-/** A worker that is paused or overloaded still has its parts, and keeps its port from another one. */
+/**
+ * A worker that is paused or overloaded still has its parts, and keeps its port from another one.
+ */
 function howToWait({ servers }: ClusterState): string | undefined {
   const silent = servers.flatMap((server) =>
     !server.up && (server.code === "VC_TIMEOUT" || server.detail === "no-answer")

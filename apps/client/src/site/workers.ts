@@ -1,5 +1,6 @@
 /**
- * What workers of a site say of it. They are no members of a cluster: each has some parts of the keys, and none knows the others.
+ * What workers of a site say of it. They are no members of a cluster: each has some parts of the
+ * keys, and none knows the others.
  */
 import { ENTRY_CHANGES_MAX } from "@vclock/protocol";
 import { escapeInLine } from "@vclock/toolkit/text";
@@ -55,7 +56,10 @@ export function serversIn(
   return servers.filter((server) => addresses.has(formatAddress(server)));
 }
 
-/** Workers of earlier releases describe their site only on their HTTP port. Asks them at the default one. */
+/**
+ * Workers of earlier releases describe their site only on their HTTP port. Asks them at the default
+ * one.
+ */
 export async function withSites(state: ClusterState, settings: Settings): Promise<ClusterState> {
   const workers = workersIn(state);
   if (workers.length === 0) return state;
@@ -75,8 +79,8 @@ export async function withSites(state: ClusterState, settings: Settings): Promis
 }
 
 /**
- * Adds to each worker what it says of its site, and counts its lag in entries. Servers of the default list that do not run are left
- * out: a site has as many workers as it needs.
+ * Adds to each worker what it says of its site, and counts its lag in entries. Servers of the
+ * default list that do not run are left out: a site has as many workers as it needs.
  *
  * @param sites in the order of `servers`
  */
@@ -99,7 +103,8 @@ export function describeWorkers(
 }
 
 /**
- * If no server answers where workers ran, only these are missing, and not the other servers of the default list.
+ * If no server answers where workers ran, only these are missing, and not the other servers of the
+ * default list.
  *
  * @param workers how they were started
  */

@@ -21,7 +21,10 @@ import { commandLine } from "../cli/suggestions.js";
 import { serverOfNode, type Report } from "../cli/report.js";
 import type { View } from "../cli/style.js";
 
-/** What to do about each server that runs, but that TLS, a limit or a missing permission keeps from answering. By its name. */
+/**
+ * What to do about each server that runs, but that TLS, a limit or a missing permission keeps from
+ * answering. By its name.
+ */
 type Troubles = ReadonlyMap<string, Hint>;
 
 /**
@@ -108,7 +111,8 @@ function troublesOf({ servers }: ClusterState, security?: Security): Troubles {
 function serverTable(servers: readonly ServerState[], troubles: Troubles, view: View): string {
   const rows = serverRows(servers, troubles, view);
   const { columns: width, terminal } = view;
-  // A narrow terminal gets no ids, which the clocks below have, and if that is not enough no addresses.
+  // A narrow terminal gets no ids, which the clocks below have, and if that is not enough no
+  // addresses.
   const narrower = [
     rows,
     rows.map((row) => row.slice(0, 6)),
@@ -162,8 +166,9 @@ function numberCell(n: number, { terminal }: View, style?: (text: string) => str
 }
 
 /**
- * One row per node id, one column per server that is up. Counters behind those of another server are yellow. For workers, the
- * entry that each has come to in each log; it need not be the newest, if the others are of other parts.
+ * One row per node id, one column per server that is up. Counters behind those of another server
+ * are yellow. For workers, the entry that each has come to in each log; it need not be the newest,
+ * if the others are of other parts.
  */
 function clockTable(servers: readonly UpServer[], view: View): string {
   const { out } = view;

@@ -18,7 +18,10 @@ interface Listed {
 export interface UpServer extends Listed {
   readonly up: true;
   readonly status: ServerStatus;
-  /** How many operations other servers have and this one does not. For a worker: how many entries of logs it has still to read. */
+  /**
+   * How many operations other servers have and this one does not. For a worker: how many entries of
+   * logs it has still to read.
+   */
   readonly lag: number;
   /** What a worker of a site says of it. */
   readonly site?: WorkerSite;
@@ -110,7 +113,10 @@ export function describeReports(reports: readonly ServerReport[], cluster: strin
   return { cluster, servers };
 }
 
-/** Whether a server is ready, and connected to enough ready members for this consistency level. A worker has no members. */
+/**
+ * Whether a server is ready, and connected to enough ready members for this consistency level. A
+ * worker has no members.
+ */
 export function canServe({ servers }: ClusterState, level: string): boolean {
   const down = new Set(servers.filter(({ up }) => !up).map(({ name }) => name));
   if (level === "all" && servers.some((each) => !each.up || each.status.phase !== "serving"))

@@ -5,7 +5,10 @@ import { between } from "./between.js";
 
 type Fields = Readonly<Record<string, string>>;
 
-/** s1 starts, and does this with the key `color`. Its updates have the dots s1~a:1, s1~a:2 and so on. */
+/**
+ * s1 starts, and does this with the key `color`. Its updates have the dots s1~a:1, s1~a:2 and so
+ * on.
+ */
 function s1(...events: readonly (readonly [text: string, fields?: Fields])[]) {
   const builder = new ExecutionBuilder();
   builder.add("s1", [["s1", 1]], "start", { kind: "started" });

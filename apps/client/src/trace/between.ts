@@ -16,7 +16,10 @@ export interface Between {
   readonly a: TraceEvent;
   readonly b: TraceEvent;
   readonly order: CausalOrder;
-  /** Events from the earlier one to the later one, each a direct cause of the next. Empty if they are concurrent. */
+  /**
+   * Events from the earlier one to the later one, each a direct cause of the next. Empty if they
+   * are concurrent.
+   */
   readonly path: readonly TraceEvent[];
   /** The result in words. */
   readonly text: string;
@@ -88,7 +91,10 @@ function withDot(event: TraceEvent): string {
   return dot === undefined ? nameOf(event) : `${nameOf(event)} (dot ${escapeInLine(dot)})`;
 }
 
-/** For a user who gave the dots of two updates of one key, which are also the numbers of other events. */
+/**
+ * For a user who gave the dots of two updates of one key, which are also the numbers of other
+ * events.
+ */
 function dotHint({ execution, a, b }: Omit<Between, "text">, names: readonly string[]): string {
   const [first, second] = names.map((name) => updateOf(execution, name));
   if (updateDot(a) !== undefined && updateDot(b) !== undefined) return "";
@@ -125,7 +131,10 @@ function hintFor(name: EventName, executions: readonly Execution[]): string {
   return hostHint(host, [...new Set(executions.flatMap(({ hosts }) => hosts))]);
 }
 
-/** Finds an update by its dot: `s1~k3q9x7:84`, or `s1:84` as the page shows it. The latest, if a server had several ids. */
+/**
+ * Finds an update by its dot: `s1~k3q9x7:84`, or `s1:84` as the page shows it. The latest, if a
+ * server had several ids.
+ */
 function updateOf(execution: Execution, name: string): TraceEvent | undefined {
   return [...execution.all()].findLast((event) => {
     const dot = updateDot(event);

@@ -1,5 +1,6 @@
 /**
- * The report of `vc trace --check`: each violation with its line, what was expected, and a possible cause.
+ * The report of `vc trace --check`: each violation with its line, what was expected, and a possible
+ * cause.
  */
 import { checkExecution, type Violation } from "@vclock/trace";
 import { count } from "@vclock/toolkit/text";

@@ -53,8 +53,8 @@ export function onlyEvents(execution: Execution, events: readonly TraceEvent[]):
 }
 
 /**
- * Renumbers the events of each host from 1 without gaps, and removes all other events from the clocks. Strict readers of logs
- * expect this.
+ * Renumbers the events of each host from 1 without gaps, and removes all other events from the
+ * clocks. Strict readers of logs expect this.
  */
 export function renumber(execution: Execution): Execution {
   if (isWhole(execution)) return execution;

@@ -55,7 +55,8 @@ export async function areWorkers(
 }
 
 /**
- * Reads the events of all servers; those of each worker of a site are an execution. Servers that do not answer are in the remarks.
+ * Reads the events of all servers; those of each worker of a site are an execution. Servers that do
+ * not answer are in the remarks.
  *
  * @throws NotAllowedError when no server shows its events to this user
  */

@@ -63,9 +63,11 @@ function printOf(
 }
 
 /**
- * Rewrites the flags that oclif cannot parse, so that each has exactly one value: those for pictures, and `--between`.
+ * Rewrites the flags that oclif cannot parse, so that each has exactly one value: those for
+ * pictures, and `--between`.
  *
- * A picture is written only to a file with its extension: `vc trace --svg run.log` must not overwrite the log.
+ * A picture is written only to a file with its extension: `vc trace --svg run.log` must not
+ * overwrite the log.
  *
  * @example
  * separateValues(["--svg", "run.log"]) //=> ["--svg=-", "run.log"]

@@ -30,7 +30,10 @@ export function timeOf({ fields }: Pick<TraceEvent, "fields">): number | undefin
   return undefined;
 }
 
-/** Logs count seconds, milliseconds, microseconds or nanoseconds. The size of the number tells which. */
+/**
+ * Logs count seconds, milliseconds, microseconds or nanoseconds. The size of the number tells
+ * which.
+ */
 function fromEpoch(count: number): number {
   if (count < 1e11) return count * 1_000;
   if (count < 1e14) return count;

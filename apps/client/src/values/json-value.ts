@@ -1,6 +1,7 @@
 /**
- * Values as JSON, and back, in two notations. That of arguments and output shows dates as strings. From that of the files of `vc export`,
- * `vc import` makes exactly the same value: it also has `$date`, `$raw` and `$object`.
+ * Values as JSON, and back, in two notations. That of arguments and output shows dates as strings.
+ * From that of the files of `vc export`, `vc import` makes exactly the same value: it also has
+ * `$date`, `$raw` and `$object`.
  */
 import {
   BIGINT_FIELD,
@@ -61,7 +62,10 @@ export function fileValueOf(value: Storable): unknown {
   return value.tag === 0 ? toJson(value.bytes) : rawToJson(value);
 }
 
-/** The value of a version, to write it again. One that the SDK cannot decode is written byte for byte. */
+/**
+ * The value of a version, to write it again. One that the SDK cannot decode is written byte for
+ * byte.
+ */
 export function storableOf(version: Version): Storable {
   return version.type === "value" ? version.value : raw(version.raw.tag, version.raw.bytes);
 }
@@ -70,7 +74,10 @@ function rawToJson({ tag, bytes }: Pick<RawValue, "tag" | "bytes">): unknown {
   return { $raw: { tag, bytes: toBase64(bytes) } };
 }
 
-/** The inverse of {@link toJson}, except for dates. @throws UsageError if a special field has invalid content */
+/**
+ * The inverse of {@link toJson}, except for dates.
+ * @throws UsageError if a special field has invalid content
+ */
 export function fromJson(value: unknown, notation: Notation = PLAIN): Storable {
   checkDepth(value, 0);
   return read(value, notation) as Storable;

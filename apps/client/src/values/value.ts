@@ -30,7 +30,10 @@ export function bytesOf(version: Version): Uint8Array {
   return binaryOf(version) ?? Buffer.from(plainText(version));
 }
 
-/** What a value is if it is not text, in the words of the page. `data`: something that JSON lacks, such as a date. */
+/**
+ * What a value is if it is not text, in the words of the page. `data`: something that JSON lacks,
+ * such as a date.
+ */
 export function kindOf(version: Version): "JSON" | "data" | "bytes" | undefined {
   if (version.type === "undecodable" || version.value instanceof Uint8Array) return "bytes";
   if (typeof version.value === "string") return undefined;
@@ -42,7 +45,10 @@ export function oneLine(text: string, columns: number): string {
   return shortenMiddle(escapeInLine(shortenMiddle(text, columns)), columns);
 }
 
-/** Leaves out the middle, because long values often differ only at their ends. `columns` is at least 3. */
+/**
+ * Leaves out the middle, because long values often differ only at their ends. `columns` is at least
+ * 3.
+ */
 export function shortenMiddle(text: string, columns: number): string {
   // Splits no more than it needs: the text may have a megabyte.
   const units = columns * 2;
@@ -88,8 +94,8 @@ function showBytes(bytes: Uint8Array): string {
  * Parses a value given as JSON.
  *
  * @param hint for text that is not JSON
- * @throws UsageError when the text is not JSON, JavaScript would change a number or drop a field in it, or a `$binary`, `$bigint` or
- *   `$number` in it is invalid
+ * @throws UsageError when the text is not JSON, JavaScript would change a number or drop a field in
+ *   it, or a `$binary`, `$bigint` or `$number` in it is invalid
  */
 export function parseJsonValue(text: string, hint: Hint = QUOTE_JSON): Data {
   let parsed: unknown;
@@ -106,7 +112,8 @@ export function parseJsonValue(text: string, hint: Hint = QUOTE_JSON): Data {
 /**
  * Rejects fields that JavaScript would silently drop, and numbers that it would change.
  *
- * @param isExport an export has a large double as JavaScript prints it, with zeros in place of its last digits
+ * @param isExport an export has a large double as JavaScript prints it, with zeros in place of its
+ *   last digits
  * @throws UsageError
  */
 export function checkLossless(json: string, { isExport = false } = {}): void {

@@ -53,7 +53,10 @@ export class Commands {
   }
 }
 
-/** The cluster that all test files share; it starts when the first one asks. Use keys of your own, and leave the servers running. */
+/**
+ * The cluster that all test files share; it starts when the first one asks. Use keys of your own,
+ * and leave the servers running.
+ */
 export async function sharedCluster(): Promise<Commands & { readonly page: string }> {
   const answer = await new Promise<string>((resolve, reject) => {
     let text = "";

@@ -1,5 +1,6 @@
 /**
- * Starts a cluster for all test files when the first one asks for it (see `sharedCluster`), and stops it after the last.
+ * Starts a cluster for all test files when the first one asks for it (see `sharedCluster`), and
+ * stops it after the last.
  */
 import { type AddressInfo, createServer } from "node:net";
 
@@ -7,7 +8,9 @@ import type { TestProject } from "vitest/node";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** The port that tells the ports of the cluster: that of its page, then those of the servers. */
+    /**
+     * The port that tells the ports of the cluster: that of its page, then those of the servers.
+     */
     sharedCluster: number;
   }
 }

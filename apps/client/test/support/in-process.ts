@@ -1,5 +1,6 @@
 /**
- * Runs a command of `vc` in this process, from source. This is the same as a process, without the time that Node needs to start.
+ * Runs a command of `vc` in this process, from source. This is the same as a process, without the
+ * time that Node needs to start.
  */
 import { join } from "node:path";
 
@@ -24,7 +25,8 @@ export async function runCommand(
     ...emitter.listeners("exit"),
     ...emitter.listeners("error"),
   ]);
-  // Nothing is remembered. In tests, oclif also warns about commands that fail before they have parsed their flags.
+  // Nothing is remembered. In tests, oclif also warns about commands that fail before they have
+  // parsed their flags.
   Object.assign(process.env, { XDG_STATE_HOME: "/dev/null", ...env, NODE_ENV: "production" });
   for (const stream of ["stdout", "stderr"] as const) {
     process[stream].write = (text: string | Uint8Array, ...more: unknown[]): boolean => {

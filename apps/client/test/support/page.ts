@@ -1,11 +1,15 @@
 /**
- * The servers' page in a real Chromium. The tests of a file share one page, because loading it takes longer than most tests.
+ * The servers' page in a real Chromium. The tests of a file share one page, because loading it
+ * takes longer than most tests.
  */
 import { launch, open } from "@vclock/toolkit/browser";
 import type { Browser, Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-/** When a key changes, its buttons wait for half a second, because they may have moved. A test need not wait. */
+/**
+ * When a key changes, its buttons wait for half a second, because they may have moved. A test need
+ * not wait.
+ */
 const WITHOUT_PAUSE = `(() => {
   const { setTimeout } = globalThis;
   globalThis.setTimeout = (work, ms, ...more) => setTimeout(work, ms === 500 ? 0 : ms, ...more);

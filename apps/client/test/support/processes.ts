@@ -118,7 +118,10 @@ export class Documents<T = any> {
 /** An event that `vc serve --json` printed. */
 export type ServeEvent = Readonly<Record<string, unknown>> & { readonly event: string };
 
-/** A running `vc serve --json`; without admin ports and a data folder, unless the flags say otherwise. */
+/**
+ * A running `vc serve --json`; without admin ports and a data folder, unless the flags say
+ * otherwise.
+ */
 export class Serving extends Documents<ServeEvent> {
   constructor(...flags: readonly string[]) {
     const admin = flags.includes("--admin-ports") ? [] : ["--admin-ports", "none"];

@@ -1,5 +1,6 @@
 /**
- * The files of a protected cluster: certificates, a secret, users, and a config file that names them.
+ * The files of a protected cluster: certificates, a secret, users, and a config file that names
+ * them.
  */
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

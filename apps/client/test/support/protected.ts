@@ -60,7 +60,10 @@ export class ProtectedCluster {
     return token;
   }
 
-  /** Makes the user's token worthless. @returns another one, which works as soon as the servers know the users again */
+  /**
+   * Makes the user's token worthless.
+   * @returns another one, which works as soon as the servers know the users again
+   */
   renewToken(user: string): string {
     this.#tokens.delete(user);
     return this.token(user);
@@ -74,7 +77,10 @@ export class ProtectedCluster {
     return connect({ ...options, tls: { ca: readFileSync(this.#files.path("certs/ca.crt")) } });
   }
 
-  /** Stops s1, which serves the page, and starts it again. @param meanwhile called while it is down */
+  /**
+   * Stops s1, which serves the page, and starts it again.
+   * @param meanwhile called while it is down
+   */
   async restart(meanwhile: () => Promise<void> = async () => {}): Promise<void> {
     await this.#servers[0]?.stop();
     try {

@@ -1,4 +1,7 @@
-/** Real nginx and HAProxy, with the configurations of the guide. Only addresses and paths are replaced. */
+/**
+ * Real nginx and HAProxy, with the configurations of the guide. Only addresses and paths are
+ * replaced.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Preloaded into a server: shifts `Date.now` by the milliseconds in the file that `CLOCK_FILE` names. */
+/**
+ * Preloaded into a server: shifts `Date.now` by the milliseconds in the file that `CLOCK_FILE`
+ * names.
+ */
 const { readFileSync } = require("node:fs");
 
 const now = Date.now;

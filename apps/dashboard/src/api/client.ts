@@ -27,7 +27,9 @@ interface Problem extends Applied {
   readonly code: string;
 }
 
-/** Longer than any answer takes: a server that hangs must not hold up the requests after this one. */
+/**
+ * Longer than any answer takes: a server that hangs must not hold up the requests after this one.
+ */
 const ANSWER_MS = 15_000;
 
 type HeaderMap = Readonly<Record<string, string>>;
@@ -66,7 +68,10 @@ function unreachable(isWrite: boolean): ApiError {
   return new ApiError("The dashboard's server does not answer.", "unreachable", applied);
 }
 
-/** Routes under /v1/ answer with problem documents, the page's own routes with `error`, and proxies with anything. */
+/**
+ * Routes under /v1/ answer with problem documents, the page's own routes with `error`, and proxies
+ * with anything.
+ */
 async function errorOf(response: Response, isWrite: boolean): Promise<ApiError> {
   const { status } = response;
   const answer = ((await response.json().catch(() => null)) ?? {}) as Partial<Problem> & {
@@ -121,7 +126,10 @@ export function readKeys(query: Listing & { readonly search?: string }): Promise
   return get("/api/keys", { ...query, conflicts: query.conflicts && "1" });
 }
 
-/** Keys with a prefix; those that continue alike up to one of the delimiters are counted as a branch. */
+/**
+ * Keys with a prefix; those that continue alike up to one of the delimiters are counted as a
+ * branch.
+ */
 export function readLevel(
   query: Listing & { readonly prefix: string; readonly delimiters: string },
 ): Promise<LevelPage> {
@@ -159,7 +167,10 @@ export const NOTHING_SEEN = "none";
 
 export interface Writing extends Asking {
   readonly key: string;
-  /** Of the read that the reader saw, or {@link NOTHING_SEEN}: the write replaces what it covers, and keeps everything else. */
+  /**
+   * Of the read that the reader saw, or {@link NOTHING_SEEN}: the write replaces what it covers,
+   * and keeps everything else.
+   */
   readonly context: string;
 }
 
@@ -188,7 +199,10 @@ export function remove(writing: Writing): Promise<Written> {
   return write(writing, { method: "DELETE" });
 }
 
-/** Adds to a counter. If the answer is lost, retries: that counts once, or fails with an unknown outcome. */
+/**
+ * Adds to a counter. If the answer is lost, retries: that counts once, or fails with an unknown
+ * outcome.
+ */
 export async function add(key: string, amount: number): Promise<Written> {
   const id = crypto.getRandomValues(new Uint32Array(4)).join("-");
   const path = `/v1/counters/${encodeURIComponent(key)}?amount=${amount}`;

@@ -20,7 +20,9 @@ export async function* linesOf(response: Response): AsyncGenerator<string, void>
   }
 }
 
-/** Server-sent events. An `EventSource` could read them, but cannot send the header with the token. */
+/**
+ * Server-sent events. An `EventSource` could read them, but cannot send the header with the token.
+ */
 export async function* eventsOf(
   response: Response,
 ): AsyncGenerator<{ event: string; data: string }, void> {

@@ -1,4 +1,7 @@
-/** Values that this page has read, so that the server need not send them again. It always sends those that can change: of counters, and merged ones. */
+/**
+ * Values that this page has read, so that the server need not send them again. It always sends
+ * those that can change: of counters, and merged ones.
+ */
 import type { RawValue, Reading, Version } from "./types.js";
 
 /** A value has a megabyte at most. */
@@ -13,7 +16,10 @@ export class KnownValues {
     return dots.length === 0 ? undefined : dots.join(",");
   }
 
-  /** Fills in what the server left out, and keeps the rest. @returns `undefined` when a value is not known any more */
+  /**
+   * Fills in what the server left out, and keeps the rest.
+   * @returns `undefined` when a value is not known any more
+   */
   complete(reading: Reading<Partial<Version>>): Reading | undefined {
     const versions: Version[] = [];
     for (const version of reading.versions) {

@@ -1,8 +1,10 @@
 /**
- * Brings the server's news to this tab: through the worker that all tabs share, or through a connection of the tab's own.
+ * Brings the server's news to this tab: through the worker that all tabs share, or through a
+ * connection of the tab's own.
  *
- * The tab connects by itself if the browser has no such worker, or if only the worker cannot connect: a certificate that the user accepted
- * in spite of the browser's warning counts for tabs, not for workers.
+ * The tab connects by itself if the browser has no such worker, or if only the worker cannot
+ * connect: a certificate that the user accepted in spite of the browser's warning counts for tabs,
+ * not for workers.
  */
 import { type News, NewsHub, type TabMessage } from "./news.js";
 

@@ -33,7 +33,10 @@ export function useCluster(): Cluster {
 }
 
 const TICK_MS = 1_000;
-/** A server sends a heartbeat every second. After so many ticks without one, it hangs. Ticks do not count while a tab sleeps. */
+/**
+ * A server sends a heartbeat every second. After so many ticks without one, it hangs. Ticks do not
+ * count while a tab sleeps.
+ */
 const SILENT_TICKS_MAX = 5;
 
 /** @param token the user's token @param logins reconnects whenever this changes */

@@ -1,5 +1,6 @@
 /**
- * The server's stream of news, once for all tabs: a browser opens at most six connections to a server, and each stream keeps one.
+ * The server's stream of news, once for all tabs: a browser opens at most six connections to a
+ * server, and each stream keeps one.
  *
  * Runs in a worker that the tabs share, or in the page where there is none.
  */
@@ -24,7 +25,10 @@ export type News =
 export type TabMessage = { readonly token: string | undefined } | "goodbye";
 
 const TICK_MS = 1_000;
-/** After this many ticks without an event, the stream is reopened: its server may have moved or lost the connection. */
+/**
+ * After this many ticks without an event, the stream is reopened: its server may have moved or lost
+ * the connection.
+ */
 const SILENT_TICKS_MAX = 10;
 const AGAIN_MS = 1_000;
 

@@ -1,4 +1,6 @@
-/** What the browser keeps for this page. Where it blocks site data or has no room, nothing is kept. */
+/**
+ * What the browser keeps for this page. Where it blocks site data or has no room, nothing is kept.
+ */
 
 /** For this tab until it is closed, or for all tabs. */
 type Area = "sessionStorage" | "localStorage";

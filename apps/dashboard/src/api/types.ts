@@ -114,7 +114,9 @@ export interface Version {
   /** When it was written, and by which user, as far as the servers have recorded it. */
   readonly writtenAtMs?: number;
   readonly user?: string;
-  /** For a counter: the servers that accepted increments. Servers of earlier releases leave it out. */
+  /**
+   * For a counter: the servers that accepted increments. Servers of earlier releases leave it out.
+   */
   readonly countedBy?: readonly string[];
   /** When it expires, by the browser's clock. */
   readonly expiresAtMs?: number | undefined;

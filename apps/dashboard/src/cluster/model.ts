@@ -18,7 +18,10 @@ export interface Wire {
   readonly isUp: boolean;
 }
 
-/** Each pair of members. They are connected when both that can be asked say so, and at least one can. */
+/**
+ * Each pair of members. They are connected when both that can be asked say so, and at least one
+ * can.
+ */
 export function wiresOf({ members }: Cluster): Wire[] {
   const wires: Wire[] = [];
   for (const [i, a] of members.entries()) {
@@ -34,7 +37,10 @@ function says({ status }: Member, peer: string): boolean | undefined {
   return status?.peers.find(({ name }) => name === peer)?.up;
 }
 
-/** A server's node id and clock: its own word, or what this page's server last heard of one that has no page. */
+/**
+ * A server's node id and clock: its own word, or what this page's server last heard of one that has
+ * no page.
+ */
 export function knownOf(
   { members }: Cluster,
   { name, status, isConnected }: Member,

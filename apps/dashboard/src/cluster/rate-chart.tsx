@@ -1,4 +1,6 @@
-/** Updates per second in the last minute, as steps: each stands for the time between two samples. */
+/**
+ * Updates per second in the last minute, as steps: each stands for the time between two samples.
+ */
 import { HISTORY_MS, type Rate } from "./rates.js";
 
 const WIDTH = 60;

@@ -3,7 +3,10 @@ import { describe, expect, it } from "vitest";
 import type { Cluster } from "../api/types.js";
 import { addressFlags, conflictsOf, coverIn, logState, shareFlag } from "./site.js";
 
-/** Workers of a site with 8 parts, by the parts and conflicts of each. `undefined`: it does not answer. */
+/**
+ * Workers of a site with 8 parts, by the parts and conflicts of each. `undefined`: it does not
+ * answer.
+ */
 function siteOf(
   ...workers: (readonly [first: number, last: number, conflicts: number] | undefined)[]
 ) {

@@ -13,7 +13,10 @@ export function ownSite({ members }: Cluster): WorkerSite | undefined {
   return members.find(({ isSelf }) => isSelf)?.status?.site;
 }
 
-/** The workers that serve all parts together, as far as there are any, and the parts that none serves. */
+/**
+ * The workers that serve all parts together, as far as there are any, and the parts that none
+ * serves.
+ */
 export function coverIn({ members }: Cluster) {
   return coverOf(
     members.flatMap(({ status }) =>
@@ -31,14 +34,20 @@ export function endsOf({ members }: Cluster): readonly Pick<WorkerLog, "name" | 
   return [...ends].map(([name, end]) => ({ name, end }));
 }
 
-/** How many keys are in conflict; `undefined` if the user may not see it. Each worker of a site knows only its own. */
+/**
+ * How many keys are in conflict; `undefined` if the user may not see it. Each worker of a site
+ * knows only its own.
+ */
 export function conflictsOf(cluster: Cluster): number | undefined {
   const self = cluster.members.find(({ isSelf }) => isSelf)?.status;
   if (cluster.site === undefined || self === undefined) return self?.conflicts;
   return coverIn(cluster).workers.reduce((sum, { conflicts }) => sum + conflicts, 0);
 }
 
-/** The flag of `vc serve` for a range: that of one of several equal shares, if it is one. It then has a place in the list of servers. */
+/**
+ * The flag of `vc serve` for a range: that of one of several equal shares, if it is one. It then
+ * has a place in the list of servers.
+ */
 export function shareFlag({ first, last }: Range, parts: number): string {
   const count = Math.round(parts / (last - first + 1));
   const place = Math.ceil((first * count) / parts) + 1;
@@ -48,7 +57,8 @@ export function shareFlag({ first, last }: Range, parts: number): string {
 }
 
 /**
- * The flags for the address of a worker that has just stopped, if the page still shows it. Its page is 1000 below its port.
+ * The flags for the address of a worker that has just stopped, if the page still shows it. Its page
+ * is 1000 below its port.
  *
  * @param share as `shareFlag` gives it; a worker has the number of its share in its name
  */

@@ -35,7 +35,10 @@ export function bytesOf({ tag, base64 }: RawValue): string {
 /** Longer values are no numbers, so their versions never change. */
 const COUNTER_LENGTH_MAX = 12;
 
-/** The live versions of a key, as one text. It has the numbers as well: the value of a counter can change while its dot stays. */
+/**
+ * The live versions of a key, as one text. It has the numbers as well: the value of a counter can
+ * change while its dot stays.
+ */
 export function dotsOf(reading: Reading | undefined): string | undefined {
   const versions = reading?.versions.map(({ dot, value: { base64 } }) =>
     base64.length > COUNTER_LENGTH_MAX ? dot : `${dot}=${base64}`,
@@ -43,7 +46,10 @@ export function dotsOf(reading: Reading | undefined): string | undefined {
   return versions?.concat(reading?.merged ?? []).join(" ");
 }
 
-/** Whether a reading knows of a write that another one lacks. One that only lags behind does not count. */
+/**
+ * Whether a reading knows of a write that another one lacks. One that only lags behind does not
+ * count.
+ */
 export function hasChanged(seen: Reading, latest: Reading): boolean {
   const isOther = ({ dot, value }: Version) =>
     seen.versions.some((before) => before.dot === dot && before.value.base64 !== value.base64);

@@ -1,4 +1,7 @@
-/** The live versions of a key, side by side, and the ways to change the value or to resolve a conflict. */
+/**
+ * The live versions of a key, side by side, and the ways to change the value or to resolve a
+ * conflict.
+ */
 import { list } from "@vclock/toolkit/text";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -26,7 +29,10 @@ export function Siblings({
   form,
 }: {
   edited: EditedKey;
-  /** Takes the place of a single value while it is edited. Without one, there are only the ways to resolve a conflict. */
+  /**
+   * Takes the place of a single value while it is edited. Without one, there are only the ways to
+   * resolve a conflict.
+   */
   form?: ComponentChildren;
 }) {
   const { editing, task, whyNot, act } = edited;
@@ -67,7 +73,8 @@ export function Siblings({
         <div class="siblings">
           {versions.map((version, i) => (
             <SiblingCard
-              // The buttons of a single value stay while other clients replace it, so that a click or the focus is not lost.
+              // The buttons of a single value stay while other clients replace it, so that a click
+              // or the focus is not lost.
               key={isConflict ? version.dot : "only"}
               {...{ version, merged }}
               number={isConflict ? i : undefined}
@@ -184,7 +191,10 @@ function Headline({ versions }: { versions: readonly Version[] }) {
   );
 }
 
-/** Increments an integer. Clicks during a request are summed up and sent after it, so that none is lost. */
+/**
+ * Increments an integer. Clicks during a request are summed up and sent after it, so that none is
+ * lost.
+ */
 function CounterButtons({ edited: { task, add } }: { edited: EditedKey }) {
   const [due, setDue] = useState(0);
   useEffect(() => {

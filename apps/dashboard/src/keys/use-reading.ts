@@ -6,7 +6,10 @@ import { useAnswer } from "../ui/answer.js";
 import { messageOf } from "../ui/task.js";
 import type { Held } from "./model.js";
 
-/** What each server holds by itself, in the order of the members; none until they have answered. Workers of a site are not asked. */
+/**
+ * What each server holds by itself, in the order of the members; none until they have answered.
+ * Workers of a site are not asked.
+ */
 export function useHeld(key: string): readonly [readonly Held[], () => Promise<unknown>] {
   const { members, site } = useCluster();
   const canAnswer = new Set(

@@ -53,7 +53,10 @@ export function PlaygroundView({ playground }: { playground: PlaygroundState }) 
   );
 }
 
-/** The servers with the clocks of what was read from them, where those are newer than what they last said. */
+/**
+ * The servers with the clocks of what was read from them, where those are newer than what they last
+ * said.
+ */
 function withReadings(cluster: Cluster, held: readonly Held[]): Cluster {
   const members = cluster.members.map((member) => {
     const { status } = member;

@@ -102,7 +102,10 @@ function Resolve({ refreshHeld }: Pick<Props, "refreshHeld">) {
 interface Progress {
   /** The current step, from 0. */
   readonly at: number;
-  /** The live versions of all servers as the step began; `undefined` until the servers have answered. */
+  /**
+   * The live versions of all servers as the step began; `undefined` until the servers have
+   * answered.
+   */
   readonly before: string | undefined;
 }
 
@@ -111,7 +114,10 @@ const START: Progress = { at: 0, before: undefined };
 
 let left: Progress | undefined;
 
-/** Where the tour stands. It is kept while the reader looks at another view, and when the page is loaded again. */
+/**
+ * Where the tour stands. It is kept while the reader looks at another view, and when the page is
+ * loaded again.
+ */
 function useProgress(): [Progress, (progress: Progress) => void] {
   const [progress, setProgress] = useState(
     () => left ?? (storedJson(STORED) as Progress | null) ?? START,

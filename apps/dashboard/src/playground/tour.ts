@@ -1,6 +1,6 @@
 /**
- * The guided tour: five steps from a value to a conflict and out of it. A step is done when the cluster shows it, and all steps before it
- * are done.
+ * The guided tour: five steps from a value to a conflict and out of it. A step is done when the
+ * cluster shows it, and all steps before it are done.
  */
 import type { Cluster, PlaygroundState, Reading } from "../api/types.js";
 import { allVersions, type Held, isSplit, standingOf } from "../keys/model.js";
@@ -100,7 +100,10 @@ export function nextStep(at: number, scene: Scene, roles: Roles): number {
   return step?.needs?.(scene, roles) === false ? at - 1 : at;
 }
 
-/** Whether a server holds several values. Different values at different servers may only be on their way. */
+/**
+ * Whether a server holds several values. Different values at different servers may only be on their
+ * way.
+ */
 export function isInConflict(held: readonly Held[]): boolean {
   return held.some(({ reading }) => reading !== undefined && reading.versions.length > 1);
 }

@@ -1,6 +1,6 @@
 /**
- * The space–time diagram: a line per server, time downwards, messages as arrows. Only the rows in sight are drawn, so ten thousand
- * events scroll as smoothly as ten.
+ * The space–time diagram: a line per server, time downwards, messages as arrows. Only the rows in
+ * sight are drawn, so ten thousand events scroll as smoothly as ten.
  */
 import { type LayoutItem, showControls, type TraceEvent } from "@vclock/trace";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
@@ -156,7 +156,10 @@ function reveal(box: HTMLDivElement | null, geometry: Geometry, { row }: LayoutI
   }
 }
 
-/** Stays with the newest events, or with what the reader looks at when more is drawn above it or the zoom changes. */
+/**
+ * Stays with the newest events, or with what the reader looks at when more is drawn above it or the
+ * zoom changes.
+ */
 function useAnchor(
   box: { readonly current: HTMLDivElement | null },
   { isLive, isFollowing, row }: DiagramProps,

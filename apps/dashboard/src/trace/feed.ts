@@ -23,8 +23,9 @@ export function feedEvents({ host, server, events }: TraceNews): FeedEvent[] {
 }
 
 /**
- * The latest by the servers' wall clocks, in the given order. The order alone does not say which they are: at first, each server tells all
- * that it has kept, and the one that serves the page is the quickest.
+ * The latest by the servers' wall clocks, in the given order. The order alone does not say which
+ * they are: at first, each server tells all that it has kept, and the one that serves the page is
+ * the quickest.
  */
 export function latestOf<E extends { readonly atMs?: number }>(
   events: readonly E[],

@@ -1,5 +1,6 @@
 /**
- * What the diagram shows: events of some source, those that the reader wants to see, as an execution laid out.
+ * What the diagram shows: events of some source, those that the reader wants to see, as an
+ * execution laid out.
  */
 import {
   type Execution,
@@ -81,7 +82,10 @@ export function fits(
   return text.toLowerCase().includes(wanted);
 }
 
-/** Draws the latest events that fit, at most so many. Causality that runs through others is kept. O(events × hosts). */
+/**
+ * Draws the latest events that fit, at most so many. Causality that runs through others is kept.
+ * O(events × hosts).
+ */
 export function pictureOf(
   events: readonly SourceEvent[],
   filter: Filter,
@@ -132,8 +136,8 @@ export function sourceEvents(execution: Execution, events: Iterable<TraceEvent>)
 }
 
 /**
- * The events that show their time: the first of each second at each host. Every host has its own clock, and rows say nothing of time, so the
- * diagram has no common time axis.
+ * The events that show their time: the first of each second at each host. Every host has its own
+ * clock, and rows say nothing of time, so the diagram has no common time axis.
  */
 export function timedEvents(picture: Picture): ReadonlyMap<TraceEvent, number> {
   const timed = new Map<TraceEvent, number>();

@@ -15,7 +15,10 @@ interface ToolbarProps {
   readonly isPaused: boolean;
   readonly setPaused: (isPaused: boolean) => void;
   readonly open: (file: File) => void;
-  /** Whether these are our servers' events; those of a log stand still, have no kinds, and may have no keys. */
+  /**
+   * Whether these are our servers' events; those of a log stand still, have no kinds, and may have
+   * no keys.
+   */
   readonly isLive: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** The picture of the live feed or of a log, redrawn as events come in, but never so often that the page would stutter. */
+/**
+ * The picture of the live feed or of a log, redrawn as events come in, but never so often that the
+ * page would stutter.
+ */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { FEED_DRAWN_MAX, FEED_EVENTS_MAX, type LiveFeed } from "./feed.js";
 import { type Filter, type Picture, pictureOf, type SourceEvent } from "./model.js";

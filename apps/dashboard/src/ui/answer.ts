@@ -10,7 +10,10 @@ export interface Question<T> {
   /** Asks again whenever this changes. By default, whenever a server's clock has moved. */
   readonly pulse?: string;
   readonly ask: () => Promise<T>;
-  /** Whether an answer is complete. If not, the question is asked again soon, whatever the pulse does. */
+  /**
+   * Whether an answer is complete. If not, the question is asked again soon, whatever the pulse
+   * does.
+   */
   readonly isWhole: (answer: T) => boolean;
 }
 
@@ -19,7 +22,10 @@ export function useAnswer<T>(question: Question<T>): readonly [T | undefined, ()
   const cluster = useCluster();
   const { pulse = pulseOf(cluster), ask, isWhole } = question;
   const [answer, setAnswer] = useState<{ readonly value: T }>();
-  /** The number of the last question, and that of the answer that is shown: one that was overtaken is dropped. */
+  /**
+   * The number of the last question, and that of the answer that is shown: one that was overtaken
+   * is dropped.
+   */
   const asked = useRef(0);
   const shown = useRef(0);
   const refresh = async () => {

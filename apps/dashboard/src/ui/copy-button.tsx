@@ -35,7 +35,9 @@ async function copy(text: string): Promise<boolean> {
   }
 }
 
-/** Browsers have no `navigator.clipboard` on pages that come over plain HTTP from another machine. */
+/**
+ * Browsers have no `navigator.clipboard` on pages that come over plain HTTP from another machine.
+ */
 function copySelected(text: string): boolean {
   const field = document.createElement("textarea");
   const before = document.activeElement;

@@ -1,6 +1,7 @@
 /**
- * A link to the guide of this page. It is on GitHub, as the links in the servers' error documents are: a server has no guides. It opens in a
- * tab of its own, because this one may hold text that the reader has typed.
+ * A link to the guide of this page. It is on GitHub, as the links in the servers' error documents
+ * are: a server has no guides. It opens in a tab of its own, because this one may hold text that
+ * the reader has typed.
  */
 import type { ComponentChildren } from "preact";
 

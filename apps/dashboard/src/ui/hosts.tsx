@@ -7,7 +7,10 @@ import { shortNames } from "./short-names.js";
 
 const COLOURS = 10;
 
-/** `h0` … `h9`, by the server's place among the members. Sites have colours, too, from the last one on. */
+/**
+ * `h0` … `h9`, by the server's place among the members. Sites have colours, too, from the last one
+ * on.
+ */
 export function hostClass({ members }: Cluster, server: string): string {
   const at = members.findIndex(({ name }) => name === server);
   if (at >= 0) return `h${at % COLOURS}`;
@@ -22,7 +25,10 @@ export function serverOf(node: string): string {
   return end > 0 ? node.slice(0, end) : node;
 }
 
-/** A dot in short: `s1:84` of `s1~k3q9x7…:84`, or `s1~k3q9:84` beside a dot of another id of that server. */
+/**
+ * A dot in short: `s1:84` of `s1~k3q9x7…:84`, or `s1~k3q9:84` beside a dot of another id of that
+ * server.
+ */
 export function shortDot(dot: string, others: readonly string[] = []): string {
   const end = dot.lastIndexOf(":");
   const nodes = others.map((other) => other.slice(0, other.lastIndexOf(":")));
@@ -83,7 +89,10 @@ export function ShortName({ name, short = name }: { name: string; short: string 
   );
 }
 
-/** A link to the page of another server. The browser keeps a token for one server's page only, so the other one asks again. */
+/**
+ * A link to the page of another server. The browser keeps a token for one server's page only, so
+ * the other one asks again.
+ */
 export function PageLink({ page, text }: { page: string; text: string }) {
   const { token } = useSession();
   return (

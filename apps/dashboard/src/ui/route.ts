@@ -1,4 +1,7 @@
-/** Where in the page one is: `#/keys/color`, or `#/keys?prefix=flags%2F`. Links, the back button and bookmarks work. */
+/**
+ * Where in the page one is: `#/keys/color`, or `#/keys?prefix=flags%2F`. Links, the back button and
+ * bookmarks work.
+ */
 import { useEffect, useState } from "preact/hooks";
 
 const VIEWS = ["cluster", "keys", "trace", "playground"] as const;

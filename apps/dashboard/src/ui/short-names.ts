@@ -1,7 +1,8 @@
 /** Names for narrow places, such as the head of a column. Names that differ stay different. */
 
 /**
- * Shortens names to a number of characters. The part that all have in common goes first, then the middle of each; `…` stands for both.
+ * Shortens names to a number of characters. The part that all have in common goes first, then the
+ * middle of each; `…` stands for both.
  *
  * @param lengthMax 6 or more, so that there is room for a number where names differ too little
  * @returns the short names by the whole ones

@@ -1,4 +1,7 @@
-/** Asks for a token: in place of the views, or above them, so that nothing that was typed there is lost. */
+/**
+ * Asks for a token: in place of the views, or above them, so that nothing that was typed there is
+ * lost.
+ */
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Asking, signIn, signOut, wantSignIn } from "../api/session.js";
 import { Button, submitting } from "../ui/controls.js";

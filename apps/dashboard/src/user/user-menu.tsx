@@ -3,7 +3,9 @@ import { signOut, wantSignIn } from "../api/session.js";
 import type { Me } from "../api/types.js";
 import { Button } from "../ui/controls.js";
 
-/** Asks before texts are lost that are not written, as the browser does before it closes the page. */
+/**
+ * Asks before texts are lost that are not written, as the browser does before it closes the page.
+ */
 function leave(): void {
   const closing = new Event("beforeunload", { cancelable: true });
   const hasTexts = !globalThis.dispatchEvent(closing);

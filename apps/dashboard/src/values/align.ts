@@ -1,7 +1,10 @@
 /** Finds what two lists have in common, in their order. */
 import { diffArrays } from "diff";
 
-/** Neighbouring items of two lists: equal ones, or those that each list has in place of the other's, if any. */
+/**
+ * Neighbouring items of two lists: equal ones, or those that each list has in place of the other's,
+ * if any.
+ */
 export interface Stretch<T> {
   readonly isSame: boolean;
   readonly first: readonly T[];
@@ -47,7 +50,10 @@ function changesOf(
   return [{ count: start }, ...changes, { count: end }];
 }
 
-/** How many items or characters two lists or texts have in common at the start, and at the end of the rest. */
+/**
+ * How many items or characters two lists or texts have in common at the start, and at the end of
+ * the rest.
+ */
 export function commonEnds(
   first: ArrayLike<unknown>,
   second: ArrayLike<unknown>,
@@ -70,7 +76,10 @@ export function wordsOf(line: string): readonly string[] {
   return line.match(/[\p{L}\p{N}]+|\s+|[^\p{L}\p{N}\s]/gu) ?? [];
 }
 
-/** Whether two lines share half of their letters and digits, in whole words: then one is probably a change of the other. */
+/**
+ * Whether two lines share half of their letters and digits, in whole words: then one is probably a
+ * change of the other.
+ */
 export function areSimilar(first: string, second: string): boolean {
   if (Math.max(first.length, second.length) > SIMILAR_MAX) return false;
   const same = align(wordsOf(first), wordsOf(second)).filter(({ isSame }) => isSame);

@@ -16,7 +16,10 @@ export function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(" ");
 }
 
-/** The inverse of {@link toHex}, with or without spaces. @returns `undefined` if a digit is missing or wrong */
+/**
+ * The inverse of {@link toHex}, with or without spaces.
+ * @returns `undefined` if a digit is missing or wrong
+ */
 export function fromHex(text: string): Uint8Array | undefined {
   const digits = text.replaceAll(/\s+/g, "");
   if (!/^(?:[\da-f]{2})*$/i.test(digits)) return undefined;
@@ -25,7 +28,10 @@ export function fromHex(text: string): Uint8Array | undefined {
 
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Bytes that are a text without control characters, so that a text field keeps them; else `undefined`. */
+/**
+ * Bytes that are a text without control characters, so that a text field keeps them; else
+ * `undefined`.
+ */
 export function toPlainText(bytes: Uint8Array): string | undefined {
   try {
     const text = decoder.decode(bytes);

@@ -13,7 +13,10 @@ export type DraftType = "text" | "json" | "plain" | "hex";
 export interface Draft {
   readonly text: string;
   readonly type: DraftType;
-  /** What the value has for each line break of the text, if it is another one: a text field has only one kind. */
+  /**
+   * What the value has for each line break of the text, if it is another one: a text field has only
+   * one kind.
+   */
   readonly lineBreak?: "\r\n" | undefined;
 }
 
@@ -25,7 +28,9 @@ const HEX_BYTES_MAX = 4096;
 /** What was typed cannot be written as it is. */
 export class DraftError extends Error {}
 
-/** A value to edit; `undefined` for bytes that are too many, or that only other programs can read. */
+/**
+ * A value to edit; `undefined` for bytes that are too many, or that only other programs can read.
+ */
 export function draftOf(value: RawValue): Draft | undefined {
   const data = dataOf(value);
   if (data !== undefined) return draftOfData(data);
@@ -46,7 +51,9 @@ export function draftOfData(data: Data): Draft {
   return { text: writeData(data), type: "json" };
 }
 
-/** The same value as another type. A text in JSON loses its quotes, and has one kind of line break. */
+/**
+ * The same value as another type. A text in JSON loses its quotes, and has one kind of line break.
+ */
 export function retype(draft: Draft, type: DraftType): Draft {
   if (draft.type === "json" && type === "text") {
     try {

@@ -1,7 +1,9 @@
 /**
- * Merges values into one that the reader composes. Without their common ancestor, an item that only one value has may have been added there
- * or deleted elsewhere. So the merged value begins with the items of all, and the reader leaves out what they do not want. With the ancestor,
- * it begins with the changes of all: what one value lacks is left out. Where only one value can stay, the reader chooses it.
+ * Merges values into one that the reader composes. Without their common ancestor, an item that only
+ * one value has may have been added there or deleted elsewhere. So the merged value begins with the
+ * items of all, and the reader leaves out what they do not want. With the ancestor, it begins with
+ * the changes of all: what one value lacks is left out. Where only one value can stay, the reader
+ * chooses it.
  */
 import { isObject } from "@vclock/protocol/internal";
 import { align, areSimilar } from "./align.js";
@@ -16,18 +18,27 @@ export interface Option {
 
 /** A difference. With one option, to be kept or left out; with several, one of them stays. */
 export interface Choice {
-  /** The field that differs, as `address.city`; empty for the whole value, and for lines of text. */
+  /**
+   * The field that differs, as `address.city`; empty for the whole value, and for lines of text.
+   */
   readonly path: string;
   readonly options: readonly Option[];
-  /** Whether the other values have the same item at another place: the merged value begins with one of them. */
+  /**
+   * Whether the other values have the same item at another place: the merged value begins with one
+   * of them.
+   */
   readonly isMoved: boolean;
-  /** Whether the two options are similar items of a list, which may also both stay: {@link BOTH}. */
+  /**
+   * Whether the two options are similar items of a list, which may also both stay: {@link BOTH}.
+   */
   readonly areItems: boolean;
   /** The option that the merged value begins with; `undefined` if the reader has to choose. */
   readonly usual: number | undefined;
 }
 
-/** The option that the reader picked for a choice, by the number of each; {@link LEFT_OUT} for none. */
+/**
+ * The option that the reader picked for a choice, by the number of each; {@link LEFT_OUT} for none.
+ */
 export type Picks = ReadonlyMap<number, number>;
 export const LEFT_OUT = -1;
 export const BOTH = 2;
@@ -205,7 +216,10 @@ class Merger {
     return this.#sequence(lists, arrays, path, textOf);
   }
 
-  /** All items, each once where several lists have it at the same place. @returns `undefined` if too many differ */
+  /**
+   * All items, each once where several lists have it at the same place.
+   * @returns `undefined` if too many differ
+   */
   #sequence<D>(
     lists: readonly (readonly Item<D>[])[],
     values: readonly Owned[],
@@ -290,7 +304,10 @@ function distinct(found: readonly Owned[]): readonly Owned[] {
   return [...values.values()];
 }
 
-/** The items of both lists. Those that they have in common, in the same order, become one; similar ones become neighbours. */
+/**
+ * The items of both lists. Those that they have in common, in the same order, become one; similar
+ * ones become neighbours.
+ */
 function interleave<D>(first: readonly Item<D>[], second: readonly Item<D>[]): readonly Item<D>[] {
   return align(first, second, ({ key }) => key).flatMap(({ isSame, first: a, second: b }) => {
     if (!isSame) return zip(a, b);
@@ -302,7 +319,10 @@ function interleave<D>(first: readonly Item<D>[], second: readonly Item<D>[]): r
   });
 }
 
-/** Items of two lists that have nothing in common, one list after the other, but for items at the same place that are similar. */
+/**
+ * Items of two lists that have nothing in common, one list after the other, but for items at the
+ * same place that are similar.
+ */
 function zip<D>(first: readonly Item<D>[], second: readonly Item<D>[]): readonly Item<D>[] {
   const items: Item<D>[] = [];
   let done = 0;
@@ -327,8 +347,8 @@ function areRivals(a: Item<unknown>, b: Item<unknown>): boolean {
 }
 
 /**
- * Whether two items are the same one, which the values have at different places. An indented line, or one without a word, belongs to the lines
- * around it.
+ * Whether two items are the same one, which the values have at different places. An indented line,
+ * or one without a word, belongs to the lines around it.
  */
 function isSameElsewhere(a: Item<unknown>, b: Item<unknown>): boolean {
   return a.key === b.key && /^\S*[\p{L}\p{N}]/u.test(a.key) && !haveCommonOwner(a, b);

@@ -1,4 +1,7 @@
-/** Data as clients store it: in msgpack. `unpackValue` of `@vclock/protocol` decodes it. Its `packValue` would store -0 as 0. */
+/**
+ * Data as clients store it: in msgpack. `unpackValue` of `@vclock/protocol` decodes it. Its
+ * `packValue` would store -0 as 0.
+ */
 import { writeAny } from "@vclock/protocol/internal";
 
 /** A decoded value. */
@@ -13,7 +16,10 @@ export type Data =
   | readonly Data[]
   | { readonly [name: string]: Data };
 
-/** Encodes data as msgpack. What has a type of its own keeps it: dates, bytes, and integers of 64 bits. */
+/**
+ * Encodes data as msgpack. What has a type of its own keeps it: dates, bytes, and integers of 64
+ * bits.
+ */
 export function encode(value: Data): Uint8Array {
   return writeAny(value, 0, true);
 }

@@ -1,6 +1,7 @@
 /**
- * Data as JSON that can be edited, and back without loss, in the notation of `vc export`: what JSON lacks is an object with one field,
- * such as `{ "$date": "2026-01-01T00:00:00.000Z" }`. A stored object that looks like one of these is wrapped in `$object`.
+ * Data as JSON that can be edited, and back without loss, in the notation of `vc export`: what JSON
+ * lacks is an object with one field, such as `{ "$date": "2026-01-01T00:00:00.000Z" }`. A stored
+ * object that looks like one of these is wrapped in `$object`.
  */
 import {
   BIGINT_FIELD,

@@ -73,7 +73,10 @@ export function quote(versions: readonly Pick<Version, "value">[], lengthMax?: n
   return LIST.format(quoted);
 }
 
-/** A short name for each of several different values. No two are the same, even if the values start alike. */
+/**
+ * A short name for each of several different values. No two are the same, even if the values start
+ * alike.
+ */
 export function quoteApart(versions: readonly Pick<Version, "value">[]): readonly string[] {
   const quoted = (lengthMax: number) => versions.map((version) => quote([version], lengthMax));
   const isApart = (names: readonly string[]) => new Set(names).size === names.length;

@@ -69,7 +69,9 @@ export async function connectClients({
   };
 }
 
-/** @param first the server to try first, so that clients with failover do not all use the same one */
+/**
+ * @param first the server to try first, so that clients with failover do not all use the same one
+ */
 function connectTo(proxies: readonly TcpLink[], first: number): Promise<Client> {
   const order = proxies.map((_, index) => (first + index) % proxies.length);
   return connect({

@@ -36,7 +36,10 @@ export type FaultHandler<Kind extends FaultKind> = (
   context: ChaosContext,
 ) => Promise<string | undefined>;
 
-/** Runs `act` while no other fault can touch these servers. @returns why it did not run, or `undefined` */
+/**
+ * Runs `act` while no other fault can touch these servers.
+ * @returns why it did not run, or `undefined`
+ */
 export async function alone(
   positions: readonly Position[],
   { servers, ending }: ChaosContext,

@@ -1,7 +1,8 @@
 /**
- * Faults that take data away. vclock guarantees to survive the loss of one disk at a time, so each of these faults waits until all
- * servers have recovered from the last one. It does not guarantee updates at level `one` that only the server without a disk had
- * acknowledged, so the checker is told that a disk was lost.
+ * Faults that take data away. vclock guarantees to survive the loss of one disk at a time, so each
+ * of these faults waits until all servers have recovered from the last one. It does not guarantee
+ * updates at level `one` that only the server without a disk had acknowledged, so the checker is
+ * told that a disk was lost.
  */
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -75,7 +76,8 @@ async function restore(
     const dataDir = servers.cluster.member(server).dataDir;
     rmSync(dataDir, { recursive: true, force: true });
     cpSync(copy, dataDir, { recursive: true });
-    // Before it has met another server, it cannot know that its data is old, and would give out the same dots again.
+    // Before it has met another server, it cannot know that its data is old, and would give out the
+    // same dots again.
     servers.bar(server, copied.node);
     await servers.start(server);
     return undefined;
@@ -101,7 +103,10 @@ function untilNoticed(server: Position, node: string, context: ChaosContext): Pr
   });
 }
 
-/** Runs `act` alone with a server once all servers have recovered from earlier losses. @returns why it was skipped */
+/**
+ * Runs `act` alone with a server once all servers have recovered from earlier losses.
+ * @returns why it was skipped
+ */
 async function whenRecovered(
   server: Position,
   context: ChaosContext,
@@ -131,8 +136,8 @@ async function notRecovered(
 }
 
 /**
- * Why an old copy might not be noticed at once. It is noticed by the first server that it meets if every server has a newer dot
- * of it than the copy. vclock guarantees nothing otherwise.
+ * Why an old copy might not be noticed at once. It is noticed by the first server that it meets if
+ * every server has a newer dot of it than the copy. vclock guarantees nothing otherwise.
  */
 async function whyUnnoticeable(
   server: Position,

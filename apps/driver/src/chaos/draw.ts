@@ -1,9 +1,10 @@
 /**
  * Draws a schedule from a seed.
  *
- * There are four parallel tracks of faults: for the network, for processes, for intruders, and for disks. Each draws its kinds from a deck, so that
- * every kind comes before any is repeated. Disk faults happen only when the others are quiet, because vclock guarantees to survive
- * one lost disk at a time.
+ * There are four parallel tracks of faults: for the network, for processes, for intruders, and for
+ * disks. Each draws its kinds from a deck, so that every kind comes before any is repeated. Disk
+ * faults happen only when the others are quiet, because vclock guarantees to survive one lost disk
+ * at a time.
  */
 import { Random } from "@vclock/simulation";
 import { type FrameFaults, NO_FRAME_FAULTS } from "../cluster/frames.js";
@@ -48,7 +49,10 @@ const PROCESS: readonly FaultKind[] = [
 const INTRUDER: readonly FaultKind[] = ["intruder"];
 const DISK: readonly FaultKind[] = ["lose-disk", "restore-disk", "join"];
 
-/** The first fault comes later, when the servers are connected and the clients have written something. */
+/**
+ * The first fault comes later, when the servers are connected and the clients have written
+ * something.
+ */
 const FIRST_MS = 800;
 /** The time from one quiet moment to the next. */
 const CYCLE_MS = 5_000;

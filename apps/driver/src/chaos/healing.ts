@@ -1,4 +1,7 @@
-/** After the last fault: heals everything, waits until all servers agree, reads all keys, and looks for errors in the logs. */
+/**
+ * After the last fault: heals everything, waits until all servers agree, reads all keys, and looks
+ * for errors in the logs.
+ */
 import { createReadStream, existsSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { HistoryOperation } from "@vclock/checker";

@@ -1,4 +1,7 @@
-/** Another process that says hello in a server's name. Servers must refuse it each time, whether or not the real one is there. */
+/**
+ * Another process that says hello in a server's name. Servers must refuse it each time, whether or
+ * not the real one is there.
+ */
 import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
 import { nodeId } from "@vclock/clock";
@@ -24,7 +27,9 @@ interface Intrusion {
   readonly as: string;
   /** The server that it dials. */
   readonly dialled: string;
-  /** Whether it sends false proofs. Otherwise it says hello at once, as servers without a secret do. */
+  /**
+   * Whether it sends false proofs. Otherwise it says hello at once, as servers without a secret do.
+   */
   readonly hasProofs: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** What a client of a chaos run does: it uses a few keys at all levels with new and old contexts, so that there are conflicts and errors. */
+/**
+ * What a client of a chaos run does: it uses a few keys at all levels with new and old contexts, so
+ * that there are conflicts and errors.
+ */
 import type { HistoryOperation, HistoryValue, ReadOperation } from "@vclock/checker";
 import { CausalContext, type VersionVector } from "@vclock/clock";
 import {
@@ -17,7 +20,10 @@ import type { Level } from "../scenario/types.js";
 /** Short, so that a dead server does not keep a client from the others. */
 const TIMEOUT_MS = 1_500;
 
-/** Which server a client uses: always its own, a random one each time, or the next one after an error. */
+/**
+ * Which server a client uses: always its own, a random one each time, or the next one after an
+ * error.
+ */
 export type Route = "own" | "roaming" | "failover";
 
 export interface LoadSetup {
@@ -99,7 +105,8 @@ export class LoadClient {
     else if (dice < 0.75) await this.#update(key, level, memory?.last ?? "none");
     else if (dice < 0.82) await this.#update(key, level, memory?.older ?? memory?.last ?? "none");
     else if (dice < 0.9) await this.#update(key, level, "none");
-    // Only few without a context: if the outcome is unknown, such an update may have replaced any value, and the checker learns little.
+    // Only few without a context: if the outcome is unknown, such an update may have replaced any
+    // value, and the checker learns little.
     else if (dice < 0.915) await this.#update(key, level, undefined);
     else if (dice < 0.92) await this.#delete(key, level, undefined);
     else await this.#delete(key, level, memory?.last ?? "none");
@@ -130,7 +137,10 @@ export class LoadClient {
     return this.#ask(key, consistency, remove, writeOperation(undefined, context));
   }
 
-  /** Sends a request, records it, and remembers the context of the reply. @returns `undefined` after an error */
+  /**
+   * Sends a request, records it, and remembers the context of the reply.
+   * @returns `undefined` after an error
+   */
   async #ask<T extends { readonly context: CausalContext }>(
     key: string,
     consistency: Level,

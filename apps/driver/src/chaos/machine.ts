@@ -34,7 +34,9 @@ export function missingHere(): Missing {
   return { tmpfs: whyNoTmpfs(), libfaketime: whyNoLibfaketime() };
 }
 
-/** Why a kind of fault is impossible with this number of servers; `undefined` when it is possible. */
+/**
+ * Why a kind of fault is impossible with this number of servers; `undefined` when it is possible.
+ */
 export function whyNot(
   kind: FaultKind,
   servers: number,
@@ -206,7 +208,10 @@ export class WallClocks {
     renameSync(next, this.#file(name));
   }
 
-  /** Whether a server has measured the clocks of all others, and found them right. Only then can it tell that its own is wrong. */
+  /**
+   * Whether a server has measured the clocks of all others, and found them right. Only then can it
+   * tell that its own is wrong.
+   */
   async isInStep(position: number): Promise<boolean> {
     const url = `http://${LOOPBACK}:${this.adminPorts[position]}/status`;
     const status = await fetch(url, { signal: AbortSignal.timeout(STATUS_MS) })

@@ -4,8 +4,9 @@ import type { ServerStatus } from "@vclock/sdk";
 import { count } from "@vclock/toolkit/text";
 
 /**
- * Makes a check whether all servers have recovered from earlier losses. They have when all serve and are connected, and when each
- * has everything that any of them had at the first check that found them so. Call it until it returns `undefined`.
+ * Makes a check whether all servers have recovered from earlier losses. They have when all serve
+ * and are connected, and when each has everything that any of them had at the first check that
+ * found them so. Call it until it returns `undefined`.
  *
  * @returns what is missing
  */
@@ -32,7 +33,8 @@ function stillShown(goal: VersionVector, statuses: readonly ServerStatus[]): Ver
 /**
  * Checks whether all servers agree and have nothing left to do: the quiescence of SPEC.md.
  *
- * Ignores `storeFull`, because a server notices only at its next write that its disk has room again.
+ * Ignores `storeFull`, because a server notices only at its next write that its disk has room
+ * again.
  *
  * @returns what is missing
  */

@@ -48,17 +48,23 @@ export interface ChaosOptions {
 }
 
 const PROGRESS_MS = 200;
-/** The schedule's clock may stop for this long, or for the schedule's duration if that is longer. */
+/**
+ * The schedule's clock may stop for this long, or for the schedule's duration if that is longer.
+ */
 const STOPPED_MS_MIN = 20_000;
 const STEP_MS = 50;
 const BACKOFF_MS_MAX = 300;
-/** While clocks jump, values get a TTL that outlasts the run by this much. The checker reports one that expires as lost. */
+/**
+ * While clocks jump, values get a TTL that outlasts the run by this much. The checker reports one
+ * that expires as lost.
+ */
 const TTL_SPARE_MS = 30 * 60_000;
 /** Makes the random numbers of the load independent of those of the faults. */
 const LOAD_SALT = 0x6c6f6164n;
 
 /**
- * Injects the faults of a schedule into servers under load, heals everything, and checks what the clients saw.
+ * Injects the faults of a schedule into servers under load, heals everything, and checks what the
+ * clients saw.
  *
  * @returns the outcome, without `kept` and `again`
  * @throws InterruptedError when `signal` fires

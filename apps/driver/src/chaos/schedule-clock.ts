@@ -1,6 +1,6 @@
 /**
- * The clock of a schedule. It stops while a server takes long to start, or while servers recover from a lost disk. So the same faults
- * happen in the same order on a slow machine, too.
+ * The clock of a schedule. It stops while a server takes long to start, or while servers recover
+ * from a lost disk. So the same faults happen in the same order on a slow machine, too.
  */
 export class ScheduleClock {
   #startMs = performance.now();

@@ -1,4 +1,7 @@
-/** The faults of a chaos run and their times, in milliseconds since the beginning of the load. Servers are positions from 0. */
+/**
+ * The faults of a chaos run and their times, in milliseconds since the beginning of the load.
+ * Servers are positions from 0.
+ */
 import type { FrameFaults } from "../cluster/frames.js";
 import type { Cut, CutStyle } from "../cluster/network.js";
 import type { Position } from "../scenario/types.js";
@@ -22,7 +25,10 @@ interface FaultFields {
   /** The server is killed again `againMs` after it has started without data. */
   "lose-disk": { server: Position; downMs: number; againMs: number | undefined };
   join: FaultFields["lose-disk"];
-  /** The server ends by `copyAfter`, and its data is copied. `ageMs` later, the copy replaces the data. */
+  /**
+   * The server ends by `copyAfter`, and its data is copied. `ageMs` later, the copy replaces the
+   * data.
+   */
   "restore-disk": { server: Position; copyAfter: "kill" | "stop"; ageMs: number };
   "fill-disk": { forMs: number; server: Position };
   /** The clock is `seconds` ahead, or behind if that is negative. */

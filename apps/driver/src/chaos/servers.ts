@@ -1,4 +1,6 @@
-/** The servers of a chaos run: which fault may touch which one, and whether clients can reach it. */
+/**
+ * The servers of a chaos run: which fault may touch which one, and whether clients can reach it.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServerStatus } from "@vclock/sdk";
 import type { TcpLink } from "@vclock/toolkit/tcp-link";
@@ -109,7 +111,10 @@ export class Servers {
     this.#proxies[position]?.aim(port === undefined ? undefined : { host: LOOPBACK, port });
   }
 
-  /** Keeps clients away from a server with an old copy of its data, until {@link unbar}. @param node the copy's id */
+  /**
+   * Keeps clients away from a server with an old copy of its data, until {@link unbar}.
+   * @param node the copy's id
+   */
   bar(position: Position, node: string): void {
     this.#barred.set(position, node);
     this.close(position);

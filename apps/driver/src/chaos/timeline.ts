@@ -14,7 +14,10 @@ export interface TimelineSetup {
   readonly failed: (error: unknown) => void;
 }
 
-/** Begins each fault of a schedule at its time. Resolves when the time is over and every fault has ended. */
+/**
+ * Begins each fault of a schedule at its time. Resolves when the time is over and every fault has
+ * ended.
+ */
 export async function follow(setup: TimelineSetup): Promise<void> {
   const { schedule, context } = setup;
   const pending: Promise<void>[] = [];

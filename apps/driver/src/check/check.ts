@@ -14,7 +14,10 @@ import type { CheckedFile } from "./outcome.js";
 import { inputError } from "./problems.js";
 import { Source } from "./source.js";
 
-/** The format of vclock's histories, or one of the formats that other tools use for transactions on registers. */
+/**
+ * The format of vclock's histories, or one of the formats that other tools use for transactions on
+ * registers.
+ */
 export type HistoryFormat = "multi-value" | TransactionFormat;
 
 export interface CheckFileOptions extends MultiValueOptions {

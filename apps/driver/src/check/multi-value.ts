@@ -6,7 +6,10 @@ export interface MultiValueOptions extends CheckOptions {
   readonly servers?: number | undefined;
 }
 
-/** Reads and checks a history of multi-value registers. @throws InputSyntaxError or HistorySyntaxError for any other file */
+/**
+ * Reads and checks a history of multi-value registers.
+ * @throws InputSyntaxError or HistorySyntaxError for any other file
+ */
 export async function checkMultiValue(
   source: Source,
   options: MultiValueOptions,

@@ -45,7 +45,10 @@ export function checkJson(
   return JSON.stringify(document, undefined, 2);
 }
 
-/** A JUnit document with a test case for each rule of each file, and one for each file that could not be read. */
+/**
+ * A JUnit document with a test case for each rule of each file, and one for each file that could
+ * not be read.
+ */
 export function checkJunit(
   files: readonly CheckedFile[],
   problems: readonly InputProblem[],

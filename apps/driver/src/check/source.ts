@@ -23,7 +23,10 @@ export class Source {
     this.#chunks = (stream as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]();
   }
 
-  /** The first characters. Later reads return them again. @throws InputSyntaxError when the file cannot be read */
+  /**
+   * The first characters. Later reads return them again.
+   * @throws InputSyntaxError when the file cannot be read
+   */
   async head(): Promise<string> {
     while (this.#head.length < HEAD_CHARACTERS) {
       const chunk = await this.#next();
@@ -33,7 +36,10 @@ export class Source {
     return this.#head;
   }
 
-  /** The whole text, in pieces of any length. @throws InputSyntaxError when the file cannot be read */
+  /**
+   * The whole text, in pieces of any length.
+   * @throws InputSyntaxError when the file cannot be read
+   */
   async *chunks(): AsyncGenerator<string> {
     yield this.#head;
     for (let chunk = await this.#next(); chunk !== undefined; chunk = await this.#next()) {
@@ -56,7 +62,10 @@ export class Source {
     if (partial.length > 0) yield partial.join("");
   }
 
-  /** The whole text. @throws InputSyntaxError when the file cannot be read, or is longer than a string can be */
+  /**
+   * The whole text.
+   * @throws InputSyntaxError when the file cannot be read, or is longer than a string can be
+   */
   async text(): Promise<string> {
     const chunks: string[] = [];
     let length = 0;

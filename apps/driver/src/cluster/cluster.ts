@@ -1,4 +1,7 @@
-/** The servers of one scenario or chaos run: processes, their data, the network between them, and a client for each. */
+/**
+ * The servers of one scenario or chaos run: processes, their data, the network between them, and a
+ * client for each.
+ */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -54,7 +57,10 @@ export const CLUSTER_NAME = "vc-driver";
 const CONNECT_MS = 5_000;
 /** Short, because a status is asked for again and again. */
 const STATUS_MS = 3_000;
-/** Always the built file, even when this module runs from source, because the process runs in plain Node. */
+/**
+ * Always the built file, even when this module runs from source, because the process runs in plain
+ * Node.
+ */
 const MAIN = join(
   dirname(createRequire(import.meta.url).resolve("@vclock/server/package.json")),
   "dist/main.js",
@@ -155,7 +161,8 @@ export class Cluster {
   /**
    * Stops the process with SIGSTOP. Its connections survive.
    *
-   * @param network `hold` keeps back what others send to it; with `pass` it reads that when it is resumed
+   * @param network `hold` keeps back what others send to it; with `pass` it reads that when it is
+   *   resumed
    */
   async pause(position: Position, network: "hold" | "pass" = "hold"): Promise<void> {
     const process = this.#running(position, "pause");

@@ -1,5 +1,6 @@
 /**
- * Faults of whole frames: they vanish, arrive twice, late, or in another order. No frame is cut in two, so the connection survives.
+ * Faults of whole frames: they vanish, arrive twice, late, or in another order. No frame is cut in
+ * two, so the connection survives.
  *
  * The hello and what comes before it always pass, because without them there is no connection.
  */

@@ -15,7 +15,10 @@ export function cutsBetween(groups: readonly (readonly Position[])[]): Cut[] {
   return groups.flatMap((from) => groups.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-/** What a cut does: bytes vanish, connections are reset, or whole frames vanish while connections survive. */
+/**
+ * What a cut does: bytes vanish, connections are reset, or whole frames vanish while connections
+ * survive.
+ */
 export type CutStyle = "silent" | "reset" | "swallow";
 
 /** Where several cuts meet, the first of these wins. */

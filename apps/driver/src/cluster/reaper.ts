@@ -1,8 +1,9 @@
 /**
  * Ends all servers when the driver ends, even when it is killed.
  *
- * A shell in a session of its own reads from a pipe which processes are alive and where something is mounted. When the pipe ends, it
- * kills those processes and unmounts. Servers notice by themselves when the driver is gone, but a paused one does not.
+ * A shell in a session of its own reads from a pipe which processes are alive and where something
+ * is mounted. When the pipe ends, it kills those processes and unmounts. Servers notice by
+ * themselves when the driver is gone, but a paused one does not.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -41,7 +42,9 @@ export class Reaper {
     this.#send();
   }
 
-  /** Call it before something is mounted there. This is only for when the driver cannot unmount it. */
+  /**
+   * Call it before something is mounted there. This is only for when the driver cannot unmount it.
+   */
   watchMount(place: string): void {
     this.#shell.stdin?.write(`mount ${place}\n`);
   }
@@ -72,7 +75,8 @@ export class Reaper {
 }
 
 /**
- * Runs `work` and ends all processes that its reaper watches when `work` is done, when `signal` fires, or when the driver ends.
+ * Runs `work` and ends all processes that its reaper watches when `work` is done, when `signal`
+ * fires, or when the driver ends.
  *
  * @throws InterruptedError when `signal` fires
  */

@@ -150,7 +150,10 @@ Ctrl-C ends all servers without a check. Exit codes: 0 passed, 1 failed, 2 wrong
   }
 }
 
-/** Keeps or removes the folder. @returns the outcome with the folder, and the command that replays it */
+/**
+ * Keeps or removes the folder.
+ * @returns the outcome with the folder, and the command that replays it
+ */
 function finished(outcome: ChaosOutcome, dir: string, isKept: boolean): ChaosOutcome {
   if (outcome.outcome === "passed" && !isKept) {
     rmSync(dir, { recursive: true, force: true });

@@ -2,7 +2,10 @@
 import { durationMs } from "@vclock/toolkit/text";
 import { UsageError } from "../errors.js";
 
-/** @returns milliseconds. A bare number means seconds, except for `--minutes`. @throws UsageError */
+/**
+ * @returns milliseconds. A bare number means seconds, except for `--minutes`.
+ * @throws UsageError
+ */
 export function durationFlag(flag: string, text: string, hoursMax: number): number {
   const bareMs = Number(text) * (flag === "--minutes" ? 60_000 : 1_000);
   const ms = Math.round(Number.isNaN(bareMs) ? durationMs(text) : bareMs);

@@ -99,7 +99,8 @@ const checks: Checks = {
 };
 
 /**
- * Compares an answer with what the step expects. Without expectations, every answer except an error is right.
+ * Compares an answer with what the step expects. Without expectations, every answer except an error
+ * is right.
  *
  * @returns `undefined` if it is right
  */

@@ -1,4 +1,7 @@
-/** Many updates at once, and what became of each. Scenarios use it to kill servers in the middle of writes. */
+/**
+ * Many updates at once, and what became of each. Scenarios use it to kill servers in the middle of
+ * writes.
+ */
 import { VclockError } from "@vclock/sdk";
 import { forEachParallel } from "@vclock/toolkit/parallel";
 import { count } from "@vclock/toolkit/text";

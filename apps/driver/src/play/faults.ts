@@ -37,7 +37,10 @@ export const heal: Handler<HealStep> = async (_step, { cluster }) => {
   return "all servers can reach each other";
 };
 
-/** Acts on servers at the same time. Waits for all of them even if one fails, so that none starts while the cluster is closed. */
+/**
+ * Acts on servers at the same time. Waits for all of them even if one fails, so that none starts
+ * while the cluster is closed.
+ */
 export async function actOnAll(
   servers: readonly Position[],
   act: (position: Position) => unknown,

@@ -52,7 +52,9 @@ export interface Played {
 
 type Failure = Omit<FailureReport, "logs" | "kept" | "again">;
 
-/** Starts the servers, waits until all of them serve, and plays the steps in order. Never rejects. */
+/**
+ * Starts the servers, waits until all of them serve, and plays the steps in order. Never rejects.
+ */
 export async function play(
   scenario: Scenario,
   cluster: Cluster,

@@ -33,7 +33,10 @@ interface AskOptions {
   readonly signal: AbortSignal;
 }
 
-/** Runs `ask` at the step's server, within the step's session if it names one, and saves the context of the result. */
+/**
+ * Runs `ask` at the step's server, within the step's session if it names one, and saves the context
+ * of the result.
+ */
 async function request<T extends { readonly context: CausalContext }>(
   step: Asking,
   { cluster, scenario, signal, sessions, contexts }: ScenarioState,
@@ -75,7 +78,10 @@ async function contextOf(
   return CausalContext.of(VersionVector.of(entries));
 }
 
-/** Makes the handler of a request. It sends it once, or repeats it until the expectation holds if the step has `withinMs`. */
+/**
+ * Makes the handler of a request. It sends it once, or repeats it until the expectation holds if
+ * the step has `withinMs`.
+ */
 function checked<S extends Asking | KeysStep | StatusStep>(
   ask: (step: S, state: ScenarioState, remainingMs: number) => Promise<Answer>,
 ): Handler<S> {

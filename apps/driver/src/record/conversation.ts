@@ -1,4 +1,7 @@
-/** Records one connection between a client and a server. Everything passes unchanged, even what cannot be decoded. */
+/**
+ * Records one connection between a client and a server. Everything passes unchanged, even what
+ * cannot be decoded.
+ */
 import {
   type ClientReply,
   type ClientRequest,
@@ -54,7 +57,10 @@ export class Conversation {
     this.#now = now;
   }
 
-  /** Records bytes before it passes them on: an operation begins before the server gets it, and ends after the server's answer. */
+  /**
+   * Records bytes before it passes them on: an operation begins before the server gets it, and ends
+   * after the server's answer.
+   */
   filters(emit: Parameters<MakeFilters>[0]): Directions<Filter> {
     const isFull = (): boolean => this.#pending.size >= PENDING_MAX;
     return {
@@ -125,7 +131,8 @@ export class Conversation {
     const pending = this.#pending.get(reply.id);
     if (pending === undefined) return;
     this.#pending.delete(reply.id);
-    // A server that catches up forwards requests. Session guarantees hold for each server by itself.
+    // A server that catches up forwards requests. Session guarantees hold for each server by
+    // itself.
     const answeredBy = "server" in reply ? reply.server : this.#server;
     const session =
       answeredBy === this.#server ? this.#session : `${this.#session}@${answeredBy ?? ""}`;

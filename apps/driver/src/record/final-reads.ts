@@ -1,4 +1,7 @@
-/** What all servers have: before the load, and after it, when every key is read at every one of them. */
+/**
+ * What all servers have: before the load, and after it, when every key is read at every one of
+ * them.
+ */
 import type { VersionVector } from "@vclock/clock";
 import { formatAddress } from "@vclock/protocol/internal";
 import { type Client, connect } from "@vclock/sdk";
@@ -19,7 +22,10 @@ export interface FinalReads extends Waiting {
   agreed(clock: VersionVector): void;
 }
 
-/** Reads every key at every server. @returns why reads are missing or not final; `undefined` when all are final */
+/**
+ * Reads every key at every server.
+ * @returns why reads are missing or not final; `undefined` when all are final
+ */
 export async function finalReads(options: FinalReads): Promise<string | undefined> {
   const { addresses, cluster, signal } = options;
   if (options.keys.size === 0) return "no key was used";

@@ -14,8 +14,9 @@ const ANY_DOT = dot(nodeId("value"), 1);
 /**
  * A stored value as JSON. Two are equal exactly when the stored bytes have the same meaning.
  *
- * Values that JSON lacks have the form that `vc` prints: `{"$binary": BASE64}`, `{"$bigint": "123"}`, `{"$number": "NaN"}`. A value that
- * cannot be decoded is `{"$raw": {tag, bytes}}`, one of more than 1 KiB `{"$sha256": …, "bytes": …}`.
+ * Values that JSON lacks have the form that `vc` prints: `{"$binary": BASE64}`,
+ * `{"$bigint": "123"}`, `{"$number": "NaN"}`. A value that cannot be decoded is
+ * `{"$raw": {tag, bytes}}`, one of more than 1 KiB `{"$sha256": …, "bytes": …}`.
  */
 export function historyValue(value: Value): HistoryValue {
   if (value.bytes.length > VALUE_BYTES_MAX) {

@@ -1,4 +1,7 @@
-/** JUnit's XML for build servers. There is no standard; Jenkins, GitLab and GitHub Actions all read this part of it. */
+/**
+ * JUnit's XML for build servers. There is no standard; Jenkins, GitLab and GitHub Actions all read
+ * this part of it.
+ */
 
 export interface JUnitCase {
   readonly name: string;

@@ -4,7 +4,10 @@ import type { Listener } from "../run.js";
 import type { Scenario } from "../scenario/types.js";
 import type { StatusLine } from "./status-line.js";
 
-/** Shows which step runs: on a terminal in the current line, elsewhere each step in a line of its own. */
+/**
+ * Shows which step runs: on a terminal in the current line, elsewhere each step in a line of its
+ * own.
+ */
 export class ScenarioProgress implements Listener {
   readonly #status: StatusLine;
   readonly #total: number;

@@ -58,7 +58,10 @@ test("wrapped breaks lines only at spaces", () => {
   );
 });
 
-/** The names of the elements, in order. Throws for XML that is not well-formed; knows what a report may contain. */
+/**
+ * The names of the elements, in order. Throws for XML that is not well-formed; knows what a report
+ * may contain.
+ */
 function elements(xml: string): string[] {
   const names: string[] = [];
   const open: string[] = [];

@@ -12,7 +12,10 @@ const CLEAR_LINE = "\r\u001B[2K";
 const TERMINAL_MS = 100;
 const LINES_MS = 5_000;
 
-/** Shows what is going on: on a terminal in one line that is rewritten, elsewhere in a new line from time to time. */
+/**
+ * Shows what is going on: on a terminal in one line that is rewritten, elsewhere in a new line from
+ * time to time.
+ */
 export class StatusLine {
   readonly #output: ProgressOutput;
   readonly #now: () => number;

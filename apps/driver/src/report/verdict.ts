@@ -27,7 +27,10 @@ export function verdictReport({ rules, findings }: Checked, file: string, paint:
   ].join("\n");
 }
 
-/** A JUnit test case for each rule. @param about the common part of all cases; its name comes before the rule's */
+/**
+ * A JUnit test case for each rule.
+ * @param about the common part of all cases; its name comes before the rule's
+ */
 export function ruleCases(
   { rules, findings }: Checked,
   file: string,

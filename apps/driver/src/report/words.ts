@@ -14,7 +14,8 @@ export function painter(isColoured: boolean): Paint {
 }
 
 /**
- * Breaks a text into lines at its spaces, and shows control characters instead of sending them to the terminal.
+ * Breaks a text into lines at its spaces, and shows control characters instead of sending them to
+ * the terminal.
  *
  * @param indent stands before every line, and counts
  * @param hang is added to it from the second line on

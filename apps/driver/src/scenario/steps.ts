@@ -1,4 +1,6 @@
-/** Reads the steps of a scenario. A step is a mapping; one of its fields is named after an action. */
+/**
+ * Reads the steps of a scenario. A step is a mapping; one of its fields is named after an action.
+ */
 import { isScalar, isSeq } from "yaml";
 import {
   context,

@@ -1,4 +1,7 @@
-/** A scenario that was read and checked: servers and a list of steps. Servers are positions from 0; the server at 0 is `s1`. */
+/**
+ * A scenario that was read and checked: servers and a list of steps. Servers are positions from 0;
+ * the server at 0 is `s1`.
+ */
 
 /** How many servers have to take part in an answer. */
 export type Level = "one" | "quorum" | "all";
@@ -9,7 +12,9 @@ export type Value = unknown;
 /** A server, by its position. */
 export type Position = number;
 
-/** The context of a write: a saved one, an empty one, or one with an invented clock, by position. */
+/**
+ * The context of a write: a saved one, an empty one, or one with an invented clock, by position.
+ */
 export type ContextSpec =
   | { readonly type: "saved"; readonly name: string }
   | { readonly type: "none" }
@@ -168,7 +173,9 @@ export interface BurstStep extends Base {
   readonly level: Level | undefined;
   readonly timeoutMs: number | undefined;
 }
-/** Reads all keys of a burst. All acknowledged updates must be there, and nothing that was not sent. */
+/**
+ * Reads all keys of a burst. All acknowledged updates must be there, and nothing that was not sent.
+ */
 export interface CheckBurstStep extends Base {
   readonly type: "check-burst";
   readonly burst: string;

@@ -20,7 +20,8 @@ const DIAGRAM_LINES_MAX = 100_000;
 
 /**
  * @param failure what the whole seed violates
- * @returns `undefined` when the seed does not fail again, so that the failure does not depend on the seed alone
+ * @returns `undefined` when the seed does not fail again, so that the failure does not depend on
+ *   the seed alone
  */
 export function gatherEvidence(
   seed: bigint,
@@ -68,7 +69,9 @@ export function historyText(history: History): string {
   return [formatHeader(history), ...history.operations.map(formatOperation), ""].join("\n");
 }
 
-/** A trace in full, a line an entry: step, simulated time, server, kind, message, and what happened. */
+/**
+ * A trace in full, a line an entry: step, simulated time, server, kind, message, and what happened.
+ */
 export function traceText(trace: readonly TraceEntry[]): string {
   return trace.map((entry) => `${traceLine(entry)}\n`).join("");
 }

@@ -1,4 +1,7 @@
-/** Runs one cluster, and checks it in two ways: with the model during the run, and by the history of its clients. */
+/**
+ * Runs one cluster, and checks it in two ways: with the model during the run, and by the history of
+ * its clients.
+ */
 import { isClean, type Verdict } from "@vclock/checker";
 import {
   judgeClients,

@@ -12,7 +12,10 @@ export function firstSeed(text: string): bigint {
   return text === "random" ? randomBytes(8).readBigUInt64BE() : seedOf("from", text);
 }
 
-/** `--replay`: a seed, or the schedule in the file of that name. @throws UsageError, InputSyntaxError */
+/**
+ * `--replay`: a seed, or the schedule in the file of that name.
+ * @throws UsageError, InputSyntaxError
+ */
 export function replaySource(what: string): bigint | Schedule {
   if (/^(?:0x[0-9a-f]+|\d+)$/i.test(what)) return seedOf("replay", what);
   const text = readText(what, `--replay ${what} is neither a seed nor a readable file`);

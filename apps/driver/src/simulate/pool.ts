@@ -13,9 +13,11 @@ export interface PoolOptions {
 }
 
 /**
- * Runs jobs on threads until there are none, or until the signal fires. Jobs that have begun are then abandoned.
+ * Runs jobs on threads until there are none, or until the signal fires. Jobs that have begun are
+ * then abandoned.
  *
- * @throws UsageError when the threads cannot load the system; SimulationThreadError when one ends for another reason
+ * @throws UsageError when the threads cannot load the system; SimulationThreadError when one ends
+ *   for another reason
  */
 export async function runPool(options: PoolOptions): Promise<void> {
   const { threads, signal } = options;

@@ -1,8 +1,10 @@
 /**
- * Reads YAML, and with it JSON, field by field, so that each mistake is reported with its line and with what was expected.
+ * Reads YAML, and with it JSON, field by field, so that each mistake is reported with its line and
+ * with what was expected.
  *
- * A reader takes a {@link Spot} and returns a value or throws a {@link Misfit}. Readers of lists record the misfit of an entry and
- * continue with the next one, so that one look at a file finds all mistakes.
+ * A reader takes a {@link Spot} and returns a value or throws a {@link Misfit}. Readers of lists
+ * record the misfit of an entry and continue with the next one, so that one look at a file finds
+ * all mistakes.
  */
 import {
   type Document,

@@ -1,7 +1,7 @@
 /**
- * Runs commands of `vc-driver` in this process, from source, because starting Node and oclif takes longer than most tests.
- * Not for `simulate` without `--replay`, whose threads need the built package. Only one at a time, because they use this
- * process's streams and folder.
+ * Runs commands of `vc-driver` in this process, from source, because starting Node and oclif takes
+ * longer than most tests. Not for `simulate` without `--replay`, whose threads need the built
+ * package. Only one at a time, because they use this process's streams and folder.
  */
 import { join } from "node:path";
 import { Config } from "@oclif/core";

@@ -1,4 +1,7 @@
-/** Workers of a site under load, in processes of their own, on three NATS servers. Each worker reaches NATS through links that can be cut. */
+/**
+ * Workers of a site under load, in processes of their own, on three NATS servers. Each worker
+ * reaches NATS through links that can be cut.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
@@ -23,7 +26,10 @@ const MAIN = join(
 const LOAD = { clients: 6, keys: 6, rate: 60 };
 /** A worker itself waits a minute for NATS, and then says why it ends. */
 const START_MS = 120_000;
-/** While a worker is paused, it still gets its share of the requests, and those time out: only about one update a second succeeds. */
+/**
+ * While a worker is paused, it still gets its share of the requests, and those time out: only about
+ * one update a second succeeds.
+ */
 const MORE_MS = 240_000;
 const HEADER = { servers: undefined, sites: true };
 
@@ -160,7 +166,10 @@ export class SitesUnderLoad {
     });
   }
 
-  /** Ends the load, reads every key at every worker, and checks what the clients saw. All faults must be over. */
+  /**
+   * Ends the load, reads every key at every worker, and checks what the clients saw. All faults
+   * must be over.
+   */
   async verdict(): Promise<Verdict> {
     this.#stop.abort();
     await this.#working;
@@ -177,7 +186,10 @@ export class SitesUnderLoad {
     return checkHistory({ ...HEADER, operations: this.#operations });
   }
 
-  /** Ends everything, and deletes the data. @param keeps the folder with the history and the logs */
+  /**
+   * Ends everything, and deletes the data.
+   * @param keeps the folder with the history and the logs
+   */
   async close(keeps = false): Promise<void> {
     this.#stop.abort();
     await this.#working;
@@ -211,7 +223,8 @@ export class SitesUnderLoad {
   }
 
   async #readFinally(client: Client, at: number, key: string): Promise<void> {
-    // Even a read advances its site's clock, and no level waits for other sites. A session does, and fails if something never comes.
+    // Even a read advances its site's clock, and no level waits for other sites. A session does,
+    // and fails if something never comes.
     const clocks = this.#operations.flatMap(({ clock }) => clock ?? []);
     const after = this.nats.length > 1 ? clocks.reduce((all, each) => all.merge(each)) : undefined;
     const access = after === undefined ? client : client.session(after);

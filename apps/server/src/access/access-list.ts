@@ -1,5 +1,6 @@
 /**
- * The access file: users, the hashes of their tokens, and what they may do; and the issuers of JWTs for end users.
+ * The access file: users, the hashes of their tokens, and what they may do; and the issuers of JWTs
+ * for end users.
  *
  * @example
  * { "users": { "ci": { "tokens": ["sha256:…"], "write": ["flags/"] }, "anonymous": { "read": ["public/"] } } }
@@ -26,7 +27,10 @@ export interface UserEntry {
   readonly connections?: number;
 }
 
-/** An identity provider in the access file. Permissions and limits apply to each of its end users; `{sub}` in a prefix is the user's subject. */
+/**
+ * An identity provider in the access file. Permissions and limits apply to each of its end users;
+ * `{sub}` in a prefix is the user's subject.
+ */
 export interface IssuerEntry extends Omit<UserEntry, "tokens" | "administer" | "monitor"> {
   /** The claim `iss` of its tokens. */
   readonly issuer: string;
@@ -83,7 +87,10 @@ export class AccessList {
     return user && this.effective(user);
   }
 
-  /** A user with all permissions: those of `anonymous` too, because any client can leave out its token. */
+  /**
+   * A user with all permissions: those of `anonymous` too, because any client can leave out its
+   * token.
+   */
   effective(user: User): User {
     const { anonymous } = this;
     if (anonymous === undefined || user === anonymous) return user;
@@ -101,7 +108,10 @@ export function newToken(): string {
   return `vc_${randomBytes(32).toString("base64url")}`;
 }
 
-/** What the access file has of a token. A random token needs no slow hash: there are too many to try them all. */
+/**
+ * What the access file has of a token. A random token needs no slow hash: there are too many to try
+ * them all.
+ */
 export function hashOf(token: string): string {
   return `sha256:${createHash("sha256").update(token).digest("base64url")}`;
 }

@@ -1,4 +1,7 @@
-/** Who may connect: users by their tokens or certificates, and end users by their JWTs, from the access file. */
+/**
+ * Who may connect: users by their tokens or certificates, and end users by their JWTs, from the
+ * access file.
+ */
 import { dirname } from "node:path";
 import type { Refusal } from "@vclock/protocol";
 import { isJwt } from "@vclock/protocol/internal";
@@ -86,7 +89,9 @@ export class Access {
     });
   }
 
-  /** Starts to verify a token that may be an end user's. The result belongs in its {@link Caller}. */
+  /**
+   * Starts to verify a token that may be an end user's. The result belongs in its {@link Caller}.
+   */
   verify(token = ""): Promise<Jwt> | undefined {
     const list = this.#file?.value;
     if (!list?.issuers.size || !isJwt(token)) return undefined;
@@ -100,7 +105,8 @@ export class Access {
    */
   identify(caller: Caller, route = ""): Identified {
     const { token, address, jwt } = caller;
-    // A signature cannot be guessed, so end users behind one proxy are not blocked for each other's tokens.
+    // A signature cannot be guessed, so end users behind one proxy are not blocked for each other's
+    // tokens.
     const isGuess = token !== undefined && jwt === undefined && this.#file !== undefined;
     if (isGuess && this.#guesses.isBlocked(address, token)) {
       const message = "Too many unknown tokens came from this address. Try again in a minute.";
@@ -122,7 +128,10 @@ export class Access {
     return route.includes(" /api/") ? rejected(message) : this.#reject(caller, message);
   }
 
-  /** A token that was created a moment ago works at once. The limit for guesses also keeps callers from making this busy. */
+  /**
+   * A token that was created a moment ago works at once. The limit for guesses also keeps callers
+   * from making this busy.
+   */
   #newUserOf(caller: Caller): User | undefined {
     if (caller.token === undefined || caller.jwt !== undefined) return undefined;
     this.#file?.look();

@@ -1,6 +1,9 @@
 const SIZE_MIN = 256;
 
-/** A value for each user. Idle users are forgotten whenever the map has doubled, so its size follows that of the active ones. */
+/**
+ * A value for each user. Idle users are forgotten whenever the map has doubled, so its size follows
+ * that of the active ones.
+ */
 export class ByUser<V> extends Map<string, V> {
   readonly #isIdle: (value: V) => boolean;
   #sizeMax = SIZE_MIN;

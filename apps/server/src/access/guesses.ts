@@ -1,8 +1,9 @@
 /**
  * Slows down the guessing of tokens, for each address by itself.
  *
- * After {@link WRONG_MAX} different wrong tokens within a minute, only tokens that have worked from the same address are looked
- * at until the minute is over. A client that repeats one wrong token does not slow down others.
+ * After {@link WRONG_MAX} different wrong tokens within a minute, only tokens that have worked from
+ * the same address are looked at until the minute is over. A client that repeats one wrong token
+ * does not slow down others.
  */
 import { hashOf } from "./access-list.js";
 import { networkOf } from "./network.js";

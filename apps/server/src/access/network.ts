@@ -1,7 +1,8 @@
 import { isIPv6 } from "node:net";
 
 /**
- * The part of an IP address that its owner cannot change: all of an IPv4 address, the first 64 bits of an IPv6 address.
+ * The part of an IP address that its owner cannot change: all of an IPv4 address, the first 64 bits
+ * of an IPv6 address.
  *
  * @example
  * networkOf("192.0.2.7") //=> "192.0.2.7"

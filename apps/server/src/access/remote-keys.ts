@@ -1,4 +1,7 @@
-/** The keys at an issuer's address. While the issuer fails, those that are known stay in use for a day. */
+/**
+ * The keys at an issuer's address. While the issuer fails, those that are known stay in use for a
+ * day.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type * as Jose from "jose";
 import { messageOf } from "../errors.js";
@@ -6,7 +9,10 @@ import type { Log } from "../telemetry/log.js";
 
 /** After `cooldownDuration`, a token with an unknown key also causes a fetch. */
 const FETCHING = { cacheMaxAge: 86_400_000, cooldownDuration: 1_000, timeoutDuration: 5_000 };
-/** Keys are refreshed at this age. Tokens wait for that only briefly, and attempts have a pause between them. */
+/**
+ * Keys are refreshed at this age. Tokens wait for that only briefly, and attempts have a pause
+ * between them.
+ */
 const REFRESH = { ageMs: 600_000, waitMs: 1_000, pauseMs: 30_000 };
 
 export function remoteKeys(jose: typeof Jose, url: URL, log: Log): Jose.JWTVerifyGetKey {

@@ -12,7 +12,10 @@ export interface Guarded {
   readonly need: Need;
 }
 
-/** Whether a user has a permission. @param key without one: whether they have it for any key at all */
+/**
+ * Whether a user has a permission.
+ * @param key without one: whether they have it for any key at all
+ */
 export function isAllowed(user: User, need: Need, key?: string): boolean {
   if (need === "nothing" || need === "user") return true;
   if (need === "monitor") return user.monitor || user.administer;

@@ -1,4 +1,7 @@
-/** A client as a user, for as long as it is served. Without an access file, nothing is denied or filtered. */
+/**
+ * A client as a user, for as long as it is served. Without an access file, nothing is denied or
+ * filtered.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
@@ -20,7 +23,10 @@ export interface SessionUser {
   readonly user: User;
   /** `undefined`: the user never changes. */
   readonly caller: Caller | undefined;
-  /** Whether the transport applies the user's permissions itself. Any change of them then denies all requests. */
+  /**
+   * Whether the transport applies the user's permissions itself. Any change of them then denies all
+   * requests.
+   */
   readonly isUnfiltered?: boolean;
   /** Whose shares it uses, if not those of `user`. */
   readonly account?: string | undefined;
@@ -62,7 +68,10 @@ export class Session {
     return this.#user;
   }
 
-  /** The user's name, even if another worker has checked the user. `undefined` without an access file. */
+  /**
+   * The user's name, even if another worker has checked the user. `undefined` without an access
+   * file.
+   */
   get userName(): string | undefined {
     return this.#user === UNRESTRICTED ? this.#checkedName : this.#user.name;
   }
@@ -92,7 +101,8 @@ export class Session {
     }
     access.limits.requested(user, 1 + ("others" in request ? (request.others?.length ?? 0) : 0));
     const denial = this.denial(request);
-    // Clients ask for the status to see whether a silent server still answers; a denial is answer enough.
+    // Clients ask for the status to see whether a silent server still answers; a denial is answer
+    // enough.
     const isPing = request.type === "status" && denial !== undefined;
     const guarded = { name: request.type, need: REQUEST_NEEDS[request.type] };
     if (!isPing) access.note({ user, caller }, guarded, denial === undefined);
@@ -143,9 +153,11 @@ export class Session {
   }
 
   /**
-   * The reply to a waiting request after a change of permissions. `undefined`: it can go on waiting.
+   * The reply to a waiting request after a change of permissions. `undefined`: it can go on
+   * waiting.
    *
-   * The replica looks for changes within the former permissions. So a watch gets an empty reply, and its client asks again.
+   * The replica looks for changes within the former permissions. So a watch gets an empty reply,
+   * and its client asks again.
    */
   interrupt(request: ClientRequest): ClientReply | undefined {
     const denial = this.denial(request);

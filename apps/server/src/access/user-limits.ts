@@ -7,7 +7,10 @@ const BURST_MS = 1_000;
 
 interface Usage {
   connections: number;
-  /** When the user would have made its latest request, if it had made all of them at its permitted rate. */
+  /**
+   * When the user would have made its latest request, if it had made all of them at its permitted
+   * rate.
+   */
   paidMs: number;
 }
 

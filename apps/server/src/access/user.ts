@@ -46,7 +46,8 @@ export function may(user: User, permission: KeyPermission, key: string): boolean
 }
 
 /**
- * The parts of a range of keys that a user may see: prefixes in the order of their UTF-8 bytes, none within another.
+ * The parts of a range of keys that a user may see: prefixes in the order of their UTF-8 bytes,
+ * none within another.
  *
  * @param prefix of all keys in the range
  */

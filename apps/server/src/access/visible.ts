@@ -1,8 +1,8 @@
 /**
  * Keeps clients' requests, and the replies to them, within a user's permissions.
  *
- * The replica knows no users. It gets requests that are narrowed to what the user may see, and its replies are filtered. So a
- * request keeps its user's limits when another server answers it.
+ * The replica knows no users. It gets requests that are narrowed to what the user may see, and its
+ * replies are filtered. So a request keeps its user's limits when another server answers it.
  */
 import { createHash } from "node:crypto";
 import {
@@ -40,7 +40,10 @@ export function denial({ name }: User, need: Need, key?: string): string {
   return key === "" ? what : `${what} that begin with ${JSON.stringify(key)}`;
 }
 
-/** Returns why a user may not make a request, or `undefined` if the user may. Looks only at the request. */
+/**
+ * Returns why a user may not make a request, or `undefined` if the user may. Looks only at the
+ * request.
+ */
 export function whyDenied(user: User, request: ClientRequest): string | undefined {
   const need = REQUEST_NEEDS[request.type];
   if ("key" in request) {
@@ -79,7 +82,10 @@ export function narrow(user: User, request: ClientRequest): ClientRequest {
   return request;
 }
 
-/** A request whose writer has an id that no other user can name. Stored receipts have these ids, so the hash never changes. */
+/**
+ * A request whose writer has an id that no other user can name. Stored receipts have these ids, so
+ * the hash never changes.
+ */
 export function withPrivateWriter({ name }: User, request: ClientRequest): ClientRequest {
   const own = (id: string): string =>
     createHash("sha256")
@@ -96,7 +102,8 @@ export function withPrivateWriter({ name }: User, request: ClientRequest): Clien
  * The reply to a narrowed request, without what its user may not see.
  *
  * @param request as the user sent it
- * @returns `undefined` if the user's permissions have changed so much meanwhile that nothing is left of the reply
+ * @returns `undefined` if the user's permissions have changed so much meanwhile that nothing is
+ *   left of the reply
  */
 export function visible(
   user: User,
@@ -117,7 +124,10 @@ export function visible(
   return reply;
 }
 
-/** A listing shows one part after the other: the page after the last of one part is the first of the next. */
+/**
+ * A listing shows one part after the other: the page after the last of one part is the first of the
+ * next.
+ */
 function visiblePage(user: User, request: KeysRequest, reply: KeysReply): KeysReply | undefined {
   const { keys, after } = reply;
   const isVisible = (key: string) => may(user, "list", key);
@@ -136,7 +146,10 @@ function partsLeft(user: User, { prefix, after }: KeysRequest): readonly [string
   return [first, ...others];
 }
 
-/** The last of all possible keys with a prefix, in the order of listings. It tells nothing about the keys that exist. */
+/**
+ * The last of all possible keys with a prefix, in the order of listings. It tells nothing about the
+ * keys that exist.
+ */
 export function lastKey(prefix: string): string {
   const room = KEY_BYTES_MAX - Buffer.byteLength(prefix);
   // The last characters of four bytes, and of one to three.

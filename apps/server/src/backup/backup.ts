@@ -1,6 +1,6 @@
 /**
- * `GET /v1/backup`: this server's data, copied while it is in use. The stream has the format of `LmdbStore.copy`, which shows
- * whether all of it has arrived.
+ * `GET /v1/backup`: this server's data, copied while it is in use. The stream has the format of
+ * `LmdbStore.copy`, which shows whether all of it has arrived.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";

@@ -1,6 +1,6 @@
 /**
- * Puts a backup into the data directory of a server. Deletes nothing: what was there gets another name. If it is interrupted, it
- * can be repeated.
+ * Puts a backup into the data directory of a server. Deletes nothing: what was there gets another
+ * name. If it is interrupted, it can be repeated.
  */
 import { existsSync, realpathSync, statSync } from "node:fs";
 import {
@@ -35,7 +35,10 @@ export interface RestoreTask {
   readonly source: string;
   /** The server's data directory. */
   readonly dataDir: string;
-  /** Data directories of other servers on this machine. They start empty, and fetch everything from the restored one. */
+  /**
+   * Data directories of other servers on this machine. They start empty, and fetch everything from
+   * the restored one.
+   */
   readonly others: readonly string[];
 }
 
@@ -48,12 +51,13 @@ export type RestoreStep =
 const UNFINISHED = ".restoring";
 
 /**
- * Restores a backup while the servers are stopped. It only reads the backup. A data directory that is a symbolic link stays one.
- * If the backup or any of the directories was protected by an access file, all of them are afterwards.
+ * Restores a backup while the servers are stopped. It only reads the backup. A data directory that
+ * is a symbolic link stays one. If the backup or any of the directories was protected by an access
+ * file, all of them are afterwards.
  *
  * @param report is called after each step
- * @throws DataDirectoryError if a server runs, the backup is damaged, or a directory cannot be renamed. Only the reported steps
- * have happened.
+ * @throws DataDirectoryError if a server runs, the backup is damaged, or a directory cannot be
+ *   renamed. Only the reported steps have happened.
  */
 export async function restoreData(
   { source, dataDir, others }: RestoreTask,
@@ -108,7 +112,10 @@ async function wasProtected(directory: string): Promise<boolean> {
   return latest !== undefined && existsSync(join(latest, PROTECTED));
 }
 
-/** Copies the content of the files: neither links nor modes, with which the server would write into the backup or not at all. */
+/**
+ * Copies the content of the files: neither links nor modes, with which the server would write into
+ * the backup or not at all.
+ */
 async function copyChecked(
   source: string,
   target: string,

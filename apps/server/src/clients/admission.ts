@@ -1,9 +1,11 @@
 /**
- * The one way in. Every request passes here, whether it comes from a socket, from HTTP or from another worker.
+ * The one way in. Every request passes here, whether it comes from a socket, from HTTP or from
+ * another worker.
  *
- * In this order, it is checked against its user's rate and permissions, gets a place in the pools and memory for its reply, and goes to
- * the replica. It is cancelled if its client leaves, or its user loses the permission. Its reply is checked again, and counted in the
- * memory budget before a transport encodes it.
+ * In this order, it is checked against its user's rate and permissions, gets a place in the pools
+ * and memory for its reply, and goes to the replica. It is cancelled if its client leaves, or its
+ * user loses the permission. Its reply is checked again, and counted in the memory budget before a
+ * transport encodes it.
  */
 import type { VersionVector } from "@vclock/clock";
 import {
@@ -116,7 +118,8 @@ export class Admission {
   }
 
   /**
-   * Takes a request. Its transport gets exactly one reply, possibly before this returns, unless the client is closed first.
+   * Takes a request. Its transport gets exactly one reply, possibly before this returns, unless the
+   * client is closed first.
    *
    * @param requestBytes the memory that the request takes while it waits
    * @param at for a read that a worker has answered before: the clock of that reply
@@ -184,7 +187,10 @@ export class Admission {
     }
   }
 
-  /** Fails the waiting requests of all users, except those in `kept`. Workers ask another worker when this one falls silent. */
+  /**
+   * Fails the waiting requests of all users, except those in `kept`. Workers ask another worker
+   * when this one falls silent.
+   */
   failAll(message: string, kept: readonly RequestInput[] = []): void {
     const ids = new Set(kept.map(({ client, request }) => `${client}/${request.id}`));
     for (const client of this.#clients.values()) {
@@ -199,7 +205,10 @@ export class Admission {
     this.failAll(message);
   }
 
-  /** Returns how many milliseconds a request has to wait, or the reply if the replica must not see it. */
+  /**
+   * Returns how many milliseconds a request has to wait, or the reply if the replica must not see
+   * it.
+   */
   #judge(client: Client, request: ClientRequest): number | ErrorReply {
     const { session, transport } = client;
     // Other transports stop reading instead.
@@ -360,7 +369,10 @@ export class Admission {
     endWait(waiting);
   }
 
-  /** Applies a change of the access file, or the expiry of its token, to a client, and to its requests that have had no effect yet. */
+  /**
+   * Applies a change of the access file, or the expiry of its token, to a client, and to its
+   * requests that have had no effect yet.
+   */
   #renew(client: Client): void {
     const { handle, session, transport } = client;
     if (!session.renew()) return;

@@ -1,4 +1,7 @@
-/** The clients with a socket: decodes their requests for the admission, encodes the replies, and reads only as fast as there is room. */
+/**
+ * The clients with a socket: decodes their requests for the admission, encodes the replies, and
+ * reads only as fast as there is room.
+ */
 import { createRequire } from "node:module";
 import {
   type ClientReply,
@@ -124,12 +127,14 @@ export class Clients {
   }
 
   /**
-   * Moves connected clients, by default all, to other servers without leaving them in doubt about any request.
+   * Moves connected clients, by default all, to other servers without leaving them in doubt about
+   * any request.
    *
-   * Requests in flight are answered; new ones are rejected, and certainly not applied. A connection closes when its client
-   * has closed it, or has all replies and sends nothing more.
+   * Requests in flight are answered; new ones are rejected, and certainly not applied. A connection
+   * closes when its client has closed it, or has all replies and sends nothing more.
    *
-   * @returns when all have disconnected, or after `graceMs`: unanswered requests then fail, and may have been applied
+   * @returns when all have disconnected, or after `graceMs`: unanswered requests then fail, and may
+   *   have been applied
    */
   async dismiss(
     reason: string,
@@ -202,11 +207,11 @@ export class Clients {
   }
 
   /**
-   * Notifies a client that this server is stopping, so that the client closes the connection itself and no request is lost in
-   * transit.
+   * Notifies a client that this server is stopping, so that the client closes the connection itself
+   * and no request is lost in transit.
    *
-   * The notice is another reply to an answered request, which older clients ignore. For a client without one, the id is 0,
-   * which older clients take for an error and disconnect.
+   * The notice is another reply to an answered request, which older clients ignore. For a client
+   * without one, the id is 0, which older clients take for an error and disconnect.
    */
   #notify(connected: Connected, message: string): void {
     connected.isNotified = true;
@@ -246,7 +251,10 @@ export class Clients {
     }
   }
 
-  /** Beyond a share of the budget, a connection has to wait for its own replies. A single request may use more. */
+  /**
+   * Beyond a share of the budget, a connection has to wait for its own replies. A single request
+   * may use more.
+   */
   #isWithinShare({ requestBytes, heldBytes }: Client): boolean {
     return requestBytes + heldBytes <= this.#parts.admission.memory.share;
   }
@@ -256,8 +264,8 @@ export class Clients {
   }
 
   /**
-   * Reserves memory for a whole request before reading more than its beginning, so that many simultaneous requests cannot
-   * block each other.
+   * Reserves memory for a whole request before reading more than its beginning, so that many
+   * simultaneous requests cannot block each other.
    */
   #makeRoom(connected: Connected): void {
     if (connected.isSending) return;

@@ -22,7 +22,10 @@ export function failure(
   };
 }
 
-/** What a client can know of a request that the replica has had, if it does not get the replica's reply. */
+/**
+ * What a client can know of a request that the replica has had, if it does not get the replica's
+ * reply.
+ */
 export function appliedIfLost(request: ClientRequest): ErrorReply["applied"] {
   return isWrite(request) ? "unknown" : "no";
 }

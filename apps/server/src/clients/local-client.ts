@@ -1,4 +1,7 @@
-/** A client within the process: an HTTP request, or a worker's request. It takes the same way in as a client with a socket. */
+/**
+ * A client within the process: an HTTP request, or a worker's request. It takes the same way in as
+ * a client with a socket.
+ */
 import type { VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
 import { SERVER_ITSELF, type Session, type SessionUser } from "../access/session.js";
@@ -75,7 +78,10 @@ export class LocalClient {
   }
 }
 
-/** Sends one request of the server itself, or one that another worker has forwarded. Rejects with the reason of `signal` when that cancels it. */
+/**
+ * Sends one request of the server itself, or one that another worker has forwarded. Rejects with
+ * the reason of `signal` when that cancels it.
+ */
 export type AskOnce = (
   request: ClientRequest,
   signal: AbortSignal,

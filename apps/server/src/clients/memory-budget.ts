@@ -1,7 +1,8 @@
 /**
  * The one budget for the requests and replies of all clients, on both ports.
  *
- * What has no room waits. Meanwhile, clients that keep memory because they send or read too slowly are disconnected.
+ * What has no room waits. Meanwhile, clients that keep memory because they send or read too slowly
+ * are disconnected.
  */
 import { totalmem } from "node:os";
 import { BriefMap } from "./brief-map.js";
@@ -16,7 +17,10 @@ const CHECK_EVERY_MS = 250;
 /** A client that can be too slow. */
 export interface Holder {
   readonly user: string;
-  /** Disconnects it if its memory has been waiting for it since before this time, by `performance.now()`. */
+  /**
+   * Disconnects it if its memory has been waiting for it since before this time, by
+   * `performance.now()`.
+   */
   expelIfStalled(beforeMs: number): void;
 }
 
@@ -31,7 +35,10 @@ export class MemoryBudget extends Pool {
     super(bytesMax, 3 * bytesMax);
   }
 
-  /** @param isUrgent whether it may use as much again as the budget, so that slow readers alone never block it */
+  /**
+   * @param isUrgent whether it may use as much again as the budget, so that slow readers alone
+   *   never block it
+   */
   override hasRoomFor(user: string, isUrgent = false): boolean {
     return (isUrgent && this.used < 2 * this.max) || super.hasRoomFor(user);
   }
@@ -50,7 +57,10 @@ export class MemoryBudget extends Pool {
     this.#checking ??= setInterval(() => this.#expel(), CHECK_EVERY_MS).unref();
   }
 
-  /** Calls back once: as soon as there is room, or after `timeoutMs` without it. @returns a function that ends the wait */
+  /**
+   * Calls back once: as soon as there is room, or after `timeoutMs` without it.
+   * @returns a function that ends the wait
+   */
   waitUntil(
     hasRoom: () => boolean,
     timeoutMs: number,
@@ -92,8 +102,8 @@ export class MemoryBudget extends Pool {
 }
 
 /**
- * An eighth of the memory that this process may use, including the limits of its container. A request is held several times
- * while it is decoded, written and replicated.
+ * An eighth of the memory that this process may use, including the limits of its container. A
+ * request is held several times while it is decoded, written and replicated.
  */
 export function clientBytesOf(memoryBytes: number = memoryOfProcess()): number {
   return Math.floor(memoryBytes / 8);

@@ -62,7 +62,10 @@ export class Operations {
     return this.#ask({ type: "delete", key, ...terms, returnVersions: false });
   }
 
-  /** The reply has the counter's versions. @param isRetry whether the increment may have been counted before */
+  /**
+   * The reply has the counter's versions.
+   * @param isRetry whether the increment may have been counted before
+   */
   add(key: string, add: Addition, isRetry: boolean, terms: Terms & Expiring): Promise<WriteReply> {
     const increment = { ...addRequest(add, isRetry), context: undefined, returnVersions: true };
     return this.#ask({ type: "update", key, ...terms, ...increment });

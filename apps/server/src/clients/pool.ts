@@ -1,4 +1,6 @@
-/** Something limited that all users share: waiting requests, watches, streams, connections, memory. */
+/**
+ * Something limited that all users share: waiting requests, watches, streams, connections, memory.
+ */
 import { ByUser } from "../access/by-user.js";
 import { isEndUser } from "../access/subject.js";
 
@@ -6,8 +8,9 @@ import { isEndUser } from "../access/subject.js";
 const SHARES = 16;
 
 /**
- * One user can fill the pool, but cannot lock out the others: behind it is a reserve for users who hold less than their share.
- * End users get only half of the reserve: there can be any number of them. Without an access file there is only one user, and so no reserve.
+ * One user can fill the pool, but cannot lock out the others: behind it is a reserve for users who
+ * hold less than their share. End users get only half of the reserve: there can be any number of
+ * them. Without an access file there is only one user, and so no reserve.
  */
 export class Pool {
   readonly max: number;

@@ -17,7 +17,10 @@ export function bytesOfReply(reply: ClientReply): number {
   }
 }
 
-/** The bytes of the values that a read would show now, up to a limit. 0 for other requests, and for keys of other workers. */
+/**
+ * The bytes of the values that a read would show now, up to a limit. 0 for other requests, and for
+ * keys of other workers.
+ */
 export function expectedBytes(front: Front, request: ClientRequest, bytesMax: number): number {
   if (request.type !== "read" || request.page !== undefined) return 0;
   let bytes = front.valueBytes(request.key);

@@ -1,4 +1,7 @@
-/** The parts of which the schema of the options is made. Their messages follow the name of a field: `listen.port: 70000 is not a port…`. */
+/**
+ * The parts of which the schema of the options is made. Their messages follow the name of a field:
+ * `listen.port: 70000 is not a port…`.
+ */
 import * as v from "valibot";
 import { InvalidOptionsError } from "../errors.js";
 
@@ -54,7 +57,8 @@ export const record: Schema<Record<string, unknown>> = v.custom<Record<string, u
 /**
  * An object with these fields.
  *
- * @param message for any other field, or `null` to ignore those. It comes first, since a misspelt field is also missing
+ * @param message for any other field, or `null` to ignore those. It comes first, since a misspelt
+ *   field is also missing
  */
 export function fields<Entries extends Record<string, v.GenericSchema>>(
   entries: Entries,

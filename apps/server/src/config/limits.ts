@@ -4,35 +4,57 @@ import { clientBytesOf } from "../clients/memory-budget.js";
 
 /** How much the edge takes on. Sizes are bytes, times are milliseconds. */
 export interface Limits {
-  /** Clients connected at once, and as many streams of `/v1/changes`; one more is refused. Each costs a file descriptor and a few kilobytes. */
+  /**
+   * Clients connected at once, and as many streams of `/v1/changes`; one more is refused. Each
+   * costs a file descriptor and a few kilobytes.
+   */
   readonly clientsMax: number;
-  /** Accepted connections that have not said who they are; at one more, the oldest of them is closed. */
+  /**
+   * Accepted connections that have not said who they are; at one more, the oldest of them is
+   * closed.
+   */
   readonly strangersMax: number;
   /** How long a connection may take to say who it is. */
   readonly helloTimeoutMs: number;
   /** How long a peer may take to accept a connection. */
   readonly connectTimeoutMs: number;
-  /** Requests of one client that wait for their replies; further ones are not read from its socket until one is answered. */
+  /**
+   * Requests of one client that wait for their replies; further ones are not read from its socket
+   * until one is answered.
+   */
   readonly requestsPerClientMax: number;
   /** Bytes waiting for a client to read them, beyond which its requests are not read either. */
   readonly clientBufferPauseBytes: number;
-  /** Bytes waiting for a client to read them, beyond which it is disconnected. One reply always fits. */
+  /**
+   * Bytes waiting for a client to read them, beyond which it is disconnected. One reply always
+   * fits.
+   */
   readonly clientBufferBytesMax: number;
   /**
-   * Bytes of requests in flight and of unread replies, of all clients on both ports; what has no room waits. A read of
-   * several keys may take a quarter. An eighth of the memory that the process may use, by default.
+   * Bytes of requests in flight and of unread replies, of all clients on both ports; what has no
+   * room waits. A read of several keys may take a quarter. An eighth of the memory that the process
+   * may use, by default.
    */
   readonly clientBytesMax: number;
   /** The longest that a request waits, whatever its timeout. */
   readonly requestMsMax?: number;
-  /** Bytes waiting for a peer to read them, beyond which it is disconnected; it catches up by pulling. One message always fits. */
+  /**
+   * Bytes waiting for a peer to read them, beyond which it is disconnected; it catches up by
+   * pulling. One message always fits.
+   */
   readonly peerBufferBytesMax: number;
   /** How long bytes may wait for a reader that takes none of them, and an HTTP body for memory. */
   readonly stallMs: number;
-  /** The wait before a peer is dialled again: doubles from `backoffMinMs` to `backoffMaxMs`, less a random part of up to half. */
+  /**
+   * The wait before a peer is dialled again: doubles from `backoffMinMs` to `backoffMaxMs`, less a
+   * random part of up to half.
+   */
   readonly backoffMinMs: number;
   readonly backoffMaxMs: number;
-  /** How long `stop` gives clients to get their replies and move to other servers. Idle clients take a tenth of a second. */
+  /**
+   * How long `stop` gives clients to get their replies and move to other servers. Idle clients take
+   * a tenth of a second.
+   */
   readonly stopGraceMs: number;
 }
 
@@ -57,8 +79,9 @@ export const DEFAULT_LIMITS: Limits = {
 };
 
 /**
- * The tuning that a server gives its replica. The admission limits the requests of each user, so the replica's own limit leaves room for
- * the reserve, and as much again for the requests of other servers.
+ * The tuning that a server gives its replica. The admission limits the requests of each user, so
+ * the replica's own limit leaves room for the reserve, and as much again for the requests of other
+ * servers.
  */
 export function replicaTuning({
   limits,

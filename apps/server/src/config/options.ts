@@ -20,7 +20,10 @@ export interface Member {
 }
 
 export interface Address {
-  /** Default 127.0.0.1. Without an access file, anyone who can reach the port can read and change all data. */
+  /**
+   * Default 127.0.0.1. Without an access file, anyone who can reach the port can read and change
+   * all data.
+   */
   readonly host?: string;
   /** 0 takes any free port. */
   readonly port: number;
@@ -31,7 +34,10 @@ export interface TlsFiles {
   /** The server's certificate, followed by those between it and its authority, if there are any. */
   readonly cert: string;
   readonly key: string;
-  /** The authorities that may have signed the certificates of other servers and of clients. Default: those of Node. */
+  /**
+   * The authorities that may have signed the certificates of other servers and of clients. Default:
+   * those of Node.
+   */
   readonly ca?: string;
 }
 
@@ -42,15 +48,21 @@ export interface ServerOptions {
   /** Which of the members this one is. */
   readonly name: string;
   /**
-   * All members, this one included, in the same order at each server. Of two members, the earlier dials the later. If it cannot reach it,
-   * the later one dials.
+   * All members, this one included, in the same order at each server. Of two members, the earlier
+   * dials the later. If it cannot reach it, the later one dials.
    */
   readonly members: readonly Member[];
   /** The port for clients and peers: by default 127.0.0.1 and this member's port. */
   readonly listen?: Address;
-  /** Where the admin page is: by default 127.0.0.1 and this member's `adminPort`, or its port less 1,000. `null` for none. */
+  /**
+   * Where the admin page is: by default 127.0.0.1 and this member's `adminPort`, or its port less
+   * 1,000. `null` for none.
+   */
   readonly admin?: Address | null;
-  /** The folder that keeps this server's data, its own; made when missing. `null` keeps everything in memory only. */
+  /**
+   * The folder that keeps this server's data, its own; made when missing. `null` keeps everything
+   * in memory only.
+   */
   readonly dataDir: string | null;
   readonly logLevel?: LogLevel;
   /** `"pretty"` by default on a terminal, else `"json"`. */
@@ -61,35 +73,49 @@ export interface ServerOptions {
   readonly limits?: Partial<Limits>;
   /** How many recent events to keep for tracing; default 8,192. 0 turns tracing off. */
   readonly traceEvents?: number;
-  /** Whether the page may cut connections and pause servers. It asks the parent process over their channel. */
+  /**
+   * Whether the page may cut connections and pause servers. It asks the parent process over their
+   * channel.
+   */
   readonly playground?: boolean;
   /** Encrypts both ports. */
   readonly tls?: TlsFiles;
   /**
-   * A file with a secret that all servers know, at least 32 characters. With several lines, each is a secret: servers connect
-   * if they have one in common. Without this file, servers prove who they are by their certificates, if there is `tls`.
+   * A file with a secret that all servers know, at least 32 characters. With several lines, each is
+   * a secret: servers connect if they have one in common. Without this file, servers prove who they
+   * are by their certificates, if there is `tls`.
    */
   readonly clusterSecretFile?: string;
-  /** A file with users and their permissions. Without it, everybody who can connect may do everything. */
+  /**
+   * A file with users and their permissions. Without it, everybody who can connect may do
+   * everything.
+   */
   readonly accessFile?: string;
-  /** Web pages of these origins may use the HTTP API, such as `https://app.example`. Default: none but the server's own page. */
+  /**
+   * Web pages of these origins may use the HTTP API, such as `https://app.example`. Default: none
+   * but the server's own page.
+   */
   readonly allowedOrigins?: readonly string[];
   /**
-   * More names by which clients may call the HTTP port, such as that of a load balancer. It always accepts IP addresses, `localhost`, the
-   * members' hosts and the names in the server's certificate.
+   * More names by which clients may call the HTTP port, such as that of a load balancer. It always
+   * accepts IP addresses, `localhost`, the members' hosts and the names in the server's
+   * certificate.
    */
   readonly allowedHosts?: readonly string[];
   /**
-   * Also accepts connections without TLS, and servers that do not prove who they are: while you protect a running cluster,
-   * server by server.
+   * Also accepts connections without TLS, and servers that do not prove who they are: while you
+   * protect a running cluster, server by server.
    */
   readonly allowUnprotected?: boolean;
   /**
-   * How siblings are merged when clients read them, by the prefix of the key: `{ "cart:": "union" }`. The longest prefix that fits
-   * decides. Give all servers the same rules.
+   * How siblings are merged when clients read them, by the prefix of the key:
+   * `{ "cart:": "union" }`. The longest prefix that fits decides. Give all servers the same rules.
    */
   readonly mergeRules?: MergeRules;
-  /** Makes this server a worker of a site. It needs the package `@vclock/nats`, and is its only member. */
+  /**
+   * Makes this server a worker of a site. It needs the package `@vclock/nats`, and is its only
+   * member.
+   */
   readonly site?: SiteSettings;
 }
 

@@ -2,23 +2,41 @@
 import type { PartRange } from "@vclock/replica/site";
 import { InvalidOptionsError } from "../errors.js";
 
-/** Makes a server a worker of a site: it keeps some parts of the keys, and their updates come from the site's log in NATS. */
+/**
+ * Makes a server a worker of a site: it keeps some parts of the keys, and their updates come from
+ * the site's log in NATS.
+ */
 export interface SiteSettings {
-  /** Addresses of NATS servers, such as `nats://localhost:4222`. The others of their cluster are found by themselves. */
+  /**
+   * Addresses of NATS servers, such as `nats://localhost:4222`. The others of their cluster are
+   * found by themselves.
+   */
   readonly nats: readonly string[];
   /** The name of the site. It must exist: `vc site init` creates it. */
   readonly name: string;
-  /** The parts that this worker keeps: `"2/8"` is the second eighth, `"0-15"` are the parts 0 to 15. Default: all. */
+  /**
+   * The parts that this worker keeps: `"2/8"` is the second eighth, `"0-15"` are the parts 0 to 15.
+   * Default: all.
+   */
   readonly parts?: string | undefined;
-  /** A file with the credentials for NATS: a `.creds` file, or one line with an nkey seed, `user:password` or a token. */
+  /**
+   * A file with the credentials for NATS: a `.creds` file, or one line with an nkey seed,
+   * `user:password` or a token.
+   */
   readonly credentialsFile?: string | undefined;
   /** Requires TLS. Files in PEM format; without `ca`, the authorities of Node are trusted. */
   readonly tls?:
     | { readonly ca?: string; readonly cert?: string; readonly key?: string }
     | undefined;
-  /** How old the newest snapshot of the parts may become before this worker saves another, in milliseconds. Default: 6 hours. */
+  /**
+   * How old the newest snapshot of the parts may become before this worker saves another, in
+   * milliseconds. Default: 6 hours.
+   */
   readonly snapshotMs?: number | undefined;
-  /** Continues with the worker's data if a log has lost entries that it lacks, and no snapshot has them. Their updates are lost. */
+  /**
+   * Continues with the worker's data if a log has lost entries that it lacks, and no snapshot has
+   * them. Their updates are lost.
+   */
   readonly skipsLostEntries?: boolean | undefined;
 }
 

@@ -10,7 +10,9 @@ import { HttpError } from "./http-error.js";
 /** A JSON schema. */
 export type Schema = Readonly<Record<string, unknown>>;
 
-/** A query parameter, a header or a member of a body: how to parse it, and how OpenAPI describes it. */
+/**
+ * A query parameter, a header or a member of a body: how to parse it, and how OpenAPI describes it.
+ */
 export interface Field<T> {
   readonly schema: Schema;
   /** @param given `undefined` if the field is missing @throws HttpError */
@@ -125,7 +127,10 @@ interface Sender {
 const BODY_SLACK_BYTES = 65_536;
 const MEGABYTE = 1_048_576;
 
-/** Waits for memory, which the body keeps until the response is closed. @throws HttpError when it is too long for such a value */
+/**
+ * Waits for memory, which the body keeps until the response is closed.
+ * @throws HttpError when it is too long for such a value
+ */
 export async function readBytes(
   { request, client }: Sender,
   valueBytesMax: number,
@@ -137,7 +142,8 @@ export async function readBytes(
   let bytes = 0;
   request.on("data", (chunk: Buffer) => {
     bytes += chunk.length;
-    // Read to the end, so that the sender gets the error. The server closes slow connections after seconds.
+    // Read to the end, so that the sender gets the error. The server closes slow connections after
+    // seconds.
     if (bytes <= bytesMax) chunks.push(chunk);
   });
   // An async iterator over the request would cost as much as the rest of its route.

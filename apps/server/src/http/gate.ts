@@ -22,7 +22,8 @@ export class Gate {
   /**
    * Lets a request pass if the rules allow it, and counts it for its user's rate.
    *
-   * @returns the user, who may do it with some keys at least; see {@link checkKey}. A promise only if a JWT has to be verified
+   * @returns the user, who may do it with some keys at least; see {@link checkKey}. A promise only
+   *   if a JWT has to be verified
    */
   enter({ headers, socket }: IncomingMessage, route: Guarded): Asker | Promise<Asker> {
     this.#guard.checkVisit(headers);
@@ -37,7 +38,10 @@ export class Gate {
     return verifying.then((jwt) => this.#admit({ jwt, ...caller }, route));
   }
 
-  /** Checks the key of a request. Another member that gets the request may know no users yet. @throws HttpError */
+  /**
+   * Checks the key of a request. Another member that gets the request may know no users yet.
+   * @throws HttpError
+   */
   checkKey(asker: Asker, route: Guarded, key: unknown): void {
     if (typeof key === "string") this.#demand(asker, route, key);
   }

@@ -1,9 +1,11 @@
 /**
  * Rejects requests from the pages of other sites.
  *
- * Without an access file, the port is protected by listening on loopback only. But a browser on this machine could send requests
- * for any page that it has open. So a request must name this server by an address, a configured name or a name in its certificate
- * (which prevents DNS rebinding), must not come from another origin, and needs a header for changes that pages of other origins cannot send.
+ * Without an access file, the port is protected by listening on loopback only. But a browser on
+ * this machine could send requests for any page that it has open. So a request must name this
+ * server by an address, a configured name or a name in its certificate (which prevents DNS
+ * rebinding), must not come from another origin, and needs a header for changes that pages of other
+ * origins cannot send.
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
@@ -44,7 +46,10 @@ export class Guard {
     else this.checkRead(headers);
   }
 
-  /** For the page itself, to which a link may lead. @throws HttpError unless it was called by a name of this server's */
+  /**
+   * For the page itself, to which a link may lead.
+   * @throws HttpError unless it was called by a name of this server's
+   */
   checkVisit({ host = "" }: IncomingHttpHeaders): void {
     const name = hostName(host);
     const isLocal = name === "localhost" || name.endsWith(".localhost");
@@ -67,8 +72,9 @@ export class Guard {
     if (origin === undefined) return;
     const host = URL.canParse(origin) ? new URL(origin).host : undefined;
     if (host === headers.host?.toLowerCase()) return;
-    // A proxy may have replaced `Host`. The browser still shows that the request goes to the origin of its page: it says so, or it
-    // lets the page set our header. The origin then is the name by which this server was called.
+    // A proxy may have replaced `Host`. The browser still shows that the request goes to the origin
+    // of its page: it says so, or it lets the page set our header. The origin then is the name by
+    // which this server was called.
     const isSameOrigin = site === "same-origin" || headers[PAGE_HEADER] !== undefined;
     if (host === undefined || !isSameOrigin) {
       throw forbidden("requests from other origins are rejected");

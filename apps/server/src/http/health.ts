@@ -1,10 +1,16 @@
-/** The routes for load balancers, monitoring and other members. This family also gets the paths that no other one owns. */
+/**
+ * The routes for load balancers, monitoring and other members. This family also gets the paths that
+ * no other one owns.
+ */
 import type { ClockDocument } from "../incarnation/wall-clocks.js";
 import { type Call, type Family, json, jsonError, type Reply, route, text } from "./router.js";
 
 /** Load balancers check these with any `Host`, or with none. They show no data. */
 const UNGUARDED: ReadonlySet<string> = new Set(["/healthz", "/readyz"]);
-/** A batch that takes longer than this makes the server unhealthy. A slow disk may need a while for a large one. */
+/**
+ * A batch that takes longer than this makes the server unhealthy. A slow disk may need a while for
+ * a large one.
+ */
 const WRITE_ILL_MS = 60_000;
 
 const routes = [

@@ -1,4 +1,7 @@
-/** An HTTP request as a client of the admission. It is closed with its response, which cancels its requests and frees its memory. */
+/**
+ * An HTTP request as a client of the admission. It is closed with its response, which cancels its
+ * requests and frees its memory.
+ */
 import type { ServerResponse } from "node:http";
 import { TOKEN_EXPIRED, TOKEN_UNKNOWN } from "../access/access.js";
 import { SERVER_ITSELF, type SessionUser } from "../access/session.js";
@@ -8,7 +11,10 @@ import { type Holder, PATIENCE_MS, SMALL_BYTES } from "../clients/memory-budget.
 import { type Ask, Operations, type ReplyOf, type Unnumbered } from "../clients/operations.js";
 import { HttpError } from "./http-error.js";
 
-/** How long the writes of a complete request go on without their client: some clients do not wait for the response. */
+/**
+ * How long the writes of a complete request go on without their client: some clients do not wait
+ * for the response.
+ */
 const LINGER_MS = 2_000;
 
 export class HttpClient extends LocalClient implements Holder {
@@ -47,7 +53,10 @@ export class HttpClient extends LocalClient implements Holder {
     throw HttpError.ofReply(reply);
   }
 
-  /** Asks beyond the user's permissions, which the caller then applies. Fails if they have changed since the request began. */
+  /**
+   * Asks beyond the user's permissions, which the caller then applies. Fails if they have changed
+   * since the request began.
+   */
   askUnfiltered<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
     const asker = { ...this.#asker, isUnfiltered: true };
     if (this.#unfiltered === undefined) {
@@ -57,7 +66,10 @@ export class HttpClient extends LocalClient implements Holder {
     return this.#unfiltered.ask(request);
   }
 
-  /** Waits until there is memory for something that has not arrived yet. @throws HttpError if that takes too long, or the client leaves */
+  /**
+   * Waits until there is memory for something that has not arrived yet.
+   * @throws HttpError if that takes too long, or the client leaves
+   */
   async reserve(bytes: number): Promise<void> {
     const { memory, stallMs } = this.#admission;
     const startMs = performance.now();
@@ -74,7 +86,10 @@ export class HttpClient extends LocalClient implements Holder {
     this.hold(bytes);
   }
 
-  /** Counts a response that another member has made. @throws HttpError if there is no memory for it */
+  /**
+   * Counts a response that another member has made.
+   * @throws HttpError if there is no memory for it
+   */
   holdForwarded(bytes: number): void {
     if (bytes > SMALL_BYTES && !this.#admission.memory.hasRoomFor(this.user)) {
       throw new HttpError(503, "overloaded", "this server has no memory for the reply");

@@ -9,7 +9,10 @@ export class HttpError extends ServerError {
 
   constructor(
     readonly status: number,
-    /** For programs: `bad-request`, `forbidden`, `unauthorized`, `not-allowed`, or the code of an error reply. */
+    /**
+     * For programs: `bad-request`, `forbidden`, `unauthorized`, `not-allowed`, or the code of an
+     * error reply.
+     */
     readonly reason: string,
     message: string,
     /** Further fields of the response. */

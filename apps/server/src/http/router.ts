@@ -1,8 +1,8 @@
 /**
  * Finds the route of a request, lets it pass the gate, runs it and sends its reply.
  *
- * A route is one declaration, from which dispatch, `Allow`, permissions and OpenAPI are derived. It belongs to a family, which
- * has the guard, the headers and the error format that its routes share.
+ * A route is one declaration, from which dispatch, `Allow`, permissions and OpenAPI are derived. It
+ * belongs to a family, which has the guard, the headers and the error format that its routes share.
  */
 import { once } from "node:events";
 import { type IncomingMessage, ServerResponse } from "node:http";
@@ -25,7 +25,10 @@ export interface Reply {
 /** `undefined` from a handler that has written the response itself. */
 export type Outcome = Reply | void | Promise<Reply | void>;
 
-/** Sends the headers of its family with every status, in one call: `setHeader` takes Node several times as long. */
+/**
+ * Sends the headers of its family with every status, in one call: `setHeader` takes Node several
+ * times as long.
+ */
 export class Response<R extends IncomingMessage = IncomingMessage> extends ServerResponse<R> {
   defaults: Headers = {};
 
@@ -57,7 +60,10 @@ export interface Call extends Exchange {
   readonly key: string;
 }
 
-/** A placeholder at the end, such as `{key}`, matches the rest of the path, whether its slashes are encoded or not. */
+/**
+ * A placeholder at the end, such as `{key}`, matches the rest of the path, whether its slashes are
+ * encoded or not.
+ */
 export type RouteName = `${"GET" | "PUT" | "DELETE" | "POST"} /${string}`;
 
 export interface Route extends Guarded {
@@ -99,7 +105,9 @@ const NOBODY: Asker = {
 export async function respond(family: Family, exchange: Exchange): Promise<void> {
   const { services, request, response, method } = exchange;
   try {
-    // A client need not wait for an answer before it sends the next request, which must see its updates. @see RFC 9112 §9.3.2
+    // A client need not wait for an answer before it sends the next request, which must see its
+    // updates.
+    // @see RFC 9112 §9.3.2
     if (response.socket === null) await once(response, "socket");
     family.guard(exchange);
     const reply = await dispatch(family, exchange);

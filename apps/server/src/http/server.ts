@@ -29,14 +29,20 @@ const REQUIRES_TLS = rawResponse(
   "400 Bad Request",
   "This port requires TLS. Use an address that begins with https://",
 );
-/** Longer than the 60 seconds after which most load balancers close an idle connection: they must be first. */
+/**
+ * Longer than the 60 seconds after which most load balancers close an idle connection: they must be
+ * first.
+ */
 const IDLE_MS = 75_000;
 /** How many requests a client may send on a connection before the first is answered. */
 const PIPELINED_MAX = 1_024;
 /** How often Node looks for requests that are overdue. */
 const CHECK_MS = 1_000;
 
-/** For requests that `node:http` cannot read, by the code of its error. Its own responses say nothing. */
+/**
+ * For requests that `node:http` cannot read, by the code of its error. Its own responses say
+ * nothing.
+ */
 const UNREADABLE: Readonly<Record<string, readonly [status: string, message: string]>> = {
   HPE_INVALID_URL: ["400 Bad Request", "The path has characters that are not percent-encoded."],
   HPE_HEADER_OVERFLOW: ["431 Request Header Fields Too Large", "The headers are too long."],
@@ -45,8 +51,8 @@ const UNREADABLE: Readonly<Record<string, readonly [status: string, message: str
 const NOT_HTTP = ["400 Bad Request", "This is not an HTTP request."] as const;
 
 /**
- * Once a server handles upgrades, Node gives it every request that offers one, such as `h2c` from Java's client. It asks this property, so
- * the requests for other paths stay ordinary.
+ * Once a server handles upgrades, Node gives it every request that offers one, such as `h2c` from
+ * Java's client. It asks this property, so the requests for other paths stay ordinary.
  */
 class Request extends IncomingMessage {
   declare private offersUpgrade: boolean;
@@ -109,7 +115,10 @@ export class HttpServer {
     this.#server.closeAllConnections();
   }
 
-  /** At the limit, closes the oldest idle connection, or else the oldest: a new one may ask for this server's health. */
+  /**
+   * At the limit, closes the oldest idle connection, or else the oldest: a new one may ask for this
+   * server's health.
+   */
   #accept(socket: Socket): void {
     this.#connections.set(socket, []);
     socket.once("close", () => this.#connections.delete(socket));

@@ -1,4 +1,7 @@
-/** What the handlers of routes work with. Routes are constants, so all state of the HTTP port is here. */
+/**
+ * What the handlers of routes work with. Routes are constants, so all state of the HTTP port is
+ * here.
+ */
 import type { IncomingMessage } from "node:http";
 import type { ServerStatus } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
@@ -36,7 +39,9 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
   readonly workers: () => Promise<SiteWorkers> | undefined;
   readonly wallClock: WallClocks["report"];
   readonly skewsMs: () => Record<string, number>;
-  /** How long the disk has been writing the current batch. `undefined` once the server has stopped. */
+  /**
+   * How long the disk has been writing the current batch. `undefined` once the server has stopped.
+   */
   readonly writingMs: () => number | undefined;
   readonly isStopping: () => boolean;
   /** Takes over a request for a WebSocket. */

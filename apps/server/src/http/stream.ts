@@ -8,7 +8,10 @@ import { onExpiry } from "../access/issuers.js";
 import { Pool } from "../clients/pool.js";
 import { HttpError } from "./http-error.js";
 
-/** Asks proxies to pass on each line at once: nginx would buffer the response, and others would compress it. */
+/**
+ * Asks proxies to pass on each line at once: nginx would buffer the response, and others would
+ * compress it.
+ */
 export const UNBUFFERED = {
   "cache-control": "no-store, no-transform",
   "x-accel-buffering": "no",
@@ -59,7 +62,10 @@ export class Stream {
   }
 }
 
-/** The open streams of one route. Each user has a share of them, and they break when their user's permissions change or expire. */
+/**
+ * The open streams of one route. Each user has a share of them, and they break when their user's
+ * permissions change or expire.
+ */
 export class Streams {
   readonly open: Set<Stream> = new Set();
   readonly #pool: Pool;

@@ -24,7 +24,8 @@ export type OpenedStore = Store & {
  * Opens the store of a server.
  *
  * @param dataDir made when missing; `undefined` for a store in memory
- * @throws DataDirectoryError when the directory is damaged, foreign, of a newer format, or held by another process
+ * @throws DataDirectoryError when the directory is damaged, foreign, of a newer format, or held by
+ *   another process
  */
 export async function openStore(dataDir: string | undefined): Promise<OpenedStore> {
   if (dataDir === undefined) return new MemoryStore();
@@ -52,8 +53,8 @@ export function refused(dataDir: string | undefined, cause: unknown): DataDirect
 }
 
 /**
- * The directory itself, or the one that it links to, which need not exist. Rename and replace that one, and build its replacement
- * beside it: the link then stays, and so does the data on its disk.
+ * The directory itself, or the one that it links to, which need not exist. Rename and replace that
+ * one, and build its replacement beside it: the link then stays, and so does the data on its disk.
  */
 export function followLink(dataDir: string): string {
   const path = resolve(dataDir);
@@ -111,15 +112,17 @@ export function checkFolder(directory: string | undefined): void {
 }
 
 /**
- * Whether the directory comes from a backup of the whole cluster. Its server then needs a new id: no server remembers the updates after the
- * backup, so it would issue their dots again, and a client with an old context would replace values that it has not seen.
+ * Whether the directory comes from a backup of the whole cluster. Its server then needs a new id:
+ * no server remembers the updates after the backup, so it would issue their dots again, and a
+ * client with an old context would replace values that it has not seen.
  */
 export function isRestored(dataDir: string | undefined): boolean {
   return dataDir !== undefined && existsSync(join(dataDir, RESTORED));
 }
 
 /**
- * Keeps data that had an access file from being served openly by mistake, such as a start in another folder.
+ * Keeps data that had an access file from being served openly by mistake, such as a start in
+ * another folder.
  *
  * @throws InvalidOptionsError
  */

@@ -1,4 +1,7 @@
-/** The incarnations of a server: the first at its start, and another whenever the replica needs a new id or a new store. */
+/**
+ * The incarnations of a server: the first at its start, and another whenever the replica needs a
+ * new id or a new store.
+ */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { KeyParts } from "@vclock/protocol";
 import { type End, InvalidConfigError, Replica } from "@vclock/replica";
@@ -75,7 +78,9 @@ export interface IncarnationsParts {
   >;
   readonly log: Log;
   readonly tracer: EventTracer | undefined;
-  /** Disconnects the peers, and fails all waiting requests except `kept`. Clients stay connected. */
+  /**
+   * Disconnects the peers, and fails all waiting requests except `kept`. Clients stay connected.
+   */
   readonly disconnectPeers: (reason: string, kept: NonNullable<End["requests"]>) => void;
   /** Disconnects peers and clients, and fails all waiting requests. */
   readonly disconnectAll: (reason: string) => void;
@@ -83,7 +88,10 @@ export interface IncarnationsParts {
   readonly onStarted: (node: NodeId) => void;
 }
 
-/** More restarts than this within {@link RESTARTS_WINDOW_MS} mean that the disk is faulty, and the server gives up. */
+/**
+ * More restarts than this within {@link RESTARTS_WINDOW_MS} mean that the disk is faulty, and the
+ * server gives up.
+ */
 const RESTARTS_MAX = 3;
 const RESTARTS_WINDOW_MS = 60_000;
 
@@ -108,7 +116,9 @@ export class Incarnations {
     this.current = await openIncarnation(this.#parts, gap);
   }
 
-  /** Continues under a new id, with the same store and the same client connections. Peers reconnect. */
+  /**
+   * Continues under a new id, with the same store and the same client connections. Peers reconnect.
+   */
   renew({ reason, requests = [] }: End): void {
     const { settings, edge, log, tracer, disconnectPeers, onStarted } = this.#parts;
     const { node: former, freshNode: fresh, store } = this.opened;
@@ -123,7 +133,10 @@ export class Incarnations {
     onStarted(next.node);
   }
 
-  /** Sets the data aside, and starts an incarnation with an empty store. After a gap, the worker sees to its data itself. Clients and peers reconnect. */
+  /**
+   * Sets the data aside, and starts an incarnation with an empty store. After a gap, the worker
+   * sees to its data itself. Clients and peers reconnect.
+   */
   async startOver({ reason, gap }: End): Promise<void> {
     const { settings, log, tracer, disconnectAll, isOver, onStarted } = this.#parts;
     const { node: former } = this.opened;
@@ -160,7 +173,8 @@ export class Incarnations {
 /**
  * Opens the store and a replica on it. The loop does not run yet.
  *
- * @throws InvalidOptionsError when the store belongs to another server or cluster, or lacks its access file
+ * @throws InvalidOptionsError when the store belongs to another server or cluster, or lacks its
+ *   access file
  * @throws DataDirectoryError when the store, or what is in it, will not do
  * @throws SiteFailedError when the site of a worker cannot be used
  */
@@ -192,7 +206,8 @@ async function openIncarnation(
 /**
  * Creates a replica on an open store. The loop is not running yet.
  *
- * @param fresh the id to use if the replica needs one; after an end of type `new-id`, that of the previous incarnation
+ * @param fresh the id to use if the replica needs one; after an end of type `new-id`, that of the
+ *   previous incarnation
  */
 function incarnationOn(
   store: OpenedStore,

@@ -26,7 +26,10 @@ const NOTHING: Effects = {
 const BATCH: Batch = { puts: [[Uint8Array.of(1), Uint8Array.of(2)]], deletes: [] };
 const tick: Input = { type: "tick" };
 
-/** A replica that notes what it is given and answers from a script, and a store that is answered by hand. */
+/**
+ * A replica that notes what it is given and answers from a script, and a store that is answered by
+ * hand.
+ */
 function harness(
   script: (step: number, inputs: readonly Input[]) => Partial<Effects> = () => ({}),
   ownsProcess = false,

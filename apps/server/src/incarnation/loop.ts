@@ -1,5 +1,6 @@
 /**
- * Drives one replica: collects inputs, steps once per turn of the event loop, and carries out the effects in order.
+ * Drives one replica: collects inputs, steps once per turn of the event loop, and carries out the
+ * effects in order.
  *
  * All inputs of one turn share a step, and so a batch and one write per socket.
  */
@@ -65,7 +66,9 @@ export interface LoopParts<I = Input> {
   readonly replica: Steppable<I>;
   readonly store: Store;
   readonly now: () => number;
-  /** Read for each step and each read, since it can jump at any time. `undefined`: not known yet. */
+  /**
+   * Read for each step and each read, since it can jump at any time. `undefined`: not known yet.
+   */
   readonly wall?: () => WallTime | undefined;
   readonly metrics: Metrics;
   readonly output: LoopOutput;
@@ -78,10 +81,16 @@ export interface LoopParts<I = Input> {
 /** The longest sleep, in milliseconds: what a Node timer can hold. */
 const SLEEP_MAX_MS = 2 ** 31 - 1;
 
-/** The replica is not told of smaller changes of the wall clock: two clocks cannot be read at the same instant. */
+/**
+ * The replica is not told of smaller changes of the wall clock: two clocks cannot be read at the
+ * same instant.
+ */
 const WALL_GRAIN_MS = 20;
 
-/** The puts of a batch with one update: its container, its entry in the index, the clock, and an expiry. */
+/**
+ * The puts of a batch with one update: its container, its entry in the index, the clock, and an
+ * expiry.
+ */
 const LONE_PUTS_MAX = 4;
 
 export class Loop<I extends { readonly type: string } = Input> {
@@ -112,7 +121,10 @@ export class Loop<I extends { readonly type: string } = Input> {
     this.put({ type: "tick" });
   }
 
-  /** Queues an input for the step at the end of this turn of the event loop. Dropped once the loop has halted. */
+  /**
+   * Queues an input for the step at the end of this turn of the event loop. Dropped once the loop
+   * has halted.
+   */
   put(input: I | LoopInput): void {
     if (this.#halted) return;
     this.#inputs.push(input);
@@ -153,7 +165,9 @@ export class Loop<I extends { readonly type: string } = Input> {
     return this.#writingSince === undefined ? 0 : performance.now() - this.#writingSince;
   }
 
-  /** Takes no further step, and resolves when no batch is in flight: the store may be closed then. */
+  /**
+   * Takes no further step, and resolves when no batch is in flight: the store may be closed then.
+   */
   async halt(): Promise<void> {
     this.#halted = true;
     this.#inputs = [];
@@ -179,7 +193,10 @@ export class Loop<I extends { readonly type: string } = Input> {
     }
   };
 
-  /** Notes for the next step if the wall clock has changed. @returns the time of the server's own clock */
+  /**
+   * Notes for the next step if the wall clock has changed.
+   * @returns the time of the server's own clock
+   */
   #readClocks(): number {
     const nowMs = this.#parts.now();
     const wall = this.#parts.wall?.();
@@ -212,7 +229,10 @@ export class Loop<I extends { readonly type: string } = Input> {
     }
   }
 
-  /** Lets the store block for a lone update. On a busy server, other requests would have to wait meanwhile. */
+  /**
+   * Lets the store block for a lone update. On a busy server, other requests would have to wait
+   * meanwhile.
+   */
   #marked(batch: Batch): Batch {
     const isLone = this.#requests <= 1 && batch.puts.length <= LONE_PUTS_MAX;
     const isIdle = isLone && this.#wasLone;
@@ -230,7 +250,8 @@ export class Loop<I extends { readonly type: string } = Input> {
   /**
    * Never rejects: what goes wrong with a batch either is an input of the replica or ends it.
    *
-   * @param isAlone whether its step sends nothing. Otherwise that leaves first, since others wait for it
+   * @param isAlone whether its step sends nothing. Otherwise that leaves first, since others wait
+   *   for it
    */
   async #write(batch: Batch, isAlone: boolean): Promise<void> {
     const { store, metrics } = this.#parts;
@@ -257,7 +278,9 @@ export class Loop<I extends { readonly type: string } = Input> {
     this.#parts.output.failed(error);
   }
 
-  /** Moves the timer only if the new time is earlier. A timer that fires early sets the next one. */
+  /**
+   * Moves the timer only if the new time is earlier. A timer that fires early sets the next one.
+   */
   #wakeAt(atMs: number): void {
     this.#wakeAtMs = atMs;
     if (this.#alarm !== undefined && this.#alarmAt <= atMs) return;
@@ -265,7 +288,8 @@ export class Loop<I extends { readonly type: string } = Input> {
     this.#alarm = undefined;
     if (atMs === Number.POSITIVE_INFINITY) return;
     this.#alarmAt = atMs;
-    // At least a millisecond, so that a replica that wants to run at once leaves time for the sockets.
+    // At least a millisecond, so that a replica that wants to run at once leaves time for the
+    // sockets.
     const sleepMs = Math.min(SLEEP_MAX_MS, Math.max(1, atMs - this.#parts.now()));
     this.#alarm = setTimeout(() => this.#ring(), sleepMs);
   }

@@ -1,8 +1,9 @@
 /**
  * The server's clock: monotonic, and stopped while the process is paused.
  *
- * A paused process (SIGSTOP, a suspended laptop, a machine out of memory) would find every deadline passed, although its
- * peers' messages are waiting in its sockets. So a gap in which nothing ran does not count, and causes no timeouts.
+ * A paused process (SIGSTOP, a suspended laptop, a machine out of memory) would find every deadline
+ * passed, although its peers' messages are waiting in its sockets. So a gap in which nothing ran
+ * does not count, and causes no timeouts.
  */
 export class SteadyClock {
   readonly #read: () => number;

@@ -1,5 +1,6 @@
 /**
- * This server's wall clock, and how far those of the other members are from it. Servers ask each other over HTTP.
+ * This server's wall clock, and how far those of the other members are from it. Servers ask each
+ * other over HTTP.
  *
  * @see SPEC.md R-13
  */
@@ -18,7 +19,10 @@ export interface ClockDocument {
   readonly correctionMs: number;
 }
 
-/** Clocks are kept as offsets from the monotonic clock, so a measurement stays true when this server's wall clock jumps. */
+/**
+ * Clocks are kept as offsets from the monotonic clock, so a measurement stays true when this
+ * server's wall clock jumps.
+ */
 interface Measurement {
   readonly offsetMs: number;
   /** Half the round trip. */
@@ -41,7 +45,8 @@ export class WallClocks {
 
   constructor({ name, members, admin }: Settings, trust: Trust, log: Log) {
     this.#neighbours = new Neighbours(members, name, trust);
-    // If the member list is wrong about this server's HTTP port, those of the others may belong to other programs.
+    // If the member list is wrong about this server's HTTP port, those of the others may belong to
+    // other programs.
     const isListed = members.some(
       (each) => each.name === name && adminPortOf(each) === admin?.port,
     );
@@ -49,7 +54,10 @@ export class WallClocks {
     this.#log = log;
   }
 
-  /** Measures all members, and from then on those that are up. Await it before serving: a fast clock would expire values meanwhile. */
+  /**
+   * Measures all members, and from then on those that are up. Await it before serving: a fast clock
+   * would expire values meanwhile.
+   */
   async start(peers: () => readonly PeerStatus[]): Promise<void> {
     await Promise.all(this.#peers.map((peer) => this.#measure(peer)));
     this.#timer = setInterval(() => this.#tick(peers()), MEASURE_MS).unref();
@@ -59,7 +67,10 @@ export class WallClocks {
     clearInterval(this.#timer);
   }
 
-  /** The corrected clock, and its lead over the slowest corrected clock of a member. So the errors that remain make values stay longer. */
+  /**
+   * The corrected clock, and its lead over the slowest corrected clock of a member. So the errors
+   * that remain make values stay longer.
+   */
   read(): WallTime {
     const timeMs = Date.now();
     const own = ownOffsetMs(timeMs);
@@ -117,8 +128,8 @@ export class WallClocks {
   }
 
   /**
-   * The last measurement stays, unless this server's clock has jumped since and another member agrees with it now: after a suspend, the
-   * missing member's clock has moved on, too.
+   * The last measurement stays, unless this server's clock has jumped since and another member
+   * agrees with it now: after a suspend, the missing member's clock has moved on, too.
    */
   #missed({ name }: Neighbour): void {
     const own = ownOffsetMs();
@@ -130,7 +141,10 @@ export class WallClocks {
   }
 }
 
-/** A time and its correction must come from one reading: the clock can jump between two, and values would then expire early. */
+/**
+ * A time and its correction must come from one reading: the clock can jump between two, and values
+ * would then expire early.
+ */
 function ownOffsetMs(timeMs = Date.now()): number {
   return timeMs - performance.now();
 }

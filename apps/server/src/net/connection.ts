@@ -1,7 +1,8 @@
 /**
  * One TCP connection or WebSocket, with bounded frames in both directions.
  *
- * Frames sent within one turn share a write. A reader that is too slow, or reads nothing, is disconnected.
+ * Frames sent within one turn share a write. A reader that is too slow, or reads nothing, is
+ * disconnected.
  */
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -18,7 +19,10 @@ const PART_BYTES = 65_536;
 /** Stands for the address of a socket that has forgotten it. */
 export const UNKNOWN = "an unknown address";
 
-/** Frames and bytes to and from one peer, or all clients. Plain numbers: counted for every frame, read once in a while. */
+/**
+ * Frames and bytes to and from one peer, or all clients. Plain numbers: counted for every frame,
+ * read once in a while.
+ */
 export class Traffic {
   framesIn = 0;
   bytesIn = 0;
@@ -26,7 +30,9 @@ export class Traffic {
   bytesOut = 0;
 }
 
-/** Why a connection ended, for a log. `fault` is set when the other side did something it must not. */
+/**
+ * Why a connection ended, for a log. `fault` is set when the other side did something it must not.
+ */
 export interface Closed {
   readonly reason: string;
   readonly fault: "garbage" | "slow-reader" | undefined;
@@ -38,7 +44,10 @@ export interface ConnectionOptions {
   readonly tunnel?: Tunnel | undefined;
   /** How long bytes may wait for a reader that takes none of them. */
   readonly stallMs: number;
-  /** Called with each frame's body, in order, and never while the connection is held. What it throws closes the connection. */
+  /**
+   * Called with each frame's body, in order, and never while the connection is held. What it throws
+   * closes the connection.
+   */
   readonly onFrame: (body: Uint8Array) => void;
   /** Called once. */
   readonly onClosed: (closed: Closed) => void;
@@ -47,7 +56,10 @@ export interface ConnectionOptions {
 /** What changes once the other side has said who it is. */
 export interface Admission {
   readonly frameBytesMax: number;
-  /** Bytes waiting to be read, beyond which the other side is disconnected. A single frame always fits. */
+  /**
+   * Bytes waiting to be read, beyond which the other side is disconnected. A single frame always
+   * fits.
+   */
   readonly bufferBytesMax: number;
   readonly traffic: Traffic;
   readonly onFrame: (body: Uint8Array) => void;
@@ -84,7 +96,8 @@ export class Connection {
     this.#socket = socket;
     const stream = (this.#stream = tunnel?.stream ?? socket);
     const onEmpty = (): void => this.#onDrain?.();
-    // Node's socket timeout counts a write that makes progress as activity, so it rings for readers that take nothing.
+    // Node's socket timeout counts a write that makes progress as activity, so it rings for readers
+    // that take nothing.
     const watch = (): void => {
       if (socket.timeout !== stallMs) socket.setTimeout(stallMs);
     };
@@ -131,7 +144,9 @@ export class Connection {
     return this.#closed !== undefined;
   }
 
-  /** The hello was accepted: from now on larger frames, other listeners, and a tally to count in. */
+  /**
+   * The hello was accepted: from now on larger frames, other listeners, and a tally to count in.
+   */
   admit(admission: Admission): void {
     this.#decoder.frameBytesMax = admission.frameBytesMax;
     this.#bufferBytesMax = admission.bufferBytesMax;
@@ -146,7 +161,8 @@ export class Connection {
   }
 
   /**
-   * Sends one frame, with whatever else is sent in this turn. The bytes are the connection's from then on.
+   * Sends one frame, with whatever else is sent in this turn. The bytes are the connection's from
+   * then on.
    *
    * Disconnects instead when more waits already than the other side may leave unread.
    */
@@ -187,7 +203,8 @@ export class Connection {
     this.#close({ reason, fault: undefined });
     const timer = setTimeout(() => socket.destroy(), patienceMs);
     socket.once("close", () => clearTimeout(timer));
-    // What still comes is read and forgotten: unread bytes would turn the close into a reset and lose the last reply.
+    // What still comes is read and forgotten: unread bytes would turn the close into a reset and
+    // lose the last reply.
     this.#stream.resume();
     return new Promise((resolve) => {
       socket.once("close", resolve);
@@ -201,7 +218,10 @@ export class Connection {
     this.#close({ reason, fault });
   }
 
-  /** Takes what arrives before it goes through the socket's queue, which costs as much as decoding a small frame. */
+  /**
+   * Takes what arrives before it goes through the socket's queue, which costs as much as decoding a
+   * small frame.
+   */
   #takeDirectly(): void {
     const stream = this.#stream;
     const queue = stream.push.bind(stream);

@@ -95,7 +95,9 @@ export function judgeAnswer(self: Self, dialled: string, hello: ServerHello): Ve
   return judge(self, hello, { roles: ["server"], dialled });
 }
 
-/** Whether `self` is the one of the two that dials: the one that comes first in the members list. */
+/**
+ * Whether `self` is the one of the two that dials: the one that comes first in the members list.
+ */
 export function dials(self: Pick<Self, "name" | "members">, peer: string): boolean {
   return self.members.indexOf(self.name) < self.members.indexOf(peer);
 }

@@ -1,4 +1,7 @@
-/** The port for clients and peers: accepts connections, waits for a hello, and passes them on. WebSockets join them here. */
+/**
+ * The port for clients and peers: accepts connections, waits for a hello, and passes them on.
+ * WebSockets join them here.
+ */
 import type { IncomingMessage } from "node:http";
 import { createServer, type Socket } from "node:net";
 import { encodeHello, TLS_REQUIRED, type Hello, type Refusal } from "@vclock/protocol";
@@ -163,7 +166,8 @@ export class Listener {
   /**
    * Accepts a peer two turns later, if it is still connected.
    *
-   * After a pause, a server finds all connections that its peers have abandoned meanwhile; only the last one is alive.
+   * After a pause, a server finds all connections that its peers have abandoned meanwhile; only the
+   * last one is alive.
    */
   #acceptPeer(connection: Connection, peer: PeerIdentity, introduction: Introduction): void {
     const { trust } = this.#parts;

@@ -1,8 +1,8 @@
 /**
  * Writes to a TLS socket or a WebSocket in portions.
  *
- * Node encrypts each write as a whole, and shows no progress before all of it has left. So a slow reader of a long reply would
- * look like one that takes nothing.
+ * Node encrypts each write as a whole, and shows no progress before all of it has left. So a slow
+ * reader of a long reply would look like one that takes nothing.
  */
 import type { Writable } from "node:stream";
 

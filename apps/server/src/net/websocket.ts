@@ -1,4 +1,7 @@
-/** Turns an upgraded HTTP connection into a stream of bytes, which then carries frames as a socket does. */
+/**
+ * Turns an upgraded HTTP connection into a stream of bytes, which then carries frames as a socket
+ * does.
+ */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WEBSOCKET_MESSAGE_BYTES_MAX } from "@vclock/protocol/internal";
@@ -7,11 +10,17 @@ import { WEBSOCKET_MESSAGE_BYTES_MAX } from "@vclock/protocol/internal";
 export interface Tunnel {
   readonly stream: Duplex;
   readonly ping: () => void;
-  /** Whether a web page has opened it. A browser shows its certificate for any page, so that names no user. */
+  /**
+   * Whether a web page has opened it. A browser shows its certificate for any page, so that names
+   * no user.
+   */
   readonly isOfPage: boolean;
 }
 
-/** `ws` collects a whole message before the memory budget sees it, so messages are short, and come in few pieces. */
+/**
+ * `ws` collects a whole message before the memory budget sees it, so messages are short, and come
+ * in few pieces.
+ */
 const OPTIONS = {
   noServer: true,
   clientTracking: false,

@@ -1,8 +1,8 @@
 import type { Limits } from "../config/limits.js";
 
 /**
- * The pause before the next attempt. Each is twice the previous one, up to a limit, less a random part of up to half, so that many
- * servers do not retry in step.
+ * The pause before the next attempt. Each is twice the previous one, up to a limit, less a random
+ * part of up to half, so that many servers do not retry in step.
  *
  * @param pauses how many there were since the last success
  */

@@ -1,5 +1,6 @@
 /**
- * Dials a peer: connects, proves who this server is, sends a hello and waits for the answer. The counterpart is `introduction.ts`.
+ * Dials a peer: connects, proves who this server is, sends a hello and waits for the answer. The
+ * counterpart is `introduction.ts`.
  *
  * Where unprotected connections are allowed, it takes as much protection as the other side has.
  */
@@ -36,7 +37,10 @@ export interface DialOptions {
   readonly member: Member;
   readonly limits: Limits;
   readonly trust: Trust;
-  /** Called once, in the turn in which the answer arrives, unless the call was given up: no frame is missed. */
+  /**
+   * Called once, in the turn in which the answer arrives, unless the call was given up: no frame is
+   * missed.
+   */
   readonly onUp: (connection: Connection, peer: PeerIdentity, trusted: Trusted) => void;
   /** Called once, instead. */
   readonly onFailure: (failure: DialFailure) => void;
@@ -142,7 +146,10 @@ class Call {
     this.#connection.send(credentials);
   }
 
-  /** @param before goes in the same write: a server that closes with unread bytes resets the connection, and its refusal is lost */
+  /**
+   * @param before goes in the same write: a server that closes with unread bytes resets the
+   *   connection, and its refusal is lost
+   */
   #sayHello(before: Uint8Array): void {
     this.#state = "hello";
     const hello = helloOf(this.#options.self, this.#attempt.lists);

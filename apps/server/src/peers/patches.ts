@@ -1,8 +1,10 @@
 /**
- * Sends the long parts of counters as patches: an increment changes a few of the hundreds of ids in its server's part.
+ * Sends the long parts of counters as patches: an increment changes a few of the hundreds of ids in
+ * its server's part.
  *
- * Both ends of a connection keep the last part that it carried for each key. A connection loses nothing and keeps the order, so the
- * receiver has the base of each patch, and its replica gets the bytes that were sent.
+ * Both ends of a connection keep the last part that it carried for each key. A connection loses
+ * nothing and keeps the order, so the receiver has the base of each patch, and its replica gets the
+ * bytes that were sent.
  *
  * @see SPEC.md R-15
  */
@@ -37,7 +39,10 @@ export class Patches {
     });
   }
 
-  /** The message as it was before. @throws ProtocolError for a bad patch, or one whose base is not here */
+  /**
+   * The message as it was before.
+   * @throws ProtocolError for a bad patch, or one whose base is not here
+   */
   restore(message: PeerMessage): PeerMessage {
     let roomBytes = PEER_FRAME_BYTES_MAX;
     return withValues(message, isPatch, (operation, value) => {
@@ -105,7 +110,10 @@ function diff(base: Buffer, target: Uint8Array): Plain[] {
   return [...pieces, target.subarray(done)];
 }
 
-/** How many bytes at the start are equal. A binary search, because Node compares many times as fast as a loop. */
+/**
+ * How many bytes at the start are equal. A binary search, because Node compares many times as fast
+ * as a loop.
+ */
 function sharedLength(a: Buffer, b: Uint8Array): number {
   let [equal, most] = [0, Math.min(a.length, b.length)];
   while (equal < most) {

@@ -190,11 +190,12 @@ export class Peers {
   /**
    * Returns why a connecting peer is rejected, if it is.
    *
-   * A second server of one name, with its own folder, must not replace the first. The connected one must answer after this call,
-   * because earlier messages may still have been in the socket. If it falls silent or disconnects, the name is free.
+   * A second server of one name, with its own folder, must not replace the first. The connected one
+   * must answer after this call, because earlier messages may still have been in the socket. If it
+   * falls silent or disconnects, the name is free.
    *
-   * A later member may connect if this server cannot reach it. One with a new id may not: it could be anywhere, and the member
-   * whose place it would take may only be away.
+   * A later member may connect if this server cannot reach it. One with a new id may not: it could
+   * be anywhere, and the member whose place it would take may only be away.
    */
   async refusalOf({ name, node }: PeerIdentity): Promise<Refusal | undefined> {
     const link = this.#links.get(name);
@@ -252,8 +253,8 @@ export class Peers {
   }
 
   /**
-   * Waits until the peers need nothing more from this server, at most for `graceMs`. When a whole cluster stops, the servers
-   * need each other's acknowledgements for their clients' last requests.
+   * Waits until the peers need nothing more from this server, at most for `graceMs`. When a whole
+   * cluster stops, the servers need each other's acknowledgements for their clients' last requests.
    */
   async untilQuiet(graceMs: number): Promise<void> {
     const until = performance.now() + graceMs;
@@ -320,7 +321,10 @@ export class Peers {
     });
   }
 
-  /** An earlier member that runs would have called at least twice by then. It may have a wrong address for this server. */
+  /**
+   * An earlier member that runs would have called at least twice by then. It may have a wrong
+   * address for this server.
+   */
   #mayCall({ dialsIt, downSinceMs }: Link): boolean {
     return dialsIt || this.#parts.now() - downSinceMs >= 2 * this.#parts.limits.backoffMaxMs;
   }
@@ -353,8 +357,8 @@ export class Peers {
   }
 
   /**
-   * Waits while the other server may be stopping, if this one does not serve clients yet. After some seconds it gives up: the other
-   * one may restart much later, and must find its name free.
+   * Waits while the other server may be stopping, if this one does not serve clients yet. After
+   * some seconds it gives up: the other one may restart much later, and must find its name free.
    */
   #nameTaken(reason: string): void {
     const { now, limits, status, log, onNameTaken } = this.#parts;

@@ -1,6 +1,6 @@
 /**
- * Opens the data of a worker. The parts that it lacks come from copies that other workers have saved, and the logs have everything since
- * then.
+ * Opens the data of a worker. The parts that it lacks come from copies that other workers have
+ * saved, and the logs have everything since then.
  */
 import { hasPart } from "@vclock/protocol/internal";
 import { rename, rm } from "node:fs/promises";
@@ -95,7 +95,10 @@ async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData
   return { store: await fill(parts, store, sources), isBehind: false };
 }
 
-/** Sets the present data aside only when the new store is complete. @param sources with the parts that come from each */
+/**
+ * Sets the present data aside only when the new store is complete.
+ * @param sources with the parts that come from each
+ */
 async function fill(
   { config, dataDir, output }: DataParts,
   present: OpenedStore,
@@ -137,7 +140,10 @@ async function fill(
   return openStore(dataDir);
 }
 
-/** Only the operator may delete a folder: a clock also covers entries that were skipped, so it cannot prove that the site has the folder's updates. */
+/**
+ * Only the operator may delete a folder: a clock also covers entries that were skipped, so it
+ * cannot prove that the site has the folder's updates.
+ */
 async function checkSetAside(dataDir: string): Promise<void> {
   const found = await listSetAside(dataDir);
   if (found.length < SET_ASIDE_MAX) return;

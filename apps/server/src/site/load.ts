@@ -1,7 +1,10 @@
 import { codeOf, InvalidOptionsError } from "../errors.js";
 import type { beginWorker } from "./incarnation.js";
 
-/** Loads the code of workers, and with it the client of NATS, which other servers do not need. @throws InvalidOptionsError */
+/**
+ * Loads the code of workers, and with it the client of NATS, which other servers do not need.
+ * @throws InvalidOptionsError
+ */
 export async function loadWorker(): Promise<typeof beginWorker> {
   try {
     return (await import("./incarnation.js")).beginWorker;

@@ -1,4 +1,7 @@
-/** What NATS says of its health, for `/status`: asked regularly, so that the answer is there at once. */
+/**
+ * What NATS says of its health, for `/status`: asked regularly, so that the answer is there at
+ * once.
+ */
 import type { Site, SiteHealth } from "@vclock/nats";
 import type { Note } from "@vclock/replica";
 

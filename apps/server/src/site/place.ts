@@ -1,9 +1,15 @@
-/** Where a request has to go: the keys of a site are distributed over parts, and each worker keeps some of these. */
+/**
+ * Where a request has to go: the keys of a site are distributed over parts, and each worker keeps
+ * some of these.
+ */
 import type { ClientRequest } from "@vclock/protocol";
 import { hasPart, prefixesOf } from "@vclock/protocol/internal";
 import { type PartRange, partOf } from "@vclock/replica/site";
 
-/** `here`: this worker can answer. A number: a worker that has this part can. `several`: it takes several workers. */
+/**
+ * `here`: this worker can answer. A number: a worker that has this part can. `several`: it takes
+ * several workers.
+ */
 export type Place = "here" | "several" | number;
 
 export function placeOf(request: ClientRequest, range: PartRange): Place {

@@ -1,5 +1,6 @@
 /**
- * Finds the snapshots that a worker can continue from, and decides what becomes of its data if there are none.
+ * Finds the snapshots that a worker can continue from, and decides what becomes of its data if
+ * there are none.
  *
  * @see SPEC.md S-13
  */
@@ -35,7 +36,8 @@ export interface Source extends Snapshot {
 const ASK_MS = 2_000;
 
 /**
- * For each part, the newest snapshot whose clock covers `needed`. Those of other sites count if this site has none.
+ * For each part, the newest snapshot whose clock covers `needed`. Those of other sites count if
+ * this site has none.
  *
  * @param isQuick passes over snapshots that would have to be loaded to know their clock
  * @returns `undefined` if a part has neither a snapshot nor all its entries in the logs
@@ -71,7 +73,10 @@ export function partsOf({ first, last }: Range): number[] {
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
 
-/** Lets a store that no snapshot can replace continue after the lost entries, if that is allowed. @returns whether it is */
+/**
+ * Lets a store that no snapshot can replace continue after the lost entries, if that is allowed.
+ * @returns whether it is
+ */
 export async function skipLost(
   parts: DataParts,
   store: OpenedStore,
@@ -104,8 +109,9 @@ export async function checkSkips({ site, config }: DataParts, store: OpenedStore
 }
 
 /**
- * Whether the site's own log has expired while the site was off, and nothing shows that another worker has more of these parts. An
- * update is on its worker's disk before it is acknowledged, so the only worker of a part lacks just marks and entries of other parts.
+ * Whether the site's own log has expired while the site was off, and nothing shows that another
+ * worker has more of these parts. An update is on its worker's disk before it is acknowledged, so
+ * the only worker of a part lacks just marks and entries of other parts.
  */
 async function isNewest(
   { site, config, dataDir, gap }: DataParts,

@@ -1,6 +1,6 @@
 /**
- * Takes the requests of this worker's clients and of its page. Those for its own parts go to its replica, all others to the workers that
- * have the parts.
+ * Takes the requests of this worker's clients and of its page. Those for its own parts go to its
+ * replica, all others to the workers that have the parts.
  */
 import type { ClientReply, ClientRequest, ReadReply, ReadRequest } from "@vclock/protocol";
 import type { ClientHandle, Input, Reply, RequestInput } from "@vclock/replica";

@@ -1,4 +1,7 @@
-/** Saves snapshots of a worker's store: new workers start with them, and the logs can then remove old entries. */
+/**
+ * Saves snapshots of a worker's store: new workers start with them, and the logs can then remove
+ * old entries.
+ */
 import type { Retention, Site } from "@vclock/nats";
 import { DamagedValueError } from "@vclock/replica";
 import { inspectCut } from "@vclock/replica/inspect";
@@ -19,7 +22,10 @@ export interface SnapshotSaverParts {
   readonly damaged: (error: DamagedValueError) => void;
 }
 
-/** How often to look within `everyMs`. If several workers have the same parts, the first to find the snapshot old saves one for all. */
+/**
+ * How often to look within `everyMs`. If several workers have the same parts, the first to find the
+ * snapshot old saves one for all.
+ */
 const LOOKS = 6;
 /** What a worker that stops can surely save, by the time that it has. */
 const BYTES_PER_MS = 20_000;
@@ -54,7 +60,10 @@ export class SnapshotSaver {
     }
   }
 
-  /** Saves a last snapshot before the worker stops, if there is something to save and the time suffices. */
+  /**
+   * Saves a last snapshot before the worker stops, if there is something to save and the time
+   * suffices.
+   */
   async finish(graceMs: number): Promise<void> {
     await this.#end(graceMs);
     await this.#look(this.#parts.everyMs / LOOKS, graceMs * BYTES_PER_MS);
@@ -96,7 +105,8 @@ export class SnapshotSaver {
       // A snapshot that the logs do not continue must not replace one that they do.
       if (store.copy !== undefined && clock?.dominates(trimmed) && isOld && bytes <= bytesMax) {
         const beganMs = performance.now();
-        // A stopped worker with the skipped updates must still be refused when this snapshot has replaced the others.
+        // A stopped worker with the skipped updates must still be refused when this snapshot has
+        // replaced the others.
         const { skippedFrom: from, skippedTo: to = newest?.clock } = newest ?? {};
         const lacks = from && to && !hasChangesIn(store, range, { from, to });
         const skipped = lacks ? { skippedFrom: from, skippedTo: to } : {};

@@ -15,11 +15,18 @@ export interface SiteDocument {
   readonly updates: number;
   /** The site's own log, then the copies of others'. */
   readonly logs: readonly LogDocument[];
-  /** Gaps in copies of other sites' logs. The worker has stopped at them, and waits for a snapshot. */
+  /**
+   * Gaps in copies of other sites' logs. The worker has stopped at them, and waits for a snapshot.
+   */
   readonly gaps?: readonly string[];
-  /** Whether the logs remove old entries: only if all parts have recent snapshots. `undefined` until the worker has looked. */
+  /**
+   * Whether the logs remove old entries: only if all parts have recent snapshots. `undefined` until
+   * the worker has looked.
+   */
   readonly retention: Retention | undefined;
-  /** What NATS said of its health within the last half minute, and how this worker connects to it. */
+  /**
+   * What NATS said of its health within the last half minute, and how this worker connects to it.
+   */
   readonly nats: (SiteHealth & NatsConnection) | undefined;
 }
 
@@ -35,7 +42,10 @@ interface NatsConnection {
 export interface LogDocument extends Omit<LogStatus, "waitsFor"> {
   /** The name of the site whose updates it has. */
   readonly name: string;
-  /** The ids of sites on whose updates those in this log depend, but whose logs this worker does not read. */
+  /**
+   * The ids of sites on whose updates those in this log depend, but whose logs this worker does not
+   * read.
+   */
   readonly lacks: readonly NodeId[];
 }
 

@@ -1,4 +1,6 @@
-/** One incarnation of a worker: its store, the replica of its parts, and its connection to the site. */
+/**
+ * One incarnation of a worker: its store, the replica of its parts, and its connection to the site.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type NodeId, VersionVector } from "@vclock/clock";
 import { LogTrimmedError, type Serving, type Site } from "@vclock/nats";
@@ -56,7 +58,10 @@ export class Worker implements Incarnation {
   #isOver = false;
   /** Why copies of other sites' logs cannot be read any further. */
   readonly #gaps: string[] = [];
-  /** The clock of the site's log, less the monotonic one, which continues while the process is paused. */
+  /**
+   * The clock of the site's log, less the monotonic one, which continues while the process is
+   * paused.
+   */
   #logOffsetMs: number | undefined;
 
   /** @throws InvalidConfigError, StoreError if the store will not do */
@@ -206,7 +211,10 @@ export class Worker implements Incarnation {
     return askingOnce(this.#parts.edge.admission, { kind, put }, sent);
   }
 
-  /** The copy of another site's log has a gap. The worker goes on without that log, as in a partition, until snapshots have the entries. */
+  /**
+   * The copy of another site's log has a gap. The worker goes on without that log, as in a
+   * partition, until snapshots have the entries.
+   */
   async #stalled(gap: LogTrimmedError): Promise<void> {
     const { site, edge, config, settings } = this.#parts;
     const fields = { reason: gap.message };

@@ -22,7 +22,8 @@ export interface Post {
    * Sends a request to a worker that serves a part.
    *
    * @returns its reply
-   * @throws an error with `applied: "no"` if no worker got it, and with `applied: "unknown"` if none answered in time
+   * @throws an error with `applied: "no"` if no worker got it, and with `applied: "unknown"` if
+   *   none answered in time
    */
   ask(part: number, request: Uint8Array, options: RequestOptions): Promise<Uint8Array>;
 }
@@ -67,7 +68,10 @@ export class FailedRequest extends Error {
 const AGAIN_MS = 50;
 /** If a worker does not answer a read for so long, another may. */
 const SILENCE_MS = 2_000;
-/** A worker answers within the request's own timeout. Its reply takes a while to arrive. Clients wait half a second for all of that. */
+/**
+ * A worker answers within the request's own timeout. Its reply takes a while to arrive. Clients
+ * wait half a second for all of that.
+ */
 const TRAVEL_MS = 250;
 /** The request itself is too large for NATS, so no worker got it. */
 const TOO_LARGE = "VC_NATS_MESSAGE_TOO_LARGE";
@@ -93,7 +97,10 @@ export class Workers {
     return this.#starts.length;
   }
 
-  /** The first part of this worker, if it has the given one and can answer: one request then reads the keys of all its parts. */
+  /**
+   * The first part of this worker, if it has the given one and can answer: one request then reads
+   * the keys of all its parts.
+   */
   together(part: number): number {
     return this.#answers(part) ? this.range.first : part;
   }
@@ -121,7 +128,10 @@ export class Workers {
     }
   }
 
-  /** Asks workers that together have all parts. The ranges of some may overlap. @throws FailedRequest */
+  /**
+   * Asks workers that together have all parts. The ranges of some may overlap.
+   * @throws FailedRequest
+   */
   async askAll<R extends ClientRequest>(asked: Asked<R>): Promise<readonly Told<R>[]> {
     const told = await Promise.all(this.#starts.map((part) => this.ask(part, asked)));
     for (;;) {
@@ -180,7 +190,9 @@ function successful<R extends ClientRequest>({
   return { reply: reply as Told<R>["reply"], first, last };
 }
 
-/** How far the ranges of workers reach without a gap, and where those begin that are needed for it. */
+/**
+ * How far the ranges of workers reach without a gap, and where those begin that are needed for it.
+ */
 function coverOf(told: readonly Range[]): { readonly starts: number[]; readonly next: number } {
   const starts: number[] = [];
   let next = 0;
@@ -192,7 +204,10 @@ function coverOf(told: readonly Range[]): { readonly starts: number[]; readonly 
   }
 }
 
-/** Whether another worker may have got a request that was not answered. `undefined`: another failure, which lasts. */
+/**
+ * Whether another worker may have got a request that was not answered. `undefined`: another
+ * failure, which lasts.
+ */
 function appliedOf(error: unknown): "no" | "unknown" | undefined {
   const applied = error instanceof Error && "applied" in error ? error.applied : undefined;
   return applied === "no" || applied === "unknown" ? applied : undefined;

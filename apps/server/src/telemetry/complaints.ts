@@ -3,7 +3,10 @@ import { networkOf } from "../access/network.js";
 import { RateLimit, type Log } from "./log.js";
 import type { Metrics, RefusalReason } from "./metrics/metrics.js";
 
-/** Logs and counts rejected and faulty connections, and denied operations: a few lines of each kind and address at a time. */
+/**
+ * Logs and counts rejected and faulty connections, and denied operations: a few lines of each kind
+ * and address at a time.
+ */
 export class Complaints {
   readonly #log: Log;
   readonly #metrics: Metrics;
@@ -41,7 +44,10 @@ export class Complaints {
   }
 }
 
-/** An IPv6 address that ends in a number looks like one with a port. Its network is the same with and without. */
+/**
+ * An IPv6 address that ends in a number looks like one with a port. Its network is the same with
+ * and without.
+ */
 function withoutPort(remote: string): string {
   return isIP(remote) === 0 ? remote.replace(/:\d*$/, "") : remote;
 }

@@ -1,8 +1,8 @@
 /**
  * The server's log: numbered lines, as JSON or for a terminal.
  *
- * Lines are buffered and written off the event loop. A terminal or pipe that nobody reads loses lines, but never delays
- * requests.
+ * Lines are buffered and written off the event loop. A terminal or pipe that nobody reads loses
+ * lines, but never delays requests.
  */
 import { destination as openDestination, pino, type DestinationStream, type Logger } from "pino";
 import { prettyFactory } from "pino-pretty";
@@ -34,8 +34,9 @@ const LOG_BUFFER_BYTES_MAX = 4 << 20;
 /**
  * Opens a log.
  *
- * Every line has `server`, a number `n` that counts this server's lines from 1, an `event` for programs and a message for
- * people. The pretty form is made by a function in this process, for the few lines there are.
+ * Every line has `server`, a number `n` that counts this server's lines from 1, an `event` for
+ * programs and a message for people. The pretty form is made by a function in this process, for the
+ * few lines there are.
  */
 export function openLog(options: LogOptions): OpenLog {
   const { name, level, format } = options;
@@ -56,7 +57,10 @@ export function openLog(options: LogOptions): OpenLog {
   return { log, flush };
 }
 
-/** All but line breaks. Messages and fields quote what clients send, and a terminal may show the log. */
+/**
+ * All but line breaks. Messages and fields quote what clients send, and a terminal may show the
+ * log.
+ */
 const CONTROL = /(?!\n)[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 /** Escapes as JSON does, so a JSON text keeps its value. */
@@ -67,7 +71,10 @@ function escapeControls(text: string): string {
   );
 }
 
-/** Only a stack trace keeps its line breaks. Its lines are indented, so none looks like a line of the log. */
+/**
+ * Only a stack trace keeps its line breaks. Its lines are indented, so none looks like a line of
+ * the log.
+ */
 function forTerminal(line: string): unknown {
   return JSON.parse(line, (field, value: unknown) => {
     if (typeof value !== "string") return value;
@@ -99,7 +106,10 @@ function standardError(): { write: (line: string) => void; flush: () => void } {
 const KINDS_MAX = 100;
 const OTHERS = "others";
 
-/** Lets through a few lines of each kind per window and counts the rest, so that a flood of bad requests does not fill the disk. */
+/**
+ * Lets through a few lines of each kind per window and counts the rest, so that a flood of bad
+ * requests does not fill the disk.
+ */
 export class RateLimit {
   readonly #linesMax: number;
   readonly #windowMs: number;

@@ -1,7 +1,8 @@
 /**
  * Accepts the connections of a port, with TLS or without: the first byte tells.
  *
- * Connections that have not said who they are yet are limited in time and number, TLS handshakes included.
+ * Connections that have not said who they are yet are limited in time and number, TLS handshakes
+ * included.
  */
 import { once } from "node:events";
 import type { AddressInfo, Server, Socket } from "node:net";
@@ -24,9 +25,14 @@ export interface FrontDoorOptions {
   readonly requiresTls: Uint8Array | string;
   /** How long a connection may take to say who it is. */
   readonly patienceMs: number;
-  /** How many connections may not have said who they are; at one more, the oldest of them is closed. */
+  /**
+   * How many connections may not have said who they are; at one more, the oldest of them is closed.
+   */
   readonly strangersMax: number;
-  /** Whether a connection stays a stranger until {@link FrontDoor.met}. Otherwise its first byte of content is enough. */
+  /**
+   * Whether a connection stays a stranger until {@link FrontDoor.met}. Otherwise its first byte of
+   * content is enough.
+   */
   readonly awaitsHello: boolean;
   /** Called for each connection that is rejected here. */
   readonly onRejected: (reason: Rejection, remote: string, message: string) => void;
@@ -41,7 +47,10 @@ interface Stranger {
   readonly timer: NodeJS.Timeout;
 }
 
-/** The first byte of a TLS handshake. No frame before a hello is long enough to start with it, and no HTTP request does. */
+/**
+ * The first byte of a TLS handshake. No frame before a hello is long enough to start with it, and
+ * no HTTP request does.
+ */
 const TLS_HANDSHAKE = 0x16;
 /** How long sending a rejection may take. */
 const REJECTION_PATIENCE_MS = 1_000;
@@ -59,7 +68,10 @@ export class FrontDoor {
   readonly #options: FrontDoorOptions;
   readonly #serve: (socket: Socket) => void;
   readonly #tls: TlsServer | undefined;
-  /** By the addresses of both ends, which a TLS socket shares with the socket below it. The oldest come first. */
+  /**
+   * By the addresses of both ends, which a TLS socket shares with the socket below it. The oldest
+   * come first.
+   */
   readonly #strangers = new Map<string, Stranger>();
 
   constructor(options: FrontDoorOptions) {

@@ -1,6 +1,7 @@
 /**
- * Finds out why others would reject a server's certificate. The server shakes hands with itself in memory, as a TLS server and as a TLS
- * client, so OpenSSL applies the same rules as on a real connection.
+ * Finds out why others would reject a server's certificate. The server shakes hands with itself in
+ * memory, as a TLS server and as a TLS client, so OpenSSL applies the same rules as on a real
+ * connection.
  */
 import { X509Certificate } from "node:crypto";
 import { duplexPair } from "node:stream";
@@ -11,7 +12,9 @@ import { messageOf } from "../errors.js";
 export interface TlsPems {
   readonly cert: string;
   readonly key: string;
-  /** The authorities that may have signed others' certificates. Without it, those that Node knows. */
+  /**
+   * The authorities that may have signed others' certificates. Without it, those that Node knows.
+   */
   readonly ca?: string;
 }
 
@@ -30,7 +33,10 @@ export interface CertificateUse {
 export interface CertificateFault {
   /** The cause and the remedy. */
   readonly message: string;
-  /** Whether the cluster cannot connect with these files. If not, time or the files of other servers may make up for the fault. */
+  /**
+   * Whether the cluster cannot connect with these files. If not, time or the files of other servers
+   * may make up for the fault.
+   */
   readonly isFatal: boolean;
 }
 
@@ -40,7 +46,10 @@ export const OLDEST = { minVersion: "TLSv1.2" } as const;
 /** The extended key usages of the two roles. */
 const PURPOSES = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;
 
-/** OpenSSL's codes for a chain that ends at a trusted intermediate authority, and for one that reaches no trusted authority at all. */
+/**
+ * OpenSSL's codes for a chain that ends at a trusted intermediate authority, and for one that
+ * reaches no trusted authority at all.
+ */
 const NO_ROOT = "UNABLE_TO_GET_ISSUER_CERT";
 const UNTRUSTED = /^UNABLE_TO_(GET_ISSUER_CERT_LOCALLY|VERIFY_LEAF_SIGNATURE)$|SELF_SIGNED/;
 const OUT_OF_DATE = /^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/;
@@ -95,7 +104,10 @@ export function plainReason(message: string): string {
   return /:SSL routines:[^:]*:([^:]+)/.exec(message)?.[1] ?? message;
 }
 
-/** @returns OpenSSL's code for each role in which the other side rejects the certificate. @throws if there is no handshake at all */
+/**
+ * @returns OpenSSL's code for each role in which the other side rejects the certificate.
+ * @throws if there is no handshake at all
+ */
 async function shakeHands(pems: TlsPems): Promise<Record<Role, string | undefined>> {
   const options = { ...pems, ...OLDEST, requestCert: true, rejectUnauthorized: false };
   const [near, far] = duplexPair();

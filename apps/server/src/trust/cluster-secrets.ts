@@ -1,8 +1,9 @@
 /**
- * The secrets that all servers of a cluster know. A server proves that it knows one, and never sends it.
+ * The secrets that all servers of a cluster know. A server proves that it knows one, and never
+ * sends it.
  *
- * The file has a secret per line. To change it without stopping the cluster, add a line with the new one at every server, then
- * remove the old one.
+ * The file has a secret per line. To change it without stopping the cluster, add a line with the
+ * new one at every server, then remove the old one.
  */
 import { createHmac, createSecretKey, timingSafeEqual, type KeyObject } from "node:crypto";
 import { decodeFile } from "@vclock/trace";

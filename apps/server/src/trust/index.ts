@@ -1,5 +1,6 @@
 /**
- * The test of a server's TLS files, for programs that check a configuration. Loads neither the store nor sockets.
+ * The test of a server's TLS files, for programs that check a configuration. Loads neither the
+ * store nor sockets.
  *
  * @packageDocumentation
  */

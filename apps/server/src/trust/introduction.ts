@@ -109,7 +109,9 @@ export class Introduction {
   }
 }
 
-/** A hello of another version is as good as a refusal: it may hold nothing else that can be read. */
+/**
+ * A hello of another version is as good as a refusal: it may hold nothing else that can be read.
+ */
 export function orRefusal<M>(decode: (body: Uint8Array) => M, body: Uint8Array): M | Refusal {
   try {
     return decode(body);

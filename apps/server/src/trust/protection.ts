@@ -8,7 +8,10 @@ export interface Protection {
   readonly encryption: "tls" | "none";
   /** How servers prove who they are. */
   readonly servers: "secret" | "certificates" | "none";
-  /** Stands for the content of the access file, so that those of several servers can be compared; `null` without one. */
+  /**
+   * Stands for the content of the access file, so that those of several servers can be compared;
+   * `null` without one.
+   */
   readonly access: string | null;
   /** Whether unprotected connections are accepted as well. */
   readonly allowUnprotected: boolean;

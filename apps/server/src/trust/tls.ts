@@ -1,4 +1,7 @@
-/** The server's certificate, which it shows to clients and to other servers, and the certificates that they show. */
+/**
+ * The server's certificate, which it shows to clients and to other servers, and the certificates
+ * that they show.
+ */
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { isIP, type Socket } from "node:net";
 import {
@@ -51,7 +54,8 @@ export class Certificates extends WatchedFiles<TlsPems> {
   }
 
   /**
-   * For `tls.connect` and `https.request` to a member. Create them for each connection, because files change.
+   * For `tls.connect` and `https.request` to a member. Create them for each connection, because
+   * files change.
    *
    * The member's certificate must be signed by our authority, and be for the member's name.
    *
@@ -82,10 +86,13 @@ export function isEncrypted(socket: Socket): boolean {
   return socket instanceof TLSSocket;
 }
 
-/** The common name in the certificate that the other side has shown, if our authority has signed it. */
+/**
+ * The common name in the certificate that the other side has shown, if our authority has signed it.
+ */
 export function certificateName(socket: Socket): string | undefined {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
-  // A closed socket has no certificate any more, and a resumed session may have none. A certificate may have several names.
+  // A closed socket has no certificate any more, and a resumed session may have none. A certificate
+  // may have several names.
   const shown = socket.getPeerCertificate() as Partial<PeerCertificate> | null;
   const name: unknown = shown?.subject?.CN;
   return typeof name === "string" ? name : undefined;

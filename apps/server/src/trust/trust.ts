@@ -1,7 +1,8 @@
 /**
  * How this server protects its ports, and recognises the other servers.
  *
- * They prove that they know the cluster's secret if there is one, and else show their certificates if there is TLS.
+ * They prove that they know the cluster's secret if there is one, and else show their certificates
+ * if there is TLS.
  */
 import type { Log } from "../telemetry/log.js";
 import type { Settings } from "../config/options.js";
@@ -44,7 +45,10 @@ export class Trust {
     this.allowsUnprotected = allowUnprotected;
   }
 
-  /** Which protection a connection from another server lacks, as a part of a sentence; `undefined` if it lacks none. */
+  /**
+   * Which protection a connection from another server lacks, as a part of a sentence; `undefined`
+   * if it lacks none.
+   */
   lackOf({ socket, secrets }: Introduction, name: string): Lack | undefined {
     if (this.secrets !== undefined && secrets.length === 0) {
       return {

@@ -1,8 +1,8 @@
 /**
  * Files that are read again when they change: certificates, secrets, permissions.
  *
- * Their content is compared every second. Notifications by the system miss files on network disks and those that Kubernetes
- * replaces through a link.
+ * Their content is compared every second. Notifications by the system miss files on network disks
+ * and those that Kubernetes replaces through a link.
  */
 import { readFileSync } from "node:fs";
 import { InvalidOptionsError, messageOf } from "../errors.js";
@@ -16,7 +16,10 @@ export interface WatchedOptions<T> {
   readonly paths: readonly string[];
   /** Makes a value of the files' contents, in the order of `paths`. Throws if they are invalid. */
   readonly parse: (contents: readonly Buffer[]) => T;
-  /** A further check that takes a few turns of the event loop. Rejects if the value must not be used. */
+  /**
+   * A further check that takes a few turns of the event loop. Rejects if the value must not be
+   * used.
+   */
   readonly verify?: (value: T) => Promise<void>;
   readonly log: Log;
 }
@@ -62,7 +65,10 @@ export class WatchedFiles<T> {
     }
   }
 
-  /** Reads the files now. Keeps the value that it has if they are missing or invalid: a mistake must open no door. */
+  /**
+   * Reads the files now. Keeps the value that it has if they are missing or invalid: a mistake must
+   * open no door.
+   */
   look(): void {
     const { parse, verify } = this.#options;
     let take: () => void;

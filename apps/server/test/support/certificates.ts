@@ -4,7 +4,10 @@ import { createAuthority, issueCertificate, type Issued } from "@vclock/toolkit/
 import type { TlsFiles } from "../../src/config/options.js";
 import { freshDir } from "./cluster.js";
 
-/** An authority, and a folder with its certificate and those that it signs. The folder goes when the test ends. */
+/**
+ * An authority, and a folder with its certificate and those that it signs. The folder goes when the
+ * test ends.
+ */
 export class TestAuthority {
   readonly #dir: string;
   readonly #authority: Issued;

@@ -30,11 +30,16 @@ export interface Asked {
   readonly timeoutMs?: number;
 }
 
-/** The smallest client there can be: one connection, replies matched by id. It closes when the test ends. */
+/**
+ * The smallest client there can be: one connection, replies matched by id. It closes when the test
+ * ends.
+ */
 export class TestClient {
   readonly raw: RawConnection;
   readonly hello: ServerHello;
-  /** What came unasked: a server that stops sends a second reply to a request, or one with the id 0. */
+  /**
+   * What came unasked: a server that stops sends a second reply to a request, or one with the id 0.
+   */
   readonly notices: ClientReply[] = [];
   readonly #replies = new Map<number, ClientReply>();
   #lastId = 0;

@@ -22,7 +22,9 @@ export async function localMembers(count: number): Promise<Member[]> {
   return ports.map((port, index) => ({ name: `s${index + 1}`, host: "127.0.0.1", port }));
 }
 
-/** Starts one server, by default in memory and as one of two members. It stops when the test ends. */
+/**
+ * Starts one server, by default in memory and as one of two members. It stops when the test ends.
+ */
 export async function startMember(
   name: string,
   options: Partial<ServerOptions> = {},
@@ -44,7 +46,10 @@ export type ClusterOptions = Partial<ServerOptions> & {
   readonly optionsFor?: (name: string) => Partial<ServerOptions>;
 };
 
-/** Servers of one cluster in this process, with data in a temporary folder or in memory. They stop when the test ends. */
+/**
+ * Servers of one cluster in this process, with data in a temporary folder or in memory. They stop
+ * when the test ends.
+ */
 export class TestCluster {
   readonly members: readonly Member[];
   /** Used by servers that start later. */

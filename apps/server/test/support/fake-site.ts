@@ -1,4 +1,7 @@
-/** Workers of a site that only pretend: each is somewhere in one log of writes, and goes on between two questions. */
+/**
+ * Workers of a site that only pretend: each is somewhere in one log of writes, and goes on between
+ * two questions.
+ */
 import { nodeId, VersionVector } from "@vclock/clock";
 import {
   type ChangedKey,

@@ -1,4 +1,7 @@
-/** An identity provider on loopback. It signs with Node alone, so that it shares no code with the verifier. */
+/**
+ * An identity provider on loopback. It signs with Node alone, so that it shares no code with the
+ * verifier.
+ */
 import { generateKeyPairSync, type KeyObject, randomUUID, sign } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type ServerResponse } from "node:http";

@@ -1,6 +1,9 @@
 import type { RunningServer } from "../../src/start-server.js";
 
-/** Every sample of a text in Prometheus's format, as `name{label="value"}` → number. Throws for a line that is neither sample nor comment. */
+/**
+ * Every sample of a text in Prometheus's format, as `name{label="value"}` → number. Throws for a
+ * line that is neither sample nor comment.
+ */
 export function parseMetrics(text: string): Map<string, number> {
   const samples = new Map<string, number>();
   for (const line of text.split("\n")) {

@@ -1,4 +1,7 @@
-/** A site on a real NATS server, with workers in this process or in processes of their own. All end with the test. */
+/**
+ * A site on a real NATS server, with workers in this process or in processes of their own. All end
+ * with the test.
+ */
 import { join } from "node:path";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nanos } from "@nats-io/transport-node";
@@ -83,7 +86,10 @@ export class TestSite {
     return worker;
   }
 
-  /** Removes all entries of the log, as NATS does after some days. Workers that save snapshots change the same settings. */
+  /**
+   * Removes all entries of the log, as NATS does after some days. Workers that save snapshots
+   * change the same settings.
+   */
   async trim(): Promise<void> {
     const connection = await connect({ servers: this.nats.addresses });
     const { streams } = await jetstreamManager(connection);

@@ -1,4 +1,7 @@
-/** Waits until `probe` gives something other than `undefined` and `false`; what it throws counts as not yet. */
+/**
+ * Waits until `probe` gives something other than `undefined` and `false`; what it throws counts as
+ * not yet.
+ */
 export async function waitFor<T>(
   what: string,
   probe: () => T | undefined | false | Promise<T | undefined | false>,

@@ -1,5 +1,6 @@
 /**
- * Reads the fields of one line. A field that is not as expected becomes a problem with its line and name.
+ * Reads the fields of one line. A field that is not as expected becomes a problem with its line and
+ * name.
  */
 import type { HistoryProblem } from "./syntax-error.js";
 

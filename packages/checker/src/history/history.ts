@@ -1,12 +1,15 @@
 /**
  * What clients did and saw, one operation a line: the input of the checker.
  *
- * Times are milliseconds of one clock for the whole history, with fractions. Clocks, contexts and dots are optional, and those of
- * `@vclock/clock` in JSON.
+ * Times are milliseconds of one clock for the whole history, with fractions. Clocks, contexts and
+ * dots are optional, and those of `@vclock/clock` in JSON.
  */
 import type { CausalContext, Dot, VersionVector } from "@vclock/clock";
 
-/** - `ok`: answered. - `failed`: not applied, and never will be. - `unknown`: applied or not, perhaps later. */
+/**
+ * - `ok`: answered. - `failed`: not applied, and never will be. - `unknown`: applied or not,
+ *   perhaps later.
+ */
 export type Outcome = "ok" | "failed" | "unknown";
 
 /** How many servers must answer an operation: one, a majority, or all. */
@@ -40,7 +43,10 @@ export interface ReadOperation extends Common {
   readonly values: readonly HistoryValue[] | undefined;
   /** Their dots, in the same order. */
   readonly dots: readonly Dot[] | undefined;
-  /** Whether the read came after all faults had ended and all servers agreed. It must show every acknowledged update. */
+  /**
+   * Whether the read came after all faults had ended and all servers agreed. It must show every
+   * acknowledged update.
+   */
   readonly final: boolean;
 }
 
@@ -67,8 +73,8 @@ export interface History {
   /** Whether clients outside the history may have written: clocks count those events, too. */
   readonly others?: boolean | undefined;
   /**
-   * Whether the servers are workers of sites (SPEC.md, S-1 to S-13). A site's workers share one id, and its clock counts the entries of
-   * its log, also those that no client wrote.
+   * Whether the servers are workers of sites (SPEC.md, S-1 to S-13). A site's workers share one id,
+   * and its clock counts the entries of its log, also those that no client wrote.
    */
   readonly sites?: boolean | undefined;
   /** In any order. */

@@ -31,7 +31,9 @@ function operationsOf(text: string): readonly HistoryOperation[] {
   return parsed.history.operations;
 }
 
-/** Any UTF-16, lone surrogates included. `fc.string({ unit: "binary" })` takes a second to set up. */
+/**
+ * Any UTF-16, lone surrogates included. `fc.string({ unit: "binary" })` takes a second to set up.
+ */
 const anyText = fc
   .array(fc.integer({ min: 0, max: 0xffff }))
   .map((codes) => String.fromCharCode(...codes));

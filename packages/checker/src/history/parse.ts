@@ -27,7 +27,10 @@ export interface HistoryLine {
 
 export type ParsedHistory =
   | { readonly model: "multi-value"; readonly history: History }
-  /** Of registers or transactions: all lines, the header included. `readTransactions` reads the text as a whole. */
+  /**
+   * Of registers or transactions: all lines, the header included. `readTransactions` reads the text
+   * as a whole.
+   */
   | { readonly model: "transactions"; readonly lines: readonly HistoryLine[] };
 
 /**

@@ -6,7 +6,10 @@ export const LINE_LENGTH_MAX: number = 16 * 1024 * 1024;
 /** Deepest nesting of arrays and objects in a line. */
 export const DEPTH_MAX = 100;
 
-/** The strings, brackets, colons and line feeds of a JSON text, up to a string without an end. O(length), no recursion. */
+/**
+ * The strings, brackets, colons and line feeds of a JSON text, up to a string without an end.
+ * O(length), no recursion.
+ */
 export function* symbolsOf(text: string): Generator<string, void> {
   const symbol = /["[\]{}:\n]/g;
   for (let found = symbol.exec(text); found !== null; found = symbol.exec(text)) {
@@ -32,8 +35,8 @@ function endOfString(text: string, start: number): number {
 }
 
 /**
- * What is wrong with a line, or `undefined`: it is too long or nested too deeply, or a field of the outermost object occurs twice, of which
- * `JSON.parse` would silently take the last.
+ * What is wrong with a line, or `undefined`: it is too long or nested too deeply, or a field of the
+ * outermost object occurs twice, of which `JSON.parse` would silently take the last.
  */
 export function scanLine(text: string): string | undefined {
   if (text.length > LINE_LENGTH_MAX)
@@ -71,7 +74,8 @@ function unescaped(quoted: string): string {
  * All are 0 if the document has one line only, because that line would not help to find them.
  *
  * @param text well-formed JSON
- * @param within the open brackets: `[` for the elements of a list, `{[[` for those of the lists of a list of an object
+ * @param within the open brackets: `[` for the elements of a list, `{[[` for those of the lists of
+ *   a list of an object
  * @example
  * linesWithin('[\n{"a": [1]},\n{"a": [2]}\n]', "[") //=> [2, 3]
  */

@@ -1,4 +1,7 @@
-/** Histories of servers that were not empty when they began: their header says what had been taken in before. */
+/**
+ * Histories of servers that were not empty when they began: their header says what had been taken
+ * in before.
+ */
 import { VersionVector } from "@vclock/clock";
 import { expect, test } from "vitest";
 import { compactHistory } from "../../test/support/compact-history.js";

@@ -1,6 +1,7 @@
 /**
- * Checks that metadata stays small. A clock has the present servers, and their earlier incarnations only while a live version has their
- * id. An acknowledgement adds one dot to a context. An answer has at most as many siblings as there were updates.
+ * Checks that metadata stays small. A clock has the present servers, and their earlier incarnations
+ * only while a live version has their id. An acknowledgement adds one dot to a context. An answer
+ * has at most as many siblings as there were updates.
  */
 import { upperBound } from "../collections.js";
 import type { HistoryOperation } from "../history/history.js";

@@ -1,10 +1,12 @@
 /**
- * Checks that clocks are causally closed: a clock that covers a write covers everything that the write depends on. The dependencies come
- * from the request (context, session clock), from the acknowledgement, and from earlier operations of the session. Also, a clock
- * cannot count events that had not begun.
+ * Checks that clocks are causally closed: a clock that covers a write covers everything that the
+ * write depends on. The dependencies come from the request (context, session clock), from the
+ * acknowledgement, and from earlier operations of the session. Also, a clock cannot count events
+ * that had not begun.
  *
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems, §5: consistent cuts
- * @see Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, Session Guarantees for Weakly Consistent Replicated Data
+ * @see Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, Session Guarantees for Weakly
+ *   Consistent Replicated Data
  */
 import { type Dot, formatDot, VersionVector } from "@vclock/clock";
 import { upperBound } from "../collections.js";
@@ -77,8 +79,9 @@ export function causalClosure(facts: Facts): ClosureOf {
 }
 
 /**
- * A write without a context had seen what its server had: at least the server's earlier writes, and their dependencies. A site's earlier
- * writes may come from other workers, and their dependencies are no part of what it replaces (SPEC.md S-2).
+ * A write without a context had seen what its server had: at least the server's earlier writes, and
+ * their dependencies. A site's earlier writes may come from other workers, and their dependencies
+ * are no part of what it replaces (SPEC.md S-2).
  */
 export function inferSeen(facts: Facts, causal: ClosureOf): void {
   const cut = new DenseClock(facts.nodes);
@@ -101,7 +104,8 @@ function* sessionDependencies(
     if (guarantee === undefined) continue;
     for (const { operation, known } of knownBefore(operations, answers, learn)) {
       const write = facts.written.get(operation);
-      // If the guarantee comes from using one server only, another one may have taken a request without an answer.
+      // If the guarantee comes from using one server only, another one may have taken a request
+      // without an answer.
       const isBound = guarantee === "token" || operation.outcome === "ok";
       if (write?.dot !== undefined && isBound && known.size > 0) yield { write, clock: known };
     }
@@ -109,8 +113,9 @@ function* sessionDependencies(
 }
 
 /**
- * The clocks of answers, and the contexts of acknowledgements if the request had none. In a site, these contexts need not be closed: they have
- * what the log has before the write, but not what all of that depends on (SPEC.md S-2).
+ * The clocks of answers, and the contexts of acknowledgements if the request had none. In a site,
+ * these contexts need not be closed: they have what the log has before the write, but not what all
+ * of that depends on (SPEC.md S-2).
  */
 function* cuts(facts: Facts): Generator<{ operation: HistoryOperation; clock: VersionVector }> {
   for (const operation of facts.operations) {
@@ -154,7 +159,9 @@ function unresolvedStarts(facts: Facts): Float64Array {
   return Float64Array.from(unresolved, ({ operation }) => operation.start).sort();
 }
 
-/** Checks that a clock counts no more events than there were, and none that began after the answer. */
+/**
+ * Checks that a clock counts no more events than there were, and none that began after the answer.
+ */
 function checkKnown(
   facts: Facts,
   operation: HistoryOperation,

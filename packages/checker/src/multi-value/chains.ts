@@ -1,4 +1,7 @@
-/** Chains of growing clocks. The answers of one server form a chain, so there are about as many chains as servers. */
+/**
+ * Chains of growing clocks. The answers of one server form a chain, so there are about as many
+ * chains as servers.
+ */
 import type { VersionVector } from "@vclock/clock";
 import type { HistoryOperation } from "../history/history.js";
 import type { ReadFact } from "./records.js";

@@ -1,7 +1,8 @@
 /**
  * Checks a history of multi-value registers. The time grows about linearly with the history.
  *
- * Missing data never counts against the store. A write with an unknown outcome may have happened or not; reads can tell which.
+ * Missing data never counts against the store. A write with an unknown outcome may have happened or
+ * not; reads can tell which.
  *
  * @example
  * const verdict = checkHistory(history);

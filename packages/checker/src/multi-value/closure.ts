@@ -1,5 +1,6 @@
 /**
- * What writes depend on. A cut that covers a node's first events must cover everything that these events depend on.
+ * What writes depend on. A cut that covers a node's first events must cover everything that these
+ * events depend on.
  *
  * Only increases are stored, so the closure is at most as large as the history.
  */
@@ -65,7 +66,10 @@ export interface Dependency {
 /** What the state behind an answer for a key must have. */
 export type ClosureOf = (key: KeyFacts) => Closure;
 
-/** In a site, only dependencies of the same key count, because the answer's worker may not have the others. */
+/**
+ * In a site, only dependencies of the same key count, because the answer's worker may not have the
+ * others.
+ */
 export function closureOf(facts: Facts, dependencies: readonly Dependency[]): ClosureOf {
   if (!facts.sites) {
     const closure = new Closure(facts, dependencies);

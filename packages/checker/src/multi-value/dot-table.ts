@@ -1,7 +1,9 @@
 /**
- * Which write has which dot. Most dots come from acknowledgements; reads tell those of writes that were never acknowledged.
+ * Which write has which dot. Most dots come from acknowledgements; reads tell those of writes that
+ * were never acknowledged.
  *
- * A dot of a write with an unknown outcome proves nothing: the write may have been lost before it was durable, and the dot used again.
+ * A dot of a write with an unknown outcome proves nothing: the write may have been lost before it
+ * was durable, and the dot used again.
  */
 import { type Dot, dotsEqual } from "@vclock/clock";
 import { getOrAdd, groupBy, upperBound } from "../collections.js";
@@ -56,7 +58,9 @@ export class DotTable {
     return this.#byNode[node]?.get(counter);
   }
 
-  /** How many known dots of the node are at most `counter`. O(log n), and O(1) near the last result. */
+  /**
+   * How many known dots of the node are at most `counter`. O(log n), and O(1) near the last result.
+   */
   countUpTo(node: number, counter: number): number {
     const counters = this.counters(node);
     const last = this.#cursors[node] as number;
@@ -170,7 +174,10 @@ function isShown({ key, operation }: WriteFact, read: ReadFact, at: number): boo
   );
 }
 
-/** What a write had seen, if that is certain: its request's context counts, whatever the acknowledgement says. */
+/**
+ * What a write had seen, if that is certain: its request's context counts, whatever the
+ * acknowledgement says.
+ */
 function seenBy({ dot, operation }: WriteFact): WriteFact["seen"] {
   if (dot === undefined) return undefined;
   if (operation.context !== undefined) return operation.context.add(dot);

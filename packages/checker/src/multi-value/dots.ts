@@ -41,7 +41,9 @@ function checkOnce({ operation }: ReadFact, report: Report): void {
   }
 }
 
-/** Compares each write with the greatest dot of its node that was acknowledged before. O(n log n). */
+/**
+ * Compares each write with the greatest dot of its node that was acknowledged before. O(n log n).
+ */
 function checkOrder(facts: Facts, report: Report): void {
   const operations = facts.writes
     .filter(({ dot }) => dot !== undefined)

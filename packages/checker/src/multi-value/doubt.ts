@@ -1,6 +1,7 @@
 /**
- * Whether a read can lack a version for reasons that the history does not contain. Unanswered writes can have superseded it, and a clock
- * can leave out a finalised node although the read's state has the node's events.
+ * Whether a read can lack a version for reasons that the history does not contain. Unanswered
+ * writes can have superseded it, and a clock can leave out a finalised node although the read's
+ * state has the node's events.
  */
 import type { VersionVector } from "@vclock/clock";
 import type { Facts } from "./facts.js";
@@ -29,7 +30,10 @@ export class Doubt {
     );
   }
 
-  /** Whether the version can be superseded by a write that the clock of an answer at `end` leaves out. */
+  /**
+   * Whether the version can be superseded by a write that the clock of an answer at `end` leaves
+   * out.
+   */
   mayOmitSuperseder(version: WriteFact, clock: VersionVector, end: number): boolean {
     const { newIds, nodes } = this.#facts;
     if (!newIds) return false;
@@ -39,7 +43,10 @@ export class Doubt {
     );
   }
 
-  /** Whether a known write can have superseded the version whose finalised node the clock leaves out. */
+  /**
+   * Whether a known write can have superseded the version whose finalised node the clock leaves
+   * out.
+   */
   #isOmitted(version: WriteFact, counter: (node: number) => number, end: number): boolean {
     if (!this.#facts.newIds) return false;
     const { known, uncertain } = this.#superseding;
@@ -51,7 +58,10 @@ export class Doubt {
     );
   }
 
-  /** Whether the cut counts events that are not known writes, or can leave some out, also of nodes that no answer names. */
+  /**
+   * Whether the cut counts events that are not known writes, or can leave some out, also of nodes
+   * that no answer names.
+   */
   #hasUnknownEvents(cut: DenseClock): boolean {
     if (this.#facts.newIds) return true;
     return cut.present.some((node) => this.#facts.unknownEvents(node, cut.get(node)) > 0);

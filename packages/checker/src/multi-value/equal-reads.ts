@@ -1,6 +1,7 @@
 /**
- * Reads of a key at equal clocks. A read that lacks a version proves the most if it ended first, and a read that shows the version if it
- * began last. These two stand for all the others, so a further read costs only what the reads show.
+ * Reads of a key at equal clocks. A read that lacks a version proves the most if it ended first,
+ * and a read that shows the version if it began last. These two stand for all the others, so a
+ * further read costs only what the reads show.
  */
 import type { Item } from "./chains.js";
 

@@ -1,10 +1,13 @@
 /**
- * Checks that an answer shows exactly the versions that its clock covers and that no covered write supersedes.
+ * Checks that an answer shows exactly the versions that its clock covers and that no covered write
+ * supersedes.
  *
- * The answers of a key are sorted by clock and divided into chains of growing clocks, usually one for each server. Each chain keeps the
- * versions that its latest clock shows. So a read costs what changed since the previous one of its chain.
+ * The answers of a key are sorted by clock and divided into chains of growing clocks, usually one
+ * for each server. Each chain keeps the versions that its latest clock shows. So a read costs what
+ * changed since the previous one of its chain.
  *
- * @see Burckhardt, Gotsman, Yang, Zawirski 2014, Replicated Data Types: Specification, Verification, Optimality, §3
+ * @see Burckhardt, Gotsman, Yang, Zawirski 2014, Replicated Data Types: Specification,
+ *   Verification, Optimality, §3
  */
 import { VersionVector } from "@vclock/clock";
 import { Chains, type Item } from "./chains.js";
@@ -91,7 +94,10 @@ class KeyCheck {
     chain.last = item;
   }
 
-  /** A read without a clock covers at least what it shows, what that depends on, and what its session had seen. */
+  /**
+   * A read without a clock covers at least what it shows, what that depends on, and what its
+   * session had seen.
+   */
   clockless(read: ReadFact, closure: Closure): void {
     const { supersession } = this.#timeline;
     this.#cut.load(read.operation.after ?? VersionVector.empty);
@@ -106,7 +112,10 @@ class KeyCheck {
     }
   }
 
-  /** Reports versions that the read should not show. @returns the numbers of the versions that it shows */
+  /**
+   * Reports versions that the read should not show.
+   * @returns the numbers of the versions that it shows
+   */
   #checkShown(read: ReadFact, live: ReadonlySet<number>): ReadonlySet<number> {
     const shown = new Set<number>();
     for (const rule of RULES_OF_READS) this.#report.checked(rule);
@@ -161,7 +170,10 @@ function hasDotsWithoutClock({ operation, shown }: ReadFact): boolean {
   return operation.clock === undefined && shown.some(hasDot);
 }
 
-/** Answered reads and idle deletes with a clock, by the sum of the clock's entries: a smaller clock comes first. */
+/**
+ * Answered reads and idle deletes with a clock, by the sum of the clock's entries: a smaller clock
+ * comes first.
+ */
 function itemsOf(key: KeyFacts): Item[] {
   const items: Item[] = [];
   for (const read of key.reads) {

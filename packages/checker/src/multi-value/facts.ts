@@ -1,4 +1,7 @@
-/** What a history says before any rule is applied: the dots of writes, what reads showed, and what clocks can leave out. */
+/**
+ * What a history says before any rule is applied: the dots of writes, what reads showed, and what
+ * clocks can leave out.
+ */
 import type { Dot, VersionVector } from "@vclock/clock";
 import { getOrAdd, upperBound } from "../collections.js";
 import type { History } from "../history/history.js";
@@ -48,19 +51,27 @@ export class Facts extends Records {
     return operation.outcome === "ok" && (!this.lostDisks || isQuorum(operation));
   }
 
-  /** Which writes of the key can supersede which. Call it only after `atLeast` of all writes is known. */
+  /**
+   * Which writes of the key can supersede which. Call it only after `atLeast` of all writes is
+   * known.
+   */
   superseding(key: KeyFacts): Superseding {
     return getOrAdd(this.#superseding, key, () => new Superseding(this.nodes, key));
   }
 
-  /** How many of the node's events up to the counter are neither known writes nor older than the history. */
+  /**
+   * How many of the node's events up to the counter are neither known writes nor older than the
+   * history.
+   */
   unknownEvents(node: number, counter: number): number {
     const initial = Math.min(counter, this.#initial[node] ?? 0);
     const known = this.dots.countUpTo(node, counter);
     return counter - initial - known + (initial === 0 ? 0 : this.dots.countUpTo(node, initial));
   }
 
-  /** The first entry of `needed` that the clock of an answer lacks, although it cannot leave it out. */
+  /**
+   * The first entry of `needed` that the clock of an answer lacks, although it cannot leave it out.
+   */
   missing(clock: VersionVector, needed: VersionVector, end: number): Dot | undefined {
     if (clock.dominates(needed)) return undefined;
     for (const [node, counter] of needed) {
@@ -72,9 +83,11 @@ export class Facts extends Records {
   }
 
   /**
-   * Whether the clock of an answer that came at `end` can leave out a node although the answer's state has the node's events up to the
-   * counter. A finalised id leaves the clocks of a server when no live version there has it (SPEC.md R-7). So for each version of the
-   * node in that state there must be a write, known or unanswered, that can have superseded it. O(log n) after the first call.
+   * Whether the clock of an answer that came at `end` can leave out a node although the answer's
+   * state has the node's events up to the counter. A finalised id leaves the clocks of a server
+   * when no live version there has it (SPEC.md R-7). So for each version of the node in that state
+   * there must be a write, known or unanswered, that can have superseded it. O(log n) after the
+   * first call.
    *
    * A finalised id writes nothing more, unless its old disk comes back.
    */

@@ -1,4 +1,7 @@
-/** Checks reads made after all faults: acknowledged writes are there or superseded, and all servers show the same. */
+/**
+ * Checks reads made after all faults: acknowledged writes are there or superseded, and all servers
+ * show the same.
+ */
 import { formatDot } from "@vclock/clock";
 import type { HistoryOperation } from "../history/history.js";
 import { evidence, showKey, showWrite } from "./describe.js";
@@ -76,8 +79,9 @@ function checkSeen(facts: Facts, finals: readonly HistoryOperation[], report: Re
 }
 
 /**
- * Checks that reads without clocks show every acknowledged update that no write can have superseded. A write can have superseded it
- * unless it certainly came before, or certainly had seen something else.
+ * Checks that reads without clocks show every acknowledged update that no write can have
+ * superseded. A write can have superseded it unless it certainly came before, or certainly had seen
+ * something else.
  */
 function checkValues(
   facts: Facts,

@@ -1,7 +1,9 @@
 /**
- * Checks that answers cover what was known when the request began: to the session, to the server, and to every quorum.
+ * Checks that answers cover what was known when the request began: to the session, to the server,
+ * and to every quorum.
  *
- * @see Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, Session Guarantees for Weakly Consistent Replicated Data
+ * @see Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, Session Guarantees for Weakly
+ *   Consistent Replicated Data
  * @see Gifford 1979, Weighted Voting for Replicated Data: any two majorities share a server
  */
 import { formatDot } from "@vclock/clock";

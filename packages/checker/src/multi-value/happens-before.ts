@@ -1,11 +1,15 @@
 /**
- * Checks causal reads without clocks. Of the updates of a key that happened before a read, the one that began last must be shown, unless
- * a write that is shown, or a delete, can have superseded it. Also, a version that a session saw disappear must not return.
+ * Checks causal reads without clocks. Of the updates of a key that happened before a read, the one
+ * that began last must be shown, unless a write that is shown, or a delete, can have superseded it.
+ * Also, a version that a session saw disappear must not return.
  *
- * Only the latest update needs a check: a write that can have superseded it can have superseded all earlier ones, too.
+ * Only the latest update needs a check: a write that can have superseded it can have superseded all
+ * earlier ones, too.
  *
- * @see Ahamad, Neiger, Burns, Kohli, Hutto 1995, Causal Memory: Definitions, Implementation, and Programming
- * @see Bouajjani, Enea, Guerraoui, Hamza 2017, On Verifying Causal Consistency, for the bad patterns of single-value registers
+ * @see Ahamad, Neiger, Burns, Kohli, Hutto 1995, Causal Memory: Definitions, Implementation, and
+ *   Programming
+ * @see Bouajjani, Enea, Guerraoui, Hamza 2017, On Verifying Causal Consistency, for the bad
+ *   patterns of single-value registers
  */
 import { getOrAdd, groupBy, upperBound } from "../collections.js";
 import type { HistoryOperation } from "../history/history.js";
@@ -133,7 +137,10 @@ class Sweep {
       : "causal-reads";
   }
 
-  /** The operations through which the reader's session learnt of the update, unless it wrote the update itself. */
+  /**
+   * The operations through which the reader's session learnt of the update, unless it wrote the
+   * update itself.
+   */
   #link(read: ReadFact, write: WriteFact): HistoryOperation[] {
     const { operation } = read;
     if (write.operation.session === operation.session) return [];

@@ -14,13 +14,18 @@ import { Nodes } from "./nodes.js";
 export interface WriteFact {
   readonly operation: WriteOperation;
   readonly key: KeyFacts;
-  /** Its dot, if the write certainly happened under it: the write was acknowledged with it, or a read showed it. */
+  /**
+   * Its dot, if the write certainly happened under it: the write was acknowledged with it, or a
+   * read showed it.
+   */
   dot: Dot | undefined;
   /** The number of the dot's node; -1 without a dot. */
   node: number;
   /** The dot's counter; 0 without a dot. */
   counter: number;
-  /** Exactly what the writer had seen, and the write's own dot; `undefined` if that is not certain. */
+  /**
+   * Exactly what the writer had seen, and the write's own dot; `undefined` if that is not certain.
+   */
   seen: CausalContext | undefined;
   /** What the writer had seen at least, if `seen` is not certain. */
   atLeast: VersionVector;
@@ -28,7 +33,10 @@ export interface WriteFact {
   shownBy: ReadOperation | undefined;
   /** Whether it is older than the history, and known only from reads. */
   readonly isInitial: boolean;
-  /** Whether a read with everything that is older than the history showed it: nothing of that age supersedes it. */
+  /**
+   * Whether a read with everything that is older than the history showed it: nothing of that age
+   * supersedes it.
+   */
   isCurrent: boolean;
 }
 
@@ -88,12 +96,18 @@ export class Records {
     return this.#hasDots && (seen !== undefined || clock !== undefined);
   }
 
-  /** Whether a value that a read shows can be older than the history. @param dot the value's dot, if the read has it */
+  /**
+   * Whether a value that a read shows can be older than the history.
+   * @param dot the value's dot, if the read has it
+   */
   mayBeOlder(dot: Dot | undefined): boolean {
     return dot === undefined ? this.before.size > 0 : this.before.covers(dot);
   }
 
-  /** Adds a version that is older than the history: a read shows its value under a dot that `before` covers. */
+  /**
+   * Adds a version that is older than the history: a read shows its value under a dot that `before`
+   * covers.
+   */
   addInitial(key: KeyFacts, value: HistoryValue | undefined, dot: Dot): WriteFact {
     const unknown = {
       server: undefined,
@@ -123,7 +137,10 @@ export class Records {
     return write;
   }
 
-  /** What a delete did not find at its own site, because another site had deleted it first, it may have deleted at a third. */
+  /**
+   * What a delete did not find at its own site, because another site had deleted it first, it may
+   * have deleted at a third.
+   */
   #addIdleDeletes(): void {
     for (const key of this.keys.values())
       for (const operation of key.idleDeletes) this.#add(writeFact(operation, key, false));

@@ -1,4 +1,7 @@
-/** The rules, in the order of the report: what each demands, and why it is skipped when the history lacks data. */
+/**
+ * The rules, in the order of the report: what each demands, and why it is skipped when the history
+ * lacks data.
+ */
 export const RULES = {
   "unique-dots": {
     demands: "a dot names one write of one key, and occurs once in a reply",
@@ -128,7 +131,10 @@ export const SOUND_AFTER_RESTORE: ReadonlySet<Rule> = new Set<Rule>([
   "metadata-bounds",
 ]);
 
-/** For some rules: which others cannot pass once the rule is violated, because they leave out what violates it. */
+/**
+ * For some rules: which others cannot pass once the rule is violated, because they leave out what
+ * violates it.
+ */
 export const LEAVES_UNDECIDED: ReadonlyMap<Rule, ReadonlySet<Rule>> = new Map([
   [
     "unique-dots",

@@ -1,8 +1,9 @@
 /**
- * The sessions that have the session guarantees: all their requests carry the session's clock, or one server answered all of them
- * (SPEC.md P-4).
+ * The sessions that have the session guarantees: all their requests carry the session's clock, or
+ * one server answered all of them (SPEC.md P-4).
  *
- * @see Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, Session Guarantees for Weakly Consistent Replicated Data
+ * @see Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, Session Guarantees for Weakly
+ *   Consistent Replicated Data
  */
 import type { HistoryOperation } from "../history/history.js";
 import type { Facts } from "./facts.js";

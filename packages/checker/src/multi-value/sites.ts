@@ -1,6 +1,7 @@
 /**
- * What is different if the servers are workers of sites (SPEC.md, S-1 to S-6). The workers of a site share its id. Each has only some keys,
- * so its clock covers updates of other keys whose dependencies it does not have.
+ * What is different if the servers are workers of sites (SPEC.md, S-1 to S-6). The workers of a
+ * site share its id. Each has only some keys, so its clock covers updates of other keys whose
+ * dependencies it does not have.
  */
 import { type CausalContext, type Dot, dotsEqual, type NodeId } from "@vclock/clock";
 import type { HistoryOperation } from "../history/history.js";
@@ -25,8 +26,9 @@ function hasAllBefore(counter: number, dot: Dot): boolean {
 }
 
 /**
- * Whether the context of an acknowledgement covers the write and nothing else that the writer had not seen. It may cover the rest of the
- * write's entry, and leave out dots that the write has replaced.
+ * Whether the context of an acknowledgement covers the write and nothing else that the writer had
+ * not seen. It may cover the rest of the write's entry, and leave out dots that the write has
+ * replaced.
  */
 export function coversOnlySeen(seen: CausalContext, context: CausalContext, dot: Dot): boolean {
   if (!seen.covers(dot) || !seen.cut.dominates(context.cut)) return false;

@@ -1,11 +1,14 @@
 /**
- * Happens-before for answers without clocks: from the order of operations in sessions, and from what they read of each other.
+ * Happens-before for answers without clocks: from the order of operations in sessions, and from
+ * what they read of each other.
  *
- * Writes are placed on strands, on which each write depends on those before it. A strand is a node if the history has dots, otherwise a
- * session with the session guarantees. So a causal past is one number for each strand.
+ * Writes are placed on strands, on which each write depends on those before it. A strand is a node
+ * if the history has dots, otherwise a session with the session guarantees. So a causal past is one
+ * number for each strand.
  *
  * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System
- * @see Ahamad, Neiger, Burns, Kohli, Hutto 1995, Causal Memory: Definitions, Implementation, and Programming
+ * @see Ahamad, Neiger, Burns, Kohli, Hutto 1995, Causal Memory: Definitions, Implementation, and
+ *   Programming
  */
 import { groupBy, upperBound } from "../collections.js";
 import type { Facts } from "./facts.js";

@@ -1,4 +1,7 @@
-/** All that can have superseded the versions of one key, and since when, including writes about which the history lacks data. */
+/**
+ * All that can have superseded the versions of one key, and since when, including writes about
+ * which the history lacks data.
+ */
 import { CausalContext } from "@vclock/clock";
 import { upperBound } from "../collections.js";
 import type { Nodes } from "./nodes.js";
@@ -9,7 +12,10 @@ export class Superseding {
   readonly known: Supersession;
   /** Writes that happened, but had seen more than is known. */
   readonly uncertain: readonly WriteFact[];
-  /** Writes without a known dot whose requests have a context, by start. They supersede what the context covers. */
+  /**
+   * Writes without a known dot whose requests have a context, by start. They supersede what the
+   * context covers.
+   */
   readonly #withContext: Superseders;
   /** Writes without a known dot or context. */
   readonly #blind: OpenWrites;
@@ -38,7 +44,9 @@ export class Superseding {
     );
   }
 
-  /** When the first write without a known dot began that can have superseded the version. O(log n). */
+  /**
+   * When the first write without a known dot began that can have superseded the version. O(log n).
+   */
   unresolved(version: WriteFact): number {
     if (version.isInitial && !version.isCurrent) return Number.NEGATIVE_INFINITY;
     // Without its dot, the version cannot be compared with any context.
@@ -57,7 +65,10 @@ export class Superseding {
   }
 }
 
-/** Writes of which it is not known what they had seen: each can have superseded every write that began before it ended. */
+/**
+ * Writes of which it is not known what they had seen: each can have superseded every write that
+ * began before it ended.
+ */
 class OpenWrites {
   /** Ascending; a write without a certain end never ends. */
   readonly #ends: Float64Array;

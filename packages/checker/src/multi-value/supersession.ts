@@ -1,10 +1,11 @@
 /**
  * Which writes of one key supersede which. A write supersedes the versions that its context covers.
  *
- * For each version and node, only the node's first write that supersedes the version matters: a state shows a version if it covers the
- * version and, for every node, not that first write.
+ * For each version and node, only the node's first write that supersedes the version matters: a
+ * state shows a version if it covers the version and, for every node, not that first write.
  *
- * @see Burckhardt, Gotsman, Yang, Zawirski 2014, Replicated Data Types: Specification, Verification, Optimality, Fig. 6
+ * @see Burckhardt, Gotsman, Yang, Zawirski 2014, Replicated Data Types: Specification,
+ *   Verification, Optimality, Fig. 6
  */
 import type { Dot, VersionVector } from "@vclock/clock";
 import { getOrAdd, groupBy, upperBound } from "../collections.js";
@@ -47,7 +48,10 @@ export class Supersession {
 /** An ordered list of writes that finds the first one that had seen a version. */
 export class Superseders {
   readonly #writes: readonly WriteFact[];
-  /** By source node: which of the writes are the first to cover how much of that node; ascending in both. */
+  /**
+   * By source node: which of the writes are the first to cover how much of that node; ascending in
+   * both.
+   */
   readonly #steps = new Map<number, { readonly covered: number[]; readonly writes: number[] }>();
   /** By source node and counter: the first of the writes that covers this dot beyond its cut. */
   readonly #singles = new Map<number, Map<number, number>>();

@@ -1,4 +1,7 @@
-/** Checks that each value read was written to that key, by an update that had begun and did not fail. */
+/**
+ * Checks that each value read was written to that key, by an update that had begun and did not
+ * fail.
+ */
 import { formatDot } from "@vclock/clock";
 import type { HistoryValue, ReadOperation, WriteOperation } from "../history/history.js";
 import type { Finding } from "../verdict.js";

@@ -1,6 +1,7 @@
 /**
- * The versions of one key that a state shows, while the state's clock moves. Each version becomes covered by one event, and superseded by
- * one event of each node. Moving a clock costs the events in between, so a chain of growing clocks costs each event once.
+ * The versions of one key that a state shows, while the state's clock moves. Each version becomes
+ * covered by one event, and superseded by one event of each node. Moving a clock costs the events
+ * in between, so a chain of growing clocks costs each event once.
  */
 import { groupBy, upperBound } from "../collections.js";
 import type { Facts } from "./facts.js";

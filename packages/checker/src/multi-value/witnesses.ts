@@ -1,6 +1,7 @@
 /**
- * Versions that are gone must stay gone. Once a state covers a version and does not show it, no greater state shows it. This also
- * catches what unanswered writes would otherwise excuse, because it does not matter which write superseded the version.
+ * Versions that are gone must stay gone. Once a state covers a version and does not show it, no
+ * greater state shows it. This also catches what unanswered writes would otherwise excuse, because
+ * it does not matter which write superseded the version.
  */
 import { getOrAdd } from "../collections.js";
 import type { Chain, Item } from "./chains.js";
@@ -73,8 +74,9 @@ export class Witnesses {
   }
 
   /**
-   * Whether the state of the read without the version can have more than its clock says, and more than the other read's state, and so
-   * supersede the version. A clock that leaves out a finalised node is smaller than its state. But all servers have what is finalised.
+   * Whether the state of the read without the version can have more than its clock says, and more
+   * than the other read's state, and so supersede the version. A clock that leaves out a finalised
+   * node is smaller than its state. But all servers have what is finalised.
    */
   #mayExceed({ clock, operation }: Item, shows: Item, version: WriteFact): boolean {
     return (

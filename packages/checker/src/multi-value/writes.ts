@@ -1,7 +1,9 @@
 /**
- * Checks acknowledgements. If the context of one covers versions that the writer never saw, the writer's next update destroys them.
+ * Checks acknowledgements. If the context of one covers versions that the writer never saw, the
+ * writer's next update destroys them.
  *
- * @see Almeida, Baquero, Gonçalves, Preguiça, Fonte 2014, Scalable and Accurate Causality Tracking for Eventually Consistent Stores
+ * @see Almeida, Baquero, Gonçalves, Preguiça, Fonte 2014, Scalable and Accurate Causality Tracking
+ *   for Eventually Consistent Stores
  */
 import { CausalContext, type Dot, formatDot } from "@vclock/clock";
 import type { WriteOperation } from "../history/history.js";

@@ -50,7 +50,8 @@ test.each([
   else expect(found).toContain(pattern);
 });
 
-// Biswas and Enea 2019, On the Complexity of Checking Transactional Consistency, Figures 1–3: what each level lets pass.
+// Biswas and Enea 2019, On the Complexity of Checking Transactional Consistency, Figures 1–3: what
+// each level lets pass.
 test.each([
   ["a cycle of reads", { a: [["ry1"], ["wx1"]], b: [["rx1"], ["wy1"]] }, ""],
   ["a read that goes back", { a: [["wx1"], ["wx2", "wy1"]], b: [["ry1", "rx1"]] }, ""],
@@ -269,7 +270,8 @@ test("causal memory reports what the reads of a session imply", () => {
 });
 
 test("of many cycles the shortest is told", () => {
-  // A ring of four sessions that each see the next one's write of a key before their own, and a pair that does.
+  // A ring of four sessions that each see the next one's write of a key before their own, and a
+  // pair that does.
   const ring = ["e", "f", "g", "h"].map((key, at, keys) => {
     const next = keys[(at + 1) % keys.length] ?? "";
     return [`s${key}`, [`w${key}1`, `r${next}-`]] as const;

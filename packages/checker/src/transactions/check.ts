@@ -1,9 +1,10 @@
 /**
  * Checks histories of transactions on registers for isolation levels and causal consistency.
  *
- * Costs for n operations in s sessions, of which k write a key: read committed and read atomic O(n · log n) in practice; the causal
- * levels O(n · s) for clocks and O(n · k · log n) for reads; causal memory also O(s) for each change to the causal order that a session
- * must assume, up to a limit.
+ * Costs for n operations in s sessions, of which k write a key: read committed and read atomic O(n
+ * · log n) in practice; the causal levels O(n · s) for clocks and O(n · k · log n) for reads;
+ * causal memory also O(s) for each change to the causal order that a session must assume, up to a
+ * limit.
  */
 import type { CheckedRule } from "../verdict.js";
 import { Narrator } from "./describe-steps.js";
@@ -42,7 +43,8 @@ const demands: Readonly<Record<IsolationLevel, string>> = {
 };
 
 /**
- * Returns for each level whether the history satisfies it; if not, with the bad pattern and the fewest operations that show it.
+ * Returns for each level whether the history satisfies it; if not, with the bad pattern and the
+ * fewest operations that show it.
  *
  * @throws AmbiguousHistoryError if reads cannot be matched with writes
  * @throws TransactionHistoryTooLargeError if there are more operations than allowed

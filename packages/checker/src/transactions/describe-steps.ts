@@ -54,14 +54,19 @@ export class Narrator {
     return { line: operation.line, text, role };
   }
 
-  /** The first node of each step of session order or reads-from, and why it is before the second. */
+  /**
+   * The first node of each step of session order or reads-from, and why it is before the second.
+   */
   way(steps: readonly Step[]): readonly Evidence[] {
     return steps.map(({ from, to }) =>
       this.evidence(from, `is before ${this.name(to)}: ${this.#why(from, to)}`),
     );
   }
 
-  /** The session guarantee that a stale read violates, given the path from the write that it lacks to the read. */
+  /**
+   * The session guarantee that a stale read violates, given the path from the write that it lacks
+   * to the read.
+   */
   guarantee(steps: readonly Step[]): string | undefined {
     const kinds = steps
       .map(({ from, to }) => (this.#readFrom(from, to) === undefined ? "s" : "r"))
@@ -85,7 +90,8 @@ export class Narrator {
 }
 
 /**
- * Paths, as steps of session order (s) and reads-from (r), and what a stale read at their end violates.
+ * Paths, as steps of session order (s) and reads-from (r), and what a stale read at their end
+ * violates.
  *
  * @see Terry et al. 1994, Session Guarantees for Weakly Consistent Replicated Data, §3
  */

@@ -16,7 +16,10 @@ export class TransactionSyntaxError extends CheckerError {
 export class AmbiguousHistoryError extends CheckerError {
   readonly code = "VC_AMBIGUOUS_HISTORY";
   readonly key: string;
-  /** The lines of the two writes, or of the write and the read; 0 if the history does not come from a file. */
+  /**
+   * The lines of the two writes, or of the write and the read; 0 if the history does not come from
+   * a file.
+   */
   readonly lines: readonly [number, number];
 
   constructor(key: string, lines: readonly [number, number], detail: string) {

@@ -1,15 +1,17 @@
 /**
  * What transactions on single-value registers did and saw, in any database.
  *
- * A single operation is a transaction of one. No two transactions may write the same value to a key, unless their writes have different
- * `version`s.
+ * A single operation is a transaction of one. No two transactions may write the same value to a
+ * key, unless their writes have different `version`s.
  */
 import type { HistoryValue, Outcome } from "../history/history.js";
 
 export interface TransactionOperation {
   readonly operation: "read" | "write";
   readonly key: string;
-  /** What was read or written. `null`: the read saw the initial value. `undefined`: not recorded. */
+  /**
+   * What was read or written. `null`: the read saw the initial value. `undefined`: not recorded.
+   */
   readonly value: HistoryValue | undefined;
   /** Identifies the write, or the write that was read, if values are not unique. */
   readonly version: string | number | undefined;
@@ -18,7 +20,10 @@ export interface TransactionOperation {
 }
 
 export interface HistoryTransaction {
-  /** - `ok`: committed. - `failed`: aborted or certainly without effect. - `unknown`: may have committed, perhaps later. */
+  /**
+   * - `ok`: committed. - `failed`: aborted or certainly without effect. - `unknown`: may have
+   *   committed, perhaps later.
+   */
   readonly outcome: Outcome;
   /** In their order. */
   readonly operations: readonly TransactionOperation[];
@@ -33,6 +38,8 @@ export interface TransactionSession {
 
 export interface TransactionHistory {
   readonly sessions: readonly TransactionSession[];
-  /** The value, besides `null`, of all keys at the start; many test suites use 0. `undefined`: none. */
+  /**
+   * The value, besides `null`, of all keys at the start; many test suites use 0. `undefined`: none.
+   */
   readonly initial: HistoryValue | undefined;
 }

@@ -4,9 +4,11 @@ import type { Finding, Verdict } from "../verdict.js";
 /**
  * Isolation levels and criteria of causal consistency.
  *
- * - `read-committed`, `read-atomic`, `causal` (transactional causal consistency): Biswas and Enea 2019.
- * - `cc` (causal consistency), `ccv` (causal convergence), `cm` (causal memory): Bouajjani et al. 2017. They define them for single
- *   reads and writes of registers; here, whole transactions take their place.
+ * - `read-committed`, `read-atomic`, `causal` (transactional causal consistency): Biswas and Enea
+ *   2019.
+ * - `cc` (causal consistency), `ccv` (causal convergence), `cm` (causal memory): Bouajjani et al.
+ *   2017. They define them for single reads and writes of registers; here, whole transactions take
+ *   their place.
  */
 export const isolationLevels = [
   "read-committed",
@@ -20,8 +22,9 @@ export const isolationLevels = [
 export type IsolationLevel = (typeof isolationLevels)[number];
 
 /**
- * Names of bad patterns: for `cc`, `ccv` and `cm` those of Bouajjani et al. 2017, Table 3; for the others those of Liu et al. 2024, Table 1.
- * CO is the causal order, CM the commit order. CF and HB are the conflict and happened-before relations.
+ * Names of bad patterns: for `cc`, `ccv` and `cm` those of Bouajjani et al. 2017, Table 3; for the
+ * others those of Liu et al. 2024, Table 1. CO is the causal order, CM the commit order. CF and HB
+ * are the conflict and happened-before relations.
  */
 export type BadPattern =
   | "ThinAirRead"

@@ -1,6 +1,6 @@
 /**
- * Ways to make a clean history wrong, each as a store with one bug would. Some change nothing that a client could notice: whether
- * one did is for two checkers to agree on.
+ * Ways to make a clean history wrong, each as a store with one bug would. Some change nothing that
+ * a client could notice: whether one did is for two checkers to agree on.
  */
 import { CausalContext, type Dot, type NodeId, nodeId, VersionVector } from "@vclock/clock";
 import type {

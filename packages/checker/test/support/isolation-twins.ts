@@ -1,6 +1,6 @@
 /**
- * The levels of isolation straight from their definitions, by trying out every order: slow, small, and written without
- * looking at the checkers they are compared with.
+ * The levels of isolation straight from their definitions, by trying out every order: slow, small,
+ * and written without looking at the checkers they are compared with.
  */
 import type { TransactionHistory } from "../../src/transactions/history.js";
 
@@ -22,7 +22,10 @@ export interface TwinVerdict {
   readonly cm: boolean;
 }
 
-/** Transaction 0 is the initial one. `undefined`: a read is unsound by itself, which breaks every level. */
+/**
+ * Transaction 0 is the initial one. `undefined`: a read is unsound by itself, which breaks every
+ * level.
+ */
 export function load(history: TransactionHistory): readonly Txn[] | undefined {
   const flat = history.sessions.flatMap(({ transactions }, session) =>
     transactions.map((transaction, at) => ({ transaction, session, at })),
@@ -178,7 +181,10 @@ export function causalTwins(
   return { cc, ccv, cm };
 }
 
-/** Whether the causal past of `o` has a sequence that respects `co` and in which the visible reads see the last write. */
+/**
+ * Whether the causal past of `o` has a sequence that respects `co` and in which the visible reads
+ * see the last write.
+ */
 function explained(
   txns: readonly Txn[],
   co: Relation,

@@ -1,6 +1,7 @@
 /**
- * A tiny store in memory that does everything right: servers that take in each other's operations in causal order, clients with and
- * without sessions and contexts, answers that get lost, disks that get lost. Its histories are what a checker must find clean.
+ * A tiny store in memory that does everything right: servers that take in each other's operations
+ * in causal order, clients with and without sessions and contexts, answers that get lost, disks
+ * that get lost. Its histories are what a checker must find clean.
  */
 import { CausalContext, type Dot, type NodeId, nodeId, VersionVector } from "@vclock/clock";
 import type {
@@ -48,7 +49,10 @@ class Server {
     this.log.push(made);
   }
 
-  /** Takes in up to so many of the other's operations that it lacks, in the other's order, which is causal. */
+  /**
+   * Takes in up to so many of the other's operations that it lacks, in the other's order, which is
+   * causal.
+   */
   pull(from: Server, limit: number): void {
     let taken = 0;
     for (

@@ -1,11 +1,15 @@
 /**
- * The rules of the history checker again, word by word and pair by pair, with no thought of speed: the checker's twin in tests.
+ * The rules of the history checker again, word by word and pair by pair, with no thought of speed:
+ * the checker's twin in tests.
  */
 import { type Dot, VersionVector } from "@vclock/clock";
 import type { History, HistoryOperation, ReadOperation } from "../../src/history/history.js";
 import { NaiveFacts, precedes, type Read, type Write } from "./naive-facts.js";
 
-/** The names of the rules that the history breaks. Histories must tell clocks and dots, and write no value twice. */
+/**
+ * The names of the rules that the history breaks. Histories must tell clocks and dots, and write no
+ * value twice.
+ */
 export function naiveViolations(
   history: History,
   lostDisks: boolean,

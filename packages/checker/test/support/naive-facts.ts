@@ -1,6 +1,6 @@
 /**
- * What the naive checker knows before it applies a rule: which write has which dot and what it supersedes, found by asking every
- * write each time.
+ * What the naive checker knows before it applies a rule: which write has which dot and what it
+ * supersedes, found by asking every write each time.
  */
 import { type Dot, dotsEqual, VersionVector } from "@vclock/clock";
 import type {
@@ -126,7 +126,10 @@ export class NaiveFacts {
     return !clock.covers(dot) && !this.mayBeLeftOut(clock, dot, end);
   }
 
-  /** Whether the clock may leave out the dot's node, though its cut holds the dot: no version up to it is live there. */
+  /**
+   * Whether the clock may leave out the dot's node, though its cut holds the dot: no version up to
+   * it is live there.
+   */
   mayBeLeftOut(clock: VersionVector, { node, counter }: Dot, end: number): boolean {
     if (clock.get(node) > 0 || !this.mayBeClosed(node, end)) return false;
     return this.writes.every(

@@ -1,5 +1,6 @@
 /**
- * For each rule about clocks, contexts and sessions: the least history that breaks it, and one much like it that does not.
+ * For each rule about clocks, contexts and sessions: the least history that breaks it, and one much
+ * like it that does not.
  */
 import type { RuleExample } from "./rule-examples.js";
 

@@ -1,5 +1,6 @@
 /**
- * For each rule about values, dots and what reads show: the least history that breaks it, and one much like it that does not.
+ * For each rule about values, dots and what reads show: the least history that breaks it, and one
+ * much like it that does not.
  */
 import type { CheckOptions } from "../../src/multi-value/options.js";
 

@@ -18,7 +18,10 @@ export function operation(text: string, line = 0): TransactionOperation {
   };
 }
 
-/** Sessions of transactions of operations; a `!` or `?` as the last operation makes it aborted or unknown. */
+/**
+ * Sessions of transactions of operations; a `!` or `?` as the last operation makes it aborted or
+ * unknown.
+ */
 export function transactions(
   sessions: Readonly<Record<string, readonly (readonly string[])[]>>,
   initial?: number,
@@ -90,7 +93,10 @@ export function randomHistory(random: Random, shape: Shape): TransactionHistory 
 }
 
 export interface Store {
-  /** - `last`: whatever arrives last wins, each server for itself. - `stamp`: the latest by one clock wins, everywhere. */
+  /**
+   * - `last`: whatever arrives last wins, each server for itself. - `stamp`: the latest by one
+   *   clock wins, everywhere.
+   */
   readonly conflicts: "last" | "stamp";
   /** How likely a server shows a write whose causes it has not got. */
   readonly carelessness: number;
@@ -98,7 +104,10 @@ export interface Store {
   readonly delivery: number;
 }
 
-/** What sessions of a replicated store see, each at its own server. Cost: O(transactions · sessions). */
+/**
+ * What sessions of a replicated store see, each at its own server. Cost: O(transactions ·
+ * sessions).
+ */
 export function storeHistory(random: Random, shape: Shape, store: Store): TransactionHistory {
   interface Update {
     readonly number: number;
@@ -108,7 +117,8 @@ export function storeHistory(random: Random, shape: Shape, store: Store): Transa
   const servers = Array.from({ length: shape.sessions }, () => ({
     shown: new Map<string, { value: string; stamp: number }>(),
     have: new Set<number>(),
-    // What this server has, as the causes of what it writes next: per writing session the last is enough.
+    // What this server has, as the causes of what it writes next: per writing session the last is
+    // enough.
     causes: new Map<number, number>(),
     waiting: [] as Update[],
   }));

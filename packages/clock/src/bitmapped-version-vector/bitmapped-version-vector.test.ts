@@ -1,6 +1,7 @@
 /**
- * Examples. The tables go through what the public tests of the papers' authors check of a node clock (missing dots,
- * add, merge, join, base, event, storing an entry), the last part through the papers' way of using one.
+ * Examples. The tables go through what the public tests of the papers' authors check of a node
+ * clock (missing dots, add, merge, join, base, event, storing an entry), the last part through the
+ * papers' way of using one.
  */
 import { describe, expect, it } from "vitest";
 

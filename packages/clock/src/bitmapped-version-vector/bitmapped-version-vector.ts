@@ -29,15 +29,18 @@ type Clocks = NodeMap<NodeClock>;
 let construct: (sorted: Clocks) => BitmappedVersionVector;
 
 /**
- * The events of every node that a server knows, gaps included: for each node a base up to which all are known, and ranges beyond it.
+ * The events of every node that a server knows, gaps included: for each node a base up to which all
+ * are known, and ranges beyond it.
  *
- * Two servers that compare theirs know at once which events each is missing, without looking at a single key.
+ * Two servers that compare theirs know at once which events each is missing, without looking at a
+ * single key.
  *
  * Immutable and in normal form: nodes ascend, and none is without events.
  *
- * @see Gonçalves, Almeida, Baquero, Fonte 2015, Concise Server-Wide Causality Management for Eventually
- * Consistent Data Stores
- * @see Gonçalves, Almeida, Baquero, Fonte 2017, DottedDB: Anti-Entropy without Merkle Trees, Deletes without Tombstones
+ * @see Gonçalves, Almeida, Baquero, Fonte 2015, Concise Server-Wide Causality Management for
+ *   Eventually Consistent Data Stores
+ * @see Gonçalves, Almeida, Baquero, Fonte 2017, DottedDB: Anti-Entropy without Merkle Trees,
+ *   Deletes without Tombstones
  * @example
  * const mine = BitmappedVersionVector.of({ s1: 4, s2: 2 }, [parseDot("s2:5")]);
  * const yours = BitmappedVersionVector.of({ s1: 9, s2: 3 });
@@ -60,7 +63,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   private constructor(private readonly sorted: Clocks) {}
 
   /**
-   * Makes one from a base for each node, and dots in any order, which may repeat or be below the base. O(n log n).
+   * Makes one from a base for each node, and dots in any order, which may repeat or be below the
+   * base. O(n log n).
    *
    * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError}
    * @example
@@ -127,7 +131,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * Adds one event. O(nodes + ranges of its node); `this` when it was known. For many events, use `addAll`.
+   * Adds one event. O(nodes + ranges of its node); `this` when it was known. For many events, use
+   * `addAll`.
    *
    * @throws {InvalidCounterError} when the dot's counter is not an integer from 1 to 2^53 - 1.
    * @example
@@ -138,7 +143,10 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
     return this.with(dot.node, this.get(dot.node).add(dot.counter));
   }
 
-  /** Adds many events, in any order. O(n + d log d) for d dots; `this` when all were known. @throws {InvalidCounterError} */
+  /**
+   * Adds many events, in any order. O(n + d log d) for d dots; `this` when all were known.
+   * @throws {InvalidCounterError}
+   */
   addAll(dots: Iterable<Dot>): BitmappedVersionVector {
     const ranges = Array.from(dots, ({ node, counter }): DotRange => {
       return { node, from: checkCounter(counter), to: counter };
@@ -147,7 +155,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * Adds the events `from` to `to` of a node, both included. Cost as of `add`, however long the range.
+   * Adds the events `from` to `to` of a node, both included. Cost as of `add`, however long the
+   * range.
    *
    * @throws {InvalidRangeError} unless both are counters, `from` not above `to`.
    */
@@ -156,8 +165,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * Fills all gaps of a node up to this counter, when none of the missing events matters any more. Cost as of `add`; `this` when nothing
-   * changes.
+   * Fills all gaps of a node up to this counter, when none of the missing events matters any more.
+   * Cost as of `add`; `this` when nothing changes.
    *
    * @throws {InvalidRangeError} unless the counter is an integer from 1 to 2^53 - 1.
    * @example
@@ -168,8 +177,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * The dot of the node's next event, and this with it. The event comes after all known ones, so that a gap never leads to a dot that is
-   * used twice. Cost as of `add`.
+   * The dot of the node's next event, and this with it. The event comes after all known ones, so
+   * that a gap never leads to a dot that is used twice. Cost as of `add`.
    *
    * @throws {CounterOverflowError} when the greatest known counter of the node is 2^53 - 1.
    * @example
@@ -196,7 +205,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * As `merge`, but only the nodes that this has: the papers' join, for a server that follows some of the nodes. O(|this| + |other|).
+   * As `merge`, but only the nodes that this has: the papers' join, for a server that follows some
+   * of the nodes. O(|this| + |other|).
    *
    * @example
    * BitmappedVersionVector.of({ s1: 3 }).join(BitmappedVersionVector.of({ s1: 4, s2: 2 })).toString() //=> "{s1: 4}"
@@ -225,10 +235,11 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * The events of `other` that this lacks, as ranges, by node, then by counter: what to request from a peer. O(|this| + |other|), however
-   * many events are missing.
+   * The events of `other` that this lacks, as ranges, by node, then by counter: what to request
+   * from a peer. O(|this| + |other|), however many events are missing.
    *
-   * @param other by default the gaps are returned: the unknown events before the greatest known one of each node.
+   * @param other by default the gaps are returned: the unknown events before the greatest known one
+   *   of each node.
    * @param nodes by default all nodes.
    * @example
    * const mine = BitmappedVersionVector.of({ s1: 5 }, [parseDot("s1:8")]);
@@ -264,7 +275,10 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
     return this.share(filterMap(this.sorted, (clock, node) => keep(node, clock)));
   }
 
-  /** Removes a node, such as a retired one whose events all servers know. O(n); `this` when it is absent. */
+  /**
+   * Removes a node, such as a retired one whose events all servers know. O(n); `this` when it is
+   * absent.
+   */
   without(node: NodeId): BitmappedVersionVector {
     return this.filter((id) => id !== node);
   }
@@ -272,7 +286,8 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   /**
    * How both relate as sets of events. O(|this| + |other|), no allocation.
    *
-   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has one that the other lacks.
+   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has
+   *   one that the other lacks.
    * @example
    * BitmappedVersionVector.of({}, [parseDot("a:2")]).compare(BitmappedVersionVector.of({ a: 1 })) //=> "concurrent"
    */
@@ -332,8 +347,9 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
   }
 
   /**
-   * The canonical encoding: equal values have equal bytes. `0x91`, the number of nodes, and for each its id, its base and its ranges: about 2
-   * bytes for each node besides its id, and 2 to 16 for each range. O(n). The caller owns the array.
+   * The canonical encoding: equal values have equal bytes. `0x91`, the number of nodes, and for
+   * each its id, its base and its ranges: about 2 bytes for each node besides its id, and 2 to 16
+   * for each range. O(n). The caller owns the array.
    *
    * @example
    * BitmappedVersionVector.of({ a: 2 }, [parseDot("a:4")]).toBytes() //=> Uint8Array.of(0x91, 1, 1, 0x61, 2, 1, 1, 1)
@@ -348,7 +364,10 @@ export class BitmappedVersionVector implements Iterable<readonly [NodeId, NodeCl
     });
   }
 
-  /** Reads the result of `toBytes`. O(n). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(n). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): BitmappedVersionVector {
     return decode(bytes, [FORMAT], (reader) => {
       const count = reader.count(CLOCK_BYTES_MIN);

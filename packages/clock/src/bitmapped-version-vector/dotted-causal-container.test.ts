@@ -1,6 +1,6 @@
 /**
- * The clock of one key. The tables go through what the public tests of the papers' authors check of one: values,
- * context, sync, add, discard, strip and fill.
+ * The clock of one key. The tables go through what the public tests of the papers' authors check of
+ * one: values, context, sync, add, discard, strip and fill.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -38,15 +38,17 @@ const VERSION_BYTES_MIN = 4;
 export type DottedValue<V> = readonly [dot: Dot, value: V];
 
 /**
- * The siblings of one key, for a server with a bitmapped version vector: each value with its dot, and a context.
+ * The siblings of one key, for a server with a bitmapped version vector: each value with its dot,
+ * and a context.
  *
- * `strip` removes from the context what the server's clock covers, and `fill` restores it. So a deleted key becomes empty, and needs no
- * tombstone. Dots are numbered by server over all its keys, so those of one key have gaps.
+ * `strip` removes from the context what the server's clock covers, and `fill` restores it. So a
+ * deleted key becomes empty, and needs no tombstone. Dots are numbered by server over all its keys,
+ * so those of one key have gaps.
  *
  * Immutable; dots ascend.
  *
- * @see Gonçalves, Almeida, Baquero, Fonte 2015, Concise Server-Wide Causality Management for Eventually
- * Consistent Data Stores
+ * @see Gonçalves, Almeida, Baquero, Fonte 2015, Concise Server-Wide Causality Management for
+ *   Eventually Consistent Data Stores
  * @example
  * const [next, clock] = BitmappedVersionVector.of({ a: 7 }).event(nodeId("a"));
  * const key = DottedCausalContainer.empty.add(next, "red");
@@ -67,7 +69,10 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
 
   /** The known writes; those without a value here are superseded. */
   readonly context: VersionVector;
-  /** Known writes beyond the context, such as a client's writes at other servers. Their values are superseded before they arrive. */
+  /**
+   * Known writes beyond the context, such as a client's writes at other servers. Their values are
+   * superseded before they arrive.
+   */
   readonly contextDots: readonly Dot[];
 
   private constructor(
@@ -80,7 +85,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   }
 
   /**
-   * Makes a container of values with their dots, in any order, and a context. Of values with the same dot the last one stays. O(n log n).
+   * Makes a container of values with their dots, in any order, and a context. Of values with the
+   * same dot the last one stays. O(n log n).
    *
    * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError} for their content.
    * @example
@@ -110,7 +116,10 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
     return this.versions.map(([, value]) => value);
   }
 
-  /** The dots of the values, ascending. Add them to the server's clock once the values are stored. O(n). */
+  /**
+   * The dots of the values, ascending. Add them to the server's clock once the values are stored.
+   * O(n).
+   */
   dots(): Dot[] {
     return this.versions.map(([dot]) => dot);
   }
@@ -121,8 +130,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   }
 
   /**
-   * Adds a value with a new dot of the server's clock; the context then reaches up to it. To supersede what the writer has seen, `discard`
-   * first. O(n log n).
+   * Adds a value with a new dot of the server's clock; the context then reaches up to it. To
+   * supersede what the writer has seen, `discard` first. O(n log n).
    *
    * @throws {InvalidNodeIdError}, {InvalidCounterError} for an invalid dot.
    */
@@ -154,8 +163,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   }
 
   /**
-   * What two servers hold together: the values that both hold, and those of either that the other does not know. Both must be filled.
-   * O(n log n).
+   * What two servers hold together: the values that both hold, and those of either that the other
+   * does not know. Both must be filled. O(n log n).
    *
    * @example
    * const mine = DottedCausalContainer.of([[parseDot("a:1"), "black"], [parseDot("b:2"), "green"]], { a: 4, b: 7 });
@@ -170,7 +179,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   }
 
   /**
-   * Removes from the context what the base of a server's clock covers: the form to store. O(n log n).
+   * Removes from the context what the base of a server's clock covers: the form to store. O(n log
+   * n).
    *
    * @example
    * const key = DottedCausalContainer.of([[parseDot("a:5"), "gray"]], { a: 5, b: 5, c: 4 });
@@ -194,8 +204,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   }
 
   /**
-   * Orders two containers by what they know, not by values: `"before"` when syncing gives `other`, `"concurrent"` when it gives a new
-   * container. Both must be filled. O(n log n).
+   * Orders two containers by what they know, not by values: `"before"` when syncing gives `other`,
+   * `"concurrent"` when it gives a new container. Both must be filled. O(n log n).
    */
   compare(other: DottedCausalContainer<unknown>): CausalOrder {
     return orderOf(!other.hasAllOf(this), !this.hasAllOf(other));
@@ -210,7 +220,10 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
     );
   }
 
-  /** For `JSON.stringify`: `{"versions":[["a:8","red"]],"context":{"a":8}}`, with `contextDots` when there are some. Values are not converted. */
+  /**
+   * For `JSON.stringify`: `{"versions":[["a:8","red"]],"context":{"a":8}}`, with `contextDots` when
+   * there are some. Values are not converted.
+   */
   toJSON(): { versions: [dot: string, value: V][]; context: Record<string, number> } {
     const dots = this.contextDots.map(formatDot);
     return {
@@ -223,7 +236,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   /**
    * Reads the result of `toJSON` after `JSON.parse`. Values are not converted. O(n log n).
    *
-   * @throws {InvalidJsonError} unless the value is an object of `versions`, `context` and optionally `contextDots`.
+   * @throws {InvalidJsonError} unless the value is an object of `versions`, `context` and
+   *   optionally `contextDots`.
    * @throws {InvalidDotError}, {InvalidNodeIdError}, {InvalidCounterError} for their content.
    */
   static fromJSON(value: unknown): DottedCausalContainer<unknown> {
@@ -239,7 +253,8 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
   }
 
   /**
-   * The canonical encoding: the context, then each dot with its value. O(n). The caller owns the array.
+   * The canonical encoding: the context, then each dot with its value. O(n). The caller owns the
+   * array.
    *
    * @example
    * const codec = { encode: (n) => Uint8Array.of(n), decode: ([n]) => n };
@@ -259,7 +274,10 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
     });
   }
 
-  /** Reads the result of `toBytes`. O(n). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(n). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes<V>(bytes: Uint8Array, codec: ValueCodec<V>): DottedCausalContainer<V> {
     return decode(bytes, [FORMAT, FORMAT_WITH_GAPS], (reader, format) => {
       const { cut, dots } = readSeen(reader, format === FORMAT_WITH_GAPS);
@@ -290,7 +308,9 @@ export class DottedCausalContainer<V> implements Iterable<DottedValue<V>> {
     return at < versions.length && dotsEqual(dotAt(at), dot);
   }
 
-  /** Whether this has not superseded the value with this dot: it has it, or does not know the dot. */
+  /**
+   * Whether this has not superseded the value with this dot: it has it, or does not know the dot.
+   */
   private stands(dot: Dot): boolean {
     return this.has(dot) || !this.known.covers(dot);
   }

@@ -1,5 +1,6 @@
 /**
- * Bitmapped version vectors: what a server knows of every node, gaps included, and what it is missing (Gonçalves et al. 2015).
+ * Bitmapped version vectors: what a server knows of every node, gaps included, and what it is
+ * missing (Gonçalves et al. 2015).
  *
  * @packageDocumentation
  */

@@ -1,6 +1,6 @@
 /**
- * One node's clock. The tables go through what the public tests of the papers' authors check of an entry: norm,
- * values, subtract, add and join of pairs of a base and a bitmap.
+ * One node's clock. The tables go through what the public tests of the papers' authors check of an
+ * entry: norm, values, subtract, add and join of pairs of a base and a bitmap.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

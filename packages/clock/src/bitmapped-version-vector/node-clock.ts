@@ -22,13 +22,13 @@ let reveal: (clock: NodeClock) => Runs;
 /**
  * The known events of one node: all up to a base, and ranges beyond it.
  *
- * The papers store the events beyond the base as a bitmap. Ranges represent the same sets, and one event far ahead costs two numbers
- * instead of a long bitmap.
+ * The papers store the events beyond the base as a bitmap. Ranges represent the same sets, and one
+ * event far ahead costs two numbers instead of a long bitmap.
  *
  * Immutable and in normal form: ranges ascend, and touch neither each other nor the base.
  *
- * @see Gonçalves, Almeida, Baquero, Fonte 2015, Concise Server-Wide Causality Management for Eventually
- * Consistent Data Stores
+ * @see Gonçalves, Almeida, Baquero, Fonte 2015, Concise Server-Wide Causality Management for
+ *   Eventually Consistent Data Stores
  * @example
  * const clock = NodeClock.of(5, [7, 8, 12]);
  * clock.base //=> 5
@@ -53,10 +53,12 @@ export class NodeClock implements Iterable<number> {
   }
 
   /**
-   * The events 1 to `base`, and others in any order, which may repeat or be below the base. O(n log n).
+   * The events 1 to `base`, and others in any order, which may repeat or be below the base. O(n log
+   * n).
    *
    * @param base 0 for none.
-   * @throws {InvalidCounterError} for a counter, or a base other than 0, that is not an integer from 1 to 2^53 - 1.
+   * @throws {InvalidCounterError} for a counter, or a base other than 0, that is not an integer
+   *   from 1 to 2^53 - 1.
    * @example
    * NodeClock.of(2, [5, 3]).toString() //=> "3 + 5"
    */
@@ -78,10 +80,12 @@ export class NodeClock implements Iterable<number> {
   }
 
   /**
-   * Reads the form of the papers: a base, and a bitmap whose lowest bit stands for `base + 1`. O(bits).
+   * Reads the form of the papers: a base, and a bitmap whose lowest bit stands for `base + 1`.
+   * O(bits).
    *
    * @throws {InvalidCounterError} for a base other than 0 that is not a counter.
-   * @throws {InvalidBitmapError} for a bitmap that is negative, not an integer, or reaches past 2^53 - 1.
+   * @throws {InvalidBitmapError} for a bitmap that is negative, not an integer, or reaches past
+   *   2^53 - 1.
    * @example
    * NodeClock.fromBitmap(2, 0b101).toString() //=> "3 + 5"
    */
@@ -99,7 +103,10 @@ export class NodeClock implements Iterable<number> {
     return NodeClock.of(base, counters);
   }
 
-  /** The events 1 to this number are known, the next one is not; 0 when the first is not known. O(1). */
+  /**
+   * The events 1 to this number are known, the next one is not; 0 when the first is not known.
+   * O(1).
+   */
   get base(): number {
     return this.runs[0] === 1 ? (this.runs[1] as number) : 0;
   }
@@ -136,7 +143,8 @@ export class NodeClock implements Iterable<number> {
   }
 
   /**
-   * Adds all events from `from` to `to`, both included. O(n), however long the range; `this` when they were known.
+   * Adds all events from `from` to `to`, both included. O(n), however long the range; `this` when
+   * they were known.
    *
    * @throws {InvalidRangeError} unless both are counters, `from` not above `to`.
    * @example

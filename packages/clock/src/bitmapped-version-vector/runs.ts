@@ -1,8 +1,9 @@
 /**
- * Sets of counters as runs: `[from, to, from, to, …]`, ascending, with a gap of at least one between any two.
+ * Sets of counters as runs: `[from, to, from, to, …]`, ascending, with a gap of at least one
+ * between any two.
  *
- * A set has exactly one such list, and a run costs the same however long it is. Lists are never changed after they are shared; an operand
- * that equals the result is returned itself.
+ * A set has exactly one such list, and a run costs the same however long it is. Lists are never
+ * changed after they are shared; an operand that equals the result is returned itself.
  */
 import type { ByteReader, ByteWriter } from "../bytes/bytes.js";
 import { readPositive } from "../bytes/codec.js";
@@ -14,7 +15,10 @@ export type Runs = readonly number[];
 /** The empty set. */
 export const NO_RUNS: Runs = Object.freeze([]);
 
-/** All counters from `from` to `to`. @throws {InvalidRangeError} unless both are counters, the first not above the second. */
+/**
+ * All counters from `from` to `to`.
+ * @throws {InvalidRangeError} unless both are counters, the first not above the second.
+ */
 export function runOf(from: number, to: number): Runs {
   if (Number.isSafeInteger(from) && Number.isSafeInteger(to) && from >= 1 && from <= to) {
     return [from, to];
@@ -28,7 +32,10 @@ export function hasCounter(runs: Runs, counter: number): boolean {
   return (runs[2 * index] ?? Infinity) <= counter;
 }
 
-/** Whether `outer` has all counters of `inner`. O(|outer| + |inner|), no allocation; stops at the first that is missing. */
+/**
+ * Whether `outer` has all counters of `inner`. O(|outer| + |inner|), no allocation; stops at the
+ * first that is missing.
+ */
 export function coversRuns(outer: Runs, inner: Runs): boolean {
   if (outer === inner) return true;
   let at = 0;
@@ -93,14 +100,20 @@ export function joinRuns(runs: readonly Runs[]): Runs {
   return joined;
 }
 
-/** Adds a run that starts at or after the start of the last one. `to + 1` is exact, as counters end at 2^53 - 1. */
+/**
+ * Adds a run that starts at or after the start of the last one. `to + 1` is exact, as counters end
+ * at 2^53 - 1.
+ */
 function append(runs: number[], from: number, to: number): void {
   const last = runs.length - 1;
   if (last < 0 || from > (runs[last] as number) + 1) runs.push(from, to);
   else if (to > (runs[last] as number)) runs[last] = to;
 }
 
-/** Writes a base, then the number of ranges beyond it, and for each the events missing before it and those in it, both at least 1. */
+/**
+ * Writes a base, then the number of ranges beyond it, and for each the events missing before it and
+ * those in it, both at least 1.
+ */
 export function writeRuns(writer: ByteWriter, runs: Runs): void {
   const start = runs[0] === 1 ? 2 : 0;
   let end = start === 0 ? 0 : (runs[1] as number);

@@ -1,5 +1,6 @@
 /**
- * Base64 with the URL-safe alphabet and without padding, by hand: `atob` is not part of the language.
+ * Base64 with the URL-safe alphabet and without padding, by hand: `atob` is not part of the
+ * language.
  *
  * @see RFC 4648, The Base16, Base32, and Base64 Data Encodings, §5
  */
@@ -49,7 +50,10 @@ export function base64urlDecode(text: string): Base64urlResult {
   return bits === 6 || leftOver !== 0 ? { type: "incomplete" } : { type: "bytes", bytes };
 }
 
-/** What each letter of the alphabet stands for, by its character code; `FOREIGN` for all others below 128. */
+/**
+ * What each letter of the alphabet stands for, by its character code; `FOREIGN` for all others
+ * below 128.
+ */
 function makeValues(): Uint8Array {
   const values = new Uint8Array(128).fill(FOREIGN);
   for (let value = 0; value < ALPHABET.length; value++) values[ALPHABET.charCodeAt(value)] = value;

@@ -1,8 +1,8 @@
 /**
  * Writes and reads single bytes, varints and short texts.
  *
- * A varint is an unsigned integer up to 2^53 - 1 in groups of seven bits, least significant first; the high bit is set on all but the
- * last (LEB128). Each number has exactly one accepted encoding.
+ * A varint is an unsigned integer up to 2^53 - 1 in groups of seven bits, least significant first;
+ * the high bit is set on all but the last (LEB128). Each number has exactly one accepted encoding.
  */
 import {
   MalformedBytesError,
@@ -148,8 +148,8 @@ export class ByteReader {
   }
 
   /**
-   * Reads the number of items that follow, of at least `itemBytesMin` bytes each: memory is allocated only for items that can be
-   * there.
+   * Reads the number of items that follow, of at least `itemBytesMin` bytes each: memory is
+   * allocated only for items that can be there.
    *
    * @throws {TruncatedBytesError} when fewer bytes are left than so many items take.
    */

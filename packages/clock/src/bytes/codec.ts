@@ -7,8 +7,9 @@
  * value   = varint length, then that many bytes
  * ```
  *
- * The first byte names the type (high half) and the version of its format (low half), so that one type is never read as another. Every
- * value has exactly one encoding: equal bytes mean equal values, and the other way round.
+ * The first byte names the type (high half) and the version of its format (low half), so that one
+ * type is never read as another. Every value has exactly one encoding: equal bytes mean equal
+ * values, and the other way round.
  */
 import type { Entries } from "../core/entries.js";
 import { nodeId, type NodeId } from "../core/node-id.js";
@@ -28,7 +29,9 @@ const ENTRY_BYTES_MIN = 3;
 export interface ValueCodec<V> {
   /** The bytes of a value. They are copied. */
   encode(value: V): Uint8Array;
-  /** The value of these bytes, which the callee may keep. When it throws, the bytes are malformed. */
+  /**
+   * The value of these bytes, which the callee may keep. When it throws, the bytes are malformed.
+   */
   decode(bytes: Uint8Array): V;
 }
 

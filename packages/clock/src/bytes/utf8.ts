@@ -1,11 +1,15 @@
 /**
  * UTF-8 by hand: `TextEncoder` is not part of the language, and for strings as short as node ids a
- * loop is faster than a call into the host. Strict both ways: no lone surrogates, no overlong forms.
+ * loop is faster than a call into the host. Strict both ways: no lone surrogates, no overlong
+ * forms.
  *
  * @see RFC 3629, UTF-8, a transformation format of ISO 10646, §3 and §4
  */
 
-/** Bytes that the text takes in UTF-8, or -1 when it has a lone surrogate and so no UTF-8 at all. O(length). */
+/**
+ * Bytes that the text takes in UTF-8, or -1 when it has a lone surrogate and so no UTF-8 at all.
+ * O(length).
+ */
 export function utf8Length(text: string): number {
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {
@@ -21,7 +25,10 @@ export function utf8Length(text: string): number {
   return bytes;
 }
 
-/** Writes the well-formed text at `offset` and returns the offset after it. The caller has made room: `utf8Length`. */
+/**
+ * Writes the well-formed text at `offset` and returns the offset after it. The caller has made
+ * room: `utf8Length`.
+ */
 export function utf8Write(text: string, target: Uint8Array, offset: number): number {
   let at = offset;
   for (let i = 0; i < text.length; i++) {
@@ -49,7 +56,10 @@ export function utf8Write(text: string, target: Uint8Array, offset: number): num
   return at;
 }
 
-/** The text in `bytes[start, end)`, or `undefined` when they are not UTF-8. O(length); meant for short texts. */
+/**
+ * The text in `bytes[start, end)`, or `undefined` when they are not UTF-8. O(length); meant for
+ * short texts.
+ */
 export function utf8Read(bytes: Uint8Array, start: number, end: number): string | undefined {
   const units: number[] = [];
   let at = start;
@@ -79,7 +89,10 @@ function sequenceLength(lead: number): number {
   return lead < 0xf5 ? 4 : 0;
 }
 
-/** The code point of a sequence of 2 to 4 bytes, or -1 when a byte does not continue it or it is overlong. */
+/**
+ * The code point of a sequence of 2 to 4 bytes, or -1 when a byte does not continue it or it is
+ * overlong.
+ */
 function sequencePoint(bytes: Uint8Array, start: number, length: number): number {
   let point = (bytes[start] as number) & (0x7f >> length);
   for (let i = 1; i < length; i++) {

@@ -1,4 +1,7 @@
-/** The laws of causal delivery, against messages that bear the sets of all that happened before them. */
+/**
+ * The laws of causal delivery, against messages that bear the sets of all that happened before
+ * them.
+ */
 import fc from "fast-check";
 import { describe, expect } from "vitest";
 

@@ -1,4 +1,6 @@
-/** Causal delivery: the examples of the paper, arrivals out of order, hostile messages, and limits. */
+/**
+ * Causal delivery: the examples of the paper, arrivals out of order, hostile messages, and limits.
+ */
 import { describe, expect, it } from "vitest";
 
 import { dot } from "../core/dot.js";

@@ -17,16 +17,22 @@ import { WaitingRoom, type Waiting } from "./waiting-room.js";
 
 /** Options of a buffer. */
 export interface CausalBufferOptions {
-  /** How many messages may wait for others; 100,000 by default. Messages that can be delivered at once are always accepted. */
+  /**
+   * How many messages may wait for others; 100,000 by default. Messages that can be delivered at
+   * once are always accepted.
+   */
   readonly capacity?: number;
   /**
-   * How many messages of one node may be missing before a message; 1,000,000 by default. A message with a larger gap is probably forged, or
-   * this node started without the state that it needs.
+   * How many messages of one node may be missing before a message; 1,000,000 by default. A message
+   * with a larger gap is probably forged, or this node started without the state that it needs.
    */
   readonly gapMax?: number;
   /** The nodes whose messages are accepted; by default all. */
   readonly members?: Iterable<NodeId | string>;
-  /** What was delivered and sent before; it belongs to the state that those messages made. May be parsed JSON. Nothing by default. */
+  /**
+   * What was delivered and sent before; it belongs to the state that those messages made. May be
+   * parsed JSON. Nothing by default.
+   */
   readonly clock?: VersionVector;
 }
 
@@ -38,13 +44,15 @@ export interface MissingMessages {
 }
 
 /**
- * Delivers broadcast messages in causal order: each after all messages that its sender had sent or delivered before it.
+ * Delivers broadcast messages in causal order: each after all messages that its sender had sent or
+ * delivered before it.
  *
- * Each node has one. Messages may arrive in any order and more than once; one that arrives too early waits. The transport sends messages, and
- * requests again what `missing()` returns. A step that throws changes nothing.
+ * Each node has one. Messages may arrive in any order and more than once; one that arrives too
+ * early waits. The transport sends messages, and requests again what `missing()` returns. A step
+ * that throws changes nothing.
  *
- * A process that does not store its `clock` needs a new id each time it starts: under its old id it counts from 1 again, and other nodes
- * ignore its messages as duplicates.
+ * A process that does not store its `clock` needs a new id each time it starts: under its old id it
+ * counts from 1 again, and other nodes ignore its messages as duplicates.
  *
  * @see Birman, Schiper, Stephenson 1991, Lightweight Causal and Atomic Group Multicast, §5.1
  * @example
@@ -85,7 +93,10 @@ export class CausalBuffer<M> {
     this.current = clock;
   }
 
-  /** How many messages of each node were delivered, own ones included. O(n) after a change, else O(1). */
+  /**
+   * How many messages of each node were delivered, own ones included. O(n) after a change, else
+   * O(1).
+   */
   get clock(): VersionVector {
     return (this.current ??= this.snapshot());
   }
@@ -96,7 +107,8 @@ export class CausalBuffer<M> {
   }
 
   /**
-   * Stamps a message, for the transport to send to every other node. It counts as delivered here. O(n).
+   * Stamps a message, for the transport to send to every other node. It counts as delivered here.
+   * O(n).
    *
    * @throws {CounterOverflowError} when this node has sent 2^53 - 1 messages.
    * @example
@@ -109,17 +121,21 @@ export class CausalBuffer<M> {
   }
 
   /**
-   * Accepts a message, and returns the payloads that can be delivered, in causal order: none when it waits or is a duplicate, several when
-   * others waited for it. O(|stamp|), and as much for each that is delivered. The message may be parsed JSON; its payload is not converted.
+   * Accepts a message, and returns the payloads that can be delivered, in causal order: none when
+   * it waits or is a duplicate, several when others waited for it. O(|stamp|), and as much for each
+   * that is delivered. The message may be parsed JSON; its payload is not converted.
    *
    * A rejected message changes nothing; it may be received again.
    *
    * @throws {InvalidMessageError} when it has no sender, or a stamp without the sender.
-   * @throws {UnknownMemberError} when it comes from, or follows a message of, a node that is not a member.
-   * @throws {UnsentMessageError} when it follows a message of this node that this node has not sent.
+   * @throws {UnknownMemberError} when it comes from, or follows a message of, a node that is not a
+   *   member.
+   * @throws {UnsentMessageError} when it follows a message of this node that this node has not
+   *   sent.
    * @throws {MessageTooFarError} when more than `gapMax` messages of a node are missing before it.
    * @throws {ConflictingMessageError} when another message with the same sender and number waits.
-   * @throws {CausalBufferFullError} when it would have to wait and `capacity` messages wait already.
+   * @throws {CausalBufferFullError} when it would have to wait and `capacity` messages wait
+   *   already.
    */
   receive(message: CausalMessage<M>): M[] {
     if (isRecord(message) && isRecord(message.stamp)) {
@@ -136,7 +152,10 @@ export class CausalBuffer<M> {
     return [];
   }
 
-  /** The messages that others wait for and that have not arrived, as ranges, by node. O(waiting · |stamp|), however large the gaps. */
+  /**
+   * The messages that others wait for and that have not arrived, as ranges, by node. O(waiting ·
+   * |stamp|), however large the gaps.
+   */
   missing(): MissingMessages[] {
     const needed = new Map<NodeId, number>();
     for (const { message, dot } of this.room.values()) {
@@ -154,7 +173,8 @@ export class CausalBuffer<M> {
   }
 
   /**
-   * Removes a message that waits, such as a forged one. The correct one may be received later. O(1).
+   * Removes a message that waits, such as a forged one. The correct one may be received later.
+   * O(1).
    *
    * @returns the message; `undefined` when none with this name waits.
    */
@@ -207,7 +227,10 @@ export class CausalBuffer<M> {
     }
   }
 
-  /** The paper's rule. It continues at the entry where it failed before, and sets what to wait for when it fails. */
+  /**
+   * The paper's rule. It continues at the entry where it failed before, and sets what to wait for
+   * when it fails.
+   */
   private isDeliverable(waiting: Waiting<M>): boolean {
     const { ids, values } = entriesOf(waiting.message.stamp);
     for (; waiting.entry < ids.length; waiting.entry++) {

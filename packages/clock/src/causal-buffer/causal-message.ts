@@ -22,12 +22,15 @@ const FORMAT = 0xb1;
 export interface PayloadCodec<M> {
   /** The bytes of a payload. They are copied. */
   encode(payload: M): Uint8Array;
-  /** The payload of these bytes, which the callee may keep. When it throws, the bytes are malformed. */
+  /**
+   * The payload of these bytes, which the callee may keep. When it throws, the bytes are malformed.
+   */
   decode(bytes: Uint8Array): M;
 }
 
 /**
- * A broadcast message with its stamp: how many messages of each node its sender had sent or delivered, this one included.
+ * A broadcast message with its stamp: how many messages of each node its sender had sent or
+ * delivered, this one included.
  *
  * Immutable, except for the payload.
  *
@@ -45,7 +48,10 @@ export class CausalMessage<M> {
   private constructor(
     /** The node that sent it. */
     readonly sender: NodeId,
-    /** The messages that happened before it, and itself. The counter of the sender is its number there. */
+    /**
+     * The messages that happened before it, and itself. The counter of the sender is its number
+     * there.
+     */
     readonly stamp: VersionVector,
     readonly payload: M,
   ) {}
@@ -69,7 +75,10 @@ export class CausalMessage<M> {
     return { node: this.sender, counter: this.stamp.get(this.sender) };
   }
 
-  /** How two messages relate: `"before"` when the sender of `other` knew this one. O(|this| + |other|). */
+  /**
+   * How two messages relate: `"before"` when the sender of `other` knew this one. O(|this| +
+   * |other|).
+   */
   compare(other: CausalMessage<unknown>): CausalOrder {
     return this.stamp.compare(other.stamp);
   }
@@ -79,7 +88,10 @@ export class CausalMessage<M> {
     return this.sender === other.sender && this.stamp.equals(other.stamp);
   }
 
-  /** For `JSON.stringify`: `{"sender":"a","stamp":{"a":1},"payload":"hello"}`. The payload is not converted. */
+  /**
+   * For `JSON.stringify`: `{"sender":"a","stamp":{"a":1},"payload":"hello"}`. The payload is not
+   * converted.
+   */
   toJSON(): { sender: NodeId; stamp: Record<string, number>; payload: M } {
     return { sender: this.sender, stamp: this.stamp.toJSON(), payload: this.payload };
   }
@@ -87,7 +99,8 @@ export class CausalMessage<M> {
   /**
    * Reads the result of `toJSON` after `JSON.parse`. The payload is not converted. O(n log n).
    *
-   * @throws {InvalidJsonError} unless the value is an object of `sender`, `stamp` and optionally `payload`.
+   * @throws {InvalidJsonError} unless the value is an object of `sender`, `stamp` and optionally
+   *   `payload`.
    * @throws {InvalidNodeIdError}, {InvalidCounterError}, {InvalidMessageError} for their content.
    */
   static fromJSON(value: unknown): CausalMessage<unknown>;
@@ -113,8 +126,8 @@ export class CausalMessage<M> {
   }
 
   /**
-   * The canonical encoding: `0xb1`, the entries of the stamp as in a version vector, the index of the sender among them, and the payload
-   * behind its length. O(n). The caller owns the array.
+   * The canonical encoding: `0xb1`, the entries of the stamp as in a version vector, the index of
+   * the sender among them, and the payload behind its length. O(n). The caller owns the array.
    *
    * @example
    * const codec = { encode: (n) => Uint8Array.of(n), decode: ([n]) => n };
@@ -134,7 +147,8 @@ export class CausalMessage<M> {
   /**
    * Reads the result of `toBytes`. O(n). The array is not kept.
    *
-   * @throws {InvalidBytesError} for all other bytes; a `MalformedBytesError` with its `cause` when the codec throws.
+   * @throws {InvalidBytesError} for all other bytes; a `MalformedBytesError` with its `cause` when
+   *   the codec throws.
    */
   static fromBytes<M>(bytes: Uint8Array, codec: PayloadCodec<M>): CausalMessage<M> {
     return decode(bytes, [FORMAT], (reader) => {

@@ -18,8 +18,8 @@ type ByDot<T> = Map<NodeId, Map<number, T>>;
 /**
  * The messages that wait: by name, and by the one message that each waits for next.
  *
- * A message is checked only when the message that it waits for is delivered, and once for each entry of its stamp. So any order of arrival
- * costs as much as all stamps are long.
+ * A message is checked only when the message that it waits for is delivered, and once for each
+ * entry of its stamp. So any order of arrival costs as much as all stamps are long.
  */
 export class WaitingRoom<M> {
   private readonly byName: ByDot<Waiting<M>> = new Map();

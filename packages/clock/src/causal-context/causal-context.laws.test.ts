@@ -1,4 +1,7 @@
-/** What causal contexts do to the set of their events. How they compare and merge: `lattice.test.ts`. */
+/**
+ * What causal contexts do to the set of their events. How they compare and merge:
+ * `lattice.test.ts`.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 

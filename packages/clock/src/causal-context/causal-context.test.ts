@@ -158,8 +158,9 @@ describe("ceiling", () => {
   });
 });
 
-// The acknowledgement of an update covers what the writer saw and the update itself, nothing else: a
-// sibling that another client wrote in between stays uncovered, so the next update leaves it alone.
+// The acknowledgement of an update covers what the writer saw and the update itself, nothing else:
+// a sibling that another client wrote in between stays uncovered, so the next update leaves it
+// alone.
 describe("the context of an acknowledgement", () => {
   it("does not cover a sibling between the given context and the new dot", () => {
     const given = context({ s1: 3 });

@@ -16,13 +16,14 @@ let construct: (seen: Seen) => CausalContext;
 /**
  * What a client has seen of a key: a version vector, the `cut`, and single `dots` beyond it.
  *
- * The clock of a server has no gaps. What a client has seen may have: a server tells it the dot of its own update while an earlier update
- * is still on the way.
+ * The clock of a server has no gaps. What a client has seen may have: a server tells it the dot of
+ * its own update while an earlier update is still on the way.
  *
- * Immutable and in normal form: dots that the cut covers, or that follow it without a gap, are in the cut.
+ * Immutable and in normal form: dots that the cut covers, or that follow it without a gap, are in
+ * the cut.
  *
- * @see Almeida, Baquero, Gonçalves, Preguiça, Fonte 2014, Scalable and Accurate Causality Tracking for
- * Eventually Consistent Stores
+ * @see Almeida, Baquero, Gonçalves, Preguiça, Fonte 2014, Scalable and Accurate Causality Tracking
+ *   for Eventually Consistent Stores
  * @example
  * const seen = CausalContext.of(VersionVector.of({ s1: 2 })).add(parseDot("s2:5"));
  * seen.covers(parseDot("s2:5")) //=> true
@@ -46,7 +47,8 @@ export class CausalContext {
   ) {}
 
   /**
-   * Makes a context from a version vector and dots in any order; dots may repeat or be covered. O(n log n).
+   * Makes a context from a version vector and dots in any order; dots may repeat or be covered. O(n
+   * log n).
    *
    * @throws {InvalidNodeIdError}, {InvalidCounterError} for an invalid dot.
    * @example
@@ -85,7 +87,8 @@ export class CausalContext {
   }
 
   /**
-   * All events of both. O(|this| + |other|), and a binary search for each dot; an operand itself when it has all events.
+   * All events of both. O(|this| + |other|), and a binary search for each dot; an operand itself
+   * when it has all events.
    *
    * @example
    * const given = CausalContext.of(VersionVector.of({ s1: 1 }));
@@ -99,7 +102,8 @@ export class CausalContext {
   }
 
   /**
-   * The smallest version vector that covers all events. A server whose clock dominates it knows everything that the client has seen. O(n).
+   * The smallest version vector that covers all events. A server whose clock dominates it knows
+   * everything that the client has seen. O(n).
    *
    * @example
    * CausalContext.of(VersionVector.of({ s1: 2 }), [parseDot("s2:5")]).ceiling().toString() //=> "{s1: 2, s2: 5}"
@@ -109,13 +113,16 @@ export class CausalContext {
   }
 
   /**
-   * How both relate as sets of events. O(|this| + |other|), and a binary search for each dot; no allocation.
+   * How both relate as sets of events. O(|this| + |other|), and a binary search for each dot; no
+   * allocation.
    *
-   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has one that the other lacks.
+   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has
+   *   one that the other lacks.
    */
   compare(other: CausalContext): CausalOrder {
     if (this === other) return "equal";
-    // No context has the dot next to its cut: a cut that is ahead anywhere has an event that the other context lacks.
+    // No context has the dot next to its cut: a cut that is ahead anywhere has an event that the
+    // other context lacks.
     const cuts = this.cut.compare(other.cut);
     const more = cuts === "after" || cuts === "concurrent" || !coversAll(other, this.dots);
     const less = cuts === "before" || cuts === "concurrent" || !coversAll(this, other.dots);
@@ -137,7 +144,10 @@ export class CausalContext {
     });
   }
 
-  /** Reads the result of `toBytes`. O(n log n). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(n log n). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): CausalContext {
     return decode(bytes, [FORMAT], readContext);
   }

@@ -6,8 +6,9 @@
  * runs           = varint count, then that many (id, varint n, n × varint gap), ids ascending
  * ```
  *
- * A run holds the dots of one node, ascending. Its first gap counts from the counter of the cut, each other from the dot before. The
- * first gap of a run is at least 2: a dot next to the cut belongs into it.
+ * A run holds the dots of one node, ascending. Its first gap counts from the counter of the cut,
+ * each other from the dot before. The first gap of a run is at least 2: a dot next to the cut
+ * belongs into it.
  */
 import type { ByteReader, ByteWriter } from "../bytes/bytes.js";
 import { readEntries, readId, readPositive, writeEntries } from "../bytes/codec.js";
@@ -26,7 +27,10 @@ export interface Seen {
   readonly dots: readonly Dot[];
 }
 
-/** Writes a cut, and the dots beyond it if there are some: types for which those are rare have a format without them. */
+/**
+ * Writes a cut, and the dots beyond it if there are some: types for which those are rare have a
+ * format without them.
+ */
 export function writeSeen(writer: ByteWriter, { cut, dots }: Seen): void {
   writeEntries(writer, entriesOf(cut));
   if (dots.length > 0) writeRuns(writer, dots, (node) => cut.get(node));

@@ -31,7 +31,8 @@ export function mergeDots(a: readonly Dot[], b: readonly Dot[]): readonly Dot[] 
 }
 
 /**
- * Removes the dots that the cut covers, and raises the cut over those that follow it without a gap. O(|dots| log |cut|).
+ * Removes the dots that the cut covers, and raises the cut over those that follow it without a gap.
+ * O(|dots| log |cut|).
  *
  * @param dots sorted; duplicates allowed.
  */

@@ -1,8 +1,9 @@
 /**
- * Tokens carry a causal context through headers, URLs, shells and e-mails as one printable word: `vc1.`, then in base64url the bytes of
- * the context and their CRC-32, most significant byte first.
+ * Tokens carry a causal context through headers, URLs, shells and e-mails as one printable word:
+ * `vc1.`, then in base64url the bytes of the context and their CRC-32, most significant byte first.
  *
- * The checksum detects mistakes, not forgery. A server rejects a context with events that never happened.
+ * The checksum detects mistakes, not forgery. A server rejects a context with events that never
+ * happened.
  */
 import { base64urlDecode, base64urlEncode } from "../bytes/base64url.js";
 import { ByteReader } from "../bytes/bytes.js";
@@ -33,7 +34,10 @@ export function writeToken(body: Uint8Array): string {
   return token;
 }
 
-/** Reads the body of a token with `read`. @throws {InvalidTokenError} for any text that `writeToken` does not give. */
+/**
+ * Reads the body of a token with `read`.
+ * @throws {InvalidTokenError} for any text that `writeToken` does not give.
+ */
 export function readToken<T>(token: string, read: (reader: ByteReader) => T): T {
   const bytes = decodeText(token);
   const body = bytes.subarray(0, Math.max(0, bytes.length - CRC_BYTES));

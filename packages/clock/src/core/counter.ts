@@ -1,4 +1,7 @@
-/** Counters number the events of one node: 1, 2, 3, … up to 2^53 - 1. 0 means "no event" and is never stored. */
+/**
+ * Counters number the events of one node: 1, 2, 3, … up to 2^53 - 1. 0 means "no event" and is
+ * never stored.
+ */
 import { CounterOverflowError, InvalidCounterError } from "../errors.js";
 
 /** Whether the value can number an event. */

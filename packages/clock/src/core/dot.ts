@@ -3,7 +3,8 @@ import { checkCounter } from "./counter.js";
 import { compareNodeIds, nodeId, type NodeId } from "./node-id.js";
 
 /**
- * The name of one event: the `counter`-th of `node`, counted from 1. Dots are never reused, so equal dots name the same event.
+ * The name of one event: the `counter`-th of `node`, counted from 1. Dots are never reused, so
+ * equal dots name the same event.
  *
  * @see Preguiça, Baquero, Almeida, Fonte, Gonçalves 2012, Brief Announcement: Efficient Causality
  * Tracking in Distributed Storage Systems with Dotted Version Vectors
@@ -56,8 +57,8 @@ export function formatDot(d: Dot): string {
 }
 
 /**
- * Reads what `formatDot` writes. Node ids may contain `:`; the last one separates. Signs, leading zeros and white space are
- * rejected. O(length).
+ * Reads what `formatDot` writes. Node ids may contain `:`; the last one separates. Signs, leading
+ * zeros and white space are rejected. O(length).
  *
  * @throws {InvalidDotError} when there is no `:`.
  * @throws {InvalidNodeIdError} when the part before it is not a node id.

@@ -1,6 +1,6 @@
 /**
- * Entries under every kind of sharing: one array of ids for both, equal arrays, arrays that only begin alike. The twin is a
- * plain map.
+ * Entries under every kind of sharing: one array of ids for both, equal arrays, arrays that only
+ * begin alike. The twin is a plain map.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,8 +1,9 @@
 /**
  * Comparing and merging counters by node id: the inside of version vectors.
  *
- * As far as two lists hold the same ids, one index walks both: two ids are told to be the same much faster than which comes first.
- * Lists that share their array of ids are compared by counters alone.
+ * As far as two lists hold the same ids, one index walks both: two ids are told to be the same much
+ * faster than which comes first. Lists that share their array of ids are compared by counters
+ * alone.
  */
 import { combineMaps, type NodeMap } from "./node-map.js";
 import type { NodeId } from "./node-id.js";
@@ -86,7 +87,10 @@ function compareCounters(a: readonly number[], b: readonly number[]): CausalOrde
   return firstBehind(b, a, i + 1) === length ? "before" : "concurrent";
 }
 
-/** Whether `a` is at least `b` everywhere. O(|a| + |b|), no allocation; stops at the first entry that is not. */
+/**
+ * Whether `a` is at least `b` everywhere. O(|a| + |b|), no allocation; stops at the first entry
+ * that is not.
+ */
 export function dominatesEntries(a: Entries, b: Entries): boolean {
   const idsA = a.ids;
   const idsB = b.ids;
@@ -115,7 +119,10 @@ export function equalEntries(a: Entries, b: Entries): boolean {
   return commonIds(a.ids, b.ids) === length;
 }
 
-/** The pointwise maximum. `a` itself when it has all of `b`, else `b` itself when it has all of `a`. O(|a| + |b|). */
+/**
+ * The pointwise maximum. `a` itself when it has all of `b`, else `b` itself when it has all of `a`.
+ * O(|a| + |b|).
+ */
 export function mergeEntries(a: Entries, b: Entries): Entries {
   const order = compareEntries(a, b);
   if (order === "equal" || order === "after") return a;
@@ -128,7 +135,10 @@ export function mergeEntries(a: Entries, b: Entries): Entries {
   return combineEntries(a, b, (x = 0, y = 0) => Math.max(x, y));
 }
 
-/** The pointwise minimum, without ids that one side lacks. `a` or `b` itself when it is the result. O(|a| + |b|). */
+/**
+ * The pointwise minimum, without ids that one side lacks. `a` or `b` itself when it is the result.
+ * O(|a| + |b|).
+ */
 export function meetEntries(a: Entries, b: Entries): Entries {
   const order = compareEntries(a, b);
   if (order === "equal" || order === "before") return a;
@@ -148,14 +158,17 @@ function combineEntries(
 }
 
 /**
- * Gives both one array of ids, which were found to hold the same: the next comparison looks at counters alone. This is the only
- * change ever made to entries, and only speed shows it.
+ * Gives both one array of ids, which were found to hold the same: the next comparison looks at
+ * counters alone. This is the only change ever made to entries, and only speed shows it.
  */
 function shareIds(a: Entries, b: Entries): void {
   (b as { ids: readonly NodeId[] }).ids = a.ids;
 }
 
-/** The first index from `start` on at which `a` is less than `b`; their length when there is none. O(n). */
+/**
+ * The first index from `start` on at which `a` is less than `b`; their length when there is none.
+ * O(n).
+ */
 function firstBehind(a: readonly number[], b: readonly number[], start: number): number {
   let i = start;
   while (i < a.length && (a[i] as number) >= (b[i] as number)) i++;

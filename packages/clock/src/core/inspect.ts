@@ -10,10 +10,11 @@ export type Show = (value: unknown) => string;
 type NodeInspect = (value: unknown, options: unknown) => string;
 
 /**
- * Makes `console.log` of Node show an instance as its class name and its text, instead of its private fields. Other runtimes ignore
- * it. Call it once, in the `static` block of the class.
+ * Makes `console.log` of Node show an instance as its class name and its text, instead of its
+ * private fields. Other runtimes ignore it. Call it once, in the `static` block of the class.
  *
- * @param describe the text of an instance; `toString` by default. Types that hold the caller's values show them with `show`.
+ * @param describe the text of an instance; `toString` by default. Types that hold the caller's
+ *   values show them with `show`.
  */
 export function inspectAsText<T extends object>(
   type: { readonly name: string; readonly prototype: T },

@@ -1,7 +1,10 @@
 /** Checks the shape of parsed JSON. */
 import { InvalidJsonError } from "../errors.js";
 
-/** A JSON object: not null, not an array, not an instance of a class. Objects of other realms and without prototype count. */
+/**
+ * A JSON object: not null, not an array, not an instance of a class. Objects of other realms and
+ * without prototype count.
+ */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -27,7 +30,8 @@ export function checkArray(value: unknown, expected: string): unknown[] {
 }
 
 /**
- * A clock from a message or a file: an instance is returned as it is, parsed JSON is read by `fromJSON`.
+ * A clock from a message or a file: an instance is returned as it is, parsed JSON is read by
+ * `fromJSON`.
  *
  * @throws {ClockError} as `fromJSON` does, for everything else.
  */

@@ -1,4 +1,7 @@
-/** The first index below `length` for which `isBefore` is false, when it is true for all indexes before it. O(log length). */
+/**
+ * The first index below `length` for which `isBefore` is false, when it is true for all indexes
+ * before it. O(log length).
+ */
 export function lowerBound(length: number, isBefore: (index: number) => boolean): number {
   let low = 0;
   let high = length;

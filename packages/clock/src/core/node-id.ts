@@ -2,7 +2,8 @@ import { utf8Length } from "../bytes/utf8.js";
 import { InvalidNodeIdError } from "../errors.js";
 
 /**
- * Identifies one incarnation of a data directory: the server's name and some random bits, such as `s1~k3q9x7`.
+ * Identifies one incarnation of a data directory: the server's name and some random bits, such as
+ * `s1~k3q9x7`.
  *
  * The brand says that the text was checked. Only `nodeId` and `isNodeId` make one.
  */
@@ -14,8 +15,9 @@ export const NODE_ID_BYTES_MAX = 255;
 /**
  * Checks a text and brands it.
  *
- * A node id is well-formed Unicode of 1 to 255 bytes in UTF-8, without control characters (U+0000 to U+001F, U+007F) and lone
- * surrogates. It is not normalised: two spellings of one accented letter are two ids. O(length), at most 256 steps.
+ * A node id is well-formed Unicode of 1 to 255 bytes in UTF-8, without control characters (U+0000
+ * to U+001F, U+007F) and lone surrogates. It is not normalised: two spellings of one accented
+ * letter are two ids. O(length), at most 256 steps.
  *
  * @throws {InvalidNodeIdError} with the broken rule in its message.
  * @example
@@ -38,7 +40,8 @@ export function isNodeId(value: unknown): value is NodeId {
 }
 
 /**
- * Sorts node ids by UTF-16 code units, as `<` on strings, so that the order is the same on every server. Negative, 0 or positive.
+ * Sorts node ids by UTF-16 code units, as `<` on strings, so that the order is the same on every
+ * server. Negative, 0 or positive.
  *
  * @example
  * [nodeId("b"), nodeId("B"), nodeId("a")].sort(compareNodeIds) //=> ["B", "a", "b"]

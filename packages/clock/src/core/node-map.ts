@@ -1,8 +1,9 @@
 /**
- * Values by node id, as two parallel arrays: the inside of every clock that knows something of each node.
+ * Values by node id, as two parallel arrays: the inside of every clock that knows something of each
+ * node.
  *
- * Arrays are never changed after they are shared, so a result shares those of its operands where it can. An operand that equals the
- * result is returned itself.
+ * Arrays are never changed after they are shared, so a result shares those of its operands where it
+ * can. An operand that equals the result is returned itself.
  */
 import { DuplicateNodeIdError } from "../errors.js";
 import { compareNodeIds, nodeId, NODE_ID_BYTES_MAX, type NodeId } from "./node-id.js";
@@ -43,7 +44,10 @@ export function nodeMapOf<T, V>(
   return { ids: sharedIds(sorted), values: order.map((i) => values[i] as V) };
 }
 
-/** The same for a list with the ids of an earlier map, which need no further check; `undefined` for another one. */
+/**
+ * The same for a list with the ids of an earlier map, which need no further check; `undefined` for
+ * another one.
+ */
 function knownMapOf<T, V>(
   pairs: readonly (readonly [string, T])[],
   check: (value: T, id: NodeId) => V,
@@ -75,7 +79,10 @@ export function valueOf<T>({ ids, values }: NodeMap<T>, node: NodeId): T | undef
   return index < 0 ? undefined : values[index];
 }
 
-/** Sets one value; the same map when it has that value. O(n). @throws {InvalidNodeIdError} for an invalid new id. */
+/**
+ * Sets one value; the same map when it has that value. O(n).
+ * @throws {InvalidNodeIdError} for an invalid new id.
+ */
 export function withValue<T>(map: NodeMap<T>, node: NodeId, value: T): NodeMap<T> {
   const { ids, values } = map;
   const index = indexOf(ids, node);
@@ -108,8 +115,8 @@ export function filterMap<T>(
 }
 
 /**
- * Calls `visit` for the nodes of both maps, in ascending order, until it returns true. The value of a node that one map lacks is
- * `undefined`. O(|a| + |b|).
+ * Calls `visit` for the nodes of both maps, in ascending order, until it returns true. The value of
+ * a node that one map lacks is `undefined`. O(|a| + |b|).
  */
 export function eachNode<A, B>(
   a: NodeMap<A>,
@@ -129,7 +136,10 @@ export function eachNode<A, B>(
   }
 }
 
-/** Combines two maps node by node, and leaves out the nodes for which `combine` returns `undefined`. O(|a| + |b|). */
+/**
+ * Combines two maps node by node, and leaves out the nodes for which `combine` returns `undefined`.
+ * O(|a| + |b|).
+ */
 export function combineMaps<A, B, C>(
   a: NodeMap<A>,
   b: NodeMap<B>,

@@ -6,7 +6,8 @@
  * - `"after"`: the receiver has all of the argument's events, and more.
  * - `"concurrent"`: each has an event that the other lacks.
  *
- * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, "The Partial Ordering"
+ * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, "The Partial
+ *   Ordering"
  */
 export type CausalOrder = "equal" | "before" | "after" | "concurrent";
 

@@ -47,7 +47,10 @@ describe("lists of ids", () => {
   });
 });
 
-/** Each time after a vector that begins as these bytes do, so that a decoder that only guessed would be wrong. */
+/**
+ * Each time after a vector that begins as these bytes do, so that a decoder that only guessed would
+ * be wrong.
+ */
 describe("a decoder that expects the ids of before", () => {
   const expected = { s1: 1, s2: 2, "s\u00E9": 3 };
   const hex = "110302733101027332020373c3a903";

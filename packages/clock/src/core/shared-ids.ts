@@ -1,12 +1,13 @@
 /**
  * Makes equal lists of node ids one array.
  *
- * The nodes of a cluster change rarely, while version vectors over them are made and read all the time. Two vectors that share their
- * array of ids are compared and merged by counters alone, several times faster, and a decoder that reads a known list makes no
- * strings. Only time and memory show it: lists never change, and a known list is compared id by id before it is used.
+ * The nodes of a cluster change rarely, while version vectors over them are made and read all the
+ * time. Two vectors that share their array of ids are compared and merged by counters alone,
+ * several times faster, and a decoder that reads a known list makes no strings. Only time and
+ * memory show it: lists never change, and a known list is compared id by id before it is used.
  *
- * The table has a fixed size, and each place holds the latest list: at most 16 lists of at most 1,024 ids stay in memory. A peer that
- * sends ever new lists only takes this speed away.
+ * The table has a fixed size, and each place holds the latest list: at most 16 lists of at most
+ * 1,024 ids stay in memory. A peer that sends ever new lists only takes this speed away.
  */
 import type { NodeId } from "./node-id.js";
 
@@ -30,7 +31,10 @@ export function sharedIds(ids: readonly NodeId[]): readonly NodeId[] {
   return ids;
 }
 
-/** A known list of this length that starts with this id: likely the one that a decoder reads. O(length of the id). */
+/**
+ * A known list of this length that starts with this id: likely the one that a decoder reads.
+ * O(length of the id).
+ */
 export function likelyIds(count: number, first: NodeId): readonly NodeId[] | undefined {
   const known = places[placeOf(count, first)];
   return known !== undefined && known.length === count && known[0] === first ? known : undefined;

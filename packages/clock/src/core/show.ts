@@ -1,6 +1,9 @@
 const SHOWN_LENGTH_MAX = 60;
 
-/** An untrusted value for an error message, short and on one line: `"s1"`, `0`, `undefined`, `an object`. Never throws. */
+/**
+ * An untrusted value for an error message, short and on one line: `"s1"`, `0`, `undefined`,
+ * `an object`. Never throws.
+ */
 export function show(value: unknown): string {
   switch (typeof value) {
     case "string": {

@@ -7,8 +7,9 @@
  * values                    = varint count, then that many values
  * ```
  *
- * Values of an entry are newest first; those without a dot, at the end, ascend by their bytes. When a writer's context had gaps, the
- * set may know single superseded events. It then has another first byte, and more at the end:
+ * Values of an entry are newest first; those without a dot, at the end, ascend by their bytes. When
+ * a writer's context had gaps, the set may know single superseded events. It then has another first
+ * byte, and more at the end:
  *
  * ```
  * set with gaps = 0x82 entries values steps runs

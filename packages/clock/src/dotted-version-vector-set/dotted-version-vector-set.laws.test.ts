@@ -1,4 +1,7 @@
-/** The laws of dotted version vector sets, against plain sets of events and against dotted version vectors. */
+/**
+ * The laws of dotted version vector sets, against plain sets of events and against dotted version
+ * vectors.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 

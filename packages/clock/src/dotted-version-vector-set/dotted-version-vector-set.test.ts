@@ -1,6 +1,6 @@
 /**
- * Examples. Most tables go through what the public tests of the paper's authors check of their implementation: here
- * join, update in its ways, and sync.
+ * Examples. Most tables go through what the public tests of the paper's authors check of their
+ * implementation: here join, update in its ways, and sync.
  */
 import { describe, expect, it } from "vitest";
 

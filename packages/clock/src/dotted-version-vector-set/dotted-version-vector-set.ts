@@ -28,14 +28,16 @@ import { describeSet, lastValue, uniteValues } from "./values.js";
 export type SiblingEntry<V> = readonly [node: NodeId, counter: number, values: readonly V[]];
 
 /**
- * The siblings of one key, its concurrent values, under one version vector: what a server stores for a key and syncs with other servers.
+ * The siblings of one key, its concurrent values, under one version vector: what a server stores
+ * for a key and syncs with other servers.
  *
- * Each value has the dot of the write that made it. A write supersedes exactly the values that its writer had seen.
+ * Each value has the dot of the write that made it. A write supersedes exactly the values that its
+ * writer had seen.
  *
  * Immutable; entries are sorted by node id.
  *
- * @see Almeida, Baquero, Gonçalves, Preguiça, Fonte 2014, Scalable and Accurate Causality Tracking for
- * Eventually Consistent Stores
+ * @see Almeida, Baquero, Gonçalves, Preguiça, Fonte 2014, Scalable and Accurate Causality Tracking
+ *   for Eventually Consistent Stores
  * @example
  * const a = nodeId("a");
  * const first = DottedVersionVectorSet.empty.update(a, "peter's");
@@ -58,8 +60,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   private constructor(
     private readonly sorted: Entries<V>,
     /**
-     * Values without a dot, in no order, as `reconcile` makes them. They belong to the whole history, and a writer who has seen all of it
-     * supersedes them.
+     * Values without a dot, in no order, as `reconcile` makes them. They belong to the whole
+     * history, and a writer who has seen all of it supersedes them.
      */
     readonly anonymous: readonly V[],
     /** Superseded events beyond the entries, sorted. */
@@ -67,8 +69,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   ) {}
 
   /**
-   * Makes a set of triples in any order: a node, its counter, and its values, newest first, which have the dots `counter`,
-   * `counter - 1` and so on. O(n log n).
+   * Makes a set of triples in any order: a node, its counter, and its values, newest first, which
+   * have the dots `counter`, `counter - 1` and so on. O(n log n).
    *
    * @param anonymous values without a dot.
    * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError}
@@ -85,7 +87,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * Values whose history is this context, such as those of a client that has read and not yet written. O(n).
+   * Values whose history is this context, such as those of a client that has read and not yet
+   * written. O(n).
    *
    * @example
    * DottedVersionVectorSet.fromContext(VersionVector.of({ a: 1 }), ["v2"]).toString() //=> '{a: 1} + ["v2"]'
@@ -119,8 +122,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * The history with its values, by node, as `of` takes it. An entry whose values do not belong to its latest events has the numbers of
-   * their events as fourth part.
+   * The history with its values, by node, as `of` takes it. An entry whose values do not belong to
+   * its latest events has the numbers of their events as fourth part.
    *
    * @example
    * [...DottedVersionVectorSet.empty.update(nodeId("a"), "v1").entries()] //=> [["a", 1, ["v1"]]]
@@ -141,10 +144,11 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * A write through this node: a new value with the node's next dot. It supersedes the values in the context; all others become its
-   * siblings. O(n).
+   * A write through this node: a new value with the node's next dot. It supersedes the values in
+   * the context; all others become its siblings. O(n).
    *
-   * @param context what the writer has seen: `join()` of the set that it read. Without it nothing is superseded.
+   * @param context what the writer has seen: `join()` of the set that it read. Without it nothing
+   *   is superseded.
    * @throws {InvalidNodeIdError} when the node is new and not a node id.
    * @throws {CounterOverflowError} when the node's counter is 2^53 - 1.
    * @example
@@ -174,7 +178,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   ): DottedVersionVectorSet<V | W> {
     const { sorted, anonymous, ahead }: DottedVersionVectorSet<V | W> = this.discard(context);
     const entry = valueOf(sorted, node) ?? NO_EVENTS;
-    // A node knows all its events: a later one is superseded, and its number must not be used again.
+    // A node knows all its events: a later one is superseded, and its number must not be used
+    // again.
     const last = ahead.findLast((dot) => dot.node === node)?.counter ?? 0;
     const counter = nextCounter(node, Math.max(entry.counter, last));
     const added = {
@@ -186,8 +191,9 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * Supersedes the values in the context, as a delete does; the context joins the history. Values without a dot are superseded by a context
-   * with the whole history. O(n); `this` when nothing changes.
+   * Supersedes the values in the context, as a delete does; the context joins the history. Values
+   * without a dot are superseded by a context with the whole history. O(n); `this` when nothing
+   * changes.
    *
    * @example
    * const held = DottedVersionVectorSet.of([["a", 3, ["v3", "v2"]]]);
@@ -204,14 +210,16 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * What two servers hold together: the values of each that the other has not superseded. Commutative, associative and idempotent.
-   * O(|this| + |other|); a set that has everything is returned itself.
+   * What two servers hold together: the values of each that the other has not superseded.
+   * Commutative, associative and idempotent. O(|this| + |other|); a set that has everything is
+   * returned itself.
    *
-   * Values without a dot are kept from both sets, unless one set comes after the other. When three servers sync in different orders and
-   * one of them reconciles, such a value may be kept in one order and superseded in another.
+   * Values without a dot are kept from both sets, unless one set comes after the other. When three
+   * servers sync in different orders and one of them reconciles, such a value may be kept in one
+   * order and superseded in another.
    *
-   * @param keyOf values without a dot are the same when their keys are. By default values are compared as `Map` compares keys; for
-   * decoded objects, `JSON.stringify` will often do.
+   * @param keyOf values without a dot are the same when their keys are. By default values are
+   *   compared as `Map` compares keys; for decoded objects, `JSON.stringify` will often do.
    * @example
    * const mine = DottedVersionVectorSet.of([["a", 2, ["v2", "v1"]]]);
    * const yours = DottedVersionVectorSet.of([["a", 1, []], ["b", 1, ["v3"]]]);
@@ -251,8 +259,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * The last value in an order of yours, among the newest of each node and those without a dot; `undefined` when there is none.
-   * O(nodes + values without a dot).
+   * The last value in an order of yours, among the newest of each node and those without a dot;
+   * `undefined` when there is none. O(nodes + values without a dot).
    *
    * @param lessOrEqual whether the first comes before the second or is equal.
    * @example
@@ -263,8 +271,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * Keeps only the value that `last` returns, with its dot. The history stays, so that two servers which do this and sync agree. O(n);
-   * `this` when there is at most one value.
+   * Keeps only the value that `last` returns, with its dot. The history stays, so that two servers
+   * which do this and sync agree. O(n); `this` when there is at most one value.
    *
    * @example
    * const set = DottedVersionVectorSet.of([["a", 4, [5, 2]], ["b", 1, [3]]]);
@@ -282,9 +290,11 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * Replaces all values by one made of them, which belongs to the whole history and has no dot. O(n).
+   * Replaces all values by one made of them, which belongs to the whole history and has no dot.
+   * O(n).
    *
-   * The function must return the same on every server. If it cannot, write its result with `update` and `join()`.
+   * The function must return the same on every server. If it cannot, write its result with `update`
+   * and `join()`.
    *
    * @example
    * const set = DottedVersionVectorSet.of([["a", 4, [5, 2]], ["b", 1, []]], [10]);
@@ -297,10 +307,11 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * Orders two sets by the events that they know and those that they know to be superseded, not by values. O(n log n) over nodes and
-   * values.
+   * Orders two sets by the events that they know and those that they know to be superseded, not by
+   * values. O(n log n) over nodes and values.
    *
-   * @returns `"before"` when syncing gives `other`, so this is outdated; `"concurrent"` when syncing gives a new set.
+   * @returns `"before"` when syncing gives `other`, so this is outdated; `"concurrent"` when
+   *   syncing gives a new set.
    * @example
    * const old = DottedVersionVectorSet.empty.update(nodeId("a"), "v1");
    * old.compare(old.update(nodeId("a"), "v2", old.join())) //=> "before"
@@ -323,18 +334,21 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * For `JSON.stringify`: `{"entries":[["a",4,[5,2]],["b",1,[]]],"anonymous":[10]}`. Values are not converted. When writers had gaps in their
-   * context, an entry may have a fourth part (see `entries`), and the dots of values that have not arrived are in `superseded`.
+   * For `JSON.stringify`: `{"entries":[["a",4,[5,2]],["b",1,[]]],"anonymous":[10]}`. Values are not
+   * converted. When writers had gaps in their context, an entry may have a fourth part (see
+   * `entries`), and the dots of values that have not arrived are in `superseded`.
    */
   toJSON(): { entries: [node: NodeId, counter: number, values: V[]][]; anonymous: V[] } {
     return setToJson(this.parts);
   }
 
   /**
-   * Reads the result of `toJSON` after `JSON.parse`. Values are not converted; use `map`. O(n log n).
+   * Reads the result of `toJSON` after `JSON.parse`. Values are not converted; use `map`. O(n log
+   * n).
    *
    * @throws {InvalidJsonError} unless the value is an object of `entries` and `anonymous`.
-   * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError}, {TooManyValuesError} for their content.
+   * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError},
+   *   {TooManyValuesError} for their content.
    * @example
    * const json = JSON.stringify(DottedVersionVectorSet.empty.update(nodeId("a"), "v1"));
    * DottedVersionVectorSet.fromJSON(JSON.parse(json)).toString() //=> '{a: 1 ["v1"]}'
@@ -345,8 +359,8 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   }
 
   /**
-   * The canonical encoding: equal sets of equal values have equal bytes. Besides values and ids it takes about 3 bytes for each node and 1
-   * for each value. O(n). The caller owns the array.
+   * The canonical encoding: equal sets of equal values have equal bytes. Besides values and ids it
+   * takes about 3 bytes for each node and 1 for each value. O(n). The caller owns the array.
    *
    * @example
    * const codec = { encode: (n) => Uint8Array.of(n), decode: ([n]) => n };
@@ -361,14 +375,18 @@ export class DottedVersionVectorSet<V> implements Iterable<readonly [Dot | undef
   /**
    * Reads the result of `toBytes`. O(n). The array is not kept.
    *
-   * @throws {InvalidBytesError} for all other bytes; a `MalformedBytesError` with its `cause` when the codec throws.
+   * @throws {InvalidBytesError} for all other bytes; a `MalformedBytesError` with its `cause` when
+   *   the codec throws.
    */
   static fromBytes<V>(bytes: Uint8Array, codec: ValueCodec<V>): DottedVersionVectorSet<V> {
     const { entries, anonymous, ahead } = readSet(bytes, codec);
     return DottedVersionVectorSet.make(entries, anonymous, ahead);
   }
 
-  /** Text for people, such as `{a: 4 [5, 2], b: 1} + [10]`. Where values have gaps between them, each follows the number of its event. */
+  /**
+   * Text for people, such as `{a: 4 [5, 2], b: 1} + [10]`. Where values have gaps between them,
+   * each follows the number of its event.
+   */
   toString(): string {
     return describeSet(this.parts, show);
   }

@@ -1,6 +1,7 @@
 /**
- * Examples of what is done with values: last writer wins, reconcile, map; less and equal; size, ids, values. They go
- * through what the public tests of the paper's authors check, as the tables beside these do.
+ * Examples of what is done with values: last writer wins, reconcile, map; less and equal; size,
+ * ids, values. They go through what the public tests of the paper's authors check, as the tables
+ * beside these do.
  */
 import { describe, expect, it } from "vitest";
 

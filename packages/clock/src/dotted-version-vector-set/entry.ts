@@ -1,8 +1,10 @@
 /**
- * What a dotted version vector set has of one node: how many events there were, and the values that stand.
+ * What a dotted version vector set has of one node: how many events there were, and the values that
+ * stand.
  *
- * Usually these are the values of the latest events, since a writer who has seen an event has seen those before it. A writer whose
- * context has gaps, such as a client that continues from its own last write, supersedes a value and not the one before it.
+ * Usually these are the values of the latest events, since a writer who has seen an event has seen
+ * those before it. A writer whose context has gaps, such as a client that continues from its own
+ * last write, supersedes a value and not the one before it.
  */
 import type { Dot } from "../core/dot.js";
 import { lowerBound } from "../core/lower-bound.js";
@@ -70,7 +72,8 @@ export function supersededEntries(context: VersionVector): Entries<never> {
  * Supersedes single events, as a context with gaps does. O(|entries| + |dots|).
  *
  * @param dots sorted.
- * @returns also the dots beyond the next event of their node: their values are dropped when they arrive.
+ * @returns also the dots beyond the next event of their node: their values are dropped when they
+ *   arrive.
  */
 export function supersede<V>(
   entries: Entries<V>,

@@ -1,5 +1,6 @@
 /**
- * Dotted version vector sets: the concurrent values of one key, under one version vector (Almeida et al. 2014).
+ * Dotted version vector sets: the concurrent values of one key, under one version vector (Almeida
+ * et al. 2014).
  *
  * @packageDocumentation
  */

@@ -8,7 +8,10 @@ import { InvalidJsonError, TooManyValuesError } from "../errors.js";
 import type { SetParts } from "./codec.js";
 import { hasGaps, latestEntry, type Entries, type Entry } from "./entry.js";
 
-/** A node, its counter and its values, newest first; then the event of each value, unless they are the latest. */
+/**
+ * A node, its counter and its values, newest first; then the event of each value, unless they are
+ * the latest.
+ */
 export type EntryInput<V> = readonly [
   node: string,
   counter: number,
@@ -16,7 +19,10 @@ export type EntryInput<V> = readonly [
   events?: readonly number[],
 ];
 
-/** @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError}, {TooManyValuesError}, {InvalidJsonError} */
+/**
+ * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError},
+ *   {TooManyValuesError}, {InvalidJsonError}
+ */
 export function entriesFrom<V>(entries: Iterable<EntryInput<V>>): Entries<V> {
   const pairs = Array.from(entries, (entry) => [entry[0], entry] as const);
   return nodeMapOf(pairs, checkEntry);
@@ -51,7 +57,10 @@ export function setToJson<V>({ entries, anonymous, ahead }: SetParts<V>): {
   };
 }
 
-/** The result of `toJSON`, with entries still unchecked. @throws {InvalidJsonError}, {InvalidDotError} */
+/**
+ * The result of `toJSON`, with entries still unchecked.
+ * @throws {InvalidJsonError}, {InvalidDotError}
+ */
 export function checkSetJson(value: unknown): {
   readonly entries: readonly EntryInput<unknown>[];
   readonly anonymous: readonly unknown[];

@@ -42,7 +42,10 @@ export function uniteValues<V>(
   return first.length === a.length && added.length === 0 ? a : [...first, ...added];
 }
 
-/** Text for people, such as `{a: 4 [5, 2], b: 1} + [10]`. Values with gaps between them follow the numbers of their events. */
+/**
+ * Text for people, such as `{a: 4 [5, 2], b: 1} + [10]`. Values with gaps between them follow the
+ * numbers of their events.
+ */
 export function describeSet<V>({ entries, anonymous, ahead }: SetParts<V>, show: Show): string {
   const texts = entries.values.map((entry, n) => {
     const isNumbered = hasGaps(entry);

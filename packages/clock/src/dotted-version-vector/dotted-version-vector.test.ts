@@ -1,4 +1,6 @@
-/** Examples from the papers, what the public tests of their authors check, and what must be refused. */
+/**
+ * Examples from the papers, what the public tests of their authors check, and what must be refused.
+ */
 import { describe, expect, it } from "vitest";
 
 import { parseDot, type Dot } from "../core/dot.js";
@@ -34,7 +36,8 @@ describe("the papers' examples", () => {
     const v2 = update(VersionVector.empty, [v1], a);
     expect([v1, v2].map(String)).toEqual(["{} + a:1", "{} + a:2"]);
     expect(v1.compare(v2)).toBe("concurrent");
-    // The same two writes under version vectors by server: a later counter looks like a later version.
+    // The same two writes under version vectors by server: a later counter looks like a later
+    // version.
     expect(VersionVector.of({ a: 1 }).compare(VersionVector.of({ a: 2 }))).toBe("before");
     const held = sync([v1], [v2]);
     const v3 = update(v1.ceiling(), held, a);

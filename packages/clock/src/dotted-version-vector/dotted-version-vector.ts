@@ -20,14 +20,15 @@ let construct: (known: CausalContext, dot: Dot | undefined) => DottedVersionVect
 /**
  * One version of a value: its dot, the event that made it, and its past, what its writer had seen.
  *
- * The dot need not follow the past. So two clients that write through the same server without knowing of each other get concurrent
- * versions, which plain version vectors cannot express.
+ * The dot need not follow the past. So two clients that write through the same server without
+ * knowing of each other get concurrent versions, which plain version vectors cannot express.
  *
  * Immutable; the dot is not in the past.
  *
- * @see Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010, Dotted Version Vectors: Logical Clocks for Optimistic Replication
- * @see Preguiça, Baquero, Almeida, Fonte, Gonçalves 2012, Brief Announcement: Efficient Causality Tracking in
- * Distributed Storage Systems with Dotted Version Vectors
+ * @see Preguiça, Baquero, Almeida, Fonte, Gonçalves 2010, Dotted Version Vectors: Logical Clocks
+ *   for Optimistic Replication
+ * @see Preguiça, Baquero, Almeida, Fonte, Gonçalves 2012, Brief Announcement: Efficient Causality
+ *   Tracking in Distributed Storage Systems with Dotted Version Vectors
  * @example
  * const a = nodeId("a");
  * const peter = DottedVersionVector.update(VersionVector.empty, [], a);
@@ -69,7 +70,8 @@ export class DottedVersionVector {
   /**
    * Makes a version of its past and its dot. O(n).
    *
-   * @param dot omitted for a past alone, such as that of a client that has read and not yet written.
+   * @param dot omitted for a past alone, such as that of a client that has read and not yet
+   *   written.
    * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError} for their content.
    * @throws {DotInPastError} when the dot is in the past.
    * @example
@@ -84,10 +86,11 @@ export class DottedVersionVector {
   }
 
   /**
-   * The version that a write makes: its past is what the client has seen, its dot the next event of the server that accepts the write.
-   * O(n), over context and siblings.
+   * The version that a write makes: its past is what the client has seen, its dot the next event of
+   * the server that accepts the write. O(n), over context and siblings.
    *
-   * @param context what the client has seen: `context` of the versions that it read, and the dots of its own writes since.
+   * @param context what the client has seen: `context` of the versions that it read, and the dots
+   *   of its own writes since.
    * @param siblings the versions that the server holds.
    * @throws {CounterOverflowError} when the server's counter is 2^53 - 1.
    * @see Preguiça et al. 2010, "update"
@@ -118,8 +121,8 @@ export class DottedVersionVector {
   }
 
   /**
-   * The siblings of two replicas together: the versions that no other version supersedes, each once, by dot. Near-linear; versions without
-   * events are left out.
+   * The siblings of two replicas together: the versions that no other version supersedes, each
+   * once, by dot. Near-linear; versions without events are left out.
    *
    * Exact for versions made by `update`. Of others none is lost, but a superseded one may stay.
    *
@@ -138,7 +141,8 @@ export class DottedVersionVector {
   }
 
   /**
-   * The smallest version vector that covers all of these versions. It also covers gaps between them; `context` does not. O(n log n).
+   * The smallest version vector that covers all of these versions. It also covers gaps between
+   * them; `context` does not. O(n log n).
    *
    * @example
    * const read = [DottedVersionVector.of({}, parseDot("a:2")), DottedVersionVector.of({ a: 1 }, parseDot("b:3"))];
@@ -149,7 +153,8 @@ export class DottedVersionVector {
   }
 
   /**
-   * Exactly what a reader of these versions has seen: the context to write with. After a write, add its dot. O(n log n).
+   * Exactly what a reader of these versions has seen: the context to write with. After a write, add
+   * its dot. O(n log n).
    *
    * @example
    * const read = DottedVersionVector.context([DottedVersionVector.of({ a: 1 }, parseDot("a:3"))]);
@@ -201,7 +206,8 @@ export class DottedVersionVector {
   }
 
   /**
-   * Whether a context supersedes this version: whether it has the dot, or for a past alone, all of it. O(log n) with a dot.
+   * Whether a context supersedes this version: whether it has the dot, or for a past alone, all of
+   * it. O(log n) with a dot.
    *
    * @see Preguiça et al. 2012: one look-up decides causality
    */
@@ -225,9 +231,11 @@ export class DottedVersionVector {
   }
 
   /**
-   * How two versions relate as sets of events, past and dot together. O(|this| + |other|), no allocation.
+   * How two versions relate as sets of events, past and dot together. O(|this| + |other|), no
+   * allocation.
    *
-   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has one that the other lacks.
+   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has
+   *   one that the other lacks.
    * @example
    * const v = DottedVersionVector.of({}, parseDot("a:2"));
    * v.compare(DottedVersionVector.of({ a: 1 }, parseDot("a:3"))) //=> "concurrent"
@@ -237,7 +245,10 @@ export class DottedVersionVector {
     return this.events.compare(other.events);
   }
 
-  /** Whether both have the same events. Versions made by `update` are then the same. O(n), no allocation. */
+  /**
+   * Whether both have the same events. Versions made by `update` are then the same. O(n), no
+   * allocation.
+   */
   equals(other: DottedVersionVector): boolean {
     return this.compare(other) === "equal";
   }
@@ -252,8 +263,10 @@ export class DottedVersionVector {
   /**
    * Reads the result of `toJSON` after `JSON.parse`. O(n log n).
    *
-   * @throws {InvalidJsonError} unless the value is an object of `past`, and optionally `dot` and `pastDots`.
-   * @throws {InvalidNodeIdError}, {InvalidCounterError}, {InvalidDotError}, {DotInPastError} for their content.
+   * @throws {InvalidJsonError} unless the value is an object of `past`, and optionally `dot` and
+   *   `pastDots`.
+   * @throws {InvalidNodeIdError}, {InvalidCounterError}, {InvalidDotError}, {DotInPastError} for
+   *   their content.
    * @example
    * DottedVersionVector.fromJSON(JSON.parse('{"past":{"a":2},"dot":"a:4"}')).toString() //=> "{a: 2} + a:4"
    */
@@ -266,7 +279,8 @@ export class DottedVersionVector {
   }
 
   /**
-   * The canonical encoding: the version vector of the past, and the dot. O(n). The caller owns the array.
+   * The canonical encoding: the version vector of the past, and the dot. O(n). The caller owns the
+   * array.
    *
    * @example
    * const version = DottedVersionVector.of({ a: 2 }, parseDot("a:4"));
@@ -282,7 +296,10 @@ export class DottedVersionVector {
     });
   }
 
-  /** Reads the result of `toBytes`. O(n). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(n). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): DottedVersionVector {
     return decode(bytes, [FORMAT, FORMAT_WITH_GAPS], (reader, format) => {
       const { cut, dots } = readSeen(reader, format === FORMAT_WITH_GAPS);

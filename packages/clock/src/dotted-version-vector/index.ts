@@ -1,5 +1,6 @@
 /**
- * Dotted version vectors: one version of a value each, its event apart from its past (Preguiça et al. 2010, 2012).
+ * Dotted version vectors: one version of a value each, its event apart from its past (Preguiça et
+ * al. 2010, 2012).
  *
  * @packageDocumentation
  */

@@ -31,11 +31,12 @@ export function joinVersions(versions: Iterable<Version>): VersionVector {
 }
 
 /**
- * The versions that no other one supersedes, each once, by dot; a past alone comes last. Near-linear.
+ * The versions that no other one supersedes, each once, by dot; a past alone comes last.
+ * Near-linear.
  *
- * A version that supersedes `x` has the dot of `x` in its past. Of versions made by `update`, every one with that dot in its past
- * supersedes `x`. So it is enough to compare `x` with the version whose past has the most events of the dot's node, and with one that has
- * the dot beyond its past.
+ * A version that supersedes `x` has the dot of `x` in its past. Of versions made by `update`, every
+ * one with that dot in its past supersedes `x`. So it is enough to compare `x` with the version
+ * whose past has the most events of the dot's node, and with one that has the dot beyond its past.
  */
 export function newestVersions<V extends Version>(versions: readonly V[]): V[] {
   const withEvents = versions.filter(({ past, pastDots, dot }) => {

@@ -18,12 +18,12 @@ const FORMAT = 0x51;
 /**
  * A timestamp close to the wall clock that respects happens-before and never goes backwards.
  *
- * The physical part is the greatest wall-clock time among all known events. The logical part counts events while the physical part does
- * not advance. If one event happened before another, its stamp is smaller, however wrong the wall clocks are. If they are right to
- * within ε, so are the stamps.
+ * The physical part is the greatest wall-clock time among all known events. The logical part counts
+ * events while the physical part does not advance. If one event happened before another, its stamp
+ * is smaller, however wrong the wall clocks are. If they are right to within ε, so are the stamps.
  *
- * Immutable. 48 bits of milliseconds, until the year 10889, and 16 bits of logical part make one 64-bit integer that sorts as the clock
- * does. The node is not part of it; see `compare`.
+ * Immutable. 48 bits of milliseconds, until the year 10889, and 16 bits of logical part make one
+ * 64-bit integer that sorts as the clock does. The node is not part of it; see `compare`.
  *
  * @see Kulkarni, Demirbas, Madappa, Avva, Leone 2014, Logical Physical Clocks, figure 5
  * @example
@@ -51,7 +51,8 @@ export class HybridLogicalClock {
   /**
    * The clock with these parts. O(1).
    *
-   * @throws {InvalidTimeError} unless `physical` is an integer from 0 to 2^48 - 1 and `logical` one from 0 to 65535.
+   * @throws {InvalidTimeError} unless `physical` is an integer from 0 to 2^48 - 1 and `logical` one
+   *   from 0 to 65535.
    * @example
    * HybridLogicalClock.of(10, 2).toString() //=> "(10, 2)"
    */
@@ -81,10 +82,12 @@ export class HybridLogicalClock {
   }
 
   /**
-   * Counts the receipt of a message with this stamp, at this wall-clock time. O(1). The stamp may be parsed JSON.
+   * Counts the receipt of a message with this stamp, at this wall-clock time. O(1). The stamp may
+   * be parsed JSON.
    *
    * @throws {InvalidTimeError} unless `wallMs` is an integer from 0 to 2^48 - 1.
-   * @throws {ClockDriftError} when the result would be more than `driftMsMax` ahead of `wallMs`: reject the message.
+   * @throws {ClockDriftError} when the result would be more than `driftMsMax` ahead of `wallMs`:
+   *   reject the message.
    * @throws {LogicalOverflowError} when the logical part is full, unless it may carry.
    * @throws {TimeOverflowError} when both parts are full.
    * @see Kulkarni et al. 2014, figure 5, "receive event"
@@ -118,8 +121,9 @@ export class HybridLogicalClock {
   }
 
   /**
-   * The total order, by physical part, then by logical part. It respects happens-before, but `"before"` may also mean concurrent, and two
-   * nodes may give equal stamps to different events: break ties by node id (`compareNodeIds`). O(1).
+   * The total order, by physical part, then by logical part. It respects happens-before, but
+   * `"before"` may also mean concurrent, and two nodes may give equal stamps to different events:
+   * break ties by node id (`compareNodeIds`). O(1).
    *
    * @see Kulkarni et al. 2014, theorem 1
    * @example
@@ -160,7 +164,8 @@ export class HybridLogicalClock {
   }
 
   /**
-   * Nine bytes: the format, then `toBigInt`, most significant byte first, so that bytes sort as clocks do. The caller owns the array.
+   * Nine bytes: the format, then `toBigInt`, most significant byte first, so that bytes sort as
+   * clocks do. The caller owns the array.
    *
    * @example
    * HybridLogicalClock.of(10, 2).toBytes() //=> Uint8Array.of(0x51, 0, 0, 0, 0, 0, 10, 0, 2)
@@ -175,7 +180,10 @@ export class HybridLogicalClock {
     });
   }
 
-  /** Reads the result of `toBytes`. The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): HybridLogicalClock {
     return decode(bytes, [FORMAT], (reader) => {
       let physical = 0;

@@ -5,12 +5,16 @@ import { checkDrift, checkPhysical, type HybridLogicalLimits } from "./limits.js
 
 /** The limits of a process, and where it starts. */
 export interface HybridLogicalOptions extends HybridLogicalLimits {
-  /** The clock to continue from, such as a stored one; it may be parsed JSON. `HybridLogicalClock.zero` by default. */
+  /**
+   * The clock to continue from, such as a stored one; it may be parsed JSON.
+   * `HybridLogicalClock.zero` by default.
+   */
   readonly start?: HybridLogicalClock;
 }
 
 /**
- * A process with its current hybrid logical clock, which reads the wall clock at each event. A step that throws changes nothing.
+ * A process with its current hybrid logical clock, which reads the wall clock at each event. A step
+ * that throws changes nothing.
  *
  * @see Kulkarni, Demirbas, Madappa, Avva, Leone 2014, Logical Physical Clocks, figure 5
  * @example
@@ -28,7 +32,10 @@ export class HybridLogicalProcess {
 
   private clock: HybridLogicalClock;
 
-  /** @param now the wall clock, such as `Date.now`: whole milliseconds since an instant that all processes share. */
+  /**
+   * @param now the wall clock, such as `Date.now`: whole milliseconds since an instant that all
+   *   processes share.
+   */
   constructor(
     private readonly now: () => number,
     private readonly options: HybridLogicalOptions = {},
@@ -46,7 +53,10 @@ export class HybridLogicalProcess {
     return (this.clock = this.clock.tick(this.now(), this.options));
   }
 
-  /** Counts the sending of a message, which carries the stamp. @throws as `HybridLogicalClock.tick`. */
+  /**
+   * Counts the sending of a message, which carries the stamp.
+   * @throws as `HybridLogicalClock.tick`.
+   */
   send(): HybridLogicalClock {
     return (this.clock = this.clock.send(this.now(), this.options));
   }

@@ -1,4 +1,7 @@
-/** The laws of hybrid logical clocks, against the paper's algorithm. Its theorems about runs are in executions.test.ts. */
+/**
+ * The laws of hybrid logical clocks, against the paper's algorithm. Its theorems about runs are in
+ * executions.test.ts.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 

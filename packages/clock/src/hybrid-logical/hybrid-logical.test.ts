@@ -27,7 +27,8 @@ const notParts: readonly unknown[] = [
 ];
 
 describe("the run of Kulkarni et al. 2014, figure 6", () => {
-  // Node 0's wall clock is far ahead, at 10. Its time goes from node to node; theirs are at 1, 2 and 3.
+  // Node 0's wall clock is far ahead, at 10. Its time goes from node to node; theirs are at 1, 2
+  // and 3.
   const sent0 = HybridLogicalClock.zero.send(10);
   const got1 = HybridLogicalClock.zero.receive(1, sent0);
   const sent1 = got1.send(2);
@@ -70,7 +71,8 @@ describe("each line of Kulkarni et al. 2014, figure 5", () => {
 });
 
 describe("one process through everything that wall clocks do", () => {
-  // As tests of databases have it: a receipt is `merge` between two ticks, so the clock counts before and after it.
+  // As tests of databases have it: a receipt is `merge` between two ticks, so the clock counts
+  // before and after it.
   it("never runs backwards, and goes back to the wall clock as soon as it can", () => {
     let wallMs = 0;
     const process = new HybridLogicalProcess(() => wallMs);

@@ -1,5 +1,6 @@
 /**
- * Hybrid logical clocks: wall-clock time that respects causality, in 64 bits (Kulkarni et al. 2014).
+ * Hybrid logical clocks: wall-clock time that respects causality, in 64 bits (Kulkarni et al.
+ * 2014).
  *
  * @packageDocumentation
  */

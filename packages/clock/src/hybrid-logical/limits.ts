@@ -7,11 +7,15 @@ export const LOGICAL_MAX: number = 2 ** 16 - 1;
 
 /** How far a clock may run ahead. By default without limit, and a full logical part is an error. */
 export interface HybridLogicalLimits {
-  /** How far ahead of the wall clock the result may be, in milliseconds; more is a `ClockDriftError`. Unlimited by default. */
+  /**
+   * How far ahead of the wall clock the result may be, in milliseconds; more is a
+   * `ClockDriftError`. Unlimited by default.
+   */
   readonly driftMsMax?: number;
   /**
-   * What to do with more than 65,536 events in one millisecond: `"throw"` (the default) a `LogicalOverflowError`, or `"carry"` into the
-   * physical part, which then runs ahead of the wall clock by one millisecond each time.
+   * What to do with more than 65,536 events in one millisecond: `"throw"` (the default) a
+   * `LogicalOverflowError`, or `"carry"` into the physical part, which then runs ahead of the wall
+   * clock by one millisecond each time.
    */
   readonly overflow?: "throw" | "carry";
 }
@@ -28,7 +32,10 @@ export function checkLogical(value: unknown): number {
   return checkPart(value, LOGICAL_MAX, "a logical part (an integer from 0 to 65535)");
 }
 
-/** @throws {ClockDriftError} when the drift is too large. @throws {InvalidTimeError} for an invalid `driftMsMax`. */
+/**
+ * @throws {ClockDriftError} when the drift is too large.
+ * @throws {InvalidTimeError} for an invalid `driftMsMax`.
+ */
 export function checkDrift(driftMs: number, { driftMsMax = Infinity }: HybridLogicalLimits): void {
   if (driftMs <= driftMsMax) return;
   if (typeof driftMsMax !== "number" || !(driftMsMax >= 0)) {

@@ -1,8 +1,8 @@
 /**
  * Single bits and the paper's numbers, most significant bit first.
  *
- * `enc(n, B)` writes a number below `2 ** B` as a 0 bit and B bits, and any other as a 1 bit and `enc(n - 2 ** B, B + 1)`: each number has
- * exactly one encoding, and small ones are short.
+ * `enc(n, B)` writes a number below `2 ** B` as a 0 bit and B bits, and any other as a 1 bit and
+ * `enc(n - 2 ** B, B + 1)`: each number has exactly one encoding, and small ones are short.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, the binary encoding
  */

@@ -1,5 +1,6 @@
 /**
- * The bytes of interval tree clocks: 0xa1, then the bits of the paper's encoding, padded with 0 bits to a whole byte.
+ * The bytes of interval tree clocks: 0xa1, then the bits of the paper's encoding, padded with 0
+ * bits to a whole byte.
  *
  * ```
  * clock  = 0xa1 id event padding
@@ -11,7 +12,8 @@
  * number = 0 and B bits when it is less than 2 ^ B, else 1 and the number less 2 ^ B with B + 1; B is 2 at first
  * ```
  *
- * Trees are in normal form and use the first alternative that fits, so that every clock has exactly one encoding.
+ * Trees are in normal form and use the first alternative that fits, so that every clock has exactly
+ * one encoding.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, the binary encoding
  */

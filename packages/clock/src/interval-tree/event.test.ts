@@ -1,4 +1,7 @@
-/** How a clock counts an event: fill and grow, on the paper's example and on one for each of their rules. */
+/**
+ * How a clock counts an event: fill and grow, on the paper's example and on one for each of their
+ * rules.
+ */
 import { describe, expect, it } from "vitest";
 
 import { AnonymousClockError, CounterOverflowError } from "../errors.js";

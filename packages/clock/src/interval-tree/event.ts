@@ -1,12 +1,14 @@
 /**
- * Event trees: how many events are known in each part of the interval. A clock adds one in the part that it owns.
+ * Event trees: how many events are known in each part of the interval. A clock adds one in the part
+ * that it owns.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, §5.3.4 (event)
  */
 import { equalSteps, StepsBuilder, zip, type Steps } from "./steps.js";
 
 /**
- * The paper's `event`: adds events in the owned part, by `fill` if that changes the tree, else by `grow`. O(|id| + |event|).
+ * The paper's `event`: adds events in the owned part, by `fill` if that changes the tree, else by
+ * `grow`. O(|id| + |event|).
  *
  * @returns `undefined` when the leaf to grow counts 2^53 - 1.
  */
@@ -16,8 +18,8 @@ export function addEvent(id: Steps, event: Steps): Steps | undefined {
 }
 
 /**
- * The paper's `fill`: flattens owned parts, up to their own maximum or to the minimum of the other half, whichever is more. The same tree
- * when there is nothing to flatten. O(|id| + |event|).
+ * The paper's `fill`: flattens owned parts, up to their own maximum or to the minimum of the other
+ * half, whichever is more. The same tree when there is nothing to flatten. O(|id| + |event|).
  */
 export function fill(id: Steps, event: Steps): Steps {
   const heights = fillHeights(id, event);
@@ -32,7 +34,8 @@ export function fill(id: Steps, event: Steps): Steps {
 /** For each owned leaf of the id, the height up to which it is filled. */
 function fillHeights(id: Steps, event: Steps): number[] {
   const { lowest, heights } = extremes(id, event);
-  // Complete left halves whose right half is not complete: their minima, and the leaf if they are one owned leaf.
+  // Complete left halves whose right half is not complete: their minima, and the leaf if they are
+  // one owned leaf.
   const minima: number[] = [];
   const leaves: number[] = [];
   for (let i = 0; i < id.depths.length; i++) {
@@ -69,8 +72,9 @@ function extremes(id: Steps, event: Steps): { lowest: number[]; heights: number[
 /**
  * The paper's `grow`: one more event on one owned leaf of the id. O(|id| + |event|).
  *
- * The paper's cost selects the leaf: first the fewest leaves of the event tree that become nodes, then the least depth, then the rightmost.
- * Called when there is nothing to fill: then the event tree is flat on each owned leaf.
+ * The paper's cost selects the leaf: first the fewest leaves of the event tree that become nodes,
+ * then the least depth, then the rightmost. Called when there is nothing to fill: then the event
+ * tree is flat on each owned leaf.
  *
  * @returns `undefined` when that leaf counts 2^53 - 1.
  */

@@ -1,5 +1,6 @@
 /**
- * Ids: the part of the interval that a clock owns, where it counts events. No two clocks own the same point.
+ * Ids: the part of the interval that a clock owns, where it counts events. No two clocks own the
+ * same point.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, §5.3.2 (fork) and §5.3.3 (join)
  */
@@ -31,7 +32,8 @@ export function sumIds(a: Steps, b: Steps): Steps {
 /**
  * The paper's `split`: two ids that divide what this one owns. O(n).
  *
- * One id takes each half at the topmost place where both halves own something. A single owned leaf is halved.
+ * One id takes each half at the topmost place where both halves own something. A single owned leaf
+ * is halved.
  */
 export function splitId(id: Steps): [Steps, Steps] {
   if (isNothing(id)) return [NOTHING, NOTHING];

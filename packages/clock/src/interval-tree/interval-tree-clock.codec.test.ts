@@ -11,7 +11,10 @@ import { IntervalTreeClock } from "./interval-tree-clock.js";
 const { fromBytes, fromJSON, fromString, of } = IntervalTreeClock;
 const MAX = Number.MAX_SAFE_INTEGER;
 
-/** The bytes of these bits, with spaces anywhere, behind the format byte; the last byte is padded with 0 bits. */
+/**
+ * The bytes of these bits, with spaces anywhere, behind the format byte; the last byte is padded
+ * with 0 bits.
+ */
 function bits(text: string): string {
   const digits = text.replaceAll(" ", "");
   const padded = digits.padEnd(Math.ceil(digits.length / 8) * 8, "0");

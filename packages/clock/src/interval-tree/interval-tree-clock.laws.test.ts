@@ -1,4 +1,7 @@
-/** The laws of interval tree clocks, against the paper's recursive definitions and against sets of events. */
+/**
+ * The laws of interval tree clocks, against the paper's recursive definitions and against sets of
+ * events.
+ */
 import fc from "fast-check";
 import { describe, expect } from "vitest";
 

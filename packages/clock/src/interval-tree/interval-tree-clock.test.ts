@@ -1,4 +1,7 @@
-/** Every example of the paper that gives concrete clocks, and what the published suites of other implementations check. */
+/**
+ * Every example of the paper that gives concrete clocks, and what the published suites of other
+ * implementations check.
+ */
 import { describe, expect, it } from "vitest";
 
 import { InvalidIntervalTreeError, OverlappingIdsError } from "../errors.js";

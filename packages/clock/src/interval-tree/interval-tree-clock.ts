@@ -17,11 +17,13 @@ import {
 } from "./tree.js";
 
 /**
- * A vector clock for nodes that come and go: a node needs no name, and a clock makes a new one by forking.
+ * A vector clock for nodes that come and go: a node needs no name, and a clock makes a new one by
+ * forking.
  *
- * A clock owns a part of the interval [0, 1), its id, and knows how many events there were in each part, its event tree. An event is
- * counted in the owned part; `fork` divides the owned part between two clocks; `join` makes one clock of two. The trees grow and shrink
- * with the number of live clocks.
+ * A clock owns a part of the interval [0, 1), its id, and knows how many events there were in each
+ * part, its event tree. An event is counted in the owned part; `fork` divides the owned part
+ * between two clocks; `join` makes one clock of two. The trees grow and shrink with the number of
+ * live clocks.
  *
  * Immutable; both trees are in normal form.
  *
@@ -36,7 +38,10 @@ export class IntervalTreeClock {
     inspectAsText(IntervalTreeClock);
   }
 
-  /** Owns everything and knows nothing, the paper's `(1, 0)`: a system starts with one of these, once. */
+  /**
+   * Owns everything and knows nothing, the paper's `(1, 0)`: a system starts with one of these,
+   * once.
+   */
   static readonly seed: IntervalTreeClock = new IntervalTreeClock(WHOLE, constant(0));
 
   private constructor(
@@ -45,9 +50,11 @@ export class IntervalTreeClock {
   ) {}
 
   /**
-   * Makes a clock from an id and an event tree as nested arrays, in normal form or not, such as a clock of another system. O(n).
+   * Makes a clock from an id and an event tree as nested arrays, in normal form or not, such as a
+   * clock of another system. O(n).
    *
-   * @throws {InvalidIntervalTreeError} for other values, and when the event tree adds up to more than 2^53 - 1.
+   * @throws {InvalidIntervalTreeError} for other values, and when the event tree adds up to more
+   *   than 2^53 - 1.
    * @throws {TreeTooDeepError} beyond 100,000 levels.
    * @example
    * IntervalTreeClock.of([1, 0], [2, [2, 1, 0], 3]).toString() //=> "((1, 0), (4, (0, 1, 0), 1))"
@@ -76,13 +83,17 @@ export class IntervalTreeClock {
     return eventTreeOf(this.events);
   }
 
-  /** Whether the clock owns nothing: it can be compared, received and joined, but cannot count events. */
+  /**
+   * Whether the clock owns nothing: it can be compared, received and joined, but cannot count
+   * events.
+   */
   get isAnonymous(): boolean {
     return isNothing(this.owned);
   }
 
   /**
-   * Makes two clocks of one: both know what it knew, and each owns a part of what it owned. O(n). Do not use this one again.
+   * Makes two clocks of one: both know what it knew, and each owns a part of what it owned. O(n).
+   * Do not use this one again.
    *
    * An anonymous clock is forked into two anonymous ones.
    *
@@ -96,10 +107,12 @@ export class IntervalTreeClock {
   }
 
   /**
-   * Makes one clock of two, which knows and owns what either did. O(|this| + |other|). Do not use either of them again; to learn from a clock
-   * that stays in use, join its `peek()`. The other may be parsed JSON.
+   * Makes one clock of two, which knows and owns what either did. O(|this| + |other|). Do not use
+   * either of them again; to learn from a clock that stays in use, join its `peek()`. The other may
+   * be parsed JSON.
    *
-   * @throws {OverlappingIdsError} when both own a common part: one was used again after a fork, a join or a copy.
+   * @throws {OverlappingIdsError} when both own a common part: one was used again after a fork, a
+   *   join or a copy.
    * @example
    * const [mine, yours] = IntervalTreeClock.seed.fork();
    * mine.join(yours.event()).toString() //=> "(1, (0, 0, 1))"
@@ -110,9 +123,11 @@ export class IntervalTreeClock {
   }
 
   /**
-   * Counts one event: the result is after this clock, and neither before nor equal to any other. O(n).
+   * Counts one event: the result is after this clock, and neither before nor equal to any other.
+   * O(n).
    *
-   * As in the paper, it fills the owned part if that simplifies the tree, and otherwise grows the tree where that costs least.
+   * As in the paper, it fills the owned part if that simplifies the tree, and otherwise grows the
+   * tree where that costs least.
    *
    * @throws {AnonymousClockError} when the clock owns nothing.
    * @throws {CounterOverflowError} when the leaf to grow counts 2^53 - 1 events.
@@ -137,7 +152,8 @@ export class IntervalTreeClock {
   }
 
   /**
-   * Counts the sending of a message; returns the next clock, and the anonymous one that the message carries. O(n).
+   * Counts the sending of a message; returns the next clock, and the anonymous one that the message
+   * carries. O(n).
    *
    * @throws {AnonymousClockError}, {CounterOverflowError} as `event` does.
    * @example
@@ -149,8 +165,8 @@ export class IntervalTreeClock {
   }
 
   /**
-   * Learns what the clock of a message knows, then counts the receipt. O(|this| + |message|). The clock may be parsed JSON; what it owns is
-   * not taken over.
+   * Learns what the clock of a message knows, then counts the receipt. O(|this| + |message|). The
+   * clock may be parsed JSON; what it owns is not taken over.
    *
    * @throws {AnonymousClockError}, {CounterOverflowError} as `event` does.
    * @example
@@ -163,8 +179,8 @@ export class IntervalTreeClock {
   }
 
   /**
-   * `join`, then `fork`: two clocks that know what either knew, and divide what both owned. O(|this| + |other|). Do not use the old ones
-   * again.
+   * `join`, then `fork`: two clocks that know what either knew, and divide what both owned.
+   * O(|this| + |other|). Do not use the old ones again.
    *
    * @throws {OverlappingIdsError} as `join` does.
    * @example
@@ -178,7 +194,8 @@ export class IntervalTreeClock {
   /**
    * Orders two clocks by what they know, whatever they own. O(|this| + |other|), no allocation.
    *
-   * @returns `"before"` when `other` knows every event of this and more, `"concurrent"` when each knows one that the other does not.
+   * @returns `"before"` when `other` knows every event of this and more, `"concurrent"` when each
+   *   knows one that the other does not.
    * @see Almeida, Baquero, Fonte 2008, §5.3.1
    * @example
    * const [mine, yours] = IntervalTreeClock.seed.fork();
@@ -206,7 +223,8 @@ export class IntervalTreeClock {
   }
 
   /**
-   * Whether both own the same and know the same. O(n), no allocation. Two forks compare as `"equal"`, but are two clocks.
+   * Whether both own the same and know the same. O(n), no allocation. Two forks compare as
+   * `"equal"`, but are two clocks.
    *
    * @example
    * const [mine, yours] = IntervalTreeClock.seed.fork();
@@ -239,8 +257,8 @@ export class IntervalTreeClock {
   }
 
   /**
-   * The canonical encoding: the bits of the paper's encoding behind a format byte. A clock of a few forks takes 4 to 8 bytes. O(n). The
-   * caller owns the array.
+   * The canonical encoding: the bits of the paper's encoding behind a format byte. A clock of a few
+   * forks takes 4 to 8 bytes. O(n). The caller owns the array.
    *
    * @example
    * IntervalTreeClock.seed.event().toBytes() //=> Uint8Array.of(0xa1, 0x32)
@@ -249,7 +267,10 @@ export class IntervalTreeClock {
     return writeClock(this.owned, this.events);
   }
 
-  /** Reads the result of `toBytes`. O(n). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(n). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): IntervalTreeClock {
     const { id, event } = readClock(bytes);
     return new IntervalTreeClock(id, event);
@@ -266,9 +287,11 @@ export class IntervalTreeClock {
   }
 
   /**
-   * Reads a clock in the paper's notation, in normal form or not, with any spaces between. O(length).
+   * Reads a clock in the paper's notation, in normal form or not, with any spaces between.
+   * O(length).
    *
-   * @throws {InvalidIntervalTreeError} for any other text, and when the event tree adds up to more than 2^53 - 1.
+   * @throws {InvalidIntervalTreeError} for any other text, and when the event tree adds up to more
+   *   than 2^53 - 1.
    * @throws {TreeTooDeepError} beyond 100,000 levels.
    * @example
    * IntervalTreeClock.fromString("((1, 1), (2, 1, 1))").toString() //=> "(1, 3)"

@@ -1,12 +1,13 @@
 /**
- * The inside of ids and event trees: functions on the interval [0, 1) that are constant on halves, quarters, eighths, …, as the leaves of
- * the tree from left to right.
+ * The inside of ids and event trees: functions on the interval [0, 1) that are constant on halves,
+ * quarters, eighths, …, as the leaves of the tree from left to right.
  *
- * An id has the values 0 and 1, an event tree has counts. The paper defines operations on trees by recursion; here one loop walks both
- * lists of leaves side by side, however deep the trees are. Normal form needs one rule: two leaves that are the halves of one interval
- * have different values.
+ * An id has the values 0 and 1, an event tree has counts. The paper defines operations on trees by
+ * recursion; here one loop walks both lists of leaves side by side, however deep the trees are.
+ * Normal form needs one rule: two leaves that are the halves of one interval have different values.
  *
- * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks: A Logical Clock for Dynamic Systems, §4 and §5
+ * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks: A Logical Clock for Dynamic Systems, §4
+ *   and §5
  */
 import { orderOf, type CausalOrder } from "../core/order.js";
 import { InvalidIntervalTreeError, TreeTooDeepError } from "../errors.js";
@@ -18,7 +19,10 @@ export const TREE_DEPTH_MAX = 100_000;
 export interface Steps {
   /** The leaf is `2 ** -depth` wide. */
   readonly depths: readonly number[];
-  /** The depth of the largest subtree that ends with the leaf: its own, or less when it is a right half. */
+  /**
+   * The depth of the largest subtree that ends with the leaf: its own, or less when it is a right
+   * half.
+   */
   readonly ends: readonly number[];
   readonly values: readonly number[];
 }
@@ -37,7 +41,8 @@ export class StepsBuilder implements Steps {
   private readonly turns: number[] = [];
 
   /**
-   * Adds the next leaf, and returns the depth of the largest subtree that it ends; 0 when the tree is complete.
+   * Adds the next leaf, and returns the depth of the largest subtree that it ends; 0 when the tree
+   * is complete.
    *
    * @throws {TreeTooDeepError} beyond `TREE_DEPTH_MAX`.
    */
@@ -81,9 +86,11 @@ export interface TreeItem {
  * Reads a tree, in normal form or not. O(n).
  *
  * @param next returns the next item, each node before its halves. The base of an id's node is 0.
- * @param leafRead is called after each leaf, with the number of nodes that it completes and whether the tree is complete.
+ * @param leafRead is called after each leaf, with the number of nodes that it completes and whether
+ *   the tree is complete.
  * @throws {TreeTooDeepError}
- * @throws {InvalidIntervalTreeError} when the bases on the way to a leaf add up to more than 2^53 - 1.
+ * @throws {InvalidIntervalTreeError} when the bases on the way to a leaf add up to more than 2^53 -
+ *   1.
  */
 export function readSteps(
   next: () => TreeItem,
@@ -118,8 +125,8 @@ function checkDepth(depth: number): number {
 }
 
 /**
- * Walks both from left to right, through the pieces on which both are constant: leaf `i` of `a` and leaf `j` of `b` meet in a piece of that
- * depth. Ends when `visit` returns true. O(|a| + |b|).
+ * Walks both from left to right, through the pieces on which both are constant: leaf `i` of `a` and
+ * leaf `j` of `b` meet in a piece of that depth. Ends when `visit` returns true. O(|a| + |b|).
  */
 export function zip(
   a: Steps,
@@ -140,7 +147,10 @@ export function zip(
   }
 }
 
-/** How both relate as functions, point by point. O(|a| + |b|), no allocation; stops at the first proof of concurrency. */
+/**
+ * How both relate as functions, point by point. O(|a| + |b|), no allocation; stops at the first
+ * proof of concurrency.
+ */
 export function compareSteps(a: Steps, b: Steps): CausalOrder {
   if (a === b) return "equal";
   let more = false;

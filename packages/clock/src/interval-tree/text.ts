@@ -1,5 +1,6 @@
 /**
- * The notation of the paper: ids `0`, `1`, `(l, r)`; event trees `n`, `(n, l, r)`; clocks `(id, event)`.
+ * The notation of the paper: ids `0`, `1`, `(l, r)`; event trees `n`, `(n, l, r)`; clocks
+ * `(id, event)`.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, §5
  */
@@ -35,7 +36,10 @@ export function textOf(root: Nested): string {
   return pieces.join("");
 }
 
-/** Reads `(id, event)`, in normal form or not, with any spaces between. O(length). @throws {InvalidIntervalTreeError} */
+/**
+ * Reads `(id, event)`, in normal form or not, with any spaces between. O(length).
+ * @throws {InvalidIntervalTreeError}
+ */
 export function readText(text: string): { id: Steps; event: Steps } {
   if (typeof text !== "string") throw new InvalidIntervalTreeError(`${show(text)} is not a string`);
   const reader = new TextReader(text);

@@ -1,5 +1,6 @@
 /**
- * Ids and event trees as nested arrays, as the paper writes them. No function here recurs: a tree may be far deeper than a call stack.
+ * Ids and event trees as nested arrays, as the paper writes them. No function here recurs: a tree
+ * may be far deeper than a call stack.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, §5 and §5.2 (normal form)
  */
@@ -64,12 +65,18 @@ function sink(tree: MutableEventTree, by: number): EventTree {
   return tree;
 }
 
-/** Reads an id tree, in normal form or not. O(n). @throws {InvalidIntervalTreeError}, {TreeTooDeepError} */
+/**
+ * Reads an id tree, in normal form or not. O(n).
+ * @throws {InvalidIntervalTreeError}, {TreeTooDeepError}
+ */
 export function readIdTree(tree: unknown): Steps {
   return readTree(tree, 1, 2, "an id (0, 1 or [left, right])");
 }
 
-/** Reads an event tree, in normal form or not. O(n). @throws {InvalidIntervalTreeError}, {TreeTooDeepError} */
+/**
+ * Reads an event tree, in normal form or not. O(n).
+ * @throws {InvalidIntervalTreeError}, {TreeTooDeepError}
+ */
 export function readEventTree(tree: unknown): Steps {
   const max = Number.MAX_SAFE_INTEGER;
   const expected = "an event tree (an integer from 0 to 2^53 - 1, or [base, left, right])";

@@ -1,5 +1,6 @@
 /**
- * Lamport clocks: one number for each process, and a total order that respects causality (Lamport 1978).
+ * Lamport clocks: one number for each process, and a total order that respects causality (Lamport
+ * 1978).
  *
  * @packageDocumentation
  */

@@ -10,8 +10,8 @@ const FORMAT = 0x41;
 /**
  * The time of one process: a number greater than that of every event it knows of.
  *
- * If one event happened before another, its time is smaller. The reverse does not hold: a smaller time may also be concurrent. With ties
- * broken by node id, all processes agree on one total order.
+ * If one event happened before another, its time is smaller. The reverse does not hold: a smaller
+ * time may also be concurrent. With ties broken by node id, all processes agree on one total order.
  *
  * Immutable. Time 0 is before the first event.
  *
@@ -54,13 +54,17 @@ export class LamportClock {
     return new LamportClock(this.node, next(this.time));
   }
 
-  /** Counts the sending of a message, which carries the result: `tick`. O(1). @throws {TimeOverflowError} as `tick`. */
+  /**
+   * Counts the sending of a message, which carries the result: `tick`. O(1).
+   * @throws {TimeOverflowError} as `tick`.
+   */
   send(): LamportClock {
     return this.tick();
   }
 
   /**
-   * Counts the receipt of a message with this stamp: the result is greater than both times. O(1). The stamp may be parsed JSON.
+   * Counts the receipt of a message with this stamp: the result is greater than both times. O(1).
+   * The stamp may be parsed JSON.
    *
    * A malicious peer can send the greatest time. Check the times of peers that you do not trust.
    *
@@ -88,15 +92,18 @@ export class LamportClock {
     return time < this.time ? this : new LamportClock(this.node, next(time));
   }
 
-  /** Advances to the greater of both times, without an event. O(1). @throws {InvalidTimeError} for a number that is not a time. */
+  /**
+   * Advances to the greater of both times, without an event. O(1).
+   * @throws {InvalidTimeError} for a number that is not a time.
+   */
   merge(other: LamportClock | number): LamportClock {
     const time = timeOf(other);
     return time <= this.time ? this : new LamportClock(this.node, time);
   }
 
   /**
-   * The total order, by time, then by node id. It respects happens-before, but `"before"` may also mean concurrent: only a `VectorClock`
-   * tells them apart. O(1).
+   * The total order, by time, then by node id. It respects happens-before, but `"before"` may also
+   * mean concurrent: only a `VectorClock` tells them apart. O(1).
    *
    * @see Lamport 1978, "Ordering the Events Totally"
    * @example
@@ -124,7 +131,10 @@ export class LamportClock {
     });
   }
 
-  /** Reads the result of `toBytes`. The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): LamportClock {
     return decode(
       bytes,

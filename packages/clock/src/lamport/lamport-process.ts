@@ -4,9 +4,11 @@ import type { NodeId } from "../core/node-id.js";
 import { LamportClock } from "./lamport-clock.js";
 
 /**
- * A process with its current Lamport clock. Each step returns the stamp of its event; a step that throws changes nothing.
+ * A process with its current Lamport clock. Each step returns the stamp of its event; a step that
+ * throws changes nothing.
  *
- * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, "Logical Clocks"
+ * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, "Logical
+ *   Clocks"
  * @example
  * const [a, b] = [new LamportProcess("a"), new LamportProcess("b")];
  * const stamp = a.send();
@@ -21,7 +23,8 @@ export class LamportProcess {
   private clock: LamportClock;
 
   /**
-   * Starts before the first event of a node, or continues from a stored clock, which may be parsed JSON.
+   * Starts before the first event of a node, or continues from a stored clock, which may be parsed
+   * JSON.
    *
    * @throws {InvalidNodeIdError} when the text is not a node id.
    */
@@ -53,12 +56,18 @@ export class LamportProcess {
     return (this.clock = this.clock.send());
   }
 
-  /** Counts the receipt of a message with this stamp. @throws {InvalidTimeError}, {TimeOverflowError} */
+  /**
+   * Counts the receipt of a message with this stamp.
+   * @throws {InvalidTimeError}, {TimeOverflowError}
+   */
   receive(stamp: LamportClock | number): LamportClock {
     return (this.clock = this.clock.receive(stamp));
   }
 
-  /** As `LamportClock.witness`: advances past the stamp, without an event. @throws {InvalidTimeError}, {TimeOverflowError} */
+  /**
+   * As `LamportClock.witness`: advances past the stamp, without an event.
+   * @throws {InvalidTimeError}, {TimeOverflowError}
+   */
   witness(stamp: LamportClock | number): LamportClock {
     return (this.clock = this.clock.witness(stamp));
   }

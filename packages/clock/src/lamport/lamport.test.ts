@@ -13,7 +13,8 @@ const stepOf =
     at(1)[name as "receive" | "witness" | "merge"](time);
 
 describe("a run of three processes", () => {
-  // Lamport 1978, figure 1 draws p1…p4, q1…q7, r1…r4. The text follows p1 to r4, and says that p3 and q3 are concurrent.
+  // Lamport 1978, figure 1 draws p1…p4, q1…q7, r1…r4. The text follows p1 to r4, and says that p3
+  // and q3 are concurrent.
   const [p, q, r] = ["P", "Q", "R"].map((id) => new LamportProcess(id)) as [
     LamportProcess,
     LamportProcess,

@@ -1,5 +1,6 @@
 /**
- * Matrix clocks: who knows what, and what everyone is known to know (Wuu & Bernstein 1984, Sarin & Lynch 1987).
+ * Matrix clocks: who knows what, and what everyone is known to know (Wuu & Bernstein 1984, Sarin &
+ * Lynch 1987).
  *
  * @packageDocumentation
  */

@@ -24,12 +24,14 @@ let construct: (rows: Rows) => MatrixClock;
 export type MatrixRowInput = VersionVector | Readonly<Record<string, number>>;
 
 /**
- * What each node is known to know: the own vector clock, and the latest known vector clock of every other node.
+ * What each node is known to know: the own vector clock, and the latest known vector clock of every
+ * other node.
  *
- * Row `r`, column `c`: how many events of `c` the node `r` is known to know. The minimum over all rows is the stable cut: events that all
- * nodes know, of which logs and tombstones can be deleted.
+ * Row `r`, column `c`: how many events of `c` the node `r` is known to know. The minimum over all
+ * rows is the stable cut: events that all nodes know, of which logs and tombstones can be deleted.
  *
- * Immutable. It takes n² entries for n nodes, on each message too: use it for tens of nodes, not for thousands.
+ * Immutable. It takes n² entries for n nodes, on each message too: use it for tens of nodes, not
+ * for thousands.
  *
  * @see Wuu, Bernstein 1984, Efficient Solutions to the Replicated Log and Dictionary Problems, §3
  * @see Sarin, Lynch 1987, Discarding Obsolete Information in a Replicated Database System
@@ -52,7 +54,8 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
   private constructor(private readonly rows: Rows) {}
 
   /**
-   * Makes a matrix clock from an object or from pairs of a node id and its row, in any order. O(size log size).
+   * Makes a matrix clock from an object or from pairs of a node id and its row, in any order.
+   * O(size log size).
    *
    * @throws {InvalidNodeIdError}, {InvalidCounterError} for invalid ids and counters.
    * @throws {DuplicateNodeIdError} when a node id is repeated.
@@ -97,18 +100,25 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
     return this.row(node).get(of);
   }
 
-  /** Counts an event of the node, in its own row. O(n). @throws {CounterOverflowError} when that counter is 2^53 - 1. */
+  /**
+   * Counts an event of the node, in its own row. O(n).
+   * @throws {CounterOverflowError} when that counter is 2^53 - 1.
+   */
   tick(node: NodeId): MatrixClock {
     return fromRows(withValue(this.rows, node, this.row(node).increment(node)));
   }
 
-  /** Counts the sending of a message, which carries the whole matrix: `tick`. O(n). @throws {CounterOverflowError} as `tick`. */
+  /**
+   * Counts the sending of a message, which carries the whole matrix: `tick`. O(n).
+   * @throws {CounterOverflowError} as `tick`.
+   */
   send(node: NodeId): MatrixClock {
     return this.tick(node);
   }
 
   /**
-   * Counts the receipt of this matrix from the node `from`: `learn`, then `tick`. O(n²). The matrix may be parsed JSON.
+   * Counts the receipt of this matrix from the node `from`: `learn`, then `tick`. O(n²). The matrix
+   * may be parsed JSON.
    *
    * @throws {CounterOverflowError} when the node's own counter is 2^53 - 1.
    */
@@ -117,8 +127,8 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
   }
 
   /**
-   * Learns what `from` knew, and what it knew of the others, without counting an event: for systems that count only updates, as Wuu and
-   * Bernstein do. O(n²); `this` when there is nothing new.
+   * Learns what `from` knew, and what it knew of the others, without counting an event: for systems
+   * that count only updates, as Wuu and Bernstein do. O(n²); `this` when there is nothing new.
    *
    * @see Wuu, Bernstein 1984, §3
    * @example
@@ -136,8 +146,8 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
   }
 
   /**
-   * Everything that either knows, row by row. Counts no event, and no row learns from another. O(n²); an operand itself when it is the
-   * result. The other may be parsed JSON.
+   * Everything that either knows, row by row. Counts no event, and no row learns from another.
+   * O(n²); an operand itself when it is the result. The other may be parsed JSON.
    */
   merge(other: MatrixClock): MatrixClock {
     const matrix = revive(MatrixClock, other);
@@ -154,7 +164,8 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
   /**
    * The events that all of these nodes are known to know: the minimum of their rows. O(n²).
    *
-   * @param nodes by default all that the matrix names. Pass the members: one that was never heard of is not in the matrix.
+   * @param nodes by default all that the matrix names. Pass the members: one that was never heard
+   *   of is not in the matrix.
    * @see Wuu, Bernstein 1984, §3, "hasrec"
    * @example
    * const matrix = MatrixClock.of({ a: { a: 3, b: 2 }, b: { a: 1, b: 5 } });
@@ -181,9 +192,11 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
   /**
    * How both relate as sets of facts, "this node knows this event". O(n²), no allocation.
    *
-   * For stamps of events it gives the same result as vector clocks. So does comparing the rows of the nodes of both events, in O(n).
+   * For stamps of events it gives the same result as vector clocks. So does comparing the rows of
+   * the nodes of both events, in O(n).
    *
-   * @returns `"before"` when `other` knows everything that this does, and more; `"concurrent"` when each knows something that the other does not.
+   * @returns `"before"` when `other` knows everything that this does, and more; `"concurrent"` when
+   *   each knows something that the other does not.
    * @example
    * MatrixClock.of({ a: { a: 1 } }).compare(MatrixClock.of({ a: { a: 1 }, b: { a: 1 } })) //=> "before"
    */
@@ -216,12 +229,18 @@ export class MatrixClock implements Iterable<readonly [NodeId, VersionVector]> {
     for (let i = 0; i < ids.length; i++) yield [ids[i] as NodeId, values[i] as VersionVector];
   }
 
-  /** The canonical encoding: each id once, and 2 to 12 bytes for each entry. O(n²). The caller owns the array. */
+  /**
+   * The canonical encoding: each id once, and 2 to 12 bytes for each entry. O(n²). The caller owns
+   * the array.
+   */
   toBytes(): Uint8Array {
     return writeMatrix(this.rows);
   }
 
-  /** Reads the result of `toBytes`. O(bytes). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(bytes). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): MatrixClock {
     return fromRows(readMatrix(bytes));
   }

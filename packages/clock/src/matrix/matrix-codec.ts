@@ -7,7 +7,8 @@
  * rows         = varint count, then that many (varint step, varint n, n × (varint step, varint counter))
  * ```
  *
- * A step leads from one place to the next, the first from -1, and is at least 1. No row is empty, and every name is used.
+ * A step leads from one place to the next, the first from -1, and is at least 1. No row is empty,
+ * and every name is used.
  */
 import type { ByteReader } from "../bytes/bytes.js";
 import { decode, encode, readId, readPositive } from "../bytes/codec.js";

@@ -5,7 +5,8 @@ import type { VersionVector } from "../version-vector/version-vector.js";
 import { MatrixClock } from "./matrix-clock.js";
 
 /**
- * A process with its current matrix clock. Each step returns the stamp of its event; a step that throws changes nothing.
+ * A process with its current matrix clock. Each step returns the stamp of its event; a step that
+ * throws changes nothing.
  *
  * @see Wuu, Bernstein 1984, Efficient Solutions to the Replicated Log and Dictionary Problems, §3
  * @example
@@ -43,12 +44,18 @@ export class MatrixProcess {
     return (this.clock = this.clock.tick(this.node));
   }
 
-  /** Counts the sending of a message, which carries the matrix. O(n). @throws {CounterOverflowError} */
+  /**
+   * Counts the sending of a message, which carries the matrix. O(n).
+   * @throws {CounterOverflowError}
+   */
   send(): MatrixClock {
     return (this.clock = this.clock.send(this.node));
   }
 
-  /** Counts the receipt of this matrix from the node `from`. O(n²). @throws {CounterOverflowError} */
+  /**
+   * Counts the receipt of this matrix from the node `from`. O(n²).
+   * @throws {CounterOverflowError}
+   */
   receive(stamp: MatrixClock, from: NodeId): MatrixClock {
     return (this.clock = this.clock.receive(this.node, stamp, from));
   }

@@ -1,4 +1,7 @@
-/** What matrix clocks do to the set of facts "this node knows this event". How they compare and merge: `lattice.test.ts`. */
+/**
+ * What matrix clocks do to the set of facts "this node knows this event". How they compare and
+ * merge: `lattice.test.ts`.
+ */
 import fc from "fast-check";
 import { describe, expect } from "vitest";
 

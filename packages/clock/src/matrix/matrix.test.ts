@@ -54,8 +54,9 @@ describe("a run of three processes", () => {
 });
 
 describe("the time table of a replicated log", () => {
-  // Wuu & Bernstein 1984, §3: only updates count; receiving is `learn`; an update goes to k unless hasrec(k), that
-  // is, unless T[k][node] covers it; and may leave the log once it is covered in every row.
+  // Wuu & Bernstein 1984, §3: only updates count; receiving is `learn`; an update goes to k unless
+  // hasrec(k), that is, unless T[k][node] covers it; and may leave the log once it is covered in
+  // every row.
   const nodes = [a, b, c];
   const update = parseDot("a:1");
   const hasrec = (table: MatrixClock, k: typeof a): boolean => table.row(k).covers(update);

@@ -1,5 +1,6 @@
 /**
- * Vector clocks: stamps of events that say exactly what happened before what (Fidge 1988, Mattern 1989).
+ * Vector clocks: stamps of events that say exactly what happened before what (Fidge 1988, Mattern
+ * 1989).
  *
  * @packageDocumentation
  */

@@ -11,10 +11,12 @@ const FORMAT = 0x31;
 /**
  * Stamps an event with the number of events of each process that it knows of, itself included.
  *
- * One event happens before another exactly when its stamp is `"before"` the other's. Two events that know nothing of each other are
- * `"concurrent"`. A vector clock counts events, also sending and receiving; a version vector counts updates.
+ * One event happens before another exactly when its stamp is `"before"` the other's. Two events
+ * that know nothing of each other are `"concurrent"`. A vector clock counts events, also sending
+ * and receiving; a version vector counts updates.
  *
- * Immutable. Entries are sorted by node id; counters go from 1 to 2^53 - 1, and an absent process counts as 0.
+ * Immutable. Entries are sorted by node id; counters go from 1 to 2^53 - 1, and an absent process
+ * counts as 0.
  *
  * @see Fidge 1988, Timestamps in Message-Passing Systems That Preserve the Partial Ordering
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems
@@ -38,9 +40,11 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
   private constructor(private readonly known: VersionVector) {}
 
   /**
-   * Makes a vector clock from an object or from pairs, in any order. O(n) when sorted, else O(n log n).
+   * Makes a vector clock from an object or from pairs, in any order. O(n) when sorted, else O(n log
+   * n).
    *
-   * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError} as `VersionVector.of` does.
+   * @throws {InvalidNodeIdError}, {InvalidCounterError}, {DuplicateNodeIdError} as
+   *   `VersionVector.of` does.
    * @example
    * VectorClock.of({ b: 1, a: 2 }).toString() //=> "{a: 2, b: 1}"
    */
@@ -78,7 +82,8 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * Whether the event is known: whether it is the event with this stamp, or happens before it. Faster than `compare`. O(log n).
+   * Whether the event is known: whether it is the event with this stamp, or happens before it.
+   * Faster than `compare`. O(log n).
    *
    * @see Mattern 1989, §5
    * @example
@@ -99,13 +104,17 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
     return new VectorClock(this.known.increment(node));
   }
 
-  /** Counts the sending of a message, which carries the result: `tick`. O(n). @throws {CounterOverflowError} as `tick`. */
+  /**
+   * Counts the sending of a message, which carries the result: `tick`. O(n).
+   * @throws {CounterOverflowError} as `tick`.
+   */
   send(node: NodeId): VectorClock {
     return this.tick(node);
   }
 
   /**
-   * Counts the receipt of a message with this stamp, after learning all that its sender knew. O(n). The stamp may be parsed JSON.
+   * Counts the receipt of a message with this stamp, after learning all that its sender knew. O(n).
+   * The stamp may be parsed JSON.
    *
    * @throws {CounterOverflowError} when the process's counter in either is 2^53 - 1.
    * @example
@@ -116,8 +125,8 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * The events known to either: pointwise maximum. Counts no event. O(n); an operand itself when it is the result. The other clock may
-   * be parsed JSON.
+   * The events known to either: pointwise maximum. Counts no event. O(n); an operand itself when it
+   * is the result. The other clock may be parsed JSON.
    *
    * @example
    * VectorClock.of({ a: 2 }).merge(VectorClock.of({ a: 1, b: 4 })).toString() //=> "{a: 2, b: 4}"
@@ -132,7 +141,8 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
   /**
    * How the events with these stamps relate. O(n), no allocation.
    *
-   * @returns `"before"` when this event happened before the other, `"concurrent"` when neither knows of the other.
+   * @returns `"before"` when this event happened before the other, `"concurrent"` when neither
+   *   knows of the other.
    * @see Mattern 1989, §5, theorem 10
    * @example
    * VectorClock.of({ a: 2 }).compare(VectorClock.of({ a: 1, b: 1 })) //=> "concurrent"
@@ -186,12 +196,18 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
     return this.known.nodes();
   }
 
-  /** The canonical encoding, as that of a version vector behind another first byte. O(n). The caller owns the array. */
+  /**
+   * The canonical encoding, as that of a version vector behind another first byte. O(n). The caller
+   * owns the array.
+   */
   toBytes(): Uint8Array {
     return encode(FORMAT, (writer) => writeEntries(writer, entriesOf(this.known)));
   }
 
-  /** Reads the result of `toBytes`. O(n). The array is not kept. @throws {InvalidBytesError} for all other bytes. */
+  /**
+   * Reads the result of `toBytes`. O(n). The array is not kept.
+   * @throws {InvalidBytesError} for all other bytes.
+   */
   static fromBytes(bytes: Uint8Array): VectorClock {
     return VectorClock.fromVersionVector(fromEntries(decode(bytes, [FORMAT], readEntries)));
   }
@@ -209,7 +225,8 @@ export class VectorClock implements Iterable<readonly [NodeId, number]> {
   /**
    * Reads the result of `toJSON` after `JSON.parse`. O(n log n).
    *
-   * @throws {InvalidJsonError}, {InvalidNodeIdError}, {InvalidCounterError} as `VersionVector.fromJSON` does.
+   * @throws {InvalidJsonError}, {InvalidNodeIdError}, {InvalidCounterError} as
+   *   `VersionVector.fromJSON` does.
    */
   static fromJSON(value: unknown): VectorClock {
     return VectorClock.fromVersionVector(VersionVector.fromJSON(value));

@@ -4,9 +4,11 @@ import { nodeId, type NodeId } from "../core/node-id.js";
 import { VectorClock } from "./vector-clock.js";
 
 /**
- * A process with its current vector clock. Each step returns the stamp of its event; a step that throws changes nothing.
+ * A process with its current vector clock. Each step returns the stamp of its event; a step that
+ * throws changes nothing.
  *
- * A process that lost its clock needs a new id: under the old one it would give new events the stamps of old ones.
+ * A process that lost its clock needs a new id: under the old one it would give new events the
+ * stamps of old ones.
  *
  * @see Fidge 1988, Timestamps in Message-Passing Systems That Preserve the Partial Ordering
  * @example
@@ -46,7 +48,10 @@ export class VectorProcess {
     return (this.clock = this.clock.tick(this.node));
   }
 
-  /** Counts the sending of a message, which carries the stamp. O(n). @throws {CounterOverflowError} */
+  /**
+   * Counts the sending of a message, which carries the stamp. O(n).
+   * @throws {CounterOverflowError}
+   */
   send(): VectorClock {
     return (this.clock = this.clock.send(this.node));
   }

@@ -1,4 +1,7 @@
-/** Vector clocks are encoded as version vectors are, behind another first byte. What is in the entries is tested there. */
+/**
+ * Vector clocks are encoded as version vectors are, behind another first byte. What is in the
+ * entries is tested there.
+ */
 import { testCodec } from "../../test/support/codec-tests.js";
 import { wildClock } from "../../test/support/vector.js";
 import { VectorClock } from "./vector-clock.js";

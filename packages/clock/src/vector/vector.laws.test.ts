@@ -1,4 +1,7 @@
-/** What vector clocks do to the set of known events. How they compare and merge: `lattice.test.ts`, `executions.test.ts`. */
+/**
+ * What vector clocks do to the set of known events. How they compare and merge: `lattice.test.ts`,
+ * `executions.test.ts`.
+ */
 import { describe, expect } from "vitest";
 
 import { smallDot, smallNode } from "../../test/support/arbitraries.js";

@@ -16,7 +16,8 @@ const b = nodeId("b");
 const c = nodeId("c");
 
 describe("a run of three processes", () => {
-  // Baquero & Preguiça 2016, Why Logical Clocks are Easy, figures 2 and 3: a2 is sent to b2, b3 to c3.
+  // Baquero & Preguiça 2016, Why Logical Clocks are Easy, figures 2 and 3: a2 is sent to b2, b3 to
+  // c3.
   const [pa, pb, pc] = [new VectorProcess("a"), new VectorProcess("b"), new VectorProcess("c")];
   const a1 = pa.tick();
   const b1 = pb.tick();
@@ -66,7 +67,8 @@ describe("a run of three processes", () => {
 });
 
 describe("comparing", () => {
-  // The cases that suites of other vector clocks try: equal, less in one, less by absence, crossed, disjoint.
+  // The cases that suites of other vector clocks try: equal, less in one, less by absence, crossed,
+  // disjoint.
   it.each([
     [{}, {}, "equal"],
     [{ a: 1, b: 2, c: 3 }, { c: 3, b: 2, a: 1 }, "equal"],

@@ -1,4 +1,7 @@
-/** What version vectors do to the set of their events. How they compare and merge: `lattice.test.ts`. */
+/**
+ * What version vectors do to the set of their events. How they compare and merge:
+ * `lattice.test.ts`.
+ */
 import fc from "fast-check";
 import { describe, expect } from "vitest";
 

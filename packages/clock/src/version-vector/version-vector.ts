@@ -23,10 +23,11 @@ let construct: (entries: Entries) => VersionVector;
 let reveal: (vector: VersionVector) => Entries;
 
 /**
- * How many events of each node are known: always the first so many, without gaps. As sets of events, two version vectors are equal,
- * one includes the other, or they are concurrent.
+ * How many events of each node are known: always the first so many, without gaps. As sets of
+ * events, two version vectors are equal, one includes the other, or they are concurrent.
  *
- * Immutable. Entries are sorted by node id; counters go from 1 to 2^53 - 1, and an absent node counts as 0.
+ * Immutable. Entries are sorted by node id; counters go from 1 to 2^53 - 1, and an absent node
+ * counts as 0.
  *
  * @see Parker et al. 1983, Detection of Mutual Inconsistency in Distributed Systems
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems, §5
@@ -53,7 +54,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * Makes a version vector from an object or from pairs, in any order. O(n) when sorted, else O(n log n).
+   * Makes a version vector from an object or from pairs, in any order. O(n) when sorted, else O(n
+   * log n).
    *
    * @throws {InvalidNodeIdError} for a key that is not a node id.
    * @throws {InvalidCounterError} for a counter that is not an integer from 1 to 2^53 - 1.
@@ -132,8 +134,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * Removes the node, such as one that is retired. O(n); `this` when it is absent. Other replicas must have the same counter for it: else old
-   * values return as conflicts.
+   * Removes the node, such as one that is retired. O(n); `this` when it is absent. Other replicas
+   * must have the same counter for it: else old values return as conflicts.
    *
    * @example
    * VersionVector.of({ s1: 2, s2: 7 }).without(nodeId("s1")).toString() //=> "{s2: 7}"
@@ -155,7 +157,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   /**
    * All events of both: the least upper bound, pointwise maximum. O(|this| + |other|).
    *
-   * An operand that has all events is returned itself: `a.merge(b) === a` means that `b` has nothing new.
+   * An operand that has all events is returned itself: `a.merge(b) === a` means that `b` has
+   * nothing new.
    *
    * @example
    * VersionVector.of({ s1: 2 }).merge(VersionVector.of({ s1: 1, s2: 4 })).toString() //=> "{s1: 2, s2: 4}"
@@ -165,7 +168,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * The events in both: the greatest lower bound, pointwise minimum. O(|this| + |other|); an operand itself when it is the result.
+   * The events in both: the greatest lower bound, pointwise minimum. O(|this| + |other|); an
+   * operand itself when it is the result.
    *
    * @example
    * VersionVector.of({ s1: 2, s2: 4 }).meet(VersionVector.of({ s1: 3 })).toString() //=> "{s1: 2}"
@@ -177,7 +181,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   /**
    * How both relate as sets of events. O(|this| + |other|), no allocation.
    *
-   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has one that the other lacks.
+   * @returns `"before"` when `other` has every event of this and more, `"concurrent"` when each has
+   *   one that the other lacks.
    * @see Mattern 1989, Virtual Time and Global States of Distributed Systems, §5
    * @example
    * VersionVector.of({ a: 2 }).compare(VersionVector.of({ a: 1, b: 1 })) //=> "concurrent"
@@ -219,7 +224,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * The counters by node id. The object has no prototype, so that any node id can be a key, `__proto__` too.
+   * The counters by node id. The object has no prototype, so that any node id can be a key,
+   * `__proto__` too.
    *
    * @example
    * JSON.stringify(VersionVector.of({ s1: 2, s2: 1 })) //=> '{"s1":2,"s2":1}'
@@ -245,8 +251,8 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   }
 
   /**
-   * The canonical encoding: equal vectors have equal bytes. Each entry takes its id, 1 byte for the length of the id, and 1 to 8 for the
-   * counter. O(n). The caller owns the array.
+   * The canonical encoding: equal vectors have equal bytes. Each entry takes its id, 1 byte for the
+   * length of the id, and 1 to 8 for the counter. O(n). The caller owns the array.
    *
    * @example
    * VersionVector.of({ s1: 300 }).toBytes() //=> Uint8Array.of(0x11, 1, 2, 0x73, 0x31, 0xac, 0x02)
@@ -258,8 +264,9 @@ export class VersionVector implements Iterable<readonly [NodeId, number]> {
   /**
    * Reads the result of `toBytes`. O(n). The array is not kept.
    *
-   * @throws {InvalidBytesError} for all other bytes, as one of its subclasses: `TruncatedBytesError`, `TrailingBytesError`,
-   * `UnknownFormatError`, `NonCanonicalBytesError`, `MalformedBytesError`.
+   * @throws {InvalidBytesError} for all other bytes, as one of its subclasses:
+   *   `TruncatedBytesError`, `TrailingBytesError`, `UnknownFormatError`, `NonCanonicalBytesError`,
+   *   `MalformedBytesError`.
    */
   static fromBytes(bytes: Uint8Array): VersionVector {
     return fromEntries(decode(bytes, [FORMAT], readEntries));

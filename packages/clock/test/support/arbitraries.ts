@@ -9,7 +9,10 @@ import type { Dot } from "../../src/core/dot.js";
 import { isNodeId, nodeId, type NodeId } from "../../src/core/node-id.js";
 import { VersionVector } from "../../src/version-vector/version-vector.js";
 
-/** Few nodes, among them names that plain objects trip over, and a pair that UTF-8 would sort the other way. */
+/**
+ * Few nodes, among them names that plain objects trip over, and a pair that UTF-8 would sort the
+ * other way.
+ */
 export const smallNode: fc.Arbitrary<NodeId> = fc.constantFrom(
   ...["a", "b", "__proto__", "\u{1F600}", "\uFF5E"].map(nodeId),
 );

@@ -1,4 +1,6 @@
-/** Bitmapped version vectors from small and wild worlds, and what they are: plain sets of events. */
+/**
+ * Bitmapped version vectors from small and wild worlds, and what they are: plain sets of events.
+ */
 import fc from "fast-check";
 
 import { BitmappedVersionVector } from "../../src/bitmapped-version-vector/bitmapped-version-vector.js";

@@ -1,6 +1,6 @@
 /**
- * The naive twin of causal delivery: every message bears the set of all messages that happened before it, and one is
- * delivered as soon as all of these are.
+ * The naive twin of causal delivery: every message bears the set of all messages that happened
+ * before it, and one is delivered as soon as all of these are.
  */
 import fc from "fast-check";
 

@@ -1,4 +1,7 @@
-/** What the JSON and the bytes of every type must do. A type's own test has its golden values and what its decoders reject. */
+/**
+ * What the JSON and the bytes of every type must do. A type's own test has its golden values and
+ * what its decoders reject.
+ */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 
@@ -24,7 +27,10 @@ export interface CodecCases<T> {
   readonly notJson: readonly (readonly [value: unknown, code: string])[];
   /** Values and their bytes in hexadecimal. */
   readonly bytes: readonly (readonly [value: T, hex: string])[];
-  /** Bytes that `decode` rejects, the code of the error behind `VC_CLOCK_BYTES_`, and the offset in it. */
+  /**
+   * Bytes that `decode` rejects, the code of the error behind `VC_CLOCK_BYTES_`, and the offset in
+   * it.
+   */
   readonly notBytes: readonly (readonly [what: string, hex: string, code: string, at: number])[];
 }
 

@@ -1,4 +1,7 @@
-/** Dotted version vector sets that no server need have made, a codec for their values, and what they are. */
+/**
+ * Dotted version vector sets that no server need have made, a codec for their values, and what they
+ * are.
+ */
 import fc from "fast-check";
 
 import { formatDot } from "../../src/core/dot.js";

@@ -1,6 +1,7 @@
 /**
- * Random executions of three servers that hold one key, as dotted version vectors, as a dotted version vector set,
- * and as their naive twin: plain sets of events, each write with its whole history.
+ * Random executions of three servers that hold one key, as dotted version vectors, as a dotted
+ * version vector set, and as their naive twin: plain sets of events, each write with its whole
+ * history.
  */
 import fc from "fast-check";
 
@@ -94,7 +95,10 @@ function write(
   return { version, after };
 }
 
-/** What two servers hold together. A value stands when both hold it, or one does and the other never knew it. */
+/**
+ * What two servers hold together. A value stands when both hold it, or one does and the other never
+ * knew it.
+ */
 export function syncServers(a: Server, b: Server): Server {
   const stands = (e: string): boolean =>
     (a.standing.has(e) || !a.known.has(e)) && (b.standing.has(e) || !b.known.has(e));

@@ -1,5 +1,6 @@
 /**
- * The naive twin: version vectors and contexts as plain sets of events, each written `node:counter`.
+ * The naive twin: version vectors and contexts as plain sets of events, each written
+ * `node:counter`.
  *
  * Slow and obviously right; the laws compare every operation with what it does to these sets.
  */

@@ -1,4 +1,7 @@
-/** Each clock type as a participant of an execution. A stamp is what its process holds right after the event. */
+/**
+ * Each clock type as a participant of an execution. A stamp is what its process holds right after
+ * the event.
+ */
 import { BitmappedVersionVector } from "../../src/bitmapped-version-vector/bitmapped-version-vector.js";
 import { CausalContext } from "../../src/causal-context/causal-context.js";
 import { dot, type Dot } from "../../src/core/dot.js";
@@ -95,7 +98,9 @@ export const dotted: Start<DottedVersionVector, DottedVersionVector> = (nodes) =
     };
   });
 
-/** Each event is a write by one who has read all that its server holds; messages sync two servers. */
+/**
+ * Each event is a write by one who has read all that its server holds; messages sync two servers.
+ */
 export const dottedSet: Start<DottedVersionVectorSet<string>, DottedVersionVectorSet<string>> = (
   nodes,
 ) =>

@@ -1,11 +1,14 @@
 /**
- * Random executions of a few processes, and what happened before what in them, straight from the definition.
+ * Random executions of a few processes, and what happened before what in them, straight from the
+ * definition.
  *
- * An execution is a list of events in an order in which they may really have happened. Messages are broadcasts: each may
- * be received by any other process, late, out of order, more than once, or never. Each event also has the time that the wall
- * clock of its process showed; wall clocks are as wrong as can be.
+ * An execution is a list of events in an order in which they may really have happened. Messages are
+ * broadcasts: each may be received by any other process, late, out of order, more than once, or
+ * never. Each event also has the time that the wall clock of its process showed; wall clocks are as
+ * wrong as can be.
  *
- * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, "The Partial Ordering"
+ * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System, "The Partial
+ *   Ordering"
  */
 import fc from "fast-check";
 
@@ -37,7 +40,9 @@ interface Participant<Stamp, Message> {
   receive(message: Message, from: NodeId): Stamp;
 }
 
-/** Makes one participant for each node. `wall` is the wall clock of the process whose step it is. */
+/**
+ * Makes one participant for each node. `wall` is the wall clock of the process whose step it is.
+ */
 export type Start<Stamp, Message> = (
   nodes: readonly NodeId[],
   wall: () => number,
@@ -94,7 +99,9 @@ export function stampsOf<Stamp, Message>(
   });
 }
 
-/** Compares every pair of events, both ways, with what the stamps say; tells the pairs that differ. */
+/**
+ * Compares every pair of events, both ways, with what the stamps say; tells the pairs that differ.
+ */
 export function differences<Stamp>(
   { events }: Execution,
   stamps: readonly Stamp[],

@@ -9,7 +9,10 @@ export function hexOf(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
-/** Noise; noise behind the right first byte, made of the small numbers that matter; right bytes with a few changed. */
+/**
+ * Noise; noise behind the right first byte, made of the small numbers that matter; right bytes with
+ * a few changed.
+ */
 export function nearlyBytes(
   format: number,
   right: fc.Arbitrary<Uint8Array>,

@@ -1,4 +1,6 @@
-/** Hybrid logical clocks to draw from, and their naive twin: the paper's algorithm, line by line. */
+/**
+ * Hybrid logical clocks to draw from, and their naive twin: the paper's algorithm, line by line.
+ */
 import fc from "fast-check";
 
 import { HybridLogicalClock } from "../../src/hybrid-logical/hybrid-logical-clock.js";

@@ -1,6 +1,6 @@
 /**
- * Naive twins of interval tree clocks: the paper's recursive definitions on nested arrays, word by word; and random
- * executions whose clocks are sets of events.
+ * Naive twins of interval tree clocks: the paper's recursive definitions on nested arrays, word by
+ * word; and random executions whose clocks are sets of events.
  *
  * @see Almeida, Baquero, Fonte 2008, Interval Tree Clocks, §5.2 and §5.3
  */
@@ -175,7 +175,9 @@ export const wildClock: fc.Arbitrary<IntervalTreeClock> = fc
 export const smallTree: fc.Arbitrary<IntervalTreeClock> = anyClock.map((clock) => clock.peek());
 export const wildTree: fc.Arbitrary<IntervalTreeClock> = wildClock.map((clock) => clock.peek());
 
-/** The counts of a clock, each point of the interval by itself: `5 × 3` is a third event at point 5. */
+/**
+ * The counts of a clock, each point of the interval by itself: `5 × 3` is a third event at point 5.
+ */
 export function heightsOf(clock: IntervalTreeClock): Events {
   const heights = new Set<string>();
   const visit = (tree: EventTree, below: number, from: number, width: number): void => {

@@ -1,6 +1,7 @@
 /**
- * Values of many entries, of every type: made, written, read, compared and merged. With 200,000 entries a quadratic step would take
- * hours, which is far beyond the time limit; with few they show that the operations are right.
+ * Values of many entries, of every type: made, written, read, compared and merged. With 200,000
+ * entries a quadratic step would take hours, which is far beyond the time limit; with few they show
+ * that the operations are right.
  */
 import { describe, expect, it } from "vitest";
 
@@ -42,7 +43,10 @@ const codec = {
   decode: (bytes: Uint8Array) => bytes[0] ?? 0,
 };
 
-/** The value survives its bytes and its JSON; one byte less is too few; it is before what knows more. */
+/**
+ * The value survives its bytes and its JSON; one byte less is too few; it is before what knows
+ * more.
+ */
 function holds<T extends Value<T>>(type: Type<T>, value: T, later: T): void {
   const bytes = value.toBytes();
   const read = type.fromBytes(bytes);

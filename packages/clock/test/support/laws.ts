@@ -6,8 +6,8 @@ import { it } from "vitest";
 const RUNS = process.env["LONG"] === undefined ? 100 : 2_000;
 
 /**
- * Checks many values. State a premise with `fc.pre`: values that break it are drawn again, and a premise that never holds fails
- * the test.
+ * Checks many values. State a premise with `fc.pre`: values that break it are drawn again, and a
+ * premise that never holds fails the test.
  */
 export function forAll<T>(
   arbitrary: fc.Arbitrary<T>,

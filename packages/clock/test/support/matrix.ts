@@ -1,4 +1,6 @@
-/** Matrix clocks to draw from, and their naive twin: facts of the form "this node knows this event". */
+/**
+ * Matrix clocks to draw from, and their naive twin: facts of the form "this node knows this event".
+ */
 import fc from "fast-check";
 
 import type { NodeId } from "../../src/core/node-id.js";

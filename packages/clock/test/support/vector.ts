@@ -1,4 +1,6 @@
-/** Vector clocks to draw from. Their naive twin is that of version vectors: the set of known events. */
+/**
+ * Vector clocks to draw from. Their naive twin is that of version vectors: the set of known events.
+ */
 import type fc from "fast-check";
 
 import { VectorClock } from "../../src/vector/vector-clock.js";

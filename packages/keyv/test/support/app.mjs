@@ -1,4 +1,5 @@
-// A web application whose sessions are in vclock. Arguments: the package of Keyv, and a server. Prints its port.
+// A web application whose sessions are in vclock. Arguments: the package of Keyv, and a server.
+// Prints its port.
 import { createServer } from "node:http";
 import { callbackify } from "node:util";
 import { KeyvVclock } from "@vclock/keyv";

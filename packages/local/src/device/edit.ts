@@ -66,7 +66,10 @@ function increment(draft: Draft, change: Change): CausalContext {
   return change.context.add(localDot(draft.meta, change));
 }
 
-/** Takes over the unconfirmed changes of a state whose storage was evicted, and that another tab has recreated. */
+/**
+ * Takes over the unconfirmed changes of a state whose storage was evicted, and that another tab has
+ * recreated.
+ */
 export function adopt(draft: Draft, former: State): void {
   draft.setMeta({ serial: Math.max(draft.meta.serial, former.meta.serial) });
   const groups = new Map<number, Edit[]>();

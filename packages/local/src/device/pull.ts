@@ -22,19 +22,26 @@ export class Pull {
   /** The size of the keys and values collected so far. */
   bytes = 0;
 
-  /** @param after what the server must have beside the session; `"lost"` if it has answered that it lost a part of the session */
+  /**
+   * @param after what the server must have beside the session; `"lost"` if it has answered that it
+   *   lost a part of the session
+   */
   constructor(draft: Draft, after: VersionVector | "lost" = VersionVector.empty) {
     const { prefixes, copied, clock } = draft.meta;
     this.#from = draft.meta;
     this.#isReset = after === "lost";
     this.#mayWait = !this.#isReset && isSame(prefixes, copied);
-    // Changes since the empty clock report no gap, although another tab may install keys that are deleted again meanwhile.
+    // Changes since the empty clock report no gap, although another tab may install keys that are
+    // deleted again meanwhile.
     this.#isListing = !this.#mayWait || clock.size === 0;
     const session = after === "lost" ? undefined : sessionOf(draft).merge(after);
     this.#cursor = new ChangeCursor(this.#isListing ? VersionVector.empty : clock, session);
   }
 
-  /** @param waitMs how long the server may wait for a change. It never waits in the middle of a pull. */
+  /**
+   * @param waitMs how long the server may wait for a change. It never waits in the middle of a
+   *   pull.
+   */
   request(waitMs: number): Omit<ChangesRequest, "type" | "id" | "timeoutMs"> {
     const { since, session } = this.#cursor;
     const [prefix = "", ...prefixes] = this.#from.prefixes;
@@ -66,7 +73,10 @@ export class Pull {
     return isComplete(reply);
   }
 
-  /** @returns whether the device now has this cut or a later one. If not, another pull has changed the state meanwhile. */
+  /**
+   * @returns whether the device now has this cut or a later one. If not, another pull has changed
+   *   the state meanwhile.
+   */
   install(draft: Draft, nowMs: number): boolean {
     const { meta } = draft;
     const from = this.#from;

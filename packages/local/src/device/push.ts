@@ -25,7 +25,10 @@ const REPEATS_MAX = 32;
 type Sent<R> = Omit<R, "id" | "timeoutMs" | "writer"> & { readonly writer: Writer };
 export type Push = Sent<UpdateRequest> | Sent<DeleteRequest>;
 
-/** Whether there is something to send. Until the prefixes are copied, the device cannot tell which of its dots the servers have. */
+/**
+ * Whether there is something to send. Until the prefixes are copied, the device cannot tell which
+ * of its dots the servers have.
+ */
 export function hasPush(draft: Draft): boolean {
   const { flight, copied } = draft.meta;
   const isWaiting = draft.list("changes").some(({ push }) => push === undefined);
@@ -69,7 +72,10 @@ export function nextPush(draft: Draft, parts: number, nowMs: number): Push | und
   return { type: "update", ...write, value, ttlMs, others };
 }
 
-/** The oldest groups that one request can have. A later change of the same key waits for the dot of the earlier one. */
+/**
+ * The oldest groups that one request can have. A later change of the same key waits for the dot of
+ * the earlier one.
+ */
 function choose(draft: Draft, parts: number): readonly Change[] {
   const unsent = draft.list("changes").filter(({ push }) => push === undefined);
   const [first] = unsent as [Change];
@@ -161,7 +167,10 @@ export function settle(draft: Draft): void {
   }
 }
 
-/** The server will never accept the push as it is. The device sends half of it next, until one group is left to reject. */
+/**
+ * The server will never accept the push as it is. The device sends half of it next, until one group
+ * is left to reject.
+ */
 export function refused(draft: Draft, sent: Sending, error: Failure): void {
   if (!isCurrent(draft.meta, sent)) return;
   const changes = inFlight(draft);
@@ -178,7 +187,10 @@ export function refused(draft: Draft, sent: Sending, error: Failure): void {
   settle(draft);
 }
 
-/** The servers have other pushes of this writer: the storage is a copy, or was restored. @param writer a new random id */
+/**
+ * The servers have other pushes of this writer: the storage is a copy, or was restored.
+ * @param writer a new random id
+ */
 export function reused(draft: Draft, sent: Sending, writer: string): void {
   if (!isCurrent(draft.meta, sent)) return;
   for (const change of inFlight(draft)) draft.setChange(change, UNSENT);

@@ -1,8 +1,8 @@
 /**
  * All that a device stores: a causally closed cut of its prefixes, and an outbox of changes.
  *
- * The files of this folder are a pure state machine. Each step takes a {@link Draft} and changes it. The caller stores the draft before it
- * shows or sends anything that depends on it.
+ * The files of this folder are a pure state machine. Each step takes a {@link Draft} and changes
+ * it. The caller stores the draft before it shows or sends anything that depends on it.
  *
  * @see SPEC.md D-1 to D-8
  */
@@ -28,7 +28,10 @@ export interface Edit {
 
 /** An edit in the outbox. */
 export interface Change extends Edit {
-  /** Counts the changes of this device. Contexts name a change by its {@link localDot} until it has a real one. */
+  /**
+   * Counts the changes of this device. Contexts name a change by its {@link localDot} until it has
+   * a real one.
+   */
   readonly serial: number;
   readonly context: CausalContext;
   /** The first serial, and the size, of the changes that must be applied together. */
@@ -44,7 +47,9 @@ export interface Change extends Edit {
   readonly isCopied?: boolean | undefined;
 }
 
-/** Why an attempt failed: the fields of a `VclockError` that can be stored, and sent to other tabs. */
+/**
+ * Why an attempt failed: the fields of a `VclockError` that can be stored, and sent to other tabs.
+ */
 export interface Failure {
   readonly code: string;
   readonly detail?: string | undefined;
@@ -61,7 +66,10 @@ export interface Row {
   /** In order of their serials. */
   readonly changes: readonly Change[];
   readonly rejected: readonly Rejected[];
-  /** The dots of changes that have left the outbox. The app may still hold a context that names them by their serials. */
+  /**
+   * The dots of changes that have left the outbox. The app may still hold a context that names them
+   * by their serials.
+   */
   readonly aliases: readonly { readonly serial: number; readonly dot: Dot }[];
 }
 

@@ -1,5 +1,6 @@
 /**
- * Keeps the state in memory, and each change of it as an entry in the storage. A step runs again if another tab has added an entry first.
+ * Keeps the state in memory, and each change of it as an entry in the storage. A step runs again if
+ * another tab has added an entry first.
  *
  * @see SPEC.md D-8
  */
@@ -54,7 +55,10 @@ export class Database {
     return this.#working;
   }
 
-  /** Runs a step of the state machine, and resolves when its changes are stored. Steps that wait together share an entry. */
+  /**
+   * Runs a step of the state machine, and resolves when its changes are stored. Steps that wait
+   * together share an entry.
+   */
   run<R>(step: (draft: Draft) => R): Promise<R> {
     return new Promise((resolve, fail) => {
       if (this.#isClosed) throw new ClosedError("The local copy is closed");

@@ -1,4 +1,7 @@
-/** The entries of a storage: msgpack, with the fields of `device/state.ts`. A change of those fields needs a new format. */
+/**
+ * The entries of a storage: msgpack, with the fields of `device/state.ts`. A change of those fields
+ * needs a new format.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { packValue, unpackValue } from "@vclock/protocol";
 import { omitUndefined } from "@vclock/sdk/internal";
@@ -7,7 +10,10 @@ import type { Meta, Patch, Row } from "../device/state.js";
 const FORMAT = 1;
 
 export interface Entry extends Patch {
-  /** The position of the storage's first entry. It is random, so a storage that was evicted and recreated has a different one. */
+  /**
+   * The position of the storage's first entry. It is random, so a storage that was evicted and
+   * recreated has a different one.
+   */
   readonly origin: number;
   readonly position: number;
   /** All rows that this entry does not change, if it replaces the earlier entries. */

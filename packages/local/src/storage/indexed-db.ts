@@ -3,7 +3,10 @@ import type { DeviceStorage } from "./storage.js";
 
 const ENTRIES = "entries";
 
-/** @param onRemoved called when the browser, the user or a script removes the database. The next use creates it again. */
+/**
+ * @param onRemoved called when the browser, the user or a script removes the database. The next use
+ *   creates it again.
+ */
 export function indexedDbStorage(name: string, onRemoved: () => void): DeviceStorage {
   let opening: Promise<IDBPDatabase> | undefined;
   const close = async (): Promise<void> => {

@@ -1,7 +1,9 @@
 /**
- * Where a device keeps its data: a list of entries, each with a position. Positions are positive integers, and grow.
+ * Where a device keeps its data: a list of entries, each with a position. Positions are positive
+ * integers, and grow.
  *
- * Several tabs or processes may use one storage at the same time. `@vclock/local/conformance` tests an implementation.
+ * Several tabs or processes may use one storage at the same time. `@vclock/local/conformance` tests
+ * an implementation.
  */
 export interface DeviceStorage {
   /** The position of the last entry; 0 if there is none. */
@@ -9,7 +11,8 @@ export interface DeviceStorage {
   /** The entries after a position, in order, as they were at one moment. */
   read(after: number): Promise<readonly Uint8Array[]>;
   /**
-   * Adds an entry in one atomic step, and resolves when it is on disk. Rejects with an error named `QuotaExceededError` if there is no room.
+   * Adds an entry in one atomic step, and resolves when it is on disk. Rejects with an error named
+   * `QuotaExceededError` if there is no room.
    *
    * @returns `false`, and changes nothing, if the last position is not `entry.after`
    */

@@ -105,7 +105,10 @@ export class Engine {
     });
   }
 
-  /** A browser that is still clearing a database refuses to open it. If all attempts fail, so does the next step, which reports it. */
+  /**
+   * A browser that is still clearing a database refuses to open it. If all attempts fail, so does
+   * the next step, which reports it.
+   */
   async #refresh(): Promise<void> {
     const { signal } = this.#closed;
     for (let pauseMs = REFRESH_MS.first; pauseMs < REFRESH_MS.max; pauseMs *= 2) {

@@ -1,4 +1,7 @@
-/** Derives the status and the events from the state, so that every tab has them, whichever tab syncs. */
+/**
+ * Derives the status and the events from the state, so that every tab has them, whichever tab
+ * syncs.
+ */
 import { decodeVersion } from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
 import type { LocalEvent, LocalStatus, RejectedChange } from "../api.js";

@@ -160,8 +160,9 @@ export class Syncer {
   }
 
   /**
-   * Whether no server has the whole session. A cluster that was wiped, or restored from an old backup, does not know the ids that it has lost, so
-   * it only answers `behind`. A site knows: there, `behind` means that a mirror is late.
+   * Whether no server has the whole session. A cluster that was wiped, or restored from an old
+   * backup, does not know the ids that it has lost, so it only answers `behind`. A site knows:
+   * there, `behind` means that a mirror is late.
    */
   async #isLost(signal: AbortSignal): Promise<boolean> {
     const draft = new Draft(this.#database.state);
@@ -182,7 +183,8 @@ export class Syncer {
   async #push(signal: AbortSignal): Promise<void> {
     const database = this.#database;
     const idle = (): Promise<void> => pause(WAIT_MS, (this.#edited = new AbortController()).signal);
-    // While offline, changes stay unsent, so that later ones can replace them. The last error of a push stands meanwhile.
+    // While offline, changes stay unsent, so that later ones can replace them. The last error of a
+    // push stands meanwhile.
     while (!this.#isOnline && !signal.aborted) await idle();
     if (signal.aborted) return;
     if (!hasPush(new Draft(database.state))) return idle();

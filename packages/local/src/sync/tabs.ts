@@ -1,5 +1,6 @@
 /**
- * Lets one tab sync, and reports its progress to the others. This only saves work: two tabs that sync at once are harmless.
+ * Lets one tab sync, and reports its progress to the others. This only saves work: two tabs that
+ * sync at once are harmless.
  *
  * @see SPEC.md D-8
  */

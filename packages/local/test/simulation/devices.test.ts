@@ -1,4 +1,7 @@
-/** Devices with the real state machine, against real replicas with faults (SPEC.md R-17, D-1 to D-8). */
+/**
+ * Devices with the real state machine, against real replicas with faults (SPEC.md R-17, D-1 to
+ * D-8).
+ */
 import { expect, it } from "vitest";
 import { runSeeds } from "./seeds.js";
 

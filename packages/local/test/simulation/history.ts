@@ -1,4 +1,6 @@
-/** What the users of devices did and saw, and the checks of every view and of the end against it. */
+/**
+ * What the users of devices did and saw, and the checks of every view and of the end against it.
+ */
 import { type Dot, dotsEqual, formatDot } from "@vclock/clock";
 import { unpackValue, type Version } from "@vclock/protocol";
 import { Violation } from "@vclock/simulation";
@@ -100,7 +102,10 @@ export class History {
     }
   }
 
-  /** With an edit, a view has its group and its past. @param has whether the device follows a key */
+  /**
+   * With an edit, a view has its group and its past.
+   * @param has whether the device follows a key
+   */
   checkOrder(device: number, view: View, has: (key: string) => boolean): void {
     const now = new Set(view.shown.map(({ made }) => made));
     const others = [...now].filter((made) => made.device !== device && !made.isInDoubt);

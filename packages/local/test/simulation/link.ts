@@ -1,4 +1,7 @@
-/** Does for a tab what `sync/syncer.ts` does, one message at a time, so that each can be late or lost. */
+/**
+ * Does for a tab what `sync/syncer.ts` does, one message at a time, so that each can be late or
+ * lost.
+ */
 import { formatDot } from "@vclock/clock";
 import type { ClientReply, ClientRequest, ErrorReply, Receipt } from "@vclock/protocol";
 import { Pull } from "../../src/device/pull.js";
@@ -24,7 +27,10 @@ interface Call {
   readonly take: (reply: ClientReply) => Promise<void>;
 }
 
-/** For each push, how often it was sent and has reached a server, and the receipts that servers replied with. */
+/**
+ * For each push, how often it was sent and has reached a server, and the receipts that servers
+ * replied with.
+ */
 export type Attempts = Map<string, { sent: number; arrived: number; receipts: string[] }>;
 
 export type Job = "pull" | "push";
@@ -49,7 +55,10 @@ export class Link {
     this.server = world.servers.pick();
   }
 
-  /** Sends a request, lets it arrive, or takes its reply. @returns whether the job still waits for a server */
+  /**
+   * Sends a request, lets it arrive, or takes its reply.
+   * @returns whether the job still waits for a server
+   */
   async advance(job: Job): Promise<boolean> {
     const call = this.#calls.get(job);
     if (call === undefined) await (job === "push" ? this.#push() : this.#startPull());

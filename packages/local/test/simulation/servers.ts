@@ -1,4 +1,7 @@
-/** The simulator's cluster of real replicas, with its faults, and the requests that devices send to it. */
+/**
+ * The simulator's cluster of real replicas, with its faults, and the requests that devices send to
+ * it.
+ */
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
 
 import { type Action, type Random, REPLICA, type System } from "@vclock/simulation";

@@ -31,7 +31,10 @@ export async function serveApp() {
 
 export type Tab = Awaited<ReturnType<typeof openTab>>;
 
-/** A tab with the globals `local`, `events`, `token` and `values(key)`. An uncaught error in it fails the test. */
+/**
+ * A tab with the globals `local`, `events`, `token` and `values(key)`. An uncaught error in it
+ * fails the test.
+ */
 export async function openTab(
   profile: BrowserContext,
   origin: string,

@@ -1,7 +1,10 @@
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 
-/** Bundles a module of this folder as an app's bundler would. Any warning, such as one about a Node module, is an error. */
+/**
+ * Bundles a module of this folder as an app's bundler would. Any warning, such as one about a Node
+ * module, is an error.
+ */
 export async function bundle(source: string, mode = "production"): Promise<string> {
   const input = join(import.meta.dirname, "app.js");
   const build = await rolldown({

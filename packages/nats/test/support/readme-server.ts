@@ -1,4 +1,7 @@
-/** Set-up of all test files. For the README's examples, it starts a server of NATS, whose address `vitest.config.ts` puts into them. */
+/**
+ * Set-up of all test files. For the README's examples, it starts a server of NATS, whose address
+ * `vitest.config.ts` puts into them.
+ */
 import { natsVersion, NatsCluster } from "@vclock/toolkit/nats";
 import { afterAll, beforeAll, expect } from "vitest";
 

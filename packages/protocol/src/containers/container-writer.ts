@@ -33,7 +33,8 @@ export class ContainerWriter {
    * Adds a container with one version.
    *
    * @param key the user's key, in UTF-8
-   * @param version has, all in msgpack: from `dotStart` on node id and counter, from `valueStart` to the end tag and value
+   * @param version has, all in msgpack: from `dotStart` on node id and counter, from `valueStart`
+   *   to the end tag and value
    * @param valueBytes the length of the value alone
    */
   addOne(

@@ -1,8 +1,8 @@
 /**
  * The containers of a reply to a pull in msgpack, as they travel.
  *
- * A new server is sent millions of them. They go from disk to disk as bytes, and become objects only if something reads the reply's
- * `containers`.
+ * A new server is sent millions of them. They go from disk to disk as bytes, and become objects
+ * only if something reads the reply's `containers`.
  */
 import type { NodeId } from "@vclock/clock";
 import { IdTable } from "../schema/id-table.js";

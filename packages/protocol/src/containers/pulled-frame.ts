@@ -91,7 +91,9 @@ function containersAt(body: Uint8Array): number | undefined {
   return at < body.length ? at : undefined;
 }
 
-/** The end of the value that begins there, if it is one that messages have; infinite beyond the end. */
+/**
+ * The end of the value that begins there, if it is one that messages have; infinite beyond the end.
+ */
 function endOfValue(bytes: Uint8Array, start: number): number {
   let at = start;
   for (let values = 1; values > 0; values--) {

@@ -1,4 +1,7 @@
-/** An error with the reason `not-allowed` has a message of its own on the wire, because it is older than optional fields. */
+/**
+ * An error with the reason `not-allowed` has a message of its own on the wire, because it is older
+ * than optional fields.
+ */
 import { PROSE_BYTES_MAX } from "../limits.js";
 import type { ErrorReply } from "../messages/client-messages.js";
 import { prose } from "../schema/kind.js";

@@ -1,5 +1,6 @@
 /**
- * Recognises the errors of older servers, which send no `detail`. This is the only code that reads the text of our own errors.
+ * Recognises the errors of older servers, which send no `detail`. This is the only code that reads
+ * the text of our own errors.
  *
  * Older clients match the same sentences, so servers must keep them.
  */

@@ -1,4 +1,7 @@
-/** What older clients and servers understand, and how a message is translated for them just before it is sent. */
+/**
+ * What older clients and servers understand, and how a message is translated for them just before
+ * it is sent.
+ */
 import { supports, type Capability } from "../messages/capabilities.js";
 import type { ClientReply, ClientRequest } from "../messages/client-messages.js";
 import { FULL_CREDENTIALS_VERSION } from "../messages/credentials.js";
@@ -6,9 +9,11 @@ import type { Hello, Refusal } from "../messages/hello.js";
 import type { Version } from "../values/value.js";
 
 /**
- * The capabilities of the other side of a client's connection. If its hello lists none, they follow from the credentials.
+ * The capabilities of the other side of a client's connection. If its hello lists none, they follow
+ * from the credentials.
  *
- * @param version of the credentials that the client sent and the server accepted; `undefined` for none
+ * @param version of the credentials that the client sent and the server accepted; `undefined` for
+ *   none
  */
 export function capabilitiesOf(hello: Hello, version: number | undefined): readonly string[] {
   if (hello.capabilities !== undefined) return hello.capabilities;
@@ -48,7 +53,10 @@ export function refusalFor(refusal: Refusal, listed: readonly string[] | undefin
   return supports(listed, "details") ? refusal : { type, code, message };
 }
 
-/** Changes, and a read of one key, also work without `full`: the reply then only lacks the TTLs. Other requests stay as they are. */
+/**
+ * Changes, and a read of one key, also work without `full`: the reply then only lacks the TTLs.
+ * Other requests stay as they are.
+ */
 export function withoutTtls(request: ClientRequest): ClientRequest {
   if (request.type === "changes" && request.unmerged === false) {
     return { ...request, unmerged: undefined };

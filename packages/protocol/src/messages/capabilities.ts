@@ -1,9 +1,12 @@
 /**
- * How the protocol grows. Both sides of a connection list what they understand in their hellos, and each uses a feature only if
- * the other has listed it.
+ * How the protocol grows. Both sides of a connection list what they understand in their hellos, and
+ * each uses a feature only if the other has listed it.
  */
 
-/** The last version of the credentials. It says that the hello lists capabilities, which older servers cannot read. */
+/**
+ * The last version of the credentials. It says that the hello lists capabilities, which older
+ * servers cannot read.
+ */
 export const LISTING_CREDENTIALS_VERSION = 4;
 
 /**

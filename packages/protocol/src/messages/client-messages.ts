@@ -1,4 +1,7 @@
-/** Messages between clients and servers. Each request carries an `id` that its reply repeats; replies come in any order. */
+/**
+ * Messages between clients and servers. Each request carries an `id` that its reply repeats;
+ * replies come in any order.
+ */
 import type { CausalContext, Dot, NodeId, VersionVector } from "@vclock/clock";
 import type { DetailCode } from "./detail.js";
 import type { TracedEvent } from "./traced-event.js";
@@ -12,14 +15,22 @@ export interface ReadRequest {
   readonly id: number;
   readonly key: string;
   readonly consistency: Consistency;
-  /** The clock that this client last saw. The reply covers it, or is an error with code `behind`. */
+  /**
+   * The clock that this client last saw. The reply covers it, or is an error with code `behind`.
+   */
   readonly session: VersionVector | undefined;
   readonly timeoutMs: number;
-  /** More keys, which the server reads at the same moment. If given, even none, the reply also tells how long values stay. */
+  /**
+   * More keys, which the server reads at the same moment. If given, even none, the reply also tells
+   * how long values stay.
+   */
   readonly others?: readonly string[] | undefined;
   /** Whether to show the siblings that a merge rule would merge. */
   readonly unmerged?: boolean | undefined;
-  /** Reads a page of the keys that start with `key`, instead of `key` itself. The reply has them in `others`. */
+  /**
+   * Reads a page of the keys that start with `key`, instead of `key` itself. The reply has them in
+   * `others`.
+   */
   readonly page?: KeyPage | undefined;
 }
 
@@ -35,7 +46,9 @@ export interface UpdateRequest {
   readonly id: number;
   readonly key: string;
   readonly value: Value;
-  /** What the writer has seen. `undefined`: all that the server holds; the empty context: nothing. */
+  /**
+   * What the writer has seen. `undefined`: all that the server holds; the empty context: nothing.
+   */
   readonly context: CausalContext | undefined;
   readonly consistency: Consistency;
   readonly session: VersionVector | undefined;
@@ -48,7 +61,10 @@ export interface UpdateRequest {
   readonly add?: Addition | undefined;
   /** More keys that change with this one: readers at any server see all of the changes, or none. */
   readonly others?: readonly KeyChange[] | undefined;
-  /** Applies the request once, however often it is sent. Only for servers with the capability `receipts`. */
+  /**
+   * Applies the request once, however often it is sent. Only for servers with the capability
+   * `receipts`.
+   */
   readonly writer?: Writer | undefined;
 }
 
@@ -58,9 +74,15 @@ export interface Writer {
   readonly id: string;
   /** Counts the writer's requests from 1. A single id sends only 1. */
   readonly number: number;
-  /** Whether the request may have been sent before. The server then asks as many others as the level needs before it decides. */
+  /**
+   * Whether the request may have been sent before. The server then asks as many others as the level
+   * needs before it decides.
+   */
   readonly isRepeat: boolean;
-  /** The earlier receipts that the new one supersedes. `undefined` for a single id, whose receipt stays for a day instead of 90. */
+  /**
+   * The earlier receipts that the new one supersedes. `undefined` for a single id, whose receipt
+   * stays for a day instead of 90.
+   */
   readonly handled: CausalContext | undefined;
   /** For each change, how long ago the user made it. */
   readonly agesMs: readonly number[] | undefined;
@@ -82,11 +104,14 @@ export interface Addition {
   /** A safe integer; negative to subtract. */
   readonly amount: number;
   /**
-   * Names the increment, so that it counts once, however often it is sent and to whichever servers. At least 64 random bits.
-   * `undefined`: it is sent only once.
+   * Names the increment, so that it counts once, however often it is sent and to whichever servers.
+   * At least 64 random bits. `undefined`: it is sent only once.
    */
   readonly id: string | undefined;
-  /** An earlier increment to this key that was sent once, to this server, and answered. The server forgets its id. */
+  /**
+   * An earlier increment to this key that was sent once, to this server, and answered. The server
+   * forgets its id.
+   */
   readonly settled: string | undefined;
 }
 
@@ -133,14 +158,17 @@ export interface StatusRequest {
 }
 
 /**
- * Asks for the keys with an operation that `since` does not cover. The server answers once its clock covers `since` and
- * `session`.
+ * Asks for the keys with an operation that `since` does not cover. The server answers once its
+ * clock covers `since` and `session`.
  */
 export interface ChangesRequest {
   readonly type: "changes";
   readonly id: number;
   readonly prefix: string;
-  /** `next` of the previous reply. Empty: tell every key; `undefined`: tell only what changes after this request. */
+  /**
+   * `next` of the previous reply. Empty: tell every key; `undefined`: tell only what changes after
+   * this request.
+   */
   readonly since: VersionVector | undefined;
   /** `clock` of the previous reply, which its changes were read at. */
   readonly session: VersionVector | undefined;
@@ -149,8 +177,8 @@ export interface ChangesRequest {
   readonly waitMs: number;
   readonly timeoutMs: number;
   /**
-   * Whether to show the siblings that a merge rule would merge. If given, even `false`, the reply also tells how long values
-   * stay.
+   * Whether to show the siblings that a merge rule would merge. If given, even `false`, the reply
+   * also tells how long values stay.
    */
   readonly unmerged?: boolean | undefined;
   /** Only for servers with the capability `receipts`. */
@@ -165,13 +193,16 @@ export interface Device {
   readonly prefixes: readonly string[];
 }
 
-/** Asks for the recent events of the server's process. The process answers in every phase, since its replica takes no part. */
+/**
+ * Asks for the recent events of the server's process. The process answers in every phase, since its
+ * replica takes no part.
+ */
 export interface TraceRequest {
   readonly type: "trace";
   readonly id: number;
   /**
-   * The line of events that `after` counts in. A process with another line sends its own from the beginning; `undefined`: any
-   * line.
+   * The line of events that `after` counts in. A process with another line sends its own from the
+   * beginning; `undefined`: any line.
    */
   readonly host: NodeId | undefined;
   /** Only events with a larger number. 0: all that are kept. */
@@ -228,7 +259,9 @@ export interface WriteReply extends Participation {
   readonly versions: readonly Version[] | undefined;
   /** What became of the other keys of the request, in its order. */
   readonly others?: readonly KeyOutcome[] | undefined;
-  /** For a request with a writer: its new receipt, or the one that shows that it was applied before. */
+  /**
+   * For a request with a writer: its new receipt, or the one that shows that it was applied before.
+   */
   readonly receipt?: Receipt | undefined;
 }
 
@@ -294,14 +327,17 @@ export interface ErrorReply extends Participation {
   readonly id: number;
   readonly code: ErrorCode;
   /**
-   * `not-allowed`: a `bad-request` that the user has no permission for. Only clients that sent credentials learn the reason;
-   * others see just a `bad-request`.
+   * `not-allowed`: a `bad-request` that the user has no permission for. Only clients that sent
+   * credentials learn the reason; others see just a `bad-request`.
    */
   readonly reason?: "not-allowed" | undefined;
   /** The reason, where `code` covers several. */
   readonly detail?: DetailCode | undefined;
   readonly message: string;
-  /** `no`: the operation was certainly not applied anywhere. `unknown`: it may have been applied, and may still spread. */
+  /**
+   * `no`: the operation was certainly not applied anywhere. `unknown`: it may have been applied,
+   * and may still spread.
+   */
   readonly applied: "no" | "unknown";
   /** The dot of an operation that this server applied but too few servers confirmed. */
   readonly dot: Dot | undefined;
@@ -327,15 +363,18 @@ export interface ChangedKey {
 export interface ChangesReply {
   readonly type: "changesReply";
   readonly id: number;
-  /** Each key once. A key may repeat in later replies. An empty list does not mean that there is no more to tell. */
+  /**
+   * Each key once. A key may repeat in later replies. An empty list does not mean that there is no
+   * more to tell.
+   */
   readonly changes: readonly ChangedKey[];
   /** `since` for the next request. If `clock` is ahead of it, there is more to tell at once. */
   readonly next: VersionVector;
   /** The clock that was read: the context of the changes. */
   readonly clock: VersionVector;
   /**
-   * The delete horizon: servers may have forgotten deletes up to this clock. A client that knows less may miss some, and has
-   * to list the keys again.
+   * The delete horizon: servers may have forgotten deletes up to this clock. A client that knows
+   * less may miss some, and has to list the keys again.
    */
   readonly floor: VersionVector;
   readonly server: string;
@@ -357,12 +396,15 @@ export interface TraceReply {
   readonly next: number;
   /** The number of the server's newest event. */
   readonly newest: number;
-  /** The number of events between `after` and the first of `events` that the server has discarded. */
+  /**
+   * The number of events between `after` and the first of `events` that the server has discarded.
+   */
   readonly dropped: number;
 }
 
 /**
- * - `catching-up`: a new incarnation that may still lack acknowledged updates; it forwards requests to its peers.
+ * - `catching-up`: a new incarnation that may still lack acknowledged updates; it forwards requests
+ *   to its peers.
  * - `serving`: the normal phase.
  * - `applying`: installs a large catch-up transfer; requests wait.
  * - `stopped`: takes no further part; the log says why.

@@ -1,16 +1,18 @@
 /**
- * What a program sends before its hello to prove who it is. Everything after the hello is the same with and without.
+ * What a program sends before its hello to prove who it is. Everything after the hello is the same
+ * with and without.
  *
- * Servers of the first release take credentials for a hello of version 2, and refuse them with `version`. Connect to these
- * servers without credentials.
+ * Servers of the first release take credentials for a hello of version 2, and refuse them with
+ * `version`. Connect to these servers without credentials.
  */
 
 /** The version in the place of a hello's. */
 export const CREDENTIALS_VERSION = 2;
 
 /**
- * The version of a client that also knows the messages whose names end in `Full`. Servers that know them accept it; others refuse it with
- * `version`. Connect to these with {@link CREDENTIALS_VERSION}.
+ * The version of a client that also knows the messages whose names end in `Full`. Servers that know
+ * them accept it; others refuse it with `version`. Connect to these with
+ * {@link CREDENTIALS_VERSION}.
  */
 export const FULL_CREDENTIALS_VERSION = 3;
 
@@ -23,7 +25,10 @@ export interface ClientCredentials {
   readonly token: string | undefined;
 }
 
-/** Sent by a server that knows the cluster's secret. The server that it dials answers with a {@link Challenge}. */
+/**
+ * Sent by a server that knows the cluster's secret. The server that it dials answers with a
+ * {@link Challenge}.
+ */
 export interface ServerCredentials {
   readonly type: "credentials";
   readonly version: number;
@@ -31,7 +36,10 @@ export interface ServerCredentials {
   readonly name: string;
   /** The member that it dials. */
   readonly dialled: string;
-  /** Random bytes, new for each connection. In version 4, empty if the sender has no secret: then its hello follows at once. */
+  /**
+   * Random bytes, new for each connection. In version 4, empty if the sender has no secret: then
+   * its hello follows at once.
+   */
   readonly nonce: Uint8Array;
 }
 

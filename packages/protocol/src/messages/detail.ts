@@ -1,6 +1,6 @@
 /**
- * The reason for an error or a refusal, where its `code` covers several. Programs decide by these names, never by the message.
- * Later releases may add names.
+ * The reason for an error or a refusal, where its `code` covers several. Programs decide by these
+ * names, never by the message. Later releases may add names.
  *
  * Of error replies:
  * - `in-conflict`: the request cannot succeed until the key's conflict is resolved.
@@ -20,7 +20,8 @@
  * - `no-secret`: a server has not proved that it knows the cluster's secret.
  * - `no-certificate`: a server has not shown a certificate for its name.
  * - `name-taken`: another process runs under the caller's name.
- * - `issuer-unavailable`: the server cannot load the keys that it needs to verify the JWT. The token may be valid.
+ * - `issuer-unavailable`: the server cannot load the keys that it needs to verify the JWT. The
+ *   token may be valid.
  * - `token-expired`: the JWT has expired. Also of error replies.
  */
 export type DetailCode =

@@ -8,7 +8,10 @@ export interface HelloExpectation {
   readonly cluster: string;
   /** The roles allowed on this connection. */
   readonly roles: readonly Hello["role"][];
-  /** The names of all members, one of which a server must have. `undefined` allows any name, as a client does. */
+  /**
+   * The names of all members, one of which a server must have. `undefined` allows any name, as a
+   * client does.
+   */
   readonly members?: readonly string[] | undefined;
   /** This server's own name, which no other server may use. `undefined` for a client. */
   readonly self?: string | undefined;

@@ -51,7 +51,10 @@ export interface Refusal {
   readonly user?: string | undefined;
 }
 
-/** The answer to a client without TLS on a port that requires it. It has no `detail`, because the caller's capabilities are unknown. */
+/**
+ * The answer to a client without TLS on a port that requires it. It has no `detail`, because the
+ * caller's capabilities are unknown.
+ */
 export const TLS_REQUIRED: Refusal = {
   type: "refusal",
   code: "role",

@@ -1,6 +1,6 @@
 /**
- * Entries of a site's log: what workers publish, and read back in the same order. They stay in the log for days, so workers of
- * several releases read them.
+ * Entries of a site's log: what workers publish, and read back in the same order. They stay in the
+ * log for days, so workers of several releases read them.
  *
  * @example
  * const bytes = encodeLogEntry({ deps: clock, changes: [{ key: "color", value, context: undefined }] });
@@ -19,9 +19,15 @@ import type { Value } from "../values/value.js";
 
 /** One entry of a site's log: what one request changes. All keys are in one part. */
 export interface LogEntry {
-  /** A batch has the changes of any number of requests, in any parts, and may change a key several times. */
+  /**
+   * A batch has the changes of any number of requests, in any parts, and may change a key several
+   * times.
+   */
   readonly type?: "batch";
-  /** What the publishing worker had applied, with what the writer had seen. Everything in it comes before this entry. */
+  /**
+   * What the publishing worker had applied, with what the writer had seen. Everything in it comes
+   * before this entry.
+   */
   readonly deps: VersionVector;
   /** At most `ENTRY_CHANGES_MAX`, applied together. Only a batch can have none. */
   readonly changes: readonly LogChange[];
@@ -32,7 +38,10 @@ export interface LogChange {
   readonly key: string;
   /** `undefined` for a delete. */
   readonly value: Value | undefined;
-  /** What the change replaces. `undefined`: all that `deps` covers, and all before this entry in its log. */
+  /**
+   * What the change replaces. `undefined`: all that `deps` covers, and all before this entry in its
+   * log.
+   */
   readonly context: CausalContext | undefined;
 }
 
@@ -64,7 +73,8 @@ export function encodeLogEntry(entry: LogEntry): Uint8Array {
 }
 
 /**
- * Decodes what `encodeLogEntry` encoded. The result may have views of `bytes`, so do not change them.
+ * Decodes what `encodeLogEntry` encoded. The result may have views of `bytes`, so do not change
+ * them.
  *
  * @throws {StructureError}, {UnknownMessageError}, {ShapeError} for anything but an entry.
  */

@@ -1,4 +1,6 @@
-/** Messages between servers. Each may be lost, duplicated or late, and the protocol allows for that. */
+/**
+ * Messages between servers. Each may be lost, duplicated or late, and the protocol allows for that.
+ */
 import type { Dot, NodeId, VectorClock, VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, Phase } from "./client-messages.js";
 import type { Value } from "../values/value.js";
@@ -12,22 +14,25 @@ export interface Operation {
   /** The live versions that it replaces: those that the writer's context covered. */
   readonly supersedes: readonly Dot[];
   /**
-   * The coordinator's clock before this operation. `undefined`: that of the previous operation in the message, and that
-   * operation's dot.
+   * The coordinator's clock before this operation. `undefined`: that of the previous operation in
+   * the message, and that operation's dot.
    */
   readonly deps: VersionVector | undefined;
 }
 
 /**
- * Announces the sender's state. The first message in each direction on a connection, sent again whenever its content changes.
- * A server sends a peer nothing else before it has the peer's announcement.
+ * Announces the sender's state. The first message in each direction on a connection, sent again
+ * whenever its content changes. A server sends a peer nothing else before it has the peer's
+ * announcement.
  */
 export interface Greet {
   readonly type: "greet";
   /** The sender's whole durable clock, finalised ids included. */
   readonly clock: VersionVector;
   readonly phase: Phase;
-  /** Whether the sender has ever served. Servers that join without data may skip one that has not. */
+  /**
+   * Whether the sender has ever served. Servers that join without data may skip one that has not.
+   */
   readonly everServed: boolean;
   /** Ids that a newer incarnation of their server has replaced; their operations are rejected. */
   readonly retired: readonly NodeId[];
@@ -35,7 +40,10 @@ export interface Greet {
   readonly closed: VersionVector;
   /** Whether the sender has the receiver's announcement. If not, the receiver sends it again. */
   readonly greeted: boolean;
-  /** What the sender knows of the receiver's own dots. A receiver that disagrees has lost part of its disk. */
+  /**
+   * What the sender knows of the receiver's own dots. A receiver that disagrees has lost part of
+   * its disk.
+   */
   readonly known: KnownOfYou;
 }
 
@@ -56,12 +64,18 @@ export interface Operations {
   readonly operations: readonly Operation[];
 }
 
-/** The sender's durable clock. Acknowledges what it covers, keeps the connection alive, and answers {@link AskClock}. */
+/**
+ * The sender's durable clock. Acknowledges what it covers, keeps the connection alive, and answers
+ * {@link AskClock}.
+ */
 export interface ClockMessage {
   readonly type: "clock";
   readonly clock: VersionVector;
   readonly phase: Phase;
-  /** What the sender knows of the receiver's own dots. An acknowledgement counts only if both agree on them. */
+  /**
+   * What the sender knows of the receiver's own dots. An acknowledgement counts only if both agree
+   * on them.
+   */
   readonly known: KnownOfYou;
   /** The round that this answers; `undefined` if it answers none. */
   readonly round: number | undefined;
@@ -74,14 +88,17 @@ export interface AskClock {
 }
 
 /**
- * Asks for what the sender lacks. A transfer that is too large for one reply takes several passes. Each pass covers the
- * changes between `since` and the source's clock at the start of the pass.
+ * Asks for what the sender lacks. A transfer that is too large for one reply takes several passes.
+ * Each pass covers the changes between `since` and the source's clock at the start of the pass.
  */
 export interface Pull {
   readonly type: "pull";
   /** Identifies this request; replies to others are ignored. */
   readonly request: number;
-  /** The sender's whole durable clock, finalised ids included. The reply omits values that it covers. */
+  /**
+   * The sender's whole durable clock, finalised ids included. The reply omits values that it
+   * covers.
+   */
   readonly clock: VersionVector;
   /** Where this pass starts: `clock` in the first pass, the previous pass's clock in later ones. */
   readonly since: VersionVector;
@@ -98,7 +115,10 @@ export interface PullCursor {
   readonly dot: Dot | undefined;
 }
 
-/** A version in a transferred container. Its value is omitted if the receiver's clock covers the dot. */
+/**
+ * A version in a transferred container. Its value is omitted if the receiver's clock covers the
+ * dot.
+ */
 export interface CarriedVersion {
   readonly dot: Dot;
   readonly value: Value | undefined;
@@ -120,14 +140,18 @@ export interface Pulled {
   /** The request that this answers. */
   readonly request: number;
   /**
-   * - `whole`: containers, deletes and `clock` are one state. With the staging area, they are everything.
+   * - `whole`: containers, deletes and `clock` are one state. With the staging area, they are
+   *   everything.
    * - `chunk`: part of a pass; ask again with `cursor`.
    * - `pass`: the end of a pass; ask again since `clock`.
    * - `restart`: the source can no longer complete this transfer; begin a new one.
    * - `refused`: the source answers no pulls at present.
    */
   readonly part: "whole" | "chunk" | "pass" | "restart" | "refused";
-  /** The source's durable clock: the current one for `whole`, otherwise that at the start of the pass. Includes finalised ids. */
+  /**
+   * The source's durable clock: the current one for `whole`, otherwise that at the start of the
+   * pass. Includes finalised ids.
+   */
   readonly clock: VersionVector;
   /** Whether the transfer lists every key of the source, so that the source lacks all others. */
   readonly everyKey: boolean;
@@ -173,7 +197,10 @@ export type PeerMessage =
   | Forwarded
   | Twin;
 
-/** A message with a stamp: the events that the sender knew of when it left. A server that does not trace sends the bare message. */
+/**
+ * A message with a stamp: the events that the sender knew of when it left. A server that does not
+ * trace sends the bare message.
+ */
 export interface Traced {
   readonly type: "traced";
   /** Counts events, not updates: see `TracedEvent`. */

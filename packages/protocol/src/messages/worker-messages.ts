@@ -1,5 +1,6 @@
 /**
- * What the workers of a site send each other: requests of clients for keys that another worker serves, and the replies.
+ * What the workers of a site send each other: requests of clients for keys that another worker
+ * serves, and the replies.
  *
  * @example
  * const bytes = encodeWorkerRequest({ type: "workerRequest", request, at: undefined });
@@ -22,14 +23,19 @@ import { count } from "../schema/shared.js";
 export interface WorkerRequest {
   readonly type: "workerRequest";
   readonly request: ClientRequest;
-  /** For a read that was answered before: the clock of that reply. It is repeated if nothing has changed since. */
+  /**
+   * For a read that was answered before: the clock of that reply. It is repeated if nothing has
+   * changed since.
+   */
   readonly at: VersionVector | undefined;
 }
 
 export interface WorkerReply {
   readonly type: "workerReply";
   readonly reply: ClientReply;
-  /** The parts that the worker serves, from the first to the last. A listing has the keys of these. */
+  /**
+   * The parts that the worker serves, from the first to the last. A listing has the keys of these.
+   */
   readonly first: number;
   readonly last: number;
 }
@@ -68,8 +74,8 @@ export function decodeWorkerRequest(bytes: Uint8Array): WorkerRequest {
  * @throws {ShapeError} if a field breaks its limits.
  */
 export function encodeWorkerReply(reply: WorkerReply): Uint8Array {
-  // Workers exchange no hellos, so the reader may be of any release. But one that sent a writer knows details, and a site has
-  // stamps only if all its workers know them.
+  // Workers exchange no hellos, so the reader may be of any release. But one that sent a writer
+  // knows details, and a site has stamps only if all its workers know them.
   const isToWriter = reply.reply.type === "errorReply" && reply.reply.detail === "id-reused";
   const listed = isToWriter ? ["details"] : ["stamps"];
   return pack(WORKER_REPLIES.encode({ ...reply, reply: replyFor(reply.reply, listed) }));

@@ -1,4 +1,7 @@
-/** Finds and keeps U+FEFF at the beginning of texts. msgpackr takes it for a byte order mark, and drops it from texts of more than 64 bytes. */
+/**
+ * Finds and keeps U+FEFF at the beginning of texts. msgpackr takes it for a byte order mark, and
+ * drops it from texts of more than 64 bytes.
+ */
 
 /** The bytes of the mark. */
 const [FIRST, SECOND, THIRD] = [0xef, 0xbb, 0xbf] as const;

@@ -13,17 +13,24 @@ import { scanMessage } from "./scan.js";
 
 export type { Plain };
 
-/** msgpackr puts results into shared buffers. A small result is copied out of a buffer larger than this. */
+/**
+ * msgpackr puts results into shared buffers. A small result is copied out of a buffer larger than
+ * this.
+ */
 const SHARED_BUFFER_BYTES_MAX = 65_536;
 
-/** Small copies share blocks of this size: one with a buffer of its own takes three times as long, and more memory. */
+/**
+ * Small copies share blocks of this size: one with a buffer of its own takes three times as long,
+ * and more memory.
+ */
 const BLOCK_BYTES = 2048;
 const SHARED_BYTES_MAX = 256;
 let block = new ArrayBuffer(BLOCK_BYTES);
 let blockBytesUsed = 0;
 
 /**
- * Encodes a value as msgpack. The caller owns the bytes; they may share a buffer with other results.
+ * Encodes a value as msgpack. The caller owns the bytes; they may share a buffer with other
+ * results.
  *
  * @example
  * pack([1, "a", null]) //=> Uint8Array.of(0x93, 0x01, 0xa1, 0x61, 0xc0)
@@ -34,10 +41,11 @@ export function pack(value: Plain): Uint8Array {
 }
 
 /**
- * Decodes what `pack` encoded. Byte arrays in the result may be views of `bytes`: copy those that outlive it.
+ * Decodes what `pack` encoded. Byte arrays in the result may be views of `bytes`: copy those that
+ * outlive it.
  *
- * @param options `scan: false` skips the check of the structure, for bytes that a checksum protects. Damage may then go
- * unnoticed and decode as other data.
+ * @param options `scan: false` skips the check of the structure, for bytes that a checksum
+ *   protects. Damage may then go unnoticed and decode as other data.
  * @throws {StructureError} if the bytes are not one value.
  */
 export function unpack(bytes: Uint8Array, options?: { readonly scan?: boolean }): Plain {
@@ -73,7 +81,10 @@ export function packFrame(value: Plain, frameBytesMax: number): Uint8Array {
   return frame;
 }
 
-/** Copies bytes that are a small part of a large buffer, so that keeping them keeps at most about twice their size. */
+/**
+ * Copies bytes that are a small part of a large buffer, so that keeping them keeps at most about
+ * twice their size.
+ */
 export function compact(bytes: Uint8Array): Uint8Array {
   return 2 * bytes.byteLength < bytes.buffer.byteLength ? new Uint8Array(bytes) : bytes;
 }

@@ -1,4 +1,7 @@
-/** What `#msgpack` is in Node: msgpackr, restricted to standard msgpack. `web.ts` writes the same bytes, and reads the same values. */
+/**
+ * What `#msgpack` is in Node: msgpackr, restricted to standard msgpack. `web.ts` writes the same
+ * bytes, and reads the same values.
+ */
 import { addExtension, Packr, RESERVE_START_SPACE, REUSE_BUFFER_MODE, Unpackr } from "msgpackr";
 import { type Plain, RawPlain } from "./plain.js";
 import { readAny } from "./read-any.js";
@@ -6,8 +9,8 @@ import { writeShort } from "./write-short.js";
 
 export { readShort } from "./read-short.js";
 
-// With these settings, msgpackr writes no extension types for plain data. Scans accept only integers that a number holds
-// exactly, so reading all of them as numbers loses nothing.
+// With these settings, msgpackr writes no extension types for plain data. Scans accept only
+// integers that a number holds exactly, so reading all of them as numbers loses nothing.
 const SETTINGS = {
   useRecords: false,
   moreTypes: false,
@@ -59,11 +62,15 @@ export function writeFrame(value: Plain, headerBytes: number): Uint8Array {
 /** Decodes scanned bytes. @param isMarked what the scan returned */
 export function readPlain(bytes: Uint8Array, isMarked: boolean): Plain {
   if (isMarked) return readAny(bytes);
-  // msgpackr sets a property on the array that it reads, and returns Buffers for a Node Buffer: so it gets a view of its own.
+  // msgpackr sets a property on the array that it reads, and returns Buffers for a Node Buffer: so
+  // it gets a view of its own.
   return unpackr.unpack(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)) as Plain;
 }
 
-/** In this mode, msgpackr makes no view of its own. The next result follows this one in the buffer, and does not replace it. */
+/**
+ * In this mode, msgpackr makes no view of its own. The next result follows this one in the buffer,
+ * and does not replace it.
+ */
 export function writePlain(value: Plain, options = 0): Uint8Array {
   const { buffer, byteOffset, start, end } = packr.pack(
     value,

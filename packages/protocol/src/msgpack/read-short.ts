@@ -1,7 +1,8 @@
 /**
  * Decodes short messages in one pass: checking, then decoding them takes twice as long.
  *
- * Knows only what messages usually consist of. It leaves all others, and so all invalid ones, to the scan, whose errors say what is wrong.
+ * Knows only what messages usually consist of. It leaves all others, and so all invalid ones, to
+ * the scan, whose errors say what is wrong.
  */
 import { SHORT_PEER_BYTES_MAX } from "./short-limits.js";
 import { decodeText } from "./marked-texts.js";
@@ -18,14 +19,17 @@ let at = 0;
 let end = 0;
 let depthMax = 0;
 
-/** Recently read texts of at most 31 bytes. Names and node ids come in every message, so most are found here. */
+/**
+ * Recently read texts of at most 31 bytes. Names and node ids come in every message, so most are
+ * found here.
+ */
 const texts = Array.from({ length: 512 }, () => "");
 /** Their bytes, as in messages: after one that has the length. */
 const textBytes = new Uint8Array(32 * texts.length);
 
 /**
- * Decodes exactly one msgpack value without maps and extensions. Byte arrays in the result are valid until the next call: copy
- * them with `compact` or `compactShared`.
+ * Decodes exactly one msgpack value without maps and extensions. Byte arrays in the result are
+ * valid until the next call: copy them with `compact` or `compactShared`.
  *
  * @param message at most `SHORT_PEER_BYTES_MAX` bytes
  * @param arraysMax how deep arrays may be nested

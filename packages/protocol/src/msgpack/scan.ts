@@ -1,9 +1,10 @@
 /**
  * Checks msgpack without decoding it: one pass, no recursion, and no allocation.
  *
- * Decoding what passes takes time and memory proportional to its bytes, and yields only what the limits allow. Without this
- * check, a hostile peer could make the decoder build RegExps, cyclic objects and record definitions, spend seconds on one
- * giant integer, or read different bytes as the same text.
+ * Decoding what passes takes time and memory proportional to its bytes, and yields only what the
+ * limits allow. Without this check, a hostile peer could make the decoder build RegExps, cyclic
+ * objects and record definitions, spend seconds on one giant integer, or read different bytes as
+ * the same text.
  *
  * @see https://github.com/msgpack/msgpack/blob/master/spec.md
  */
@@ -24,7 +25,9 @@ import { utf8Fault } from "./utf8.js";
 /** The most that `depthMax` may allow. */
 export const SCAN_DEPTH_LIMIT = 1024;
 
-/** The number of values still to come at each depth. Shared by all scans: none runs inside another. */
+/**
+ * The number of values still to come at each depth. Shared by all scans: none runs inside another.
+ */
 const expectedAt = new Uint32Array(SCAN_DEPTH_LIMIT + 1);
 /** The shape of the current array at each depth, if the scan knows its message. */
 const shapeAt: ArrayShape[] = [];
@@ -52,8 +55,8 @@ const NEGATIVE_FIXINT = 0xe0;
 const TIMESTAMP = 0xff;
 
 /**
- * Checks that the bytes are exactly one msgpack value within the limits: nil, booleans, integers up to 2^53 - 1, floats,
- * UTF-8 strings, binary, arrays, and the increments of `limits`. O(bytes).
+ * Checks that the bytes are exactly one msgpack value within the limits: nil, booleans, integers up
+ * to 2^53 - 1, floats, UTF-8 strings, binary, arrays, and the increments of `limits`. O(bytes).
  *
  * Does not compare the keys of a map, so two may be equal.
  *
@@ -66,8 +69,8 @@ export function scanStructure(bytes: Uint8Array, limits: ScanLimits): void {
 }
 
 /**
- * Like `scanStructure`, for a message of known shape. Rejects an unknown message at its code, and an array that the message
- * does not have at that array.
+ * Like `scanStructure`, for a message of known shape. Rejects an unknown message at its code, and
+ * an array that the message does not have at that array.
  *
  * @returns whether a long text starts with U+FEFF: see `marked-texts.ts`
  * @throws {UnknownMessageError} if the shape does not know the code.
@@ -85,7 +88,10 @@ export function scanMessage(
   let depth = 0;
   let items = 0;
   let isMarked = false;
-  /** Values still to come at all depths. Each takes at least a byte, so there cannot be more than bytes left. */
+  /**
+   * Values still to come at all depths. Each takes at least a byte, so there cannot be more than
+   * bytes left.
+   */
   let expected = 1;
   expectedAt[0] = 1;
   if (shape !== undefined) shapeAt[0] = tuple(shape);
@@ -107,7 +113,8 @@ export function scanMessage(
       if (shape !== undefined) shapeAt[depth + 1] = shapeOfArray(bytes, start, at, depth, children);
     } else {
       at = skipScalar(bytes, at, type, limits);
-      // Texts with a header of one byte are short. An empty text is no trap: after it, the bytes of the mark are invalid.
+      // Texts with a header of one byte are short. An empty text is no trap: after it, the bytes of
+      // the mark are invalid.
       if (type >= STR8 && isMark(bytes, start + 1 + (1 << (type - STR8)))) isMarked = true;
     }
     expected += children - 1;
@@ -124,7 +131,10 @@ export function scanMessage(
   return isMarked;
 }
 
-/** Returns the shape of the next array at this depth. @throws {ForbiddenTypeError} if the message has none there */
+/**
+ * Returns the shape of the next array at this depth.
+ * @throws {ForbiddenTypeError} if the message has none there
+ */
 function shapeOfArray(
   bytes: Uint8Array,
   start: number,
@@ -149,7 +159,9 @@ function codeAt(bytes: Uint8Array, at: number): number | undefined {
   return type >= UINT8 && type <= INT64 ? readUnsigned(bytes, at + 1, 1 << (type & 3)) : undefined;
 }
 
-/** Returns the start of the next value, for the types from 0xc0 to 0xdb. It may lie beyond the end. */
+/**
+ * Returns the start of the next value, for the types from 0xc0 to 0xdb. It may lie beyond the end.
+ */
 function skipScalar(bytes: Uint8Array, at: number, type: number, limits: ScanLimits): number {
   if (type === NIL || type === FALSE || type === TRUE) return at + 1;
   if (type >= BIN8 && type < EXT8) {

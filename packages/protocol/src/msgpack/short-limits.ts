@@ -1,4 +1,10 @@
-/** The longest message that is decoded without a scan. Each item takes at least a byte, so it never has too many items for any `ScanLimits`. */
+/**
+ * The longest message that is decoded without a scan. Each item takes at least a byte, so it never
+ * has too many items for any `ScanLimits`.
+ */
 export const SHORT_BYTES_MAX = 1024;
-/** The same between servers, whose limits are wider. Under load, one message has hundreds of operations. */
+/**
+ * The same between servers, whose limits are wider. Under load, one message has hundreds of
+ * operations.
+ */
 export const SHORT_PEER_BYTES_MAX = 65_536;

@@ -5,8 +5,8 @@
  */
 
 /**
- * Returns the text's length in bytes of UTF-8, or -1 if it has half a surrogate pair and so no UTF-8. O(length), no
- * allocation.
+ * Returns the text's length in bytes of UTF-8, or -1 if it has half a surrogate pair and so no
+ * UTF-8. O(length), no allocation.
  *
  * @example
  * utf8Length("né") //=> 3
@@ -28,7 +28,10 @@ export function utf8Length(text: string): number {
 /** In this mode, a pair of surrogates is one character. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/** Shortens the text to at most `bytesMax` bytes of UTF-8, and replaces lone surrogates by U+FFFD. O(length). */
+/**
+ * Shortens the text to at most `bytesMax` bytes of UTF-8, and replaces lone surrogates by U+FFFD.
+ * O(length).
+ */
 export function cutToBytes(text: string, bytesMax: number): string {
   let bytes = 0;
   let kept = "";
@@ -42,7 +45,8 @@ export function cutToBytes(text: string, bytesMax: number): string {
 }
 
 /**
- * Returns the position of the first invalid UTF-8 in `bytes[start, end)`, or -1. O(end - start), no allocation.
+ * Returns the position of the first invalid UTF-8 in `bytes[start, end)`, or -1. O(end - start), no
+ * allocation.
  *
  * Strict: rejects overlong forms, surrogates, and code points above U+10FFFF.
  */

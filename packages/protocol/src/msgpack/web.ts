@@ -1,4 +1,7 @@
-/** What `#msgpack` is in browsers and at the edge, where size counts more than speed. `node.ts` describes the exports. */
+/**
+ * What `#msgpack` is in browsers and at the edge, where size counts more than speed. `node.ts`
+ * describes the exports.
+ */
 import type * as Node from "./node.js";
 
 export { readAny as readPlain } from "./read-any.js";

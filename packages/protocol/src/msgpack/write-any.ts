@@ -1,4 +1,7 @@
-/** Encodes any plain data to the same bytes as msgpackr. It is slower, but adds a twentieth as much to a web page. */
+/**
+ * Encodes any plain data to the same bytes as msgpackr. It is slower, but adds a twentieth as much
+ * to a web page.
+ */
 import { RawPlain } from "./plain.js";
 
 /** Every host has it, though it is not part of the language. */
@@ -8,7 +11,10 @@ const encoder = new TextEncoder();
 const SHORT = 32;
 const scratch = new DataView(new ArrayBuffer(8));
 
-/** The first byte of the short form and how many numbers it holds; then those of the forms for 1, 2 and 4 bytes, 0 if there is none. */
+/**
+ * The first byte of the short form and how many numbers it holds; then those of the forms for 1, 2
+ * and 4 bytes, 0 if there is none.
+ */
 type Forms = readonly [short: number, count: number, one: number, two: number, four: number];
 
 /**

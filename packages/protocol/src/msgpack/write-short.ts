@@ -19,7 +19,8 @@ let at = 0;
 let end = 0;
 
 /**
- * Encodes a value as standard msgpack, behind some bytes that the caller fills. The caller owns the result.
+ * Encodes a value as standard msgpack, behind some bytes that the caller fills. The caller owns the
+ * result.
  *
  * @returns `undefined` for what only msgpackr can write
  */

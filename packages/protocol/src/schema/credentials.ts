@@ -1,4 +1,7 @@
-/** Credentials on the wire. Their codes and version stand where those of a hello stand: see `hello.ts`. */
+/**
+ * Credentials on the wire. Their codes and version stand where those of a hello stand: see
+ * `hello.ts`.
+ */
 import type {
   Challenge,
   ClientCredentials,

@@ -1,4 +1,7 @@
-/** Hellos on the wire. Their codes and the version's position never change, so that servers can always refuse another version. */
+/**
+ * Hellos on the wire. Their codes and the version's position never change, so that servers can
+ * always refuse another version.
+ */
 import type { ClientHello, Hello, KeyParts, Refusal, ServerHello } from "../messages/hello.js";
 import { integer, oneOf, prose, text, type Kind } from "./kind.js";
 import { node } from "./kind-causal.js";

@@ -1,6 +1,6 @@
 /**
- * Recently seen node ids. A cluster has few, and every message repeats them: this table checks each once, and keeps one
- * string of it however often it is decoded.
+ * Recently seen node ids. A cluster has few, and every message repeats them: this table checks each
+ * once, and keeps one string of it however often it is decoded.
  */
 import { isNodeId, type NodeId } from "@vclock/clock";
 
@@ -14,7 +14,10 @@ export class IdTable {
     return this.known.size;
   }
 
-  /** Returns the value as a node id, or `undefined` if it is not one. O(1) for an id in the table, else O(length). */
+  /**
+   * Returns the value as a node id, or `undefined` if it is not one. O(1) for an id in the table,
+   * else O(length).
+   */
   find(value: unknown): NodeId | undefined {
     const known = this.known.get(value);
     if (known !== undefined) return known;

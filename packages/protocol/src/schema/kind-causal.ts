@@ -1,8 +1,8 @@
 /**
  * Kinds for node ids, dots, version vectors and causal contexts.
  *
- * All are flat arrays of ids and counters, since every message has several. Reading three entries this way takes about half
- * the time of `@vclock/clock`'s compact bytes, at the same size.
+ * All are flat arrays of ids and counters, since every message has several. Reading three entries
+ * this way takes about half the time of `@vclock/clock`'s compact bytes, at the same size.
  */
 import {
   CausalContext,
@@ -58,7 +58,9 @@ export const dot: Kind<Dot> = {
   },
 };
 
-/** `[id, counter, id, counter, …]`, ids ascending. Other orders are accepted, repeated ids are not. */
+/**
+ * `[id, counter, id, counter, …]`, ids ascending. Other orders are accepted, repeated ids are not.
+ */
 export const versionVector: Kind<VersionVector> = {
   label: "version vector",
   shape: FLAT,
@@ -75,7 +77,9 @@ export const versionVector: Kind<VersionVector> = {
   decode: (plain) => vectorOf(arrayOf(plain)),
 };
 
-/** Like a version vector, but counts events instead of updates. Has at most `entriesMax` entries. */
+/**
+ * Like a version vector, but counts events instead of updates. Has at most `entriesMax` entries.
+ */
 export function vectorClock(entriesMax: number = Number.POSITIVE_INFINITY): Kind<VectorClock> {
   const label = Number.isFinite(entriesMax)
     ? `vector clock of 0…${entriesMax} entries`
@@ -96,7 +100,10 @@ export function vectorClock(entriesMax: number = Number.POSITIVE_INFINITY): Kind
   };
 }
 
-/** `[version vector, [[id, counter, counter, …], …]]`: the cut, then the single dots beyond it, grouped by id. */
+/**
+ * `[version vector, [[id, counter, counter, …], …]]`: the cut, then the single dots beyond it,
+ * grouped by id.
+ */
 export const causalContext: Kind<CausalContext> = {
   label: "context",
   shape: tuple(FLAT, listOf(FLAT)),
@@ -119,7 +126,10 @@ function checkNode(value: unknown): NodeId {
   return id;
 }
 
-/** The last vector that was decoded, and its items. A reply often has the same one twice, and so have the replies to reads. */
+/**
+ * The last vector that was decoded, and its items. A reply often has the same one twice, and so
+ * have the replies to reads.
+ */
 let last: readonly [readonly unknown[], VersionVector] = [[], VersionVector.empty];
 
 function vectorOf(items: readonly unknown[]): VersionVector {

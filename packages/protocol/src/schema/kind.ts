@@ -1,6 +1,6 @@
 /**
- * Kinds of fields. Each kind defines in one place what a field may hold, how it is written as plain msgpack data, and how it
- * is read and checked. Messages are tables of kinds: see this folder.
+ * Kinds of fields. Each kind defines in one place what a field may hold, how it is written as plain
+ * msgpack data, and how it is read and checked. Messages are tables of kinds: see this folder.
  *
  * Encoding checks as strictly as decoding.
  */
@@ -29,11 +29,14 @@ export interface FieldDescription {
 /**
  * Converts a field between memory (`T`) and the wire (`Plain`).
  *
- * `encode` and `decode` are properties, not methods, so that the compiler rejects a kind for `A` where a field holds `A |
- * undefined`.
+ * `encode` and `decode` are properties, not methods, so that the compiler rejects a kind for `A`
+ * where a field holds `A | undefined`.
  */
 export interface Kind<T> extends KindDescription {
-  /** Its array on the wire; `undefined` for a scalar. Long messages with other arrays are rejected before they are decoded. */
+  /**
+   * Its array on the wire; `undefined` for a scalar. Long messages with other arrays are rejected
+   * before they are decoded.
+   */
   readonly shape?: Shape | undefined;
   /** @throws {Mismatch} */
   readonly encode: (value: T) => Plain;
@@ -41,7 +44,9 @@ export interface Kind<T> extends KindDescription {
   readonly decode: (plain: unknown) => T;
 }
 
-/** A value that does not match its kind. Becomes a `ShapeError` once message and field are known. */
+/**
+ * A value that does not match its kind. Becomes a `ShapeError` once message and field are known.
+ */
 export class Mismatch extends Error {
   /** From the innermost to the outermost. */
   readonly path: (string | number)[] = [];
@@ -103,7 +108,10 @@ export function text(bytesMin: number, bytesMax: number): Kind<string> {
   return { ...kind, decode: decodeText(kind, bytesMin, bytesMax) };
 }
 
-/** A decoded text is well-formed, and a unit of it has at most three bytes: those of a short one need no counting. */
+/**
+ * A decoded text is well-formed, and a unit of it has at most three bytes: those of a short one
+ * need no counting.
+ */
 function decodeText(
   kind: Kind<string>,
   bytesMin: number,

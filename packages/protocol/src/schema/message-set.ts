@@ -75,7 +75,10 @@ export class MessageSet<M extends object> {
     return converter.decode(plain);
   }
 
-  /** Returns the arrays of messages with this code. @throws {UnknownMessageError} if this set has none. */
+  /**
+   * Returns the arrays of messages with this code.
+   * @throws {UnknownMessageError} if this set has none.
+   */
   readonly shape = (code: number | undefined): ArrayShape => {
     const shape = this.shapes.get(code);
     if (shape === undefined) throw new UnknownMessageError(this.label, code);
@@ -121,7 +124,10 @@ function converterOf<M extends object>(entry: MessageEntry): Converter<M> {
   };
 }
 
-/** Creates an object with the message's constants. Not `{ ...constants }`: adding to a spread object is thirty times slower. */
+/**
+ * Creates an object with the message's constants. Not `{ ...constants }`: adding to a spread object
+ * is thirty times slower.
+ */
 function begin({ constants }: MessageEntry): object {
   const target: Record<string, string> = {};
   for (const name in constants) target[name] = constants[name] as string;

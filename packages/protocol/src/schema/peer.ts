@@ -1,4 +1,7 @@
-/** Messages between servers on the wire. The codes, and the order of fields and names, are the wire format: see `MESSAGES.md`. */
+/**
+ * Messages between servers on the wire. The codes, and the order of fields and names, are the wire
+ * format: see `MESSAGES.md`.
+ */
 import { boolean, key, list, oneOf, optional, pair, text, type Kind } from "./kind.js";
 import { dot, node, vectorClock, versionVector } from "./kind-causal.js";
 import { RUN_BYTES_MAX, STAMP_ENTRIES_MAX } from "../limits.js";

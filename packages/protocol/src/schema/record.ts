@@ -1,15 +1,23 @@
-/** Converts records and messages to arrays of their fields, in the order of the table that describes them. */
+/**
+ * Converts records and messages to arrays of their fields, in the order of the table that describes
+ * them.
+ */
 import { arrayOf, Mismatch, within, type Kind } from "./kind.js";
 import type { Plain } from "../msgpack/msgpack.js";
 import { tuple } from "./shape.js";
 
-/** A kind for every property of `T`; the compiler reports missing ones. Their order is that on the wire. */
+/**
+ * A kind for every property of `T`; the compiler reports missing ones. Their order is that on the
+ * wire.
+ */
 export type Fields<T> = { readonly [K in keyof T]-?: Kind<T[K]> };
 
 /**
- * The conversion of a frequent record or message, written out for its fields: three times as fast as the loop over the table.
+ * The conversion of a frequent record or message, written out for its fields: three times as fast
+ * as the loop over the table.
  *
- * It need not tell which field is wrong. If it throws, the loop runs, and throws an error that does.
+ * It need not tell which field is wrong. If it throws, the loop runs, and throws an error that
+ * does.
  */
 export interface Direct<T> {
   /** @param code a message's code, the first item */
@@ -22,7 +30,10 @@ export interface MessageSpec<T, M = T> {
   /** The first item of the array on the wire. Never reused for another message. */
   readonly code: number;
   readonly fields: Fields<T>;
-  /** Fields that follow by name if they have a value, and that a reader skips if it does not know them. Scalars only. */
+  /**
+   * Fields that follow by name if they have a value, and that a reader skips if it does not know
+   * them. Scalars only.
+   */
   readonly optional?: object;
   readonly direct?: Direct<M>;
 }
@@ -111,7 +122,11 @@ export function decodeFields(
   return target;
 }
 
-/** Appends the optional fields that have a value as one array, `[name, value, name, value, …]`, unless none has. @throws {Mismatch} */
+/**
+ * Appends the optional fields that have a value as one array, `[name, value, name, value, …]`,
+ * unless none has.
+ * @throws {Mismatch}
+ */
 export function encodeOptional(target: Plain[], fields: readonly Field[], value: object): Plain[] {
   const values = value as Readonly<Record<string, unknown>>;
   const present = fields.filter(({ name }) => values[name] !== undefined);
@@ -120,7 +135,10 @@ export function encodeOptional(target: Plain[], fields: readonly Field[], value:
   return target;
 }
 
-/** Sets the optional fields of `target` that are among `pairs`, and skips unknown names. @throws {Mismatch} */
+/**
+ * Sets the optional fields of `target` that are among `pairs`, and skips unknown names.
+ * @throws {Mismatch}
+ */
 export function decodeOptional(
   target: object,
   fields: readonly Field[],

@@ -1,4 +1,7 @@
-/** Requests on the wire. The codes, and the order of fields and names, are the wire format: see `MESSAGES.md`. */
+/**
+ * Requests on the wire. The codes, and the order of fields and names, are the wire format: see
+ * `MESSAGES.md`.
+ */
 import {
   type Addition,
   type ChangesRequest,
@@ -151,7 +154,10 @@ const keyChange = record<KeyChange>("key change", {
   ttlMs: optional(ttlMs),
 });
 
-/** The same types with all fields, under codes of their own. Only for servers that have accepted {@link FULL_CREDENTIALS_VERSION}. */
+/**
+ * The same types with all fields, under codes of their own. Only for servers that have accepted
+ * {@link FULL_CREDENTIALS_VERSION}.
+ */
 const fullRequests: {
   readonly readFull: FullSpec<ReadRequest>;
   readonly updateFull: FullSpec<Omit<UpdateRequest, "writer">>;
@@ -232,7 +238,10 @@ const receiptRequests = {
   changesWithReceipts: { code: 29, fields: { ...fullRequests.changesFull.fields, device } },
 };
 
-/** The names in {@link fullRequests}. A text that is put together for each message takes longer to look up. */
+/**
+ * The names in {@link fullRequests}. A text that is put together for each message takes longer to
+ * look up.
+ */
 const FULL_NAMES: { readonly [T in ClientRequest["type"]]?: keyof typeof fullRequests } = {
   read: "readFull",
   update: "updateFull",

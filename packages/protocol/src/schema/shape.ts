@@ -1,6 +1,7 @@
 /**
- * The positions and lengths of a message's arrays, derived from the tables in this folder. A scan rejects other arrays
- * before anything is decoded, because an empty array takes one byte on the wire and an object in memory.
+ * The positions and lengths of a message's arrays, derived from the tables in this folder. A scan
+ * rejects other arrays before anything is decoded, because an empty array takes one byte on the
+ * wire and an object in memory.
  */
 
 /** An array of a message. */
@@ -8,15 +9,18 @@ export interface ArrayShape {
   /** The number of items; `undefined` for any number. */
   readonly length: number | undefined;
   /**
-   * The arrays among its items, by position; `undefined` for a scalar. If `length` is `undefined`, the first applies to all
-   * items.
+   * The arrays among its items, by position; `undefined` for a scalar. If `length` is `undefined`,
+   * the first applies to all items.
    */
   readonly items: readonly (Shape | undefined)[];
   /** Of a message: the same array with optional fields at its end. */
   readonly extended?: ArrayShape;
 }
 
-/** An array, or a function from a message's code to its array. @throws {UnknownMessageError} for an unknown code */
+/**
+ * An array, or a function from a message's code to its array.
+ * @throws {UnknownMessageError} for an unknown code
+ */
 export type Shape = ArrayShape | ((code: number | undefined) => ArrayShape);
 
 /** An array of exactly these items. */

@@ -24,7 +24,10 @@ export const phase: Kind<Phase> = oneOf(PHASES);
 /** A value that a server receives. Small ones share buffers. */
 export const value: Kind<Value> = valueKind(sharedBinary);
 
-/** A value that a client receives. Its bytes may have a buffer of their own, which programs may give away. */
+/**
+ * A value that a client receives. Its bytes may have a buffer of their own, which programs may give
+ * away.
+ */
 export const receivedValue: Kind<Value> = valueKind(binary);
 
 /** A value on its way from store to store. */

@@ -1,10 +1,14 @@
-/** Finds in a JSON text what `JSON.parse` would lose. Strings are skipped by hand: a pattern for them overflows the stack on long ones. */
+/**
+ * Finds in a JSON text what `JSON.parse` would lose. Strings are skipped by hand: a pattern for
+ * them overflows the stack on long ones.
+ */
 
 /** All that matters outside of strings. */
 const MARK = /["{}[\],]/g;
 
 /**
- * Finds a field that an object in a JSON text has twice. `JSON.parse` keeps only the last one, without an error. O(length).
+ * Finds a field that an object in a JSON text has twice. `JSON.parse` keeps only the last one,
+ * without an error. O(length).
  *
  * @param json valid JSON
  * @returns the name of the first such field; `undefined` if there is none
@@ -42,7 +46,8 @@ export function repeatedField(json: string): string | undefined {
 }
 
 /**
- * Replaces the numbers in a JSON text, but not the digits in its strings. O(length), even if the text is not valid JSON.
+ * Replaces the numbers in a JSON text, but not the digits in its strings. O(length), even if the
+ * text is not valid JSON.
  *
  * @example
  * replaceNumbers('[1, "2"]', (number) => `${number}0`) //=> '[10, "2"]'
@@ -66,9 +71,11 @@ export function replaceNumbers(json: string, replace: (number: string) => string
 }
 
 /**
- * Finds the first number in a JSON text that `JSON.parse` would change: an integer that it rounds, or a number that becomes infinite.
+ * Finds the first number in a JSON text that `JSON.parse` would change: an integer that it rounds,
+ * or a number that becomes infinite.
  *
- * @param acceptsPrinted accepts a large double as JavaScript prints it, with zeros in place of its last digits
+ * @param acceptsPrinted accepts a large double as JavaScript prints it, with zeros in place of its
+ *   last digits
  */
 export function inexactNumber(json: string, acceptsPrinted: boolean): string | undefined {
   if (!/\d{16}|[eE]\+?\d{3}/.test(json)) return undefined;

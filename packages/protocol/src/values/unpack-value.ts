@@ -1,8 +1,8 @@
 /**
  * Decodes msgpack values that any program may have written, in one pass that checks and builds.
  *
- * msgpackr's decoder would build classes and cycles from extensions, rename `__proto__`, accept invalid UTF-8, and lose which
- * integers were written with 64 bits.
+ * msgpackr's decoder would build classes and cycles from extensions, rename `__proto__`, accept
+ * invalid UTF-8, and lose which integers were written with 64 bits.
  *
  * @see https://github.com/msgpack/msgpack/blob/master/spec.md
  */
@@ -35,8 +35,9 @@ const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 /**
  * Decodes a stored value with the tag `msgpack` to plain data.
  *
- * Maps become plain objects, where `__proto__` is a property like any other. Integers of 64 bits become bigints, timestamps
- * become dates, and binary data is copied. Time and memory are bounded by the length of `bytes`.
+ * Maps become plain objects, where `__proto__` is a property like any other. Integers of 64 bits
+ * become bigints, timestamps become dates, and binary data is copied. Time and memory are bounded
+ * by the length of `bytes`.
  *
  * @throws {StructureError} if the bytes are not one plain value, nested at most 128 deep
  * @example
@@ -46,14 +47,20 @@ export function unpackValue(bytes: Uint8Array): unknown {
   return new ValueReader(bytes, true).whole();
 }
 
-/** Throws what {@link unpackValue} would throw, but builds nothing. @returns how many items, names and field values it has, at all depths */
+/**
+ * Throws what {@link unpackValue} would throw, but builds nothing.
+ * @returns how many items, names and field values it has, at all depths
+ */
 export function checkPacked(bytes: Uint8Array): number {
   const reader = new ValueReader(bytes, false);
   reader.whole();
   return reader.parts;
 }
 
-/** Calls back with the start and the end of each item of a packed array. @throws {StructureError} */
+/**
+ * Calls back with the start and the end of each item of a packed array.
+ * @throws {StructureError}
+ */
 export function forEachItem(array: Uint8Array, visit: (start: number, end: number) => void): void {
   const reader = new ValueReader(array, false);
   reader.at = array[0] === 0xdd ? 5 : array[0] === 0xdc ? 3 : 1;
@@ -174,7 +181,9 @@ class ValueReader {
     return object;
   }
 
-  /** Each part takes at least a byte, so an impossible length is rejected before any part is read. */
+  /**
+   * Each part takes at least a byte, so an impossible length is rejected before any part is read.
+   */
   #nest(parts: number, depth: number): void {
     if (depth >= VALUE_DEPTH_MAX) throw new TooDeepError(this.at, VALUE_DEPTH_MAX);
     if (parts > this.#bytes.length - this.at) throw new TruncatedError(this.at);

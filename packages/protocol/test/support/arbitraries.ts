@@ -1,6 +1,6 @@
 /**
- * Any message of each type, for property tests. Written from the TypeScript types, not from the schema, so that a mistake in
- * the schema is found.
+ * Any message of each type, for property tests. Written from the TypeScript types, not from the
+ * schema, so that a mistake in the schema is found.
  */
 import {
   CausalContext,
@@ -64,7 +64,10 @@ const maybe = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>
 const some = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T[]> =>
   fc.array(arbitrary, { maxLength: 4 });
 
-/** Longer than what msgpackr reads byte by byte, and with a first character that a `TextDecoder` may leave out. */
+/**
+ * Longer than what msgpackr reads byte by byte, and with a first character that a `TextDecoder` may
+ * leave out.
+ */
 const MARKED_TEXT = `\uFEFF${"é".repeat(40)}`;
 
 export const key: fc.Arbitrary<string> = fc.oneof(

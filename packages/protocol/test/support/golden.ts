@@ -1,6 +1,6 @@
 /**
- * One message of each type, and the plain data it is on the wire, written by hand from the README. The bytes are in
- * `testdata/golden.json`, and never change while the protocol version does not.
+ * One message of each type, and the plain data it is on the wire, written by hand from the README.
+ * The bytes are in `testdata/golden.json`, and never change while the protocol version does not.
  */
 import { CausalContext, dot, VersionVector } from "@vclock/clock";
 import type { ClientRequest, Hello, PeerFrame, PeerMessage, Refusal } from "../../src/index.js";

@@ -1,4 +1,7 @@
-/** Describes the schema as a Markdown document: all messages, records and limits, for clients in other languages. */
+/**
+ * Describes the schema as a Markdown document: all messages, records and limits, for clients in
+ * other languages.
+ */
 import type { FieldDescription, KindDescription } from "../../src/schema/kind.js";
 import * as limits from "../../src/limits.js";
 import { LOG_ENTRIES } from "../../src/messages/log-entry.js";

@@ -1,6 +1,6 @@
 /**
- * A second opinion on msgpack: the obvious recursive reader of the specification, slow and without limits. It shares no code
- * with what it judges.
+ * A second opinion on msgpack: the obvious recursive reader of the specification, slow and without
+ * limits. It shares no code with what it judges.
  */
 
 /** Anything that is wrong with the bytes. */

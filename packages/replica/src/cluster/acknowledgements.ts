@@ -1,5 +1,6 @@
 /**
- * Updates and deletes that wait for the disk, and for as many peers as their level needs. A peer acknowledges with its durable clock.
+ * Updates and deletes that wait for the disk, and for as many peers as their level needs. A peer
+ * acknowledges with its durable clock.
  */
 import type { Consistency } from "@vclock/protocol";
 import type { WriteRequest } from "@vclock/protocol/internal";

@@ -1,5 +1,6 @@
 /**
- * Turns a client's update or delete into an operation: gives it a dot, and finds out what it supersedes.
+ * Turns a client's update or delete into an operation: gives it a dot, and finds out what it
+ * supersedes.
  *
  * @see SPEC.md R-1
  */
@@ -42,9 +43,11 @@ export class Coordinator {
   }
 
   /**
-   * Applies an update, or a delete without a value, and sends it to the other servers once it is durable.
+   * Applies an update, or a delete without a value, and sends it to the other servers once it is
+   * durable.
    *
-   * @param given what the writer has seen, which this server's clock covers; this server's clock if it is left out
+   * @param given what the writer has seen, which this server's clock covers; this server's clock if
+   *   it is left out
    * @param author of a client's update, for its stamp
    * @param before the key's container now
    */
@@ -101,7 +104,10 @@ export class Coordinator {
     return { dot, context: seen, container };
   }
 
-  /** Applies several changes of different keys, or none. They become durable, and reach each server, together. */
+  /**
+   * Applies several changes of different keys, or none. They become durable, and reach each server,
+   * together.
+   */
   coordinateAll(
     changes: readonly Change[],
     authorAt: (at: number) => Author,
@@ -130,7 +136,10 @@ export class Coordinator {
     return { ...first, dot, group: { first: first.dot, others } };
   }
 
-  /** Applies a request and then its receipt, as one group. @param apply makes the changes of the request, or none */
+  /**
+   * Applies a request and then its receipt, as one group.
+   * @param apply makes the changes of the request, or none
+   */
   withReceipt(next: NewReceipt, apply: () => Coordinated | Excess): Coordinated | Excess {
     const { state } = this.#core;
     const begin = state.batch.operations.length;
@@ -165,7 +174,8 @@ export class Coordinator {
     if ("code" in outcome) return outcome;
     const stored = outcome.container.find(({ dot }) => dot === outcome.dot);
     if (stored !== undefined) rememberPart(stored.value, next.part, next.expiry);
-    // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.
+    // The reply shows the sum, so its context covers all of it: an update with this context
+    // replaces the counter.
     return { ...outcome, context: contextOf(outcome.container) };
   }
 

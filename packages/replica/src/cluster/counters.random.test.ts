@@ -1,4 +1,7 @@
-/** SPEC.md R-15: servers die, also during increments, and come back much later. Clients repeat their increments elsewhere, and each counts once. */
+/**
+ * SPEC.md R-15: servers die, also during increments, and come back much later. Clients repeat their
+ * increments elsewhere, and each counts once.
+ */
 import { expect, it } from "vitest";
 import { additionOf, numbers } from "../../test/support/changes.js";
 import { Cluster } from "../../test/support/cluster.js";
@@ -13,7 +16,10 @@ class Run {
   readonly #pick: (count: number) => number;
   readonly #cluster: Cluster;
   readonly #newest: number;
-  /** Whether servers also lose each other. Both sides may then get the same increment at any time, so they must forget none. */
+  /**
+   * Whether servers also lose each other. Both sides may then get the same increment at any time,
+   * so they must forget none.
+   */
   readonly #isDivided: boolean;
   /** How many messages are on their way all the time. */
   readonly #lag: number;
@@ -60,7 +66,10 @@ class Run {
     } else this.#add();
   }
 
-  /** Before a server that is back can die again, it has everything, and the others know that. Else increments can count twice. */
+  /**
+   * Before a server that is back can die again, it has everything, and the others know that. Else
+   * increments can count twice (R-15).
+   */
   #meet(): void {
     if (this.#isDivided) return;
     const { world } = this.#cluster;

@@ -9,7 +9,10 @@ import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
 
-/** The most time that a request keeps for the way back of its answer: if the peer cannot carry it out, the client learns why. */
+/**
+ * The most time that a request keeps for the way back of its answer: if the peer cannot carry it
+ * out, the client learns why.
+ */
 const RETURN_MS = 100;
 
 export class Forwards {
@@ -30,7 +33,8 @@ export class Forwards {
     const asked = withTimeLeft(waiting.request, waiting.deadlineMs - (nowMs + returnMs));
     const plain = withoutTtls(asked);
     const needed = needsReceipts(asked) ? "receipts" : "full";
-    // A request that was forwarded once stays here, or it might go round in a circle. So does one that older servers do not know.
+    // A request that was forwarded once stays here, or it might go round in a circle. So does one
+    // that older servers do not know.
     if (waiting.origin.type !== "client" || (needed === "full" && needsFullRequest(plain)))
       return false;
     const serving = this.#members.serving();

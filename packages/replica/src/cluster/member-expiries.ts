@@ -1,7 +1,7 @@
 /**
- * The server that coordinated an update deletes its value, by the clock that gave the value its time. If it is away, the first of the others
- * does, but not before it has been away, and the value here, for as long as the value was to stay. So the time is over then, whatever the
- * clocks show.
+ * The server that coordinated an update deletes its value, by the clock that gave the value its
+ * time. If it is away, the first of the others does, but not before it has been away, and the value
+ * here, for as long as the value was to stay. So the time is over then, whatever the clocks show.
  *
  * @see SPEC.md R-13
  */

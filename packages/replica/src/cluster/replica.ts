@@ -1,8 +1,10 @@
 /**
- * A replica: it takes requests, messages and time, and returns what to store, what to send and what to answer.
+ * A replica: it takes requests, messages and time, and returns what to store, what to send and what
+ * to answer.
  *
- * Everything that touches a socket, a disk, a clock or a random number is outside. One step takes any number of inputs; their
- * changes go into one batch. What depends on that batch comes out of a later step, after `durable`.
+ * Everything that touches a socket, a disk, a clock or a random number is outside. One step takes
+ * any number of inputs; their changes go into one batch. What depends on that batch comes out of a
+ * later step, after `durable`.
  *
  * @example
  * const replica = Replica.open(config, store);
@@ -121,7 +123,8 @@ export class Replica {
   }
 
   /**
-   * Bytes of the values that a read of the key would return now, so that a server can make room before it passes the read on.
+   * Bytes of the values that a read of the key would return now, so that a server can make room
+   * before it passes the read on.
    *
    * @throws StoreReadError
    */
@@ -130,7 +133,8 @@ export class Replica {
   }
 
   /**
-   * Answers a read at level `one` without a step, if it depends on nothing but what is on disk here.
+   * Answers a read at level `one` without a step, if it depends on nothing but what is on disk
+   * here.
    *
    * @returns `undefined` for a read that needs a step: pass it on as an input
    * @throws InvariantError on a bug
@@ -144,7 +148,8 @@ export class Replica {
    * Takes inputs, and returns what the caller must do.
    *
    * @param nowMs of a clock that never goes back; where it begins does not matter.
-   * @throws InvariantError on a bug, StoreError when the store fails outside of a single request. The caller stops the process.
+   * @throws InvariantError on a bug, StoreError when the store fails outside of a single request.
+   *   The caller stops the process.
    */
   step(nowMs: number, inputs: readonly Input[]): Effects {
     beginStep(this.#core, nowMs);
@@ -307,7 +312,8 @@ export class Replica {
   }
 
   /**
-   * While no batch is out, the store shows exactly the durable cut: the time for everything that walks it.
+   * While no batch is out, the store shows exactly the durable cut: the time for everything that
+   * walks it.
    *
    * @returns the next batch
    */

@@ -71,7 +71,10 @@ export class Requests extends RequestFlow {
     if (waiting !== undefined) this.table.finish(waiting, { ...reply, id: waiting.request.id });
   }
 
-  /** A peer's connection is gone. Whether it made the writes that were forwarded to it is unknown; reads are tried again. */
+  /**
+   * A peer's connection is gone. Whether it made the writes that were forwarded to it is unknown;
+   * reads are tried again.
+   */
   peerGone(peer: string): void {
     for (const waiting of this.#forwards.peerGone(peer)) {
       if (isWrite(waiting.request)) this.table.failTimedOut(waiting);
@@ -79,7 +82,10 @@ export class Requests extends RequestFlow {
     }
   }
 
-  /** Gives back the clients' requests about which nothing was done yet: another replica can take them. */
+  /**
+   * Gives back the clients' requests about which nothing was done yet: another replica can take
+   * them.
+   */
   release(): RequestInput[] {
     const released: RequestInput[] = [];
     for (const waiting of this.table) {

@@ -1,8 +1,10 @@
 /**
- * Reads at `quorum` and `all`: rounds that ask the other servers for their clocks. A repeated write joins one as a read does (R-17).
+ * Reads at `quorum` and `all`: rounds that ask the other servers for their clocks. A repeated write
+ * joins one as a read does (R-17).
  *
- * A round serves every read that waits when it begins. It asks as many members as its reads need, and the others only when that takes
- * long. A read is answered from this server's state as soon as its durable clock covers those of as many others as the level needs.
+ * A round serves every read that waits when it begins. It asks as many members as its reads need,
+ * and the others only when that takes long. A read is answered from this server's state as soon as
+ * its durable clock covers those of as many others as the level needs.
  *
  * @see SPEC.md P-5
  */
@@ -21,7 +23,10 @@ interface Round {
   reads: WaitingRequest[];
 }
 
-/** After this time a round asks the other members too, and the next one begins: questions or answers may be lost. */
+/**
+ * After this time a round asks the other members too, and the next one begins: questions or answers
+ * may be lost.
+ */
 const COLLECTING_MS_MAX = 20;
 
 const NEXT_ROUND: Wait = { type: "round", answered: () => [] };
@@ -34,7 +39,10 @@ export class Rounds {
   #next: WaitingRequest[] = [];
   #lastId = 0;
   #latest: Round | undefined;
-  /** The position of the member that is asked first. Each server starts with another one, and leaves one that is slow. */
+  /**
+   * The position of the member that is asked first. Each server starts with another one, and leaves
+   * one that is slow.
+   */
   #first: number;
 
   /** @param answer replies to a read; `answered` names the members whose clocks arrived */

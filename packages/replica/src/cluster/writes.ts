@@ -109,7 +109,10 @@ export class Writes {
     return coordinator.withReceipt(next, () => this.#coordinate(waiting, request));
   }
 
-  /** Until its receipts are on enough disks, a repeat is decided again in each step: their batch may be refused. */
+  /**
+   * Until its receipts are on enough disks, a repeat is decided again in each step: their batch may
+   * be refused.
+   */
   #answerRepeat(waiting: WaitingRequest, request: WriteRequest, { receipt, isIn }: Repeat): void {
     const { core, table, members } = this.#deps;
     const holders = members.others.filter((member) => isIn(members.has(member)));

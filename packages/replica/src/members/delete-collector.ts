@@ -1,6 +1,6 @@
 /**
- * Forgets deletes: those that every member has and, past a bound, the oldest. The delete horizon covers what was forgotten, so a
- * member that turns out to lack it compares key by key.
+ * Forgets deletes: those that every member has and, past a bound, the oldest. The delete horizon
+ * covers what was forgotten, so a member that turns out to lack it compares key by key.
  *
  * @see SPEC.md R-5
  */
@@ -9,7 +9,10 @@ import type { Core } from "../state/core.js";
 import { counterOfDotKey, dotRange, fromUtf8, Table } from "../state/layout/keyspace.js";
 import type { Members } from "./members.js";
 
-/** How many deletes one batch forgets while they are within their limit. Requests wait for that batch. */
+/**
+ * How many deletes one batch forgets while they are within their limit. Requests wait for that
+ * batch.
+ */
 const FORGOTTEN_MAX = 256;
 
 export class DeleteCollector {
@@ -49,7 +52,10 @@ export class DeleteCollector {
     this.#doneUntil = VersionVector.empty;
   };
 
-  /** An equal share from each node, its oldest first: nothing here tells which node's deletes are older. */
+  /**
+   * An equal share from each node, its oldest first: nothing here tells which node's deletes are
+   * older.
+   */
   #forgetOldest(count: number): void {
     const { state } = this.#core;
     const { clock } = state.durable;

@@ -8,7 +8,10 @@ import type { Once } from "./once.js";
 
 /** How many replaced boot ids of a peer are kept, to notice one that comes back. */
 const REPLACED_BOOTS_MAX = 32;
-/** A connection accepted late can bring a replaced boot id back once, though its process is dead. Not twice. */
+/**
+ * A connection accepted late can bring a replaced boot id back once, though its process is dead.
+ * Not twice.
+ */
 const RETURNS_OF_A_DUPLICATE = 2;
 
 export interface Connection {
@@ -21,7 +24,10 @@ export interface Connection {
   announced: boolean;
   /** This server has announced itself: the peer takes what is sent after that. */
   told: boolean;
-  /** The numbers of the requests that it forwarded: each is carried out once, however often it arrives. */
+  /**
+   * The numbers of the requests that it forwarded: each is carried out once, however often it
+   * arrives.
+   */
   readonly forwards: Once;
 }
 
@@ -69,7 +75,10 @@ export class Member {
     this.clockDue = true;
   };
 
-  /** Whether it did not list a feature when it last connected. False until it has connected to this process. */
+  /**
+   * Whether it did not list a feature when it last connected. False until it has connected to this
+   * process.
+   */
   lacks(capability: Capability): boolean {
     const listed = this.connection?.capabilities ?? this.#lastCapabilities;
     return listed !== undefined && !supports(listed, capability);
@@ -118,8 +127,8 @@ export class Member {
   /**
    * Notes the boot id of the process that is connected now.
    *
-   * @returns whether the member's id answers from two places: a boot id came back twice after another had replaced it, and no
-   *   process starts twice under one boot id.
+   * @returns whether the member's id answers from two places: a boot id came back twice after
+   *   another had replaced it, and no process starts twice under one boot id.
    */
   replaceBoot(boot: string): boolean {
     const before = this.#lastBoot;

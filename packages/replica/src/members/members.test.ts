@@ -165,7 +165,10 @@ describe("two servers that have retired each other's ids (R-7)", () => {
     return cluster;
   }
 
-  /** The server that sets its data aside if `name` gets its announcement first. On a real network, both can arrive. */
+  /**
+   * The server that sets its data aside if `name` gets its announcement first. On a real network,
+   * both can arrive.
+   */
   function endsFirst({ world }: Cluster, name: string): readonly string[] {
     const flights = world.flights.splice(0);
     expect(flights.map(({ to }) => to).sort()).toEqual(["s1", "s2"]);

@@ -31,7 +31,10 @@ export class Members {
     return consistency === "all" ? this.count : majority(this.count);
   }
 
-  /** How many of the others a new incarnation must pull from: at least one of them took part in each acknowledged update. */
+  /**
+   * How many of the others a new incarnation must pull from: at least one of them took part in each
+   * acknowledged update.
+   */
   get toConsult(): number {
     return Math.min(this.count - this.needed("quorum") + 1, this.others.length);
   }
@@ -77,7 +80,10 @@ export class Members {
     for (const member of this.others) member.announcementDue = true;
   }
 
-  /** What a member is known to have on disk. It may leave a finalised id out of its clock, and then has all of it. */
+  /**
+   * What a member is known to have on disk. It may leave a finalised id out of its clock, and then
+   * has all of it.
+   */
   has({ watermark }: Member): VersionVector {
     const { closed } = this.#core.state.identity;
     return closed.size === 0 ? watermark : watermark.merge(closed);
@@ -92,7 +98,10 @@ export class Members {
     return common;
   }
 
-  /** By name: the last operation of this server that the member had when everything that it had was here. -1 if none is known. */
+  /**
+   * By name: the last operation of this server that the member had when everything that it had was
+   * here. -1 if none is known.
+   */
   seen(): ReadonlyMap<string, number> {
     const { open, identity } = this.#core.state;
     return new Map(

@@ -1,4 +1,7 @@
-/** Notes which numbers of a growing sequence have arrived, in any order. Bounded: a number far behind the newest counts as arrived. */
+/**
+ * Notes which numbers of a growing sequence have arrived, in any order. Bounded: a number far
+ * behind the newest counts as arrived.
+ */
 const WINDOW = 4_096;
 
 export class Once {

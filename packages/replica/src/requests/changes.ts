@@ -1,8 +1,10 @@
 /**
- * Tells clients what changed beyond a clock: the keys of all operations that it does not cover, as they are now.
+ * Tells clients what changed beyond a clock: the keys of all operations that it does not cover, as
+ * they are now.
  *
- * What an update superseded has left the index, and whatever superseded it is there. So the answers up to one cut together tell all
- * that the cut has, if each comes from a server that has the cut of the answer before it. One answer may tell only a part.
+ * What an update superseded has left the index, and whatever superseded it is there. So the answers
+ * up to one cut together tell all that the cut has, if each comes from a server that has the cut of
+ * the answer before it. One answer may tell only a part.
  *
  * @see SPEC.md R-10
  */
@@ -26,7 +28,10 @@ const ANSWER_BYTES_MAX = 16 << 20;
 /** How many index entries an answer reads at a time. */
 const STRETCH_MAX = 256;
 
-/** The requests for changes: *due* ones wait for a moment when no batch is out, *idle* ones for a change. */
+/**
+ * The requests for changes: *due* ones wait for a moment when no batch is out, *idle* ones for a
+ * change.
+ */
 export class Changes {
   readonly #core: Core;
   readonly #table: RequestTable;
@@ -40,7 +45,10 @@ export class Changes {
   #lookedAt = VersionVector.empty;
   /** Of the values in the answers since the store became idle. */
   #answerBytes = 0;
-  /** Whether a client has ever asked. It may ask again at any time, and must then learn of what has expired meanwhile. */
+  /**
+   * Whether a client has ever asked. It may ask again at any time, and must then learn of what has
+   * expired meanwhile.
+   */
   hasFollowers = false;
 
   constructor(core: Core, table: RequestTable) {
@@ -85,7 +93,10 @@ export class Changes {
     this.#reply(waiting, [], next, next);
   }
 
-  /** An idle request is due when a key with its prefix has changed. All are due if that cannot be told in one step. */
+  /**
+   * An idle request is due when a key with its prefix has changed. All are due if that cannot be
+   * told in one step.
+   */
   #wake(): void {
     const { clock } = this.#core.state.durable;
     try {

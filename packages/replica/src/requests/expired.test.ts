@@ -1,4 +1,7 @@
-/** SPEC.md R-13: values that have expired and are not deleted yet, wrong clocks, and backlogs of deletes. */
+/**
+ * SPEC.md R-13: values that have expired and are not deleted yet, wrong clocks, and backlogs of
+ * deletes.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { type ChangesRequest, packValue, unpackValue, ValueTag } from "@vclock/protocol";
 import { describe, expect, it, vi } from "vitest";
@@ -26,7 +29,9 @@ function pass({ world }: Cluster, ms: number): void {
   }
 }
 
-/** s1 takes the updates, and stops just before they expire. So nothing is deleted for another TTL. */
+/**
+ * s1 takes the updates, and stops just before they expire. So nothing is deleted for another TTL.
+ */
 function orphaned(updates: readonly Update[], cluster = new Cluster(3)): Cluster {
   for (const update of updates) ask(cluster, "s1", update);
   pass(cluster, TTL_MS - 250);

@@ -1,6 +1,6 @@
 /**
- * Deletes values when they expire: with an ordinary delete, which supersedes exactly that version. Notifies followers of those that
- * have expired and cannot be deleted yet.
+ * Deletes values when they expire: with an ordinary delete, which supersedes exactly that version.
+ * Notifies followers of those that have expired and cannot be deleted yet.
  *
  * @see SPEC.md R-13
  */
@@ -14,7 +14,10 @@ import { Pace } from "./pace.js";
 
 /** How often to look for the values of servers that are away. */
 const LOOK_MS = 1_000;
-/** The same while there are followers, and how long a value's server gets to delete it before they are sent a notice. */
+/**
+ * The same while there are followers, and how long a value's server gets to delete it before they
+ * are sent a notice.
+ */
 const NOTICE_MS = 250;
 /** How many values of a node one look reads, if they cannot be deleted yet. */
 const LOOKED_MAX = 1_024;
@@ -24,7 +27,8 @@ export interface ExpiryRules {
   /** Whether this server may issue deletes now. */
   readonly isReady: boolean;
   /**
-   * For how long a node has been away, without limit for this server's own. `undefined` if its values are another server's task.
+   * For how long a node has been away, without limit for this server's own. `undefined` if its
+   * values are another server's task.
    *
    * @param sinceMs since when nothing newer of the node has arrived here
    */
@@ -53,7 +57,10 @@ export class Expiries {
   readonly #pace: Pace;
   /** For each node, the last value that followers were told of. */
   readonly #noticed = new Map<NodeId, Due>();
-  /** For each node, the value up to which all are deleted. A store is slow to skip what it has just removed, so a look starts there. */
+  /**
+   * For each node, the value up to which all are deleted. A store is slow to skip what it has just
+   * removed, so a look starts there.
+   */
   readonly #cleared = new Map<NodeId, Due>();
   /** When to look from the start again: a worker's delete may not have reached the log. */
   #rescanAtMs = Number.NEGATIVE_INFINITY;
@@ -180,7 +187,8 @@ export class Expiries {
     const parts = partsOf(container);
     const isCounter = parts.some((part) => part.version === version);
     if (isCounter && expiryOfParts(parts) === undefined) {
-      // Another server has begun the same counter without a time, so it stays: this server's next part says so.
+      // Another server has begun the same counter without a time, so it stays: this server's next
+      // part says so.
       if (dot.node !== state.identity.node) return false;
       this.#rules.keep(key);
       return true;

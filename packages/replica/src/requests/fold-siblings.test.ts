@@ -1,4 +1,7 @@
-/** SPEC.md R-16: a key whose siblings a rule merges takes any number of updates that have not seen each other. */
+/**
+ * SPEC.md R-16: a key whose siblings a rule merges takes any number of updates that have not seen
+ * each other.
+ */
 import { CausalContext } from "@vclock/clock";
 import { packValue, unpackValue, type Value, ValueTag, type WriteReply } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";

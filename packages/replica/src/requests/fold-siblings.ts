@@ -13,9 +13,11 @@ export interface Fold extends Change {
 }
 
 /**
- * The change that replaces siblings with what a rule makes of them. Two servers may do so at the same time: the rule merges the results, too.
+ * The change that replaces siblings with what a rule makes of them. Two servers may do so at the
+ * same time: the rule merges the results, too.
  *
- * @returns `undefined` if no rule merges them, or if one belongs to a counter, to which others may be adding
+ * @returns `undefined` if no rule merges them, or if one belongs to a counter, to which others may
+ *   be adding
  * @see SPEC.md R-16
  */
 export function foldSiblings(core: Core, key: string, container: Container): Fold | undefined {

@@ -1,4 +1,7 @@
-/** What a client's update may leave behind. Replication is not limited: every server must be able to take in what another accepted. */
+/**
+ * What a client's update may leave behind. Replication is not limited: every server must be able to
+ * take in what another accepted.
+ */
 import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { Tuning } from "../config.js";
@@ -14,7 +17,8 @@ import { unhidden } from "./replies/shown.js";
 /**
  * Whether a key can take an update beside the siblings that it does not supersede.
  *
- * @returns `undefined` if it can, a fold of these siblings if it can after that, and otherwise what is too much
+ * @returns `undefined` if it can, a fold of these siblings if it can after that, and otherwise what
+ *   is too much
  */
 export function roomFor(
   core: Core,

@@ -22,7 +22,10 @@ export interface Group {
   readonly others: readonly (Coordinated & { readonly key: string })[];
 }
 
-/** An update that is not possible, most often because it would leave more behind than allowed. Nothing has changed. */
+/**
+ * An update that is not possible, most often because it would leave more behind than allowed.
+ * Nothing has changed.
+ */
 export interface Excess {
   readonly code: "too-many-siblings" | "too-large" | "bad-request";
   readonly detail?: DetailCode | undefined;

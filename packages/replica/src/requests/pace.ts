@@ -1,6 +1,7 @@
 /**
- * Makes the deletes of expired values yield to requests. A request waits for the batch before it and shares its own, at every server. So a backlog
- * goes in small rounds, with a rest after each. A round grows by the keys that were added meanwhile, or the backlog could grow for ever.
+ * Makes the deletes of expired values yield to requests. A request waits for the batch before it
+ * and shares its own, at every server. So a backlog goes in small rounds, with a rest after each. A
+ * round grows by the keys that were added meanwhile, or the backlog could grow for ever.
  *
  * @see SPEC.md R-13
  */
@@ -38,7 +39,10 @@ export class Pace {
     this.#keys -= count;
   }
 
-  /** How long to rest, now that the round is on disk. No time at all if clients add keys faster than small rounds delete them. */
+  /**
+   * How long to rest, now that the round is on disk. No time at all if clients add keys faster than
+   * small rounds delete them.
+   */
   restMs(): number {
     if (this.#size > 2 * ROUND_MIN) return 0;
     return Math.min(REST_MS_MAX, REST_FACTOR * (this.#core.nowMs - this.#beganMs));

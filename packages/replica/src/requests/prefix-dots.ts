@@ -1,8 +1,10 @@
 /**
- * The index entries of prefixes, in memory, so that a follower of a prefix can skip those of other keys (SPEC.md R-10).
+ * The index entries of prefixes, in memory, so that a follower of a prefix can skip those of other
+ * keys (SPEC.md R-10).
  *
- * A *search* reads the keys of a prefix, a few at a time. The index gains no dot that the clock covers already. So whatever changes
- * meanwhile, it finds every entry that is still there and that the clock at its start covers. Called while no batch is out.
+ * A *search* reads the keys of a prefix, a few at a time. The index gains no dot that the clock
+ * covers already. So whatever changes meanwhile, it finds every entry that is still there and that
+ * the clock at its start covers. Called while no batch is out.
  */
 import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
 import type { Core } from "../state/core.js";
@@ -34,7 +36,10 @@ export function isWithin(prefixes: readonly string[], key: string): boolean {
 export class PrefixDots {
   readonly #searches = new Map<string, Search>();
   #dots = 0;
-  /** The store cannot find remembered deletes by key. So all searches share one copy of them, complete up to its clock. */
+  /**
+   * The store cannot find remembered deletes by key. So all searches share one copy of them,
+   * complete up to its clock.
+   */
   #copy = { deletes: [] as IndexEntry[], clock: VersionVector.empty };
 
   /** The next entries, which include all those of the prefixes. */
@@ -55,7 +60,8 @@ export class PrefixDots {
       const forgotten = state.forgotten.between(node, after, until);
       const entries = indexEntries(core, node, after, until, forgotten, take).slice(0, take);
       const reach = entries[take - 1]?.dot.counter ?? until;
-      // One key of the prefixes for each entry of another key: so the shorter of the two ways decides the cost.
+      // One key of the prefixes for each entry of another key: so the shorter of the two ways
+      // decides the cost.
       const others = entries.filter(({ key }) => !isWithin(prefixes, key)).length;
       if (others > 0 && reach < until)
         for (const prefix of lacking)
@@ -70,7 +76,8 @@ export class PrefixDots {
       reach = Math.min(reach, all[first + take - 1]?.counter ?? clock.get(node));
       return all.slice(first, first + take);
     });
-    // A forgotten delete may be among the dots too. Its key must come first: an answer can end after any entry.
+    // A forgotten delete may be among the dots too. Its key must come first: an answer can end
+    // after any entry.
     const entries: Stretch["entries"] = [];
     for (const { counter, key } of state.forgotten.between(node, after, reach))
       if (isWithin(prefixes, key)) entries.push({ dot: { node, counter }, key });
@@ -81,7 +88,9 @@ export class PrefixDots {
     return { entries: entries.sort((a, b) => a.dot.counter - b.dot.counter), reach };
   }
 
-  /** Continues the search for a prefix by about so many records. If it is done, a new one begins. */
+  /**
+   * Continues the search for a prefix by about so many records. If it is done, a new one begins.
+   */
   #search(core: Core, prefix: string, records: number): void {
     const { clock, deletes } = core.state.durable;
     if (this.#searches.size >= SEARCHES_MAX || this.#dots >= DOTS_MAX) {

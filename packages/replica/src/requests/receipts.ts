@@ -28,7 +28,10 @@ const UNHANDLED_MAX = 64;
 /** The write was applied before. */
 export interface Repeat {
   readonly receipt: Receipt;
-  /** Whether a clock covers all receipts with its number. The reply waits until enough disks have them. */
+  /**
+   * Whether a clock covers all receipts with its number. The reply waits until enough disks have
+   * them.
+   */
   readonly isIn: (clock: VersionVector) => boolean;
 }
 
@@ -38,7 +41,10 @@ export interface NewReceipt {
   readonly before: Container;
   /** Exactly the receipts that it supersedes. */
   readonly context: CausalContext;
-  /** @param distances for each change, how many dots it comes before the receipt; 0 for one without a dot */
+  /**
+   * @param distances for each change, how many dots it comes before the receipt; 0 for one without
+   *   a dot
+   */
   readonly value: (distances: readonly number[]) => Value;
 }
 
@@ -80,7 +86,10 @@ export function receiptAt(container: Container, dot: Dot | undefined): Receipt |
   return receiptsOf(view(versions, 0))[0];
 }
 
-/** The outcome of a repeat: the dots of the first time, and what its keys have on disk now. @throws StoreReadError */
+/**
+ * The outcome of a repeat: the dots of the first time, and what its keys have on disk now.
+ * @throws StoreReadError
+ */
 export function repeated({ state }: Core, request: WriteRequest, receipt: Receipt): Coordinated {
   const outcomeOf = (
     { key, context = CausalContext.empty }: Pick<WriteRequest, "key" | "context">,
@@ -90,14 +99,18 @@ export function repeated({ state }: Core, request: WriteRequest, receipt: Receip
     return { key, dot, container, context: dot === undefined ? context : context.add(dot) };
   };
   const first = outcomeOf(request, receipt.dots[0]);
-  // The version of an increment may have been merged into another. So the receipt's dot stands for it.
+  // The version of an increment may have been merged into another. So the receipt's dot stands for
+  // it.
   if (isIncrement(request))
     return { ...first, dot: receipt.dot, context: contextOf(first.container), receipt };
   const others = (request.others ?? []).map((each, at) => outcomeOf(each, receipt.dots[at + 1]));
   return { ...first, group: { first: first.dot, others }, receipt };
 }
 
-/** A hash of what a request writes, in 53 bits: two lanes of a multiplicative hash. Stored in receipts, so it never changes. */
+/**
+ * A hash of what a request writes, in 53 bits: two lanes of a multiplicative hash. Stored in
+ * receipts, so it never changes.
+ */
 export function printOf(request: WriteRequest): number {
   const { value: own, add } = request.type === "update" ? request : DELETION;
   let [high, low] = [0x811c9dc5, 0x1b873593];

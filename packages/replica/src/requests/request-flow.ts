@@ -1,5 +1,6 @@
 /**
- * The way of clients' requests from their arrival to their answer, as far as it is the same in a cluster and in a site.
+ * The way of clients' requests from their arrival to their answer, as far as it is the same in a
+ * cluster and in a site.
  */
 import type { VersionVector } from "@vclock/clock";
 import type {
@@ -25,7 +26,9 @@ const DEADLINE_GRAIN_MS = 5;
 export abstract class RequestFlow {
   protected readonly core: Core;
   readonly table: RequestTable;
-  /** Requests that walk the store for their reply, and so wait for a moment when no batch is out. */
+  /**
+   * Requests that walk the store for their reply, and so wait for a moment when no batch is out.
+   */
   readonly #walks: { readonly waiting: WaitingRequest; readonly reply: () => ClientReply }[] = [];
   readonly #changes: Changes;
   readonly #status: () => ServerStatus;
@@ -64,7 +67,8 @@ export abstract class RequestFlow {
   }
 
   /**
-   * Answers a read at level `one` between two steps, if it depends on nothing but what is on disk here.
+   * Answers a read at level `one` between two steps, if it depends on nothing but what is on disk
+   * here.
    *
    * @returns `undefined` for a read that has to go through a step
    */
@@ -129,7 +133,8 @@ export abstract class RequestFlow {
         this.answerWhenIdle(waiting, () => listKeys(this.core, request));
         break;
       case "changes":
-        // What a client was told is complete up to a cut: only a server that has it can tell the rest.
+        // What a client was told is complete up to a cut: only a server that has it can tell the
+        // rest.
         if (this.covers(waiting, request, state.durable.clock)) this.#changes.add(waiting);
         break;
       case "read":
@@ -149,7 +154,10 @@ export abstract class RequestFlow {
 
   protected abstract serve(waiting: WaitingRequest, request: DataRequest): void;
 
-  /** Whether a clock covers what the request depends on. If not, it waits, or fails if that never comes. */
+  /**
+   * Whether a clock covers what the request depends on. If not, it waits, or fails if that never
+   * comes.
+   */
   protected abstract covers(
     waiting: WaitingRequest,
     request: CausalRequest,

@@ -1,8 +1,9 @@
 /**
  * Requests in the order of their arrival, linked to each other.
  *
- * Not a `Set`. V8 replaces the table of a set again and again while entries come and go, and each former table refers to the next. Once
- * one of them is old, all requests in the later ones outlive the young generation of the garbage collector.
+ * Not a `Set`. V8 replaces the table of a set again and again while entries come and go, and each
+ * former table refers to the next. Once one of them is old, all requests in the later ones outlive
+ * the young generation of the garbage collector.
  */
 import type { WaitingRequest } from "./waiting-request.js";
 

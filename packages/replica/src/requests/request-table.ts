@@ -177,7 +177,10 @@ export class RequestTable {
     this.fail(waiting, timedOut(waiting, this.#core.config.name, this.#members));
   }
 
-  /** Runs a part of a request. A disk that cannot be read fails the request: the key must never look absent. */
+  /**
+   * Runs a part of a request. A disk that cannot be read fails the request: the key must never look
+   * absent.
+   */
   guard(waiting: WaitingRequest, act: () => void): void {
     try {
       act();

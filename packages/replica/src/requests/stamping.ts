@@ -1,7 +1,9 @@
 /**
- * Stamps new values by a hybrid logical clock. Each key has its own, in its versions, so a wrong time does not spread to other keys.
+ * Stamps new values by a hybrid logical clock. Each key has its own, in its versions, so a wrong
+ * time does not spread to other keys.
  *
- * @see SPEC.md R-18; Kulkarni et al. 2014, Logical physical clocks and consistent snapshots in globally distributed databases
+ * @see SPEC.md R-18; Kulkarni et al. 2014, Logical physical clocks and consistent snapshots in
+ *   globally distributed databases
  */
 import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
@@ -20,7 +22,10 @@ export interface Author {
 /** As long as a device may be away. */
 const AGE_MS_MAX = 90 * 24 * 3_600_000;
 
-/** More than 1,000 updates per second would drive a key's time ever further ahead. From this lead to twice as much, their dots order them. */
+/**
+ * More than 1,000 updates per second would drive a key's time ever further ahead. From this lead to
+ * twice as much, their dots order them.
+ */
 const LEAD_MS = 1_000;
 
 /** @param at which of the request's changes */

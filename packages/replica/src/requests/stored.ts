@@ -27,8 +27,9 @@ export function stored(core: Core, value: Value, ttlMs: number | undefined): Val
 }
 
 /**
- * The value of a client's update as it is stored. One that keeps the TTL expires with the last of the key's values, and after `ttlMs` if the key
- * has none. Values that the update does not supersede count, too: a concurrent update may have replaced those that the writer has seen.
+ * The value of a client's update as it is stored. One that keeps the TTL expires with the last of
+ * the key's values, and after `ttlMs` if the key has none. Values that the update does not
+ * supersede count, too: a concurrent update may have replaced those that the writer has seen.
  *
  * @throws StoreReadError
  */
@@ -46,7 +47,10 @@ export function storedUpdate(
   return expiry === undefined ? value : expiring(value, expiry);
 }
 
-/** When the last of these versions expires, by this server's clock. `undefined` if one of them has no TTL. */
+/**
+ * When the last of these versions expires, by this server's clock. `undefined` if one of them has
+ * no TTL.
+ */
 function lastExpiry({ state, leadMs }: Core, versions: readonly Version[]): Expiry | undefined {
   const parts = partsOf(versions);
   let last: Expiry | undefined;
@@ -135,7 +139,10 @@ export function contextOf(versions: readonly Pick<Version, "dot">[]): CausalCont
   );
 }
 
-/** The first increment sets the time, or that there is none. A server's own part must not go before the others. */
+/**
+ * The first increment sets the time, or that there is none. A server's own part must not go before
+ * the others.
+ */
 function expiryOfCounter(
   core: Core,
   mine: readonly StoredPart[],

@@ -4,7 +4,10 @@ import { isWrite, type WriteRequest } from "@vclock/protocol/internal";
 import type { ClientHandle } from "../io.js";
 import type { Coordinated, Failure } from "./outcome.js";
 
-/** Where the answer goes: to a client of this server, or to a peer that forwarded the request of one of its own. */
+/**
+ * Where the answer goes: to a client of this server, or to a peer that forwarded the request of one
+ * of its own.
+ */
 export type Origin = { readonly user?: string | undefined } & (
   | { readonly type: "client"; readonly client: ClientHandle }
   | {
@@ -65,7 +68,8 @@ export type CausalRequest = DataRequest | ChangesRequest;
 /**
  * Calls back when the request is answered or given up.
  *
- * V8 puts a function that is written as `waiting.onDone = () => …` into the old generation, where it keeps the request alive.
+ * V8 puts a function that is written as `waiting.onDone = () => …` into the old generation, where
+ * it keeps the request alive.
  */
 export function whenDone(waiting: WaitingRequest, call: () => void): void {
   waiting.onDone = call;

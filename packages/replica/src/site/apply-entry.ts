@@ -1,4 +1,7 @@
-/** Applies the entries of logs. All workers end with the same versions, in whatever order the logs reach them. */
+/**
+ * Applies the entries of logs. All workers end with the same versions, in whatever order the logs
+ * reach them.
+ */
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import type { LogChange, LogEntry } from "@vclock/protocol";
 import { reportConflict } from "../state/conflicts.js";
@@ -11,7 +14,10 @@ import { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";
 
 export type EntryInput = Extract<LogInput, { readonly type: "entry" }>;
 
-/** Starts the id of an entry that deletes nothing, but makes followers get its key again (SPEC.md R-13). */
+/**
+ * Starts the id of an entry that deletes nothing, but makes followers get its key again (SPEC.md
+ * R-13).
+ */
 export const NOTICE = "notice ";
 
 /** What a change of an entry did. */
@@ -25,7 +31,8 @@ export interface Applied {
 }
 
 /**
- * Applies an entry to the open batch, which has everything that it depends on. If the worker needs nothing of it, the clock stays.
+ * Applies an entry to the open batch, which has everything that it depends on. If the worker needs
+ * nothing of it, the clock stays.
  *
  * @returns what each change did, for an entry that this worker published
  */
@@ -88,8 +95,9 @@ function applyChange(
 /**
  * What the writer has seen after its change.
  *
- * Except in a batch, all dots of the entry are the writer's, so the cut can cover them. A replica that has the change has also replaced the
- * other dots, so the context can leave them out. It then does not grow if each update is based on the one before.
+ * Except in a batch, all dots of the entry are the writer's, so the cut can cover them. A replica
+ * that has the change has also replaced the other dots, so the context can leave them out. It then
+ * does not grow if each update is based on the one before.
  */
 function contextAfter(
   { cut, dots }: CausalContext,

@@ -6,7 +6,8 @@ import type { Core } from "../state/core.js";
 import { utf8 } from "../state/layout/keyspace.js";
 
 /**
- * Whether anything that a reply shows may have changed since a clock. Called while no batch is out: the store shows the durable cut.
+ * Whether anything that a reply shows may have changed since a clock. Called while no batch is out:
+ * the store shows the durable cut.
  *
  * @param reply of a page: its end, and so the keys that it stands for
  * @throws StoreReadError

@@ -1,8 +1,9 @@
 /**
- * All workers of a part delete its values when they expire: the log drops all deletes of a value but the first.
+ * All workers of a part delete its values when they expire: the log drops all deletes of a value
+ * but the first.
  *
- * Values of another site are that site's task. If its log has had nothing new for as long as a value was to stay, this one deletes the
- * value, too.
+ * Values of another site are that site's task. If its log has had nothing new for as long as a
+ * value was to stay, this one deletes the value, too.
  *
  * @see SPEC.md S-8
  */

@@ -1,6 +1,7 @@
 /**
- * Fills the store of a new worker from copies of other workers' stores. Each part comes from one copy, with its entries of the
- * indexes. A copy is read once, in the order of its keys, which is also the quickest to write.
+ * Fills the store of a new worker from copies of other workers' stores. Each part comes from one
+ * copy, with its entries of the indexes. A copy is read once, in the order of its keys, which is
+ * also the quickest to write.
  *
  * @see SPEC.md S-9
  */
@@ -34,12 +35,17 @@ import {
 import { sequenceOf } from "./sequence.js";
 import { encodeStamps, STAMPS_KEY, storedStamps } from "./stamps.js";
 
-/** What goes into one batch. A store on disk would write a shorter one twice: first to its journal. */
+/**
+ * What goes into one batch. A store on disk would write a shorter one twice: first to its journal.
+ */
 const BATCH_ENTRIES = 4_096;
 const BATCH_BYTES_MIN = 256 << 10;
 const BATCH_BYTES_MAX = 4 << 20;
 
-/** The parts in a worker's store; `undefined` if it is empty, or was not filled completely. @throws StoreReadError, StoreDamagedError */
+/**
+ * The parts in a worker's store; `undefined` if it is empty, or was not filled completely.
+ * @throws StoreReadError, StoreDamagedError
+ */
 export function storedParts(store: Store): PartRange | undefined {
   return readParts(store)?.range;
 }
@@ -65,12 +71,14 @@ interface Copy extends Pick<Source, "wanted"> {
 const INDEXES: ReadonlySet<unknown> = new Set([Table.versions, Table.deletes, Table.expiries]);
 
 /**
- * Fills an empty store. Each part comes from the newest copy that has it. A part that no copy has begins empty, with the first entries of the logs.
+ * Fills an empty store. Each part comes from the newest copy that has it. A part that no copy has
+ * begins empty, with the first entries of the logs.
  *
  * If this fails, start over with another empty store.
  *
  * @param copies stores of workers, of this site or another. Nothing else uses them meanwhile
- * @throws InvalidConfigError if the store is not empty, or a copy is not one of this cluster's workers
+ * @throws InvalidConfigError if the store is not empty, or a copy is not one of this cluster's
+ *   workers
  * @throws StoreError
  */
 export async function fillStore(
@@ -81,7 +89,10 @@ export async function fillStore(
   for (const batch of fillBatches(store, copies, config)) await store.write(batch);
 }
 
-/** As {@link fillStore}, for callers that write the batches themselves: each must be in the store before they ask for the next. */
+/**
+ * As {@link fillStore}, for callers that write the batches themselves: each must be in the store
+ * before they ask for the next.
+ */
 export function* fillBatches(
   store: Store,
   copies: readonly Store[],
@@ -98,7 +109,10 @@ export function* fillBatches(
   yield* filling.finish();
 }
 
-/** Turns copies into the batches of an empty store. Each batch must be in the store before the next is made. */
+/**
+ * Turns copies into the batches of an empty store. Each batch must be in the store before the next
+ * is made.
+ */
 export class Filling {
   readonly #store: Store;
   readonly #config: SiteConfig;
@@ -181,7 +195,10 @@ export class Filling {
     yield* this.#flush();
   }
 
-  /** Whether an entry belongs to the wanted parts. If so, counts it. @param after `undefined` if it is deleted */
+  /**
+   * Whether an entry belongs to the wanted parts. If so, counts it.
+   * @param after `undefined` if it is deleted
+   */
   #take(copy: Copy, storeKey: Uint8Array, before?: Uint8Array, after?: Uint8Array): boolean {
     const table = storeKey[0];
     if (table === Table.meta) copy.meta.set(textOfKey(storeKey), after?.slice());
@@ -241,13 +258,17 @@ function chooseSources(sources: readonly Source[], { parts, site }: SiteConfig):
   }
 }
 
-/** The clock of a part in a copy that has it. A part that was ahead has also got what came since. */
+/**
+ * The clock of a part in a copy that has it. A part that was ahead has also got what came since.
+ */
 function clockIn({ cut, held }: Source, part: number): VersionVector | undefined {
   if (!hasPart(held.range, part)) return undefined;
   return cut.clock.merge(clockOf(held, part) ?? VersionVector.empty);
 }
 
-/** A store as the records of a copy. Each is a new iteration, because none may last across a write. */
+/**
+ * A store as the records of a copy. Each is a new iteration, because none may last across a write.
+ */
 export function* storeRecords(store: Store): Generator<Batch, void, void> {
   let range: Range = { from: Uint8Array.of(0), to: Uint8Array.of(0xff) };
   for (;;) {

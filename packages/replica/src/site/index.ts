@@ -1,5 +1,6 @@
 /**
- * A worker of a site: serves some parts of the keys from a replicated log, which takes the place of the other servers.
+ * A worker of a site: serves some parts of the keys from a replicated log, which takes the place of
+ * the other servers.
  *
  * @packageDocumentation
  */

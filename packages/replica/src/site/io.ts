@@ -10,7 +10,9 @@ export interface SiteConfig {
   readonly cluster: string;
   /** The worker's name. */
   readonly name: string;
-  /** The boot id: names this start of the process. At least 64 random bits, never the same twice. */
+  /**
+   * The boot id: names this start of the process. At least 64 random bits, never the same twice.
+   */
   readonly run: string;
   /** The id of this worker's site. */
   readonly site: NodeId;
@@ -19,11 +21,18 @@ export interface SiteConfig {
   /** How many parts the site has, and the first and the last that this worker serves. */
   readonly parts: PartRange;
   readonly tuning: Tuning;
-  /** The wall clock when `nowMs` was 0, in milliseconds since 1970. Values expire by it. 0 if it is left out. */
+  /**
+   * The wall clock when `nowMs` was 0, in milliseconds since 1970. Values expire by it. 0 if it is
+   * left out.
+   */
   readonly epochMs?: number | undefined;
-  /** How siblings are merged for readers, by the prefix of the key. Give all workers the same rules. */
+  /**
+   * How siblings are merged for readers, by the prefix of the key. Give all workers the same rules.
+   */
   readonly mergeRules?: MergeRules | undefined;
-  /** Whether each step reports what it did, in `Effects.events`. Costs an object for each operation. */
+  /**
+   * Whether each step reports what it did, in `Effects.events`. Costs an object for each operation.
+   */
   readonly events?: boolean | undefined;
 }
 
@@ -37,7 +46,10 @@ export interface PartRange {
 
 /** What a worker asks of a log. */
 export type LogCommand =
-  /** Append the entry to this site's log. Repeat it with the same id until `untilMs`; the log drops duplicates. */
+  /**
+   * Append the entry to this site's log. Repeat it with the same id until `untilMs`; the log drops
+   * duplicates.
+   */
   | {
       readonly type: "publish";
       readonly id: string;
@@ -52,7 +64,9 @@ export type LogCommand =
   | {
       readonly type: "look";
       readonly site: NodeId;
-      /** Nothing needs the newest entry, so the answer may lack some that were just acknowledged. */
+      /**
+       * Nothing needs the newest entry, so the answer may lack some that were just acknowledged.
+       */
       readonly isRough?: boolean;
     };
 
@@ -79,7 +93,9 @@ export type LogInput =
       readonly timeMs?: number | undefined;
       /** The oldest sequence that is left. */
       readonly first: number;
-      /** Whether every entry up to `last` that concerns this worker was given in before this input. */
+      /**
+       * Whether every entry up to `last` that concerns this worker was given in before this input.
+       */
       readonly passed: boolean;
     }
   /** The log cannot answer a look that is not rough, and will not soon. */
@@ -89,7 +105,10 @@ export type LogInput =
       readonly detail: "log-full";
       readonly message: string;
     }
-  /** The site's log takes batches of up to so many bytes from now on. With 0, as at the start, it takes none. */
+  /**
+   * The site's log takes batches of up to so many bytes from now on. With 0, as at the start, it
+   * takes none.
+   */
   | { readonly type: "batches"; readonly bytesMax: number }
   /** Whether new versions get a time and a user from now on. At the start they do not. */
   | { readonly type: "stamps"; readonly isOn: boolean }
@@ -108,8 +127,9 @@ export type LogInput =
 /** A request that may be one of several to different workers, whose answers are to be one cut. */
 export interface RequestAt extends RequestInput {
   /**
-   * For a read: the clock of this worker's last reply to it. If nothing that it asks for has changed since, the reply has the same
-   * clock again, although the worker has all that the session names.
+   * For a read: the clock of this worker's last reply to it. If nothing that it asks for has
+   * changed since, the reply has the same clock again, although the worker has all that the session
+   * names.
    */
   readonly at?: VersionVector | undefined;
 }
@@ -123,6 +143,9 @@ export type SiteInput =
 export interface SiteEffects extends Effects {
   /** For the logs, in this order. They never depend on a batch that is not durable yet. */
   readonly log: readonly LogCommand[];
-  /** Logs that are far ahead of others that they depend on. Give in no entries of theirs until a step leaves them out. */
+  /**
+   * Logs that are far ahead of others that they depend on. Give in no entries of theirs until a
+   * step leaves them out.
+   */
   readonly paused: readonly NodeId[];
 }

@@ -65,7 +65,8 @@ export class Log {
   }
 
   /**
-   * The last entry that this worker has, if the log begins so late that it may have lost the next ones; otherwise `undefined`.
+   * The last entry that this worker has, if the log begins so late that it may have lost the next
+   * ones; otherwise `undefined`.
    *
    * @param first the oldest entry that is left
    */

@@ -1,4 +1,7 @@
-/** SPEC.md S-1 to S-3: the dots of entries, what they replace, and the order in which workers apply them. */
+/**
+ * SPEC.md S-1 to S-3: the dots of entries, what they replace, and the order in which workers apply
+ * them.
+ */
 import { CausalContext, formatDot, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { groupOf, readOf, updateOf } from "../../test/support/changes.js";

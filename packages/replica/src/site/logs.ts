@@ -1,8 +1,9 @@
 /**
- * Applies the entries of all logs in causal order. An entry that depends on another log waits for it, and so does the rest of its own log.
+ * Applies the entries of all logs in causal order. An entry that depends on another log waits for
+ * it, and so does the rest of its own log.
  *
- * A worker gets only the entries of its parts. When it knows that nothing is left for them up to some entry, its clock covers that entry,
- * too.
+ * A worker gets only the entries of its parts. When it knows that nothing is left for them up to
+ * some entry, its clock covers that entry, too.
  *
  * @see SPEC.md S-3
  */
@@ -123,7 +124,10 @@ export class Logs {
     for (const log of this.#logs.values()) log.rolledBack();
   }
 
-  /** What an entry depends on and is not here. Its own log needs no check, since it is read in order. */
+  /**
+   * What an entry depends on and is not here. Its own log needs no check, since it is read in
+   * order.
+   */
   lacks({ site, entry }: EntryInput): VersionVector {
     const { clock } = this.#core.state.open;
     return entry.deps.filter((node, counter) => {
@@ -132,7 +136,10 @@ export class Logs {
     });
   }
 
-  /** What is missing of such a log never comes: it was once read here, or it is a former log of the reader or of the writer. */
+  /**
+   * What is missing of such a log never comes: it was once read here, or it is a former log of the
+   * reader or of the writer.
+   */
   #isGone(node: NodeId, writer: NodeId): boolean {
     const { state, site } = this.#core;
     const name = nameOfNode(node);

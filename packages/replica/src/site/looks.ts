@@ -19,7 +19,10 @@ interface Questions {
   /** Those that the look in flight answers; `undefined` if there is none. */
   asked: Call[] | undefined;
   next: Call[];
-  /** Whether something waits for an entry of the log, or to hear that it concerns no part of this worker. */
+  /**
+   * Whether something waits for an entry of the log, or to hear that it concerns no part of this
+   * worker.
+   */
   isWanted: boolean;
   answeredMs: number;
 }

@@ -38,7 +38,10 @@ export function encodeParts({ range, ahead }: StoredParts): Uint8Array {
   return pack([FORMAT, range.count, range.first, range.last, copied]);
 }
 
-/** @returns `undefined` for a store that is empty, or was not filled completely. @throws StoreReadError, StoreDamagedError */
+/**
+ * @returns `undefined` for a store that is empty, or was not filled completely.
+ * @throws StoreReadError, StoreDamagedError
+ */
 export function readParts(store: Pick<Store, "get">): StoredParts | undefined {
   const bytes = store.get(PARTS_KEY);
   if (bytes === undefined || store.get(FILLING_KEY) !== undefined) return undefined;

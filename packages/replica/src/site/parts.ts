@@ -1,8 +1,9 @@
 /**
  * The parts that a worker serves.
  *
- * The content of a new worker comes from copies of other workers' stores, each with a clock of its own. The worker's clock starts with what
- * all of them have. Until it has reached each of theirs, the parts are no cut, and entries that a part already has are left out.
+ * The content of a new worker comes from copies of other workers' stores, each with a clock of its
+ * own. The worker's clock starts with what all of them have. Until it has reached each of theirs,
+ * the parts are no cut, and entries that a part already has are left out.
  *
  * @see SPEC.md S-9
  */
@@ -67,7 +68,9 @@ export class Parts {
     return `${key} is in part ${partOf(key, count)}, and ${name} serves ${describe(this.range)}`;
   }
 
-  /** Whether a change is of a key that this worker serves, and that the store does not have already. */
+  /**
+   * Whether a change is of a key that this worker serves, and that the store does not have already.
+   */
   needs(key: string, dot: Dot): boolean {
     const part = this.served(key);
     if (part === undefined) return false;

@@ -1,4 +1,7 @@
-/** SPEC.md S-5, S-6 and S-9: what reads show at each level, what sessions wait for, and how workers answer together. */
+/**
+ * SPEC.md S-5, S-6 and S-9: what reads show at each level, what sessions wait for, and how workers
+ * answer together.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ReadRequest } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";

@@ -1,8 +1,8 @@
 /**
  * Dots and clocks from positions in a site's log.
  *
- * An entry can change many keys, and each change has a dot of its own. So entry `n` has the counters from `n × 1000` on, and
- * these functions are the only ones that know this.
+ * An entry can change many keys, and each change has a dot of its own. So entry `n` has the
+ * counters from `n × 1000` on, and these functions are the only ones that know this.
  */
 import type { Dot, NodeId } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX } from "@vclock/protocol";

@@ -1,6 +1,6 @@
 /**
- * The replica of a worker: serves some parts of the keys of a site. It publishes what clients write to the site's log, and applies what the
- * logs of all sites deliver.
+ * The replica of a worker: serves some parts of the keys of a site. It publishes what clients write
+ * to the site's log, and applies what the logs of all sites deliver.
  *
  * Like `Replica`, it is a pure state machine, and it has the same surface.
  *
@@ -39,7 +39,10 @@ import { SiteWrites } from "./writes/writes.js";
 /** How often the clock is written if nothing else is. A restart then has to pass fewer entries. */
 const CLOCK_MS = 60_000;
 
-/** Deletes are remembered as long as there is room for them: clients that follow changes may come from other workers. */
+/**
+ * Deletes are remembered as long as there is room for them: clients that follow changes may come
+ * from other workers.
+ */
 class NoMembers extends Members {
   override everyoneHas(): VersionVector {
     return VersionVector.empty;
@@ -62,7 +65,8 @@ export class SiteReplica {
   #writeClockAtMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * Continues from what the store has. An empty store starts with the first entries of the logs; to start with copies, see `fillStore`.
+   * Continues from what the store has. An empty store starts with the first entries of the logs; to
+   * start with copies, see `fillStore`.
    *
    * @throws InvalidConfigError when the configuration is invalid or does not fit the store.
    * @throws StoreReadError, StoreDamagedError
@@ -132,7 +136,8 @@ export class SiteReplica {
    * Takes inputs, and returns what the caller must do.
    *
    * @param nowMs of a clock that never goes back; where it begins does not matter.
-   * @throws InvariantError on a bug, StoreError when the store fails outside of a single request. The caller stops the process.
+   * @throws InvariantError on a bug, StoreError when the store fails outside of a single request.
+   *   The caller stops the process.
    */
   step(nowMs: number, inputs: readonly SiteInput[]): SiteEffects {
     const core = this.#core;

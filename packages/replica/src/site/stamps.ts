@@ -1,6 +1,7 @@
 /**
- * A log that was restored from an older copy gives its numbers to other entries. So with every batch, a worker writes a _stamp_:
- * the number and the time of the newest entry that it has passed. Older releases ignore this record.
+ * A log that was restored from an older copy gives its numbers to other entries. So with every
+ * batch, a worker writes a _stamp_: the number and the time of the newest entry that it has passed.
+ * Older releases ignore this record.
  *
  * @see SPEC.md S-11
  */
@@ -20,7 +21,10 @@ export interface Stamp {
 
 export const STAMPS_KEY: Uint8Array = textKey(Table.meta, "stamps");
 
-/** The entries that the content of a worker's store relies on. The logs must still have them. @throws StoreReadError, StoreDamagedError */
+/**
+ * The entries that the content of a worker's store relies on. The logs must still have them.
+ * @throws StoreReadError, StoreDamagedError
+ */
 export function storedStamps(store: Pick<Store, "get">): Stamp[] {
   const bytes = store.get(STAMPS_KEY);
   return (bytes === undefined ? [] : list(read(bytes))).map((stamp) => {

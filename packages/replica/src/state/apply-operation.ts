@@ -1,4 +1,6 @@
-/** Applies operations to the open batch: each exactly once, and after everything that it depends on. */
+/**
+ * Applies operations to the open batch: each exactly once, and after everything that it depends on.
+ */
 import type { VersionVector } from "@vclock/clock";
 import type { Operation } from "@vclock/protocol";
 import { assert } from "../assert.js";

@@ -1,10 +1,11 @@
 /**
  * Which process of this node issued which of its operations.
  *
- * A disk that went back in time has forgotten dots that others have. Comparing counters does not always show it: a server whose old
- * disk was restored may issue as many dots again before it reaches a peer. So each start of the process has a *boot id* of its own.
- * All servers remember the boot id that issued the newest dot of each node, and announce it to that node. If the node did not issue that
- * dot under that boot id, its disk went back.
+ * A disk that went back in time has forgotten dots that others have. Comparing counters does not
+ * always show it: a server whose old disk was restored may issue as many dots again before it
+ * reaches a peer. So each start of the process has a *boot id* of its own. All servers remember the
+ * boot id that issued the newest dot of each node, and announce it to that node. If the node did
+ * not issue that dot under that boot id, its disk went back.
  *
  * @see SPEC.md R-8
  */
@@ -12,10 +13,16 @@ import type { NodeId, VersionVector } from "@vclock/clock";
 import type { KnownOfYou } from "@vclock/protocol";
 import type { Cut, OwnRun } from "./layout/records.js";
 
-/** A boot id is kept until every member has what was issued under it, but never more of them than this. */
+/**
+ * A boot id is kept until every member has what was issued under it, but never more of them than
+ * this.
+ */
 export const OWN_BOOTS_MAX = 1_024;
 
-/** Adds the boot id `run`, whose first dot will have the counter `first`. One that issued nothing is forgotten. */
+/**
+ * Adds the boot id `run`, whose first dot will have the counter `first`. One that issued nothing is
+ * forgotten.
+ */
 export function addBoot(runs: readonly OwnRun[], first: number, run: string): OwnRun[] {
   const kept = runs.filter((other) => other.first < first);
   return [...kept, { first, run }].slice(-OWN_BOOTS_MAX);

@@ -1,4 +1,7 @@
-/** When a key's live versions become several, and when they are no longer: told once each, wherever it comes from. */
+/**
+ * When a key's live versions become several, and when they are no longer: told once each, wherever
+ * it comes from.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { packValue, ValueTag } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";

@@ -1,8 +1,8 @@
 /**
  * Conflicts: keys of which clients see several values.
  *
- * The count of keys with siblings does not depend on the merge rules. Those that a rule merges are counted apart, together with the
- * rules, because a server can start with others.
+ * The count of keys with siblings does not depend on the merge rules. Those that a rule merges are
+ * counted apart, together with the rules, because a server can start with others.
  */
 import { isReceiptKey, RECEIPTS_PREFIX } from "@vclock/protocol/internal";
 import type { ReplicaConfig } from "../config.js";
@@ -53,7 +53,10 @@ export function countConflict(
     counts.receipts = (counts.receipts ?? 0) + Number(after.length > 0) - Number(before.length > 0);
 }
 
-/** Counts the merged keys again if the rules have changed: looks at the keys with a rule until it has seen all siblings. */
+/**
+ * Counts the merged keys again if the rules have changed: looks at the keys with a rule until it
+ * has seen all siblings.
+ */
 export function withRules(store: Store, cut: Cut, mergeRules: MergeRules): Cut {
   if (isSame(cut.mergeRules, mergeRules)) return cut;
   let left = cut.conflicts;
@@ -74,7 +77,10 @@ export function withRules(store: Store, cut: Cut, mergeRules: MergeRules): Cut {
   return { ...cut, merged, mergeRules };
 }
 
-/** Whether clients see one value in place of siblings, or none, as of receipts. Damaged values count as if the rule merged them, as it probably did. */
+/**
+ * Whether clients see one value in place of siblings, or none, as of receipts. Damaged values count
+ * as if the rule merged them, as it probably did.
+ */
 function isMerged(rules: MergeRules, key: string, container: Container): boolean {
   if (!isConflict(container)) return false;
   return isReceiptKey(key) || canMerge(rules, key, view(container.filter(hasValue), 0));

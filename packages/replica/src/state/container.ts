@@ -1,5 +1,6 @@
 /**
- * A container: the live versions of one key, in order of their dots. An absent key has none, a key in conflict has several.
+ * A container: the live versions of one key, in order of their dots. An absent key has none, a key
+ * in conflict has several.
  */
 import {
   type CausalContext,
@@ -26,7 +27,10 @@ export function isWhole(container: readonly CarriedVersion[]): boolean {
   return container.every(hasValue);
 }
 
-/** The container after an operation: without what it supersedes, and with its version if it is an update. */
+/**
+ * The container after an operation: without what it supersedes, and with its version if it is an
+ * update.
+ */
 export function afterOperation(
   container: Container,
   supersedes: readonly Dot[],
@@ -42,8 +46,8 @@ export function afterOperation(
 /**
  * The container after taking in another server's state.
  *
- * A version stays if both servers have it, or if only one has it and the clock of the other does not cover it. Otherwise, the server
- * that lacks it has seen it superseded.
+ * A version stays if both servers have it, or if only one has it and the clock of the other does
+ * not cover it. Otherwise, the server that lacks it has seen it superseded.
  *
  * @see SPEC.md R-3; Bieniusa et al. 2012, An optimized conflict-free replicated set
  */

@@ -30,14 +30,19 @@ export interface Core {
   steppedAtMs: number;
 }
 
-/** A function for each `type` of a union, so that a new one does not compile without its handler. */
+/**
+ * A function for each `type` of a union, so that a new one does not compile without its handler.
+ */
 export type Handlers<Union extends { readonly type: string }, Extra extends unknown[] = []> = {
   readonly [Type in Union["type"]]: (
     ...args: [...Extra, Extract<Union, { readonly type: Type }>]
   ) => void;
 };
 
-/** Continues from what the store has, or starts with an empty one. @throws StoreReadError, StoreDamagedError */
+/**
+ * Continues from what the store has, or starts with an empty one.
+ * @throws StoreReadError, StoreDamagedError
+ */
 export function openCore(config: ReplicaConfig, store: Store): Core {
   const { tuning, mergeRules, epochMs = 0, events = false } = config;
   const { recentBytesMax } = tuning;
@@ -88,12 +93,18 @@ export function wallMs({ epochMs, nowMs }: Core): number {
   return epochMs + nowMs;
 }
 
-/** The time by the slowest member's wall clock. Values are hidden by it, so that one fast clock hides nothing early. */
+/**
+ * The time by the slowest member's wall clock. Values are hidden by it, so that one fast clock
+ * hides nothing early.
+ */
 export function slowestWallMs(core: Core): number {
   return wallMs(core) - core.leadMs;
 }
 
-/** A majority of the members. Any two majorities share a member, so a quorum read sees every quorum write. */
+/**
+ * A majority of the members. Any two majorities share a member, so a quorum read sees every quorum
+ * write.
+ */
 export function majority(members: number): number {
   return Math.floor(members / 2) + 1;
 }

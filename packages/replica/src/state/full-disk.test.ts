@@ -68,7 +68,10 @@ describe("a server whose disk is full", () => {
   });
 
   describe("and has no room for what another server has", () => {
-    /** Lets time pass, in which s1 has room for probes only. @returns whether it was full all the time */
+    /**
+     * Lets time pass, in which s1 has room for probes only.
+     * @returns whether it was full all the time
+     */
     function cramped(cluster: Cluster, milliseconds: number): boolean {
       const { world } = cluster;
       let wasFull = true;

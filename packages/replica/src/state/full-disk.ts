@@ -1,7 +1,7 @@
 /**
- * While the disk is full, clients' updates are rejected. Deletes and what other servers send still work, in batches that may use the
- * reserve of the store: otherwise nothing could free room. An empty batch, the *probe*, tests from time to time whether the store has
- * room without its reserve.
+ * While the disk is full, clients' updates are rejected. Deletes and what other servers send still
+ * work, in batches that may use the reserve of the store: otherwise nothing could free room. An
+ * empty batch, the *probe*, tests from time to time whether the store has room without its reserve.
  *
  * @see SPEC.md R-12
  */
@@ -68,7 +68,10 @@ export class FullDisk {
     outbox.note("warn", "the disk is full: updates fail, reads go on");
   }
 
-  /** A survey is running in place of a transfer, so the lack of refusals says nothing about the disk. */
+  /**
+   * A survey is running in place of a transfer, so the lack of refusals says nothing about the
+   * disk.
+   */
   stillFull(): void {
     if (!this.#isFull) return;
     this.#doubtUntilMs = this.#core.nowMs + this.#core.tuning.pullTimeoutMs + PROBE_MS;

@@ -1,7 +1,10 @@
 import type { ClientReply, PeerMessage } from "@vclock/protocol";
 import type { ClientHandle, Effects, End, Envelope, Note, ReplicaEvent, Reply } from "../io.js";
 
-/** Collects what one step returns to the caller. Nothing in it may depend on a batch that is not durable. */
+/**
+ * Collects what one step returns to the caller. Nothing in it may depend on a batch that is not
+ * durable.
+ */
 export class Outbox {
   #messages: Envelope[] = [];
   #replies: Reply[] = [];

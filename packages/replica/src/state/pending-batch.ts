@@ -1,7 +1,8 @@
 /**
  * Changes that become durable together, and what waits for that.
  *
- * A batch is *open* while it collects changes, *sealed* on its way to the disk, and then *durable*, or refused by a full disk.
+ * A batch is *open* while it collects changes, *sealed* on its way to the disk, and then *durable*,
+ * or refused by a full disk.
  */
 import type { NodeId } from "@vclock/clock";
 import type { Operation } from "@vclock/protocol";
@@ -67,7 +68,8 @@ export class PendingBatch {
 }
 
 /**
- * Raises a node's counter in successive cuts, of which the last one is open. A cut that lacks changes of the node stays as it is.
+ * Raises a node's counter in successive cuts, of which the last one is open. A cut that lacks
+ * changes of the node stays as it is.
  */
 export function raiseClocks(
   cuts: readonly Pick<PendingBatch, "cut">[],

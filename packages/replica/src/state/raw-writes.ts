@@ -1,4 +1,7 @@
-/** What a batch writes besides containers, the index and the two main records: the staging area, marks, and a bootstrap transfer. */
+/**
+ * What a batch writes besides containers, the index and the two main records: the staging area,
+ * marks, and a bootstrap transfer.
+ */
 
 /** A key and a value for the store. */
 export type StorePut = readonly [storeKey: Uint8Array, value: Uint8Array];

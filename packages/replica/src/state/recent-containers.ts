@@ -1,16 +1,21 @@
 /**
- * A cache of durable containers, decoded: those that were read, and those that were written and take long to decode.
+ * A cache of durable containers, decoded: those that were read, and those that were written and
+ * take long to decode.
  *
- * It has two generations, each of half the size. A container that is used goes into the young one. When that is full, it replaces the
- * old one. A hit takes one look-up, or two if it is in the old generation. A container of up to twice the cache's size gets a
- * generation of its own, because a rule would otherwise merge its siblings again for each read.
+ * It has two generations, each of half the size. A container that is used goes into the young one.
+ * When that is full, it replaces the old one. A hit takes one look-up, or two if it is in the old
+ * generation. A container of up to twice the cache's size gets a generation of its own, because a
+ * rule would otherwise merge its siblings again for each read.
  */
 import { bytesOfValues, type Container, isWhole } from "./container.js";
 import { isSpecial } from "../values/stored-value.js";
 
 /** The estimated memory of a container without its key and values. */
 const OVERHEAD_BYTES = 256;
-/** Up to this size, it costs less to read a value from the store than to keep it for its next update. */
+/**
+ * Up to this size, it costs less to read a value from the store than to keep it for its next
+ * update.
+ */
 const SMALL_VALUE_BYTES = 2_048;
 
 export class RecentContainers {
@@ -73,7 +78,10 @@ export class RecentContainers {
   }
 }
 
-/** Kept containers outlive the young generation of the garbage collector, and are out of the CPU's caches when they are needed. */
+/**
+ * Kept containers outlive the young generation of the garbage collector, and are out of the CPU's
+ * caches when they are needed.
+ */
 function isQuickToRead(container: Container): boolean {
   if (container.length !== 1) return container.length === 0;
   const { value } = container[0] as Container[0];

@@ -1,5 +1,6 @@
 /**
- * Recently forgotten deletes, in memory: clients that follow changes need a delete for some time after every member has it.
+ * Recently forgotten deletes, in memory: clients that follow changes need a delete for some time
+ * after every member has it.
  *
  * @see SPEC.md R-10
  */
@@ -42,7 +43,10 @@ export class RecentDeletes {
     if (this.#order.length - this.#first > KEPT_MAX) this.#dropOldest();
   }
 
-  /** The state of another server is taken in. It has forgotten deletes up to `horizon`, and those beyond `clock` were never here. */
+  /**
+   * The state of another server is taken in. It has forgotten deletes up to `horizon`, and those
+   * beyond `clock` were never here.
+   */
   joined(horizon: VersionVector, clock: VersionVector): void {
     const missed = [...horizon].filter(([node, counter]) => counter > clock.get(node));
     if (missed.length > 0) this.#horizon = this.#horizon.merge(VersionVector.of(missed));

@@ -1,4 +1,6 @@
-/** What a replica holds: on disk, in the batch that is out, and in the open one (SPEC.md I-9, I-10). */
+/**
+ * What a replica holds: on disk, in the batch that is out, and in the open one (SPEC.md I-9, I-10).
+ */
 import { nodeId, VersionVector } from "@vclock/clock";
 import type { Version } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";

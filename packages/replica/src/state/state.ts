@@ -1,8 +1,9 @@
 /**
  * What a replica holds: what is on disk, and the changes of the two batches that are not there yet.
  *
- * One batch is open and takes every change; at most one is sealed, on its way to the disk (SPEC.md I-9). Answers show what is durable.
- * Whatever a batch changes is also kept here as it was before, so that no read depends on how far the disk has got.
+ * One batch is open and takes every change; at most one is sealed, on its way to the disk (SPEC.md
+ * I-9). Answers show what is durable. Whatever a batch changes is also kept here as it was before,
+ * so that no read depends on how far the disk has got.
  */
 import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
 import type { CarriedVersion, Pulled } from "@vclock/protocol";
@@ -188,7 +189,10 @@ export class State {
     this.#cutChanged();
   }
 
-  /** Covers dots that have no effect here. That needs no batch: after a restart, the caller finds out again. */
+  /**
+   * Covers dots that have no effect here. That needs no batch: after a restart, the caller finds
+   * out again.
+   */
   skipTo(node: NodeId, counter: number): void {
     raiseClocks([this.#durable, ...this.pending], node, counter);
   }
@@ -214,7 +218,10 @@ export class State {
     this.#batch.raw.fill(entries);
   }
 
-  /** Removes entries of containers and index by the store's keys. The caller updates clock and counts. */
+  /**
+   * Removes entries of containers and index by the store's keys. The caller updates clock and
+   * counts.
+   */
   wipe(storeKeys: readonly Uint8Array[]): void {
     this.#batch.raw.wipe(storeKeys);
   }
@@ -300,7 +307,8 @@ export class State {
   }
 
   /**
-   * A batch that changes nothing, which the store takes if it has room; `undefined` while nothing at all is on disk.
+   * A batch that changes nothing, which the store takes if it has room; `undefined` while nothing
+   * at all is on disk.
    *
    * @param taken called when the store has taken it
    */
@@ -331,7 +339,8 @@ export class State {
   }
 
   /**
-   * The batch that was out was refused: it and what was built on it never happened. What is known of members stays known.
+   * The batch that was out was refused: it and what was built on it never happened. What is known
+   * of members stays known.
    *
    * @returns false for a probe, with which nothing is lost.
    */
@@ -367,7 +376,10 @@ export class State {
     return container;
   }
 
-  /** Writes what is left of the container with the next batch, so that the search for it is not repeated. */
+  /**
+   * Writes what is left of the container with the next batch, so that the search for it is not
+   * repeated.
+   */
   #noteDamage(key: string, container: Container): void {
     if (this.damaged.size >= DAMAGED_KEYS_MAX)
       throw new StoreDamagedError(`more than ${DAMAGED_KEYS_MAX} values are damaged`);

@@ -1,6 +1,7 @@
 /**
- * Counters: each server has one version with the sum of what it added, which only that server supersedes. So no increment is lost, whatever
- * happens at the same time. The counter's value is the sum of all parts.
+ * Counters: each server has one version with the sum of what it added, which only that server
+ * supersedes. So no increment is lost, whatever happens at the same time. The counter's value is
+ * the sum of all parts.
  *
  * An increment that was sent to two servers is in both parts, and counts once.
  */
@@ -42,7 +43,9 @@ function integerOf(value: Value): number | undefined {
   return typeof number === "number" && Number.isSafeInteger(number) ? number : undefined;
 }
 
-/** The integer that a key has, as the beginning of a counter. `undefined` if it has anything else. */
+/**
+ * The integer that a key has, as the beginning of a counter. `undefined` if it has anything else.
+ */
 export function beginningOf(container: readonly Version[]): StoredPart | undefined {
   const [version, ...others] = container;
   if (version === undefined || others.length > 0) return undefined;
@@ -54,7 +57,10 @@ export function beginningOf(container: readonly Version[]): StoredPart | undefin
   return { name: formatDot(version.dot), version, part, expiry: found?.expiry };
 }
 
-/** When a counter expires: with the first of its parts. `undefined` if it stays, because one of them does. */
+/**
+ * When a counter expires: with the first of its parts. `undefined` if it stays, because one of them
+ * does.
+ */
 export function expiryOfParts(parts: readonly StoredPart[]): Expiry | undefined {
   const expiries = parts.flatMap(({ expiry }) => expiry ?? []);
   if (expiries.length === 0 || expiries.length < parts.length) return undefined;
@@ -86,7 +92,8 @@ export function total(parts: readonly Pick<StoredPart, "name" | "part">[]): numb
 /**
  * The server's part after an increment.
  *
- * @param mine what this server has added so far, also under former ids, or the number that the counter starts with
+ * @param mine what this server has added so far, also under former ids, or the number that the
+ *   counter starts with
  * @param others the parts of the other servers
  * @param node this server's id
  * @param kept which increments the part names
@@ -102,7 +109,8 @@ export function afterAddition(
 ): Part {
   let sum = total(mine);
   const recent = recentOf(mine, node);
-  // What it takes over has a name: another server may take over the same number, or an old disk bring back a former id.
+  // What it takes over has a name: another server may take over the same number, or an old disk
+  // bring back a former id.
   for (const { name, part } of mine) if (name !== node) recent.set(name, unnamed(part));
   for (const { version, part } of others) {
     // One of the two servers takes it out again, always the same: ids start with the server's name.
@@ -127,8 +135,9 @@ export function afterAddition(
 }
 
 /**
- * The increments that some parts name, the oldest first: those of former ids, then those of this one. Nothing tells which former part is older.
- * So what comes last in its part comes last among them.
+ * The increments that some parts name, the oldest first: those of former ids, then those of this
+ * one. Nothing tells which former part is older. So what comes last in its part comes last among
+ * them.
  */
 function recentOf(parts: readonly StoredPart[], node: NodeId): Map<string, number> {
   const [first] = parts;

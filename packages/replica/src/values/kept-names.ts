@@ -1,8 +1,9 @@
 /**
- * Which increments a server's part of a counter names. It needs a name as long as the same increment may be in a part that is not here yet.
+ * Which increments a server's part of a counter names. It needs a name as long as the same
+ * increment may be in a part that is not here yet.
  *
- * Between the names are marks, two for each other server: the last one that the server has passed, and the next. It has seen all names before a
- * mark that it has passed.
+ * Between the names are marks, two for each other server: the last one that the server has passed,
+ * and the next. It has seen all names before a mark that it has passed.
  *
  * @see SPEC.md R-15
  */
@@ -14,11 +15,17 @@ export interface NamesKept {
   readonly afterMark: number;
   /** An operation of this server by which all names but the newest had come. */
   readonly before: number;
-  /** For each other server: the last operation of this one that it had when everything that it had was here. -1 if none is known. */
+  /**
+   * For each other server: the last operation of this one that it had when everything that it had
+   * was here. -1 if none is known.
+   */
   readonly seen: ReadonlyMap<string, number>;
 }
 
-/** What follows is the server, and the last operation before the mark. Older releases have only the server. No id of an increment has a tab. */
+/**
+ * What follows is the server, and the last operation before the mark. Older releases have only the
+ * server. No id of an increment has a tab.
+ */
 const MARK = "away~\t";
 
 export function isMark(name: string): boolean {
@@ -26,12 +33,16 @@ export function isMark(name: string): boolean {
 }
 
 /**
- * Before the id of an increment that a retry has counted. The first request may still arrive at any time, so both names stay. A part
- * that {@link mayHaveForgotten} takes no further ones, which limits their number.
+ * Before the id of an increment that a retry has counted. The first request may still arrive at any
+ * time, so both names stay. A part that {@link mayHaveForgotten} takes no further ones, which
+ * limits their number.
  */
 export const RETRIED = "retried\t";
 
-/** Whether a part may have counted an increment that it does not name. Marks appear when it first has too many names. */
+/**
+ * Whether a part may have counted an increment that it does not name. Marks appear when it first
+ * has too many names.
+ */
 export function mayHaveForgotten(
   names: ReadonlyMap<string, number>,
   { newest }: NamesKept,
@@ -40,7 +51,8 @@ export function mayHaveForgotten(
 }
 
 /**
- * @param names is changed, and must not be used afterwards: a copy would cost more than all the rest
+ * @param names is changed, and must not be used afterwards: a copy would cost more than all the
+ *   rest
  * @param isNeeded whether a name stays in any case
  */
 export function withoutOld(

@@ -66,7 +66,8 @@ it("the longest prefix decides", () => {
 });
 
 describe("like the naive rules", () => {
-  // Few names and values, so that siblings often meet in a field, and lists on both sides of 16 items, where the encoding changes.
+  // Few names and values, so that siblings often meet in a field, and lists on both sides of 16
+  // items, where the encoding changes.
   const name = fc.constantFrom("a", "b", "10", "9", "__proto__", "constructor", "é");
   const scalar = fc.oneof(
     fc.constantFrom(null, true, false, -0, NaN, 1.5, 5n, 2n ** 63n, "", "a", "é"),

@@ -1,6 +1,7 @@
 /**
- * Rules that merge the siblings of keys with a prefix when clients read them. The siblings stay as they are until an update
- * replaces them, or a key has too many. The result depends on the set of siblings alone, so all servers with the same rules show the same.
+ * Rules that merge the siblings of keys with a prefix when clients read them. The siblings stay as
+ * they are until an update replaces them, or a key has too many. The result depends on the set of
+ * siblings alone, so all servers with the same rules show the same.
  */
 import {
   packValue,
@@ -18,7 +19,8 @@ import { unionOfPacked } from "./union.js";
 /**
  * - `largest`, `smallest`: of numbers, or of texts, dates or others in one order.
  * - `union`: of lists, each item once.
- * - `fields`: of objects, field by field. Where they differ in a field, lists are united, and otherwise the largest value stays.
+ * - `fields`: of objects, field by field. Where they differ in a field, lists are united, and
+ *   otherwise the largest value stays.
  */
 export const MERGE_RULES = ["largest", "smallest", "union", "fields"] as const;
 export type MergeRule = (typeof MERGE_RULES)[number];
@@ -40,7 +42,10 @@ export function ruleFor(rules: MergeRules, key: string): Rule | undefined {
   return found === undefined ? undefined : rules[found];
 }
 
-/** What clients read of a key's siblings: one version if a rule merges them, and otherwise the siblings themselves. */
+/**
+ * What clients read of a key's siblings: one version if a rule merges them, and otherwise the
+ * siblings themselves.
+ */
 export function mergeSiblings(
   rules: MergeRules | undefined,
   key: string,
@@ -57,17 +62,26 @@ export function canMerge(rules: MergeRules, key: string, siblings: readonly Vers
   return rule !== undefined && fits(rule, siblings);
 }
 
-/** A merge takes up to a few microseconds for each item, name and field value, however short they are. */
+/**
+ * A merge takes up to a few microseconds for each item, name and field value, however short they
+ * are.
+ */
 const PARTS_MAX = 250_000;
 
-/** Whether a rule would take so long for these siblings that they must be folded before another joins them. */
+/**
+ * Whether a rule would take so long for these siblings that they must be folded before another
+ * joins them.
+ */
 export function isCostly(rules: MergeRules, key: string, siblings: readonly Version[]): boolean {
   if (siblings.length < 2 || ruleFor(rules, key) === "latest") return false;
   if (!canMerge(rules, key, siblings)) return false;
   return siblings.reduce((sum, sibling) => sum + knownOf(sibling).parts, 0) > PARTS_MAX;
 }
 
-/** The siblings as one version, or as they are if they are not all of the kind that the rule merges. O(bytes). */
+/**
+ * The siblings as one version, or as they are if they are not all of the kind that the rule merges.
+ * O(bytes).
+ */
 export function merge(rule: Rule, siblings: readonly Version[]): readonly Version[] {
   const latest = latestOf(siblings);
   if (rule === "latest") return [latest];
@@ -80,7 +94,10 @@ export function merge(rule: Rule, siblings: readonly Version[]): readonly Versio
   return [{ dot, value, ...(ttlMs !== undefined && { ttlMs }), ...stamp }];
 }
 
-/** What is known of a sibling's value. Each change and each read of a key would otherwise go through all its siblings again. */
+/**
+ * What is known of a sibling's value. Each change and each read of a key would otherwise go through
+ * all its siblings again.
+ */
 interface Known {
   readonly id: number;
   readonly kind: "array" | "map" | "scalar" | "not-msgpack";
@@ -89,7 +106,10 @@ interface Known {
   merged: { readonly of: string; readonly value: Value } | undefined;
 }
 
-/** An entry lasts while its value is in memory, so the limit of the recent containers also bounds these. */
+/**
+ * An entry lasts while its value is in memory, so the limit of the recent containers also bounds
+ * these.
+ */
 const known = new WeakMap<Value, Known>();
 let lastId = 0;
 
@@ -163,8 +183,9 @@ function mergeFields(objects: readonly Fields[]): Fields {
 }
 
 /**
- * The result of going from left to right, where two lists or two objects are joined, and of any other two values the larger stays.
- * Joins are put off and done at once: two at a time, a long list would be sorted again for each sibling.
+ * The result of going from left to right, where two lists or two objects are joined, and of any
+ * other two values the larger stays. Joins are put off and done at once: two at a time, a long list
+ * would be sorted again for each sibling.
  */
 function mergeField([first, ...others]: readonly unknown[]): unknown {
   let run = [first];
@@ -207,7 +228,9 @@ function packOnce(object: object): Uint8Array {
   return bytes;
 }
 
-/** Values of different types: nothing comes first, then booleans, numbers, texts, and all others. */
+/**
+ * Values of different types: nothing comes first, then booleans, numbers, texts, and all others.
+ */
 function rank(value: unknown): number {
   if (value === null) return 0;
   if (typeof value === "boolean") return 1;

@@ -1,8 +1,9 @@
 /**
- * The stamp of a stored value: when it was written, and by which user. It is part of the value, so it replicates with it.
+ * The stamp of a stored value: when it was written, and by which user. It is part of the value, so
+ * it replicates with it.
  *
- * A stamped value has `STAMPED` added to its tag. After its bytes come the user's name in UTF-8, one byte with the length of that
- * name, and six with the time.
+ * A stamped value has `STAMPED` added to its tag. After its bytes come the user's name in UTF-8,
+ * one byte with the length of that name, and six with the time.
  *
  * @see SPEC.md R-18
  */
@@ -56,12 +57,18 @@ export function unstamped(version: Version): Version {
   return { dot, value: plain, writtenAtMs, user };
 }
 
-/** Of unstamped versions in the order of their dots, the one that was written last. One without a time is older than any with one. */
+/**
+ * Of unstamped versions in the order of their dots, the one that was written last. One without a
+ * time is older than any with one.
+ */
 export function latestOf(versions: readonly Version[]): Version {
   return versions.reduce((a, b) => ((a.writtenAtMs ?? -1) > (b.writtenAtMs ?? -1) ? a : b));
 }
 
-/** A value that a server has made of stored versions, with the stamp of the latest. So it wins against no version that they would lose to. */
+/**
+ * A value that a server has made of stored versions, with the stamp of the latest. So it wins
+ * against no version that they would lose to.
+ */
 export function stampedLike(value: Value, sources: readonly Version[]): Value {
   const last = sources.length === 0 ? undefined : latestOf(sources.map(unstamped));
   return last?.writtenAtMs === undefined ? value : stamped(value, last.writtenAtMs, last.user);

@@ -1,6 +1,7 @@
 /**
- * Values that servers interpret: a value that expires, and a server's part of a counter. They are replicated like any others, so servers
- * that do not know them pass them on. Clients see what `view.ts` makes of them.
+ * Values that servers interpret: a value that expires, and a server's part of a counter. They are
+ * replicated like any others, so servers that do not know them pass them on. Clients see what
+ * `view.ts` makes of them.
  */
 import {
   pack,
@@ -23,7 +24,10 @@ export interface Expiry {
 /** What one server has added to a counter. */
 export interface Part {
   readonly sum: number;
-  /** What may also be in other parts: increments by their ids, the oldest first, and the sums of this server's former ids. */
+  /**
+   * What may also be in other parts: increments by their ids, the oldest first, and the sums of
+   * this server's former ids.
+   */
   readonly recent: ReadonlyMap<string, number>;
 }
 
@@ -47,10 +51,16 @@ export function partValue({ sum, recent }: Part, expiry: Expiry | undefined): Va
   return special([expiry?.atMs ?? null, expiry?.ttlMs ?? null, sum, names]);
 }
 
-/** The parts that were read or made last. An increment needs each part of its counter many times, and a part can have hundreds of names. */
+/**
+ * The parts that were read or made last. An increment needs each part of its counter many times,
+ * and a part can have hundreds of names.
+ */
 const latest = new Map<Value, Interpreted>();
 const LATEST_MAX = 64;
-/** Long values. One that expires is unwrapped to the same object every time, by which the merge rules recognize it. */
+/**
+ * Long values. One that expires is unwrapped to the same object every time, by which the merge
+ * rules recognize it.
+ */
 const long = new WeakMap<Value, Interpreted>();
 const LONG_BYTES = 1_024;
 
@@ -83,7 +93,10 @@ const ARRAY16 = 0xdc;
 /** The size of msgpack's nil or number with this first byte. */
 const sizeOf = (first = 0): number => (first >= 0xca && first <= 0xd3 ? 1 + 2 ** (first % 4) : 1);
 
-/** Unpacks the names of a part only when they are needed: a server stores most parts of its peers without ever looking at them. */
+/**
+ * Unpacks the names of a part only when they are needed: a server stores most parts of its peers
+ * without ever looking at them.
+ */
 function readLong(value: Value): Interpreted | undefined {
   const { bytes } = value;
   let namesAt = MARK.length + 1;
@@ -124,7 +137,10 @@ export function expiryOf(value: Value): Expiry | undefined {
   return mayExpire(value.tag) ? interpret(value)?.expiry : undefined;
 }
 
-/** The content of a msgpack value; `undefined` for any other value, and for bytes that are no msgpack. */
+/**
+ * The content of a msgpack value; `undefined` for any other value, and for bytes that are no
+ * msgpack.
+ */
 export function unpacked({ tag, bytes }: Value): unknown {
   if (tag !== ValueTag.msgpack) return undefined;
   try {

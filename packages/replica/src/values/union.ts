@@ -1,4 +1,7 @@
-/** Unites packed lists without decoding them. A key's siblings can have millions of items, so no item gets an object of its own. */
+/**
+ * Unites packed lists without decoding them. A key's siblings can have millions of items, so no
+ * item gets an object of its own.
+ */
 import { forEachItem } from "@vclock/protocol/internal";
 
 /** Up to this many items, comparing them is faster than counting 256 byte values. */
@@ -33,7 +36,10 @@ function arrayHeader(length: number): readonly number[] {
   return length < 0x1_0000 ? [0xdc, ...bytes.slice(2)] : [0xdd, ...bytes];
 }
 
-/** The items of several lists, by their numbers. No msgpack value is a prefix of another, so two items are equal or differ in a byte that both have. */
+/**
+ * The items of several lists, by their numbers. No msgpack value is a prefix of another, so two
+ * items are equal or differ in a byte that both have.
+ */
 class Items {
   readonly bytes: Uint8Array;
   /** Where each item starts in `bytes`, and then where the last one ends. */
@@ -58,7 +64,9 @@ class Items {
     const order = new Uint32Array(this.#count);
     for (let item = 0; item < order.length; item++) order[item] = item;
     const spare = new Uint32Array(order.length);
-    /** Ranges of `order` whose items agree in their first `depth` bytes. The first range is on top. */
+    /**
+     * Ranges of `order` whose items agree in their first `depth` bytes. The first range is on top.
+     */
     const stack = [{ from: 0, to: order.length, depth: 0 }];
     for (let range = stack.pop(); range !== undefined; range = stack.pop()) {
       const { from, to, depth } = range;

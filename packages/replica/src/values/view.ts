@@ -12,7 +12,10 @@ export interface CounterVersion extends Version {
   readonly nodes: readonly NodeId[];
 }
 
-/** The versions whose time is not up, and the one that is `spared`. The parts of a counter expire together. */
+/**
+ * The versions whose time is not up, and the one that is `spared`. The parts of a counter expire
+ * together.
+ */
 export function unexpired(
   container: readonly Version[],
   wallMs: number,
@@ -63,7 +66,9 @@ export function view(container: readonly Version[], wallMs: number): readonly Ve
 
 const siblings = new WeakMap<Version, Version>();
 
-/** A version without its stamp: the same object every time, by which the merge rules recognize it. */
+/**
+ * A version without its stamp: the same object every time, by which the merge rules recognize it.
+ */
 function sibling(version: Version): Version {
   const found = siblings.get(version) ?? unstamped(version);
   siblings.set(version, found);

@@ -55,7 +55,9 @@ function compare(a: unknown, b: unknown): number {
   return rank(a) - rank(b) || compareBytes(packValue(a), packValue(b));
 }
 
-/** Values of different types: nothing comes first, then booleans, numbers, texts, and all others. */
+/**
+ * Values of different types: nothing comes first, then booleans, numbers, texts, and all others.
+ */
 function rank(value: unknown): number {
   if (value === null) return 0;
   if (typeof value === "boolean") return 1;

@@ -1,5 +1,6 @@
 /**
- * Sites in one thread for tests: real workers, and logs, mirrors, disks and time that the test moves by hand.
+ * Sites in one thread for tests: real workers, and logs, mirrors, disks and time that the test
+ * moves by hand.
  */
 import { type NodeId, nodeId, type VersionVector } from "@vclock/clock";
 import {

@@ -1,5 +1,6 @@
 /**
- * For tests of transfers: so small that each takes many replies and batches, and moved one message at a time.
+ * For tests of transfers: so small that each takes many replies and batches, and moved one message
+ * at a time.
  */
 import type { Tuning } from "../../src/config.js";
 import type { Cluster } from "./cluster.js";

@@ -1,5 +1,6 @@
 /**
- * A cluster in one thread for tests: real replicas, and a network, disks and time that the test moves by hand.
+ * A cluster in one thread for tests: real replicas, and a network, disks and time that the test
+ * moves by hand.
  */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { ClientReply, ClientRequest, PeerMessage } from "@vclock/protocol";
@@ -208,7 +209,10 @@ export class World {
     }
   }
 
-  /** Everyone runs and is connected, every message arrives, every disk works, for so many heartbeats or until all agree. */
+  /**
+   * Everyone runs and is connected, every message arrives, every disk works, for so many heartbeats
+   * or until all agree.
+   */
   heal(rounds = 60): void {
     for (let round = 0; round < rounds && !(round > 3 && this.#isQuiescent()); round++) {
       this.#restartEnded();

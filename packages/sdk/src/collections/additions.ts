@@ -1,6 +1,6 @@
 /**
- * Increments of counters. One whose outcome is unknown is sent again, marked as a retry. A server rejects a retry if it may have forgotten the
- * id, and the outcome then stays unknown.
+ * Increments of counters. One whose outcome is unknown is sent again, marked as a retry. A server
+ * rejects a retry if it may have forgotten the id, and the outcome then stays unknown.
  */
 import type { NodeId } from "@vclock/clock";
 import type { WriteReply } from "@vclock/protocol";

@@ -18,8 +18,9 @@ export type MembersOptions = RequestOptions & Pick<EntriesOptions, "consistency"
 /** Options of `counter.add`. */
 export interface AddOptions extends MemberOptions {
   /**
-   * Names the increment, with 8 to 64 characters that no other increment has. It counts once, although your program calls `add` with it again:
-   * after an error, or after a restart. A counter remembers its last 256 ids. By default, each call is a new increment.
+   * Names the increment, with 8 to 64 characters that no other increment has. It counts once,
+   * although your program calls `add` with it again: after an error, or after a restart. A counter
+   * remembers its last 256 ids. By default, each call is a new increment.
    */
   readonly id?: string | undefined;
 }
@@ -27,19 +28,20 @@ export interface AddOptions extends MemberOptions {
 /** The result of an increment. */
 export interface Added extends Written<number> {
   /**
-   * The counter after it, as far as the server that answered knows. Increments of one server get different numbers. Those of two
-   * servers can get the same, so this is no unique number.
+   * The counter after it, as far as the server that answered knows. Increments of one server get
+   * different numbers. Those of two servers can get the same, so this is no unique number.
    */
   readonly value: number;
   /**
-   * How long the counter stays, in milliseconds. `undefined`: until it is replaced. If the counter existed already, the `ttlMs` of this
-   * increment was ignored.
+   * How long the counter stays, in milliseconds. `undefined`: until it is replaced. If the counter
+   * existed already, the `ttlMs` of this increment was ignored.
    */
   readonly ttlMs?: number | undefined;
 }
 
 /**
- * An integer that several clients can add to at the same time, also through servers that cannot reach each other. No increment is lost.
+ * An integer that several clients can add to at the same time, also through servers that cannot
+ * reach each other. No increment is lost.
  *
  * @example
  * const visits = client.counter("visits");
@@ -49,8 +51,10 @@ export interface Added extends Written<number> {
 export interface Counter {
   readonly key: string;
   /**
-   * Adds an integer, by default 1. A negative one subtracts. If a reply is lost, the client retries. The retry counts once, or the call
-   * fails with `applied: "unknown"` because the servers cannot tell whether they have counted it. Increments of one client that are made while another is in flight are sent together.
+   * Adds an integer, by default 1. A negative one subtracts. If a reply is lost, the client
+   * retries. The retry counts once, or the call fails with `applied: "unknown"` because the servers
+   * cannot tell whether they have counted it. Increments of one client that are made while another
+   * is in flight are sent together.
    *
    * With `ttlMs`, the first increment decides when the counter expires.
    *
@@ -58,13 +62,16 @@ export interface Counter {
    * @throws {OutdatedServerError} if the server runs an earlier release
    */
   add(amount?: number, options?: AddOptions): Promise<Added>;
-  /** @returns 0 if the key is absent @throws {UnresolvableError} if it has another value than a number */
+  /**
+   * @returns 0 if the key is absent
+   * @throws {UnresolvableError} if it has another value than a number
+   */
   value(options?: MembersOptions): Promise<number>;
 }
 
 /**
- * A set of texts. The member `m` of `client.set("cart:42")` is the key `cart:42/m`. So the set `cart` also has the member `m` of the
- * set `cart/42`, as `42/m`.
+ * A set of texts. The member `m` of `client.set("cart:42")` is the key `cart:42/m`. So the set
+ * `cart` also has the member `m` of the set `cart/42`, as `42/m`.
  *
  * @example
  * const cart = client.set("cart:42");
@@ -78,13 +85,16 @@ export interface StoredSet extends AsyncIterable<string> {
   /** @returns whether it was a member */
   delete(member: string, options?: MemberOptions): Promise<boolean>;
   has(member: string, options?: MembersOptions): Promise<boolean>;
-  /** Lists the members in the order of their UTF-8 bytes: up to 1,000 from one cut, further ones from a later cut. */
+  /**
+   * Lists the members in the order of their UTF-8 bytes: up to 1,000 from one cut, further ones
+   * from a later cut.
+   */
   values(options?: MembersOptions): AsyncIterableIterator<string>;
 }
 
 /**
- * A map from texts to values. The value of `name` in `client.map("cart:42")` is that of the key `cart:42/name`. So the map `cart` also has the
- * entry `name` of the map `cart/42`, as `42/name`.
+ * A map from texts to values. The value of `name` in `client.map("cart:42")` is that of the key
+ * `cart:42/name`. So the map `cart` also has the entry `name` of the map `cart/42`, as `42/name`.
  *
  * @example
  * const cart = client.map<number>("cart:42");
@@ -107,8 +117,8 @@ export interface StoredMap<T = Data> extends AsyncIterable<readonly [name: strin
   delete(name: string, options?: MemberOptions): Promise<boolean>;
   has(name: string, options?: MembersOptions): Promise<boolean>;
   /**
-   * Lists the entries in the order of the names' UTF-8 bytes: up to 1,000 from one cut, further ones from a later cut. The resolver merges
-   * conflicts as in `client.get`.
+   * Lists the entries in the order of the names' UTF-8 bytes: up to 1,000 from one cut, further
+   * ones from a later cut. The resolver merges conflicts as in `client.get`.
    */
   entries(options?: GetOptions<T>): AsyncIterableIterator<readonly [name: string, value: T]>;
 }

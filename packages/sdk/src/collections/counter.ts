@@ -1,4 +1,6 @@
-/** Counters. Increments that are made while one is in flight wait for it, and are then sent as one. */
+/**
+ * Counters. Increments that are made while one is in flight wait for it, and are then sent as one.
+ */
 import type { WriteReply } from "@vclock/protocol";
 import { type Additions, UNKNOWN } from "./additions.js";
 import { aborted, Budget, timedOut } from "../time/deadline.js";
@@ -27,7 +29,9 @@ interface Batch {
   readonly settle: (result: Promise<Added>) => void;
 }
 
-/** The waiting increments to each counter. A key is here while one of its increments is in flight. */
+/**
+ * The waiting increments to each counter. A key is here while one of its increments is in flight.
+ */
 export type Waiting = Map<string, Batch | undefined>;
 
 /** What the counters of one client share. */
@@ -136,7 +140,8 @@ function sumOf(additions: readonly Addition[]): number {
 }
 
 /**
- * Waits for a batch, but not longer than the caller wants. An increment that was not sent yet is taken out of it then.
+ * Waits for a batch, but not longer than the caller wants. An increment that was not sent yet is
+ * taken out of it then.
  *
  * @returns the counter as it was after this increment, and before the later ones of its batch
  */

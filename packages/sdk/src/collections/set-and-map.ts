@@ -1,5 +1,6 @@
 /**
- * Sets and maps: each member is a key of its own. So a member that one client adds stays, although another removes it at the same time.
+ * Sets and maps: each member is a key of its own. So a member that one client adds stays, although
+ * another removes it at the same time.
  */
 import type { MemberOptions, MembersOptions, StoredMap, StoredSet } from "./collections.js";
 import { InvalidKeyError, InvalidOptionError } from "../errors.js";

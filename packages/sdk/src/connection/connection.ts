@@ -1,12 +1,12 @@
 /**
- * One connection after its hello, with many requests in flight. Their frames are written together once per turn of the event loop, and replies
- * arrive in any order.
+ * One connection after its hello, with many requests in flight. Their frames are written together
+ * once per turn of the event loop, and replies arrive in any order.
  *
- * Requests beyond `inFlightMax`, or while the link is full, are queued. If the connection breaks, a queued request
- * was certainly not applied; a write that was sent may have been.
+ * Requests beyond `inFlightMax`, or while the link is full, are queued. If the connection breaks, a
+ * queued request was certainly not applied; a write that was sent may have been.
  *
- * A server that stops announces it while it still answers. The connection then takes no more requests, and closes after the
- * last reply.
+ * A server that stops announces it while it still answers. The connection then takes no more
+ * requests, and closes after the last reply.
  */
 import {
   decodeClientReply,
@@ -106,7 +106,10 @@ export class Connection {
     return this.#watch.isStalled;
   }
 
-  /** Starts a request. Its promise rejects with a {@link VclockError}, unless `recover` continues it. */
+  /**
+   * Starts a request. Its promise rejects with a {@link VclockError}, unless `recover` continues
+   * it.
+   */
   request(plan: Plan, budget: Budget, recover?: Recovery): Pending {
     const pending = new Pending(plan, budget, this.hello.name, this.#settled, recover);
     countRequest(1);
@@ -127,7 +130,9 @@ export class Connection {
     return pending;
   }
 
-  /** Takes no more requests, because a newer connection replaces it. Closes after the last reply. */
+  /**
+   * Takes no more requests, because a newer connection replaces it. Closes after the last reply.
+   */
   replace(): void {
     this.#retire((details) => new ConnectionLostError("The connection was replaced", details));
   }
@@ -248,7 +253,8 @@ export class Connection {
     }
     const pending = this.#inFlight.get(reply.id);
     if (pending === undefined) {
-      // A late reply to a request that has ended. An id that was never used means that no reply can be trusted.
+      // A late reply to a request that has ended. An id that was never used means that no reply can
+      // be trusted.
       if (reply.id >= this.#nextId || reply.id < 1)
         throw new Error(`Reply to an unknown request: ${reply.id}`);
       return;

@@ -28,7 +28,10 @@ export interface DialOptions {
   readonly connectTimeoutMs: number;
 }
 
-/** The first byte of an alert, with which some servers answer a client without TLS. A hello starts with 0. */
+/**
+ * The first byte of an alert, with which some servers answer a client without TLS. A hello starts
+ * with 0.
+ */
 const TLS_ALERT = 0x15;
 
 /**

@@ -95,7 +95,8 @@ export class Pending {
   /**
    * Calls back once if the server stops answering.
    *
-   * Not a property: V8 puts a function that is written as `object.name = () => …` into the old generation, where it keeps the request alive.
+   * Not a property: V8 puts a function that is written as `object.name = () => …` into the old
+   * generation, where it keeps the request alive.
    */
   onStall(call: () => void): void {
     this.#onStall = call;

@@ -1,4 +1,6 @@
-/** A first-in, first-out queue. Unlike an array's `shift`, taking an item does not move the others. */
+/**
+ * A first-in, first-out queue. Unlike an array's `shift`, taking an item does not move the others.
+ */
 export class Queue<T> implements Iterable<T> {
   #items: (T | undefined)[] = [];
   #head = 0;

@@ -1,13 +1,16 @@
 /**
- * Detects a server that stops answering over an open connection: a suspended process, an unplugged cable, a crashed machine.
+ * Detects a server that stops answering over an open connection: a suspended process, an unplugged
+ * cable, a crashed machine.
  *
- * If requests are in flight and nothing arrives, it sends a ping, which a healthy server answers at once. If that fails too,
- * the server counts as stalled until something arrives.
+ * If requests are in flight and nothing arrives, it sends a ping, which a healthy server answers at
+ * once. If that fails too, the server counts as stalled until something arrives.
  */
 import { unref } from "#platform";
 
 const TICK_MS = 250;
-/** The ticks in a second of silence, before a ping, and again before the server counts as stalled. */
+/**
+ * The ticks in a second of silence, before a ping, and again before the server counts as stalled.
+ */
 const SILENT_TICKS = 4;
 
 export interface StallEvents {
@@ -22,7 +25,10 @@ export class StallWatch {
   readonly #events: StallEvents;
   #timer: NodeJS.Timeout | undefined;
   #waiting = false;
-  /** Ticks since anything arrived. Not a time: while this process is suspended, replies arrive that it has not read. */
+  /**
+   * Ticks since anything arrived. Not a time: while this process is suspended, replies arrive that
+   * it has not read.
+   */
   #silentTicks = 0;
   #pinged = false;
 
@@ -34,7 +40,8 @@ export class StallWatch {
   begin(): void {
     this.#waiting = true;
     this.#silentTicks = 0;
-    // Keeps running until its next tick after the last reply, because requests often follow each other.
+    // Keeps running until its next tick after the last reply, because requests often follow each
+    // other.
     this.#timer ??= unref(setInterval(() => this.#tick(), TICK_MS));
   }
 
@@ -60,7 +67,8 @@ export class StallWatch {
     this.#silentTicks += 1;
     // The first tick may have come at once.
     if (this.isStalled || this.#silentTicks <= SILENT_TICKS) return;
-    // Counts from the ping, not from the last arrival: if this process was suspended, replies may still be unread.
+    // Counts from the ping, not from the last arrival: if this process was suspended, replies may
+    // still be unread.
     this.#silentTicks = 1;
     if (this.#pinged) {
       this.isStalled = true;

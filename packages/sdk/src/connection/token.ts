@@ -10,7 +10,10 @@ export type TokenSource = () => string | undefined | Promise<string | undefined>
 const MARGIN_MS = 60_000;
 const PAUSE_MS_MIN = 500;
 
-/** @throws {NotAllowedError} if its promise fails; {ConnectFailedError} if that takes too long: it may need the network */
+/**
+ * @throws {NotAllowedError} if its promise fails; {ConnectFailedError} if that takes too long: it
+ *   may need the network
+ */
 export async function tokenFrom(
   source: TokenSource,
   timeoutMs: number,
@@ -39,7 +42,10 @@ export function checkToken(token: string | undefined): string | undefined {
   });
 }
 
-/** How long to wait before asking for the next token. `undefined` if this one is not a JWT, or it is too late. */
+/**
+ * How long to wait before asking for the next token. `undefined` if this one is not a JWT, or it is
+ * too late.
+ */
 export function renewalMs(token: string | undefined): number | undefined {
   try {
     const claims = atob((token?.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));

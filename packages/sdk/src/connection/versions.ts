@@ -1,6 +1,7 @@
 /**
- * Finds out which requests a server knows. A client opens with the latest version of its credentials. A server that does not know it refuses,
- * and the client connects again with the version before it.
+ * Finds out which requests a server knows. A client opens with the latest version of its
+ * credentials. A server that does not know it refuses, and the client connects again with the
+ * version before it.
  */
 import {
   CREDENTIALS_VERSION,
@@ -12,7 +13,10 @@ import { LISTING_CREDENTIALS_VERSION } from "@vclock/protocol/internal";
 import { VersionMismatchError } from "../errors.js";
 import type { Input, Link } from "../transport/link.js";
 
-/** The version of the credentials that a client sends; `undefined`: none, for servers of the first release. */
+/**
+ * The version of the credentials that a client sends; `undefined`: none, for servers of the first
+ * release.
+ */
 export type Opening = number | undefined;
 
 /** The latest first. */
@@ -39,7 +43,8 @@ export interface Opened extends Dialled {
 /**
  * Connects with the latest version that the server knows.
  *
- * @param last an earlier connection to this server. As long as the same process answers, it knows no more than then.
+ * @param last an earlier connection to this server. As long as the same process answers, it knows
+ *   no more than then.
  */
 export async function negotiate(
   connect: (opening: Opening) => Promise<Dialled>,

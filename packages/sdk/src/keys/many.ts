@@ -1,4 +1,7 @@
-/** Several keys in one call, each with a request of its own. `update-many.ts` changes them together, if the server can. */
+/**
+ * Several keys in one call, each with a request of its own. `update-many.ts` changes them together,
+ * if the server can.
+ */
 import type { KeyChange } from "@vclock/protocol";
 import {
   InvalidKeyError,
@@ -74,8 +77,9 @@ export async function writeAll<R>(
 }
 
 /**
- * Calls `start` for each item and yields the results in the order of the items. Starts the next call when a result is taken.
- * When one fails, or the consumer leaves, the calls in flight continue, and their results are dropped.
+ * Calls `start` for each item and yields the results in the order of the items. Starts the next
+ * call when a result is taken. When one fails, or the consumer leaves, the calls in flight
+ * continue, and their results are dropped.
  */
 export async function* inOrder<T, R>(
   items: AsyncIterable<T> | Iterable<T>,

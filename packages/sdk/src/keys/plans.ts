@@ -1,4 +1,6 @@
-/** Turns calls into requests, and checks all that the caller can get wrong before anything is sent. */
+/**
+ * Turns calls into requests, and checks all that the caller can get wrong before anything is sent.
+ */
 import { CausalContext, type VersionVector } from "@vclock/clock";
 import {
   type ChangesReply,
@@ -151,8 +153,9 @@ export function prefixOf(prefix: string): string {
 }
 
 /**
- * Programs in plain JavaScript can pass a context, an id or a time in place of the options. It would be ignored, and a write would replace
- * everything. Calls of earlier releases do not check this, because programs that work could stop.
+ * Programs in plain JavaScript can pass a context, an id or a time in place of the options. It
+ * would be ignored, and a write would replace everything. Calls of earlier releases do not check
+ * this, because programs that work could stop.
  *
  * @throws {InvalidOptionError}
  */
@@ -201,7 +204,10 @@ export function contextOf(option: ContextOption | undefined): CausalContext | un
   return option === "none" ? CausalContext.empty : contextOfToken(tokenOf(option));
 }
 
-/** What is no text may be a context of another copy of `@vclock/clock`, which the program has installed. */
+/**
+ * What is no text may be a context of another copy of `@vclock/clock`, which the program has
+ * installed.
+ */
 function tokenOf(option: string): string {
   const { toToken } = Object(option) as { toToken?: unknown };
   return typeof toToken === "function" ? (toToken.call(option) as string) : option;

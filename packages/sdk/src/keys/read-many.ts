@@ -31,8 +31,8 @@ export async function readMany<T>(
 }
 
 /**
- * Lists the keys that start with `prefix`, with their values. Each page is from one cut. `undefined` instead of the first page: the server
- * runs an earlier release.
+ * Lists the keys that start with `prefix`, with their values. Each page is from one cut.
+ * `undefined` instead of the first page: the server runs an earlier release.
  */
 export async function* pagesOf<T>(
   requester: Requester,
@@ -57,8 +57,9 @@ export async function* pagesOf<T>(
 }
 
 /**
- * Reads any number of keys, in their order, with one request for each group. If one fails, for example because the server runs an earlier
- * release or a value is damaged, each further key has a request of its own. So every key has the result or the error of its own read.
+ * Reads any number of keys, in their order, with one request for each group. If one fails, for
+ * example because the server runs an earlier release or a value is damaged, each further key has a
+ * request of its own. So every key has the result or the error of its own read.
  *
  * @param accessOf called just before the item is read
  */

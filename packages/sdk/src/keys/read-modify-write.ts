@@ -1,9 +1,10 @@
 /**
  * Reads, resolves and writes, always with exactly the context that was read.
  *
- * An update that arrives in between does not make the write fail: it becomes a sibling, and the result counts it. If there is
- * a resolver, it then merges the siblings. The caller's function does not run again, because one of them already contains its
- * result, and running it twice could count twice.
+ * An update that arrives in between does not make the write fail: it becomes a sibling, and the
+ * result counts it. If there is a resolver, it then merges the siblings. The caller's function does
+ * not run again, because one of them already contains its result, and running it twice could count
+ * twice.
  */
 import type { CausalContext } from "@vclock/clock";
 import { longestTtlMs } from "@vclock/protocol/internal";
@@ -46,7 +47,8 @@ const PAUSE_MS_MAX = 500;
 /**
  * Reads the key, resolves a conflict, and writes the result.
  *
- * @param siblings those that the caller's own update has just met: their writers probably resolve the conflict, too
+ * @param siblings those that the caller's own update has just met: their writers probably resolve
+ *   the conflict, too
  * @returns a conflict only if each of `attemptsMax` attempts met a new one
  */
 export async function readResolved<T>(
@@ -112,7 +114,9 @@ async function current<T>(
   };
 }
 
-/** Resolves the conflict of a written update with a sibling. If that fails, the update still stands. */
+/**
+ * Resolves the conflict of a written update with a sibling. If that fails, the update still stands.
+ */
 async function afterwards<T>(
   access: KeyAccess<T>,
   resolver: Resolver<T>,
@@ -133,7 +137,10 @@ async function afterwards<T>(
   return { ...updated, ...now, dot, value, siblings: 1, conflict: false };
 }
 
-/** The remaining TTL of the value that expires last. @param readMs when the read ended, by `performance.now()` */
+/**
+ * The remaining TTL of the value that expires last.
+ * @param readMs when the read ended, by `performance.now()`
+ */
 function ttlLeft<T>({ versions }: ReadResult<T>, readMs: number): number | undefined {
   const ttlMs = longestTtlMs(versions);
   if (ttlMs === undefined) return undefined;
@@ -164,10 +171,12 @@ function resolvedBy<T>(
 }
 
 /**
- * Pauses for a random time. So one of the clients that meet a conflict comes first, and the others find it resolved.
+ * Pauses for a random time. So one of the clients that meet a conflict comes first, and the others
+ * find it resolved.
  *
- * Each of them writes a new version. Deleting all but one of several equal versions would take fewer writes, but can lose the
- * value: another client may have replaced the version that was to stay.
+ * Each of them writes a new version. Deleting all but one of several equal versions would take
+ * fewer writes, but can lose the value: another client may have replaced the version that was to
+ * stay.
  */
 function giveWay(budget: Budget, rivals: number): Promise<void> {
   const pauseMs = Math.random() * Math.min(PAUSE_MS_MAX, PAUSE_MS * rivals);
@@ -175,8 +184,8 @@ function giveWay(budget: Budget, rivals: number): Promise<void> {
 }
 
 /**
- * Repeats `step` until it returns something other than `undefined`. Retries failures that changed nothing and may pass, with
- * growing pauses, at most `attemptsMax` times and within the budget.
+ * Repeats `step` until it returns something other than `undefined`. Retries failures that changed
+ * nothing and may pass, with growing pauses, at most `attemptsMax` times and within the budget.
  */
 function persist<R>(
   budget: Budget,

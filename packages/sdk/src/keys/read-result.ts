@@ -22,17 +22,23 @@ export interface Sibling<T = Data> {
   readonly dot: Dot;
   /** How long the value stays, in milliseconds. `undefined`: until it is replaced. */
   readonly ttlMs?: number | undefined;
-  /** When it was written: later than every version that it replaced. Absent if an older release wrote it. */
+  /**
+   * When it was written: later than every version that it replaced. Absent if an older release
+   * wrote it.
+   */
   readonly writtenAt?: Date;
-  /** The user who wrote it. Absent if the servers have no users, or if an older release wrote it. */
+  /**
+   * The user who wrote it. Absent if the servers have no users, or if an older release wrote it.
+   */
   readonly user?: string;
   /** Only in `@vclock/local`: the servers have not confirmed it yet, and its dot is temporary. */
   readonly pending?: boolean;
 }
 
 /**
- * A live version that this library cannot decode: another program wrote it, with its own tag or with bytes that are not plain
- * msgpack data. `raw` has the bytes, and `update(key, raw(…))` writes them.
+ * A live version that this library cannot decode: another program wrote it, with its own tag or
+ * with bytes that are not plain msgpack data. `raw` has the bytes, and `update(key, raw(…))` writes
+ * them.
  */
 export interface Undecodable {
   readonly type: "undecodable";
@@ -43,9 +49,14 @@ export interface Undecodable {
   readonly reason: string;
   /** How long the value stays, in milliseconds. `undefined`: until it is replaced. */
   readonly ttlMs?: number | undefined;
-  /** When it was written: later than every version that it replaced. Absent if an older release wrote it. */
+  /**
+   * When it was written: later than every version that it replaced. Absent if an older release
+   * wrote it.
+   */
   readonly writtenAt?: Date;
-  /** The user who wrote it. Absent if the servers have no users, or if an older release wrote it. */
+  /**
+   * The user who wrote it. Absent if the servers have no users, or if an older release wrote it.
+   */
   readonly user?: string;
 }
 
@@ -59,7 +70,10 @@ export interface ReadBase<T = Data> extends Participation {
   readonly context: CausalContext;
   /** The clock that was read. */
   readonly clock: VersionVector;
-  /** All live versions, undecodable ones included, in order of their dots. Empty if the key is absent. */
+  /**
+   * All live versions, undecodable ones included, in order of their dots. Empty if the key is
+   * absent.
+   */
   readonly versions: readonly Version<T>[];
   /** The dots of `versions`. */
   readonly dots: readonly Dot[];

@@ -1,4 +1,7 @@
-/** The requests for one key that belong to one call: its options are checked, and its time is running. */
+/**
+ * The requests for one key that belong to one call: its options are checked, and its time is
+ * running.
+ */
 import type { CausalContext } from "@vclock/clock";
 import type {
   Consistency,
@@ -36,7 +39,10 @@ export interface Requester {
   readonly state: SessionState | undefined;
 }
 
-/** No method is async: with many requests in flight, most memory would hold the state of async functions. */
+/**
+ * No method is async: with many requests in flight, most memory would hold the state of async
+ * functions.
+ */
 export class KeyRequests<T> implements KeyAccess<T> {
   readonly key: string;
   readonly budget: Budget;
@@ -104,7 +110,10 @@ export class KeyRequests<T> implements KeyAccess<T> {
     };
   }
 
-  /** Sends a write, and retries one with an id. Not at level `one`, where the next server would not look for its receipt elsewhere. */
+  /**
+   * Sends a write, and retries one with an id. Not at level `one`, where the next server would not
+   * look for its receipt elsewhere.
+   */
   send(plan: Plan<WriteReply>): Promise<WriteReply> {
     const { route } = this.#requester;
     return this.#writer === undefined || this.#consistency === "one"

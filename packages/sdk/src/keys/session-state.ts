@@ -2,7 +2,10 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import { InvalidContextError, LostError } from "../errors.js";
 import { contextOfToken } from "./plans.js";
 
-/** What a session has seen. Shared by all access in the session; only grows, unless the servers have lost it. */
+/**
+ * What a session has seen. Shared by all access in the session; only grows, unless the servers have
+ * lost it.
+ */
 export class SessionState {
   clock: VersionVector;
 
@@ -15,8 +18,9 @@ export class SessionState {
   }
 
   /**
-   * Takes the reply to a request that names only what the session has seen. If servers have lost a part of that, the request fails, and the
-   * session starts over with nothing seen. Otherwise, all later ones would fail, too.
+   * Takes the reply to a request that names only what the session has seen. If servers have lost a
+   * part of that, the request fails, and the session starts over with nothing seen. Otherwise, all
+   * later ones would fail, too.
    */
   async guard<R>(reply: Promise<R>): Promise<R> {
     const sent = this.clock;

@@ -1,4 +1,7 @@
-/** Reads and writes over a route, with or without a session. Implements `Client`, `client.at(…)` and `Session`. */
+/**
+ * Reads and writes over a route, with or without a session. Implements `Client`, `client.at(…)` and
+ * `Session`.
+ */
 import { CausalContext, type VersionVector } from "@vclock/clock";
 import type { KeyEntry, ServerStatus } from "@vclock/protocol";
 import { Budget } from "../time/deadline.js";
@@ -188,7 +191,8 @@ export class RoutedAccess implements Access {
     };
     let after: string | undefined;
     do {
-      // The position is a key, which means the same to every server: so the next page may come from another one.
+      // The position is a key, which means the same to every server: so the next page may come from
+      // another one.
       const asked = this.route.call(keysPlan({ ...page, after }), this.budget(options));
       const reply = await asked.catch(throwToCaller);
       yield* reply.keys;

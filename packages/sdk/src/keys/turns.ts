@@ -1,7 +1,8 @@
 /**
  * Lets calls for the same key take turns, so that one program does not make conflicts with itself.
  *
- * A call that takes longer than `TURN_MS_MAX` does not hold up the others: it may itself wait for one of them.
+ * A call that takes longer than `TURN_MS_MAX` does not hold up the others: it may itself wait for
+ * one of them.
  */
 import { unref } from "#platform";
 import type { Budget } from "../time/deadline.js";

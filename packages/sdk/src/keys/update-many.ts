@@ -1,6 +1,6 @@
 /**
- * `updateMany`: changes several keys with one request, so that all of the changes are applied, or none. If the server
- * cannot do that, each key has a request of its own.
+ * `updateMany`: changes several keys with one request, so that all of the changes are applied, or
+ * none. If the server cannot do that, each key has a request of its own.
  */
 import {
   encodeClientRequest,

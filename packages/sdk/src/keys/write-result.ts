@@ -7,8 +7,8 @@ import type { Data, ReadResult, Version } from "./read-result.js";
 export interface WriteBase<T = Data> extends Participation {
   readonly key: string;
   /**
-   * What the writer has seen after this write: the request's context and the new dot. It does not cover siblings that the
-   * writer has not seen, so the next update with it preserves them.
+   * What the writer has seen after this write: the request's context and the new dot. It does not
+   * cover siblings that the writer has not seen, so the next update with it preserves them.
    */
   readonly context: CausalContext;
   /** A clock that covers the write. */
@@ -17,7 +17,9 @@ export interface WriteBase<T = Data> extends Participation {
   readonly siblings: number;
   /** Whether there are several live versions after the write. */
   readonly conflict: boolean;
-  /** The live versions after the write, in order of their dots, if `returnVersions` requested them. */
+  /**
+   * The live versions after the write, in order of their dots, if `returnVersions` requested them.
+   */
   readonly versions: readonly Version<T>[] | undefined;
 }
 
@@ -27,7 +29,10 @@ export interface Written<T = Data> extends WriteBase<T> {
   readonly dot: Dot;
 }
 
-/** The result of a delete. `deleted: false`: the context covered no live version, so nothing changed and there is no dot. */
+/**
+ * The result of a delete. `deleted: false`: the context covered no live version, so nothing changed
+ * and there is no dot.
+ */
 export interface DeleteResult<T = Data> extends WriteBase<T> {
   readonly type: "deleted";
   readonly deleted: boolean;

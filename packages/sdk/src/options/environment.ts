@@ -36,7 +36,8 @@ export async function optionsOf(env: Environment): Promise<ClientOptions<never>>
     const path = variable(name);
     return path && readText(path.replaceAll("{name}", "client"), name);
   };
-  // With `{name}`, one setting serves servers and clients. A client with a token needs no certificate.
+  // With `{name}`, one setting serves servers and clients. A client with a token needs no
+  // certificate.
   const readOwn = (name: string): Promise<string | undefined> =>
     variable(name)?.includes("{name}") === true ? read(name).catch(() => undefined) : read(name);
   // The file may have the token of another user.

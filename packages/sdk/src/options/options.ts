@@ -5,8 +5,8 @@ import type { RawValue } from "../values/raw-value.js";
 import type { Data, ReadResult, Sibling } from "../keys/read-result.js";
 
 /**
- * Merges siblings into one value. The result must not depend on their order, otherwise servers that resolve at the same time
- * never agree.
+ * Merges siblings into one value. The result must not depend on their order, otherwise servers that
+ * resolve at the same time never agree.
  */
 export type Resolver<T = Data> = (siblings: readonly Sibling<T>[], key: string) => T | Promise<T>;
 
@@ -17,12 +17,15 @@ export const unchanged: unique symbol = Symbol.for("vclock.unchanged");
 export const remove: unique symbol = Symbol.for("vclock.remove");
 
 /**
- * Any type that may be plain data; `update` rejects other values before it sends anything. A read returns what was written,
- * but `-0` as `0` and a `Buffer` as a `Uint8Array`.
+ * Any type that may be plain data; `update` rejects other values before it sends anything. A read
+ * returns what was written, but `-0` as `0` and a `Buffer` as a `Uint8Array`.
  */
 export type Storable = string | number | bigint | boolean | object | null;
 
-/** Computes the new value from what was read. It may run several times, so it must have no side effects. */
+/**
+ * Computes the new value from what was read. It may run several times, so it must have no side
+ * effects.
+ */
 export type UpdateFunction<T = Data> = (
   current: ReadResult<T>,
 ) =>
@@ -42,17 +45,23 @@ export interface RequestOptions {
 
 export interface ReadOptions<T = Data> extends RequestOptions {
   readonly consistency?: Consistency | undefined;
-  /** Resolves a conflict with the client's resolver **and writes the result**, with exactly the context that was read. */
+  /**
+   * Resolves a conflict with the client's resolver **and writes the result**, with exactly the
+   * context that was read.
+   */
   readonly resolve?: boolean | undefined;
   /** Like `resolve: true`, but with this resolver. */
   readonly resolver?: Resolver<T> | undefined;
-  /** Shows the siblings that the servers would merge, if the key has a merge rule. Default false. */
+  /**
+   * Shows the siblings that the servers would merge, if the key has a merge rule. Default false.
+   */
   readonly unmerged?: boolean | undefined;
 }
 
 /**
- * What the writer has seen: the context of a read or a write, or its token. `"none"`: nothing, so that the value becomes
- * another sibling. By default, everything that the server holds when the write arrives.
+ * What the writer has seen: the context of a read or a write, or its token. `"none"`: nothing, so
+ * that the value becomes another sibling. By default, everything that the server holds when the
+ * write arrives.
  */
 export type ContextOption = CausalContext | "none" | (string & {});
 
@@ -61,16 +70,21 @@ export interface WriteOptions extends RequestOptions {
   readonly context?: ContextOption | undefined;
   /** Whether the result lists the live versions; it always counts them. Default false. */
   readonly returnVersions?: boolean | undefined;
-  /** Deletes the value after this time, unless it was replaced; for updates only. By default, it stays. */
+  /**
+   * Deletes the value after this time, unless it was replaced; for updates only. By default, it
+   * stays.
+   */
   readonly ttlMs?: number | undefined;
   /**
-   * The value expires when the key's present value would have; if there are siblings, when the last of them would have. `ttlMs` then applies only
-   * if the key has no value. For updates only. Default false.
+   * The value expires when the key's present value would have; if there are siblings, when the last
+   * of them would have. `ttlMs` then applies only if the key has no value. For updates only.
+   * Default false.
    */
   readonly keepTtl?: boolean | undefined;
   /**
-   * Makes the call safe to repeat for a day: a random string of up to 255 ASCII characters, such as a UUID. Unless the consistency level is `one`, the
-   * client also retries by itself when the outcome is unknown. With an id, `updateMany` is atomic, and takes up to 999 keys.
+   * Makes the call safe to repeat for a day: a random string of up to 255 ASCII characters, such as
+   * a UUID. Unless the consistency level is `one`, the client also retries by itself when the
+   * outcome is unknown. With an id, `updateMany` is atomic, and takes up to 999 keys.
    */
   readonly id?: string | undefined;
 }
@@ -82,9 +96,15 @@ export interface UpdateOptions<T = Data> extends RequestOptions {
   /** The most attempts to read and write; default 5. */
   readonly attemptsMax?: number | undefined;
   readonly returnVersions?: boolean | undefined;
-  /** Deletes the value after this time, unless it was replaced. By default, it stays, even if the value before it had a time. */
+  /**
+   * Deletes the value after this time, unless it was replaced. By default, it stays, even if the
+   * value before it had a time.
+   */
   readonly ttlMs?: number | undefined;
-  /** The value expires when the value that was read would have. `ttlMs` then applies only if the key was absent. Default false. */
+  /**
+   * The value expires when the value that was read would have. `ttlMs` then applies only if the key
+   * was absent. Default false.
+   */
   readonly keepTtl?: boolean | undefined;
 }
 
@@ -97,7 +117,10 @@ export interface KeysOptions extends RequestOptions {
 /** Options of `get` and `getMany`. */
 export interface GetOptions<T = Data> extends RequestOptions {
   readonly consistency?: Consistency | undefined;
-  /** Replaces the client's resolver. Its result is returned, not written. `false`: siblings that differ throw. */
+  /**
+   * Replaces the client's resolver. Its result is returned, not written. `false`: siblings that
+   * differ throw.
+   */
   readonly resolver?: Resolver<T> | false | undefined;
 }
 
@@ -127,6 +150,9 @@ export interface KeyUpdateOptions {
 
 /** Options of `updateMany`. */
 export interface UpdateManyOptions extends WriteOptions {
-  /** Fails, and changes nothing, if the changes cannot be applied together. Default false: each key is then changed on its own. */
+  /**
+   * Fails, and changes nothing, if the changes cannot be applied together. Default false: each key
+   * is then changed on its own.
+   */
   readonly atomic?: boolean | undefined;
 }

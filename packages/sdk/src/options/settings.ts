@@ -22,7 +22,10 @@ export interface Settings {
   readonly serverNames: readonly string[];
   readonly cluster: string;
   readonly agent: string;
-  /** Returns the user's token. It is a function because `util.inspect` and loggers would show a string. */
+  /**
+   * Returns the user's token. It is a function because `util.inspect` and loggers would show a
+   * string.
+   */
   readonly token: TokenSource;
   readonly transport: Transport;
   readonly consistency: Consistency;
@@ -45,7 +48,8 @@ export async function settingsOf<T>(options: Given<T>): Promise<Settings> {
       hint: "Use wss://",
     });
   }
-  // A WebSocket takes more round trips, often on a slow network. With one address, no other server waits for its turn.
+  // A WebSocket takes more round trips, often on a slow network. With one address, no other server
+  // waits for its turn.
   const connectMs = addresses.length === 1 && addresses[0]?.url !== undefined ? 4000 : 1500;
   return {
     addresses,
@@ -83,7 +87,10 @@ function addressesOf(servers: ClientOptions["servers"]): readonly ServerAddress[
   return list.map((server: string) => checkAddress(server));
 }
 
-/** @throws {InvalidOptionError} unless it is `"host:port"` or the URL of a WebSocket, with or without `"name="` before it */
+/**
+ * @throws {InvalidOptionError} unless it is `"host:port"` or the URL of a WebSocket, with or
+ *   without `"name="` before it
+ */
 export function checkAddress(given: string): ServerAddress {
   const text = typeof given === "string" ? given : "";
   // The error does not quote the address, which may have a token.

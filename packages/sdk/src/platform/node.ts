@@ -1,4 +1,7 @@
-/** What `#platform` is in Node, Deno and Bun. `web.ts` has the same exports; package.json chooses between the two. */
+/**
+ * What `#platform` is in Node, Deno and Bun. `web.ts` has the same exports; package.json chooses
+ * between the two.
+ */
 import process from "node:process";
 import type { ClientOptions } from "../client.js";
 import type { ServerAddress, Transport } from "../transport/link.js";
@@ -10,7 +13,10 @@ export { isDeepStrictEqual as isEqual } from "node:util";
 export { sendSoon } from "../connection/sending.js";
 export { withEnvironment } from "../options/environment.js";
 
-/** The most that a pause between two readings of the clock counts for deadlines. Not 0, so that a busy process still reaches them. */
+/**
+ * The most that a pause between two readings of the clock counts for deadlines. Not 0, so that a
+ * busy process still reaches them.
+ */
 export const PAUSE_MS_MAX: number = 200;
 
 /** @throws {InvalidOptionError} */

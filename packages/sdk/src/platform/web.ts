@@ -6,7 +6,10 @@ import type * as Node from "./node.js";
 
 declare const WebSocket: typeof Ws.WebSocket;
 
-/** Pauses count in full: a hidden tab has slow timers, and in `workerd`, a timer ends with the request that set it. */
+/**
+ * Pauses count in full: a hidden tab has slow timers, and in `workerd`, a timer ends with the
+ * request that set it.
+ */
 export const PAUSE_MS_MAX: number = Infinity;
 
 export const transportFor: typeof Node.transportFor = async (addresses, tls) => {
@@ -30,7 +33,10 @@ export const transportFor: typeof Node.transportFor = async (addresses, tls) => 
 
 export const withEnvironment: typeof Node.withEnvironment = async (options) => options;
 
-/** Each connection sends by itself: in `workerd`, one request must not use the connection of another. */
+/**
+ * Each connection sends by itself: in `workerd`, one request must not use the connection of
+ * another.
+ */
 export const sendSoon: typeof Node.sendSoon = (send) => queueMicrotask(send);
 
 export const afterReading: typeof Node.afterReading = (callback) => {

@@ -1,4 +1,7 @@
-/** One configured server. Opens its connection when it is needed, and again after it broke or stalled, and before its token expires. */
+/**
+ * One configured server. Opens its connection when it is needed, and again after it broke or
+ * stalled, and before its token expires.
+ */
 import type { NodeId } from "@vclock/clock";
 import { unref } from "#platform";
 import type { Budget } from "../time/deadline.js";
@@ -89,13 +92,17 @@ export class Endpoint {
     try {
       return await budget.wait(this.#dialOnce());
     } catch (error) {
-      // A new connection fails as well, so the server itself is unavailable. The old connection may recover.
+      // A new connection fails as well, so the server itself is unavailable. The old connection may
+      // recover.
       if (ready?.usable === true && maySucceedElsewhere(error)) return ready;
       throw error;
     }
   }
 
-  /** Gives up a WebSocket to this server. If the address is that of a load balancer, the next one may reach another server. */
+  /**
+   * Gives up a WebSocket to this server. If the address is that of a load balancer, the next one
+   * may reach another server.
+   */
   avoid(server: string | undefined): void {
     const { address, ready } = this;
     if (address.url !== undefined && ready?.hello.name === server) ready?.replace();
@@ -112,7 +119,8 @@ export class Endpoint {
     this.#dialling ??= this.#dial(newToken).finally(() => {
       this.#dialling = undefined;
     });
-    // All calls may end before the attempt does. Its failure must not become an unhandled rejection.
+    // All calls may end before the attempt does. Its failure must not become an unhandled
+    // rejection.
     this.#dialling.catch(() => {});
     return this.#dialling;
   }
@@ -121,7 +129,10 @@ export class Endpoint {
     return tokenFrom(this.#settings.token, this.#settings.timeoutMs, this.#abort.signal);
   }
 
-  /** A token function also fails on a device that is offline. So its error counts only if the server answers. */
+  /**
+   * A token function also fails on a device that is offline. So its error counts only if the server
+   * answers.
+   */
   async #blame(error: unknown): Promise<never> {
     if (!(error instanceof NotAllowedError)) throw error;
     const options = { ...this.#settings, token: undefined };
@@ -133,7 +144,10 @@ export class Endpoint {
     throw error;
   }
 
-  /** Replaces the connection before its token expires. While that fails, or the token is the same, tries again. */
+  /**
+   * Replaces the connection before its token expires. While that fails, or the token is the same,
+   * tries again.
+   */
   #planRenewal(connection: Connection, token: string | undefined): void {
     const waitMs = renewalMs(token);
     if (waitMs === undefined || this.ready !== connection) return;

@@ -1,4 +1,7 @@
-/** The configured servers, and the one in use. The client tries them in order, and keeps the first that answers until it fails. */
+/**
+ * The configured servers, and the one in use. The client tries them in order, and keeps the first
+ * that answers until it fails.
+ */
 import type { Budget } from "../time/deadline.js";
 import type { ClientEvent } from "../client.js";
 import type { Connection } from "../connection/connection.js";
@@ -67,7 +70,8 @@ export class Pool {
    *
    * @param excluded servers that have failed this request
    * @throws {NotAllowedError} if there is none, and one rejected the client
-   * @throws {NoServerError} if there is none for other reasons; its `attempts` include those in `before`
+   * @throws {NoServerError} if there is none for other reasons; its `attempts` include those in
+   *   `before`
    */
   async choose(
     excluded: ReadonlySet<Endpoint>,
@@ -136,7 +140,10 @@ export class Pool {
     this.events.end();
   }
 
-  /** The servers to try, beginning with the preferred one. Stalled ones come last, since they may recover. */
+  /**
+   * The servers to try, beginning with the preferred one. Stalled ones come last, since they may
+   * recover.
+   */
   #inOrder(excluded: ReadonlySet<Endpoint>): Endpoint[] {
     const around = [
       ...this.endpoints.slice(this.#preferred),

@@ -1,4 +1,7 @@
-/** Writes that servers recognise when they come again: after an unknown outcome, the client retries them. */
+/**
+ * Writes that servers recognise when they come again: after an unknown outcome, the client retries
+ * them.
+ */
 import type { WriteReply } from "@vclock/protocol";
 import { aborted, type Budget } from "../time/deadline.js";
 import { type ErrorDetails, TimeoutError, UnavailableError, VclockError } from "../errors.js";

@@ -1,4 +1,6 @@
-/** Chooses the server for a request, and retries elsewhere only if that cannot apply a write twice. */
+/**
+ * Chooses the server for a request, and retries elsewhere only if that cannot apply a write twice.
+ */
 import type { ClientReply } from "@vclock/protocol";
 import type { Budget } from "../time/deadline.js";
 import type { Connection } from "../connection/connection.js";
@@ -96,7 +98,10 @@ export class AnyServer implements Route {
     });
   }
 
-  /** Tries one server after the other until one succeeds. @param first that of a server already tried */
+  /**
+   * Tries one server after the other until one succeeds.
+   * @param first that of a server already tried
+   */
   async #tryEach(
     plan: Plan,
     budget: Budget,
@@ -165,8 +170,9 @@ export class AnyServer implements Route {
   ): Promise<ClientReply> {
     const pending = connection.request(plan, budget, recover);
     if (!plan.writes || plan.isRepeatable === true) {
-      // A stalled server may recover, so its request stays open. Meanwhile other servers get the same request. This server is
-      // tried last, over a new connection, because only the old one may be dead.
+      // A stalled server may recover, so its request stays open. Meanwhile other servers get the
+      // same request. This server is tried last, over a new connection, because only the old one
+      // may be dead.
       pending.onStall(() => {
         this.#pool.leave(endpoint);
         this.#tryEach(plan, budget, new Set(excluded)).then(
@@ -189,7 +195,10 @@ export class OneServer implements Route {
   readonly #endpoint: Endpoint;
   readonly #nameWanted: string | undefined;
 
-  /** @param nameWanted the requested name, if the server was chosen by name: a server with another name is an error */
+  /**
+   * @param nameWanted the requested name, if the server was chosen by name: a server with another
+   *   name is an error
+   */
   constructor(pool: Pool, endpoint: Endpoint, nameWanted: string | undefined) {
     this.#pool = pool;
     this.#endpoint = endpoint;
@@ -203,7 +212,9 @@ export class OneServer implements Route {
     return (await connection.request(plan, budget, again).promise) as R;
   }
 
-  /** Checks the name each time: behind a load balancer, each connection may reach another server. */
+  /**
+   * Checks the name each time: behind a load balancer, each connection may reach another server.
+   */
   async connect(budget: Budget): Promise<Connection> {
     const connection = await this.#endpoint.connect(budget);
     const { name } = connection.hello;
@@ -222,8 +233,8 @@ export class OneServer implements Route {
 }
 
 /**
- * Continues a request that failed. If the connection broke before it was applied, sends it once more over a new one, because
- * the server may have restarted since.
+ * Continues a request that failed. If the connection broke before it was applied, sends it once
+ * more over a new one, because the server may have restarted since.
  */
 async function askAgain(
   endpoint: Pick<Endpoint, "connect">,

@@ -58,7 +58,11 @@ const denial: Meaning = {
   hint: "Check the user's permissions in the servers' access file.",
 };
 
-/** Converts an error reply. @param writes whether the request was a write @param key that of the request */
+/**
+ * Converts an error reply.
+ * @param writes whether the request was a write
+ * @param key that of the request
+ */
 export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): VclockError {
   const { server, answered, unreachable, dot } = reply;
   const isDenial = reply.reason === "not-allowed";
@@ -144,7 +148,10 @@ export const UNFIT: readonly Meaning["Error"][] = [
   errors.StoreFailedError,
 ];
 
-/** Errors of one server or its connection. Any other error is one of the request, and would occur at every server. */
+/**
+ * Errors of one server or its connection. Any other error is one of the request, and would occur at
+ * every server.
+ */
 const TROUBLE_OF_SERVER = [
   ...UNFIT,
   errors.OverloadedError,
@@ -168,19 +175,26 @@ const RESTART = [
   errors.NoServerError,
 ];
 
-/** Whether another server or a later attempt may do better. A token function may fail only for a while. */
+/**
+ * Whether another server or a later attempt may do better. A token function may fail only for a
+ * while.
+ */
 export function isTroubleOfServer(error: unknown): error is VclockError {
   if (error instanceof errors.NotAllowedError) return error.detail === "token-failed";
   return TROUBLE_OF_SERVER.some((trouble) => error instanceof trouble);
 }
 
-/** Whether nothing was applied because servers are restarting or cannot be reached, which may soon pass. */
+/**
+ * Whether nothing was applied because servers are restarting or cannot be reached, which may soon
+ * pass.
+ */
 export function isOfRestart(error: unknown): boolean {
   return RESTART.some((kind) => error instanceof kind) && maySucceedElsewhere(error);
 }
 
 /**
- * Whether no server could be used, but one may soon be ready. A wrong address looks the same; a wrong certificate does not.
+ * Whether no server could be used, but one may soon be ready. A wrong address looks the same; a
+ * wrong certificate does not.
  */
 export function mayBeStarting(error: unknown): boolean {
   if (error instanceof errors.TimeoutError) return true;
@@ -188,7 +202,9 @@ export function mayBeStarting(error: unknown): boolean {
   return error.attempts.some((each) => isOfRestart(each.error) && !OF_TLS.has(each.error.detail));
 }
 
-/** Whether another server may accept the client. One that rejects it may have an older access file. */
+/**
+ * Whether another server may accept the client. One that rejects it may have an older access file.
+ */
 export function mayConnectElsewhere(error: unknown): error is VclockError {
   return error instanceof errors.NotAllowedError || maySucceedElsewhere(error);
 }

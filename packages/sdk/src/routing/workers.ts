@@ -1,8 +1,9 @@
 /**
  * Finds the worker of a site that has a key.
  *
- * Any worker accepts any request. If another one has the key, it passes the request on, which can cost more than the request itself. So the
- * client connects to more workers once enough requests were passed on, and sends further ones straight to the right worker.
+ * Any worker accepts any request. If another one has the key, it passes the request on, which can
+ * cost more than the request itself. So the client connects to more workers once enough requests
+ * were passed on, and sends further ones straight to the right worker.
  */
 import { type ClientReply, partOf } from "@vclock/protocol";
 import { hasPart } from "@vclock/protocol/internal";
@@ -11,12 +12,18 @@ import type { Endpoint } from "./endpoint.js";
 import type { Plan } from "../connection/pending.js";
 import type { Chosen } from "./pool.js";
 
-/** After so many requests that were passed on, the client opens one more connection. It costs about as much as they did. */
+/**
+ * After so many requests that were passed on, the client opens one more connection. It costs about
+ * as much as they did.
+ */
 const PASSED_ON_MAX = 10;
 /** The same after a connection that failed. */
 const PASSED_ON_MAX_AFTER_FAILURE = 1_000;
 const CONNECT_MS = 5_000;
-/** How long a worker that failed a request gets only what others pass on. They may know another one with the same keys. */
+/**
+ * How long a worker that failed a request gets only what others pass on. They may know another one
+ * with the same keys.
+ */
 const AVOIDED_MS = 10_000;
 
 export class Workers {

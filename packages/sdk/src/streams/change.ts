@@ -5,8 +5,8 @@ import type { Data, Version } from "../keys/read-result.js";
 /** Options of `client.changes()`. */
 export interface ChangesOptions {
   /**
-   * Where to start: the token of a change, to continue after it, or `"beginning"` for all keys and then their changes. By
-   * default, only changes from now on.
+   * Where to start: the token of a change, to continue after it, or `"beginning"` for all keys and
+   * then their changes. By default, only changes from now on.
    */
   readonly since?: string | VersionVector | CausalContext | undefined;
   /** Ends after the present changes instead of waiting for more. Default false. */
@@ -32,14 +32,20 @@ interface ChangeBase {
 export interface KeyChange<T = Data> extends ChangeBase {
   readonly type: "changed";
   readonly key: string;
-  /** The live versions, in order of their dots. None: the key was deleted; several: it is in conflict. */
+  /**
+   * The live versions, in order of their dots. None: the key was deleted; several: it is in
+   * conflict.
+   */
   readonly versions: readonly Version<T>[];
   readonly conflict: boolean;
   /** An update with this context supersedes exactly `versions`. */
   readonly context: CausalContext;
 }
 
-/** Deletes since the last item may be missing, because the servers have forgotten them. If you need them, list the keys again. */
+/**
+ * Deletes since the last item may be missing, because the servers have forgotten them. If you need
+ * them, list the keys again.
+ */
 export interface Gap extends ChangeBase {
   readonly type: "gap";
 }
@@ -48,6 +54,9 @@ export type Change<T = Data> = KeyChange<T> | Gap;
 
 /** The changes, one by one. A key that changes again is told again. */
 export interface Changes<T = Data> extends AsyncIterableIterator<Change<T>> {
-  /** Continues later from here. It also advances with changes of other keys. `undefined` before the first reply. */
+  /**
+   * Continues later from here. It also advances with changes of other keys. `undefined` before the
+   * first reply.
+   */
   readonly token: string | undefined;
 }

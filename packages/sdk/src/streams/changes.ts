@@ -1,4 +1,6 @@
-/** Follows changes: sends request after request to whichever server answers, and yields what is new. */
+/**
+ * Follows changes: sends request after request to whichever server answers, and yields what is new.
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import { ChangeCursor, isComplete } from "@vclock/protocol/internal";
@@ -113,7 +115,8 @@ export class ChangeStream<T> implements Changes<T> {
         continue;
       }
       const { key } = change;
-      // The workers of a site have clocks of their own. So the answer may show a key newer than the clock that all of them have.
+      // The workers of a site have clocks of their own. So the answer may show a key newer than the
+      // clock that all of them have.
       const dots = change.versions.map(({ dot }) => dot);
       const context = CausalContext.of(clock, dots);
       state?.saw(context.ceiling());

@@ -1,4 +1,7 @@
-/** Delivers events to any number of async iterators. A slow one misses the oldest, which bounds memory. */
+/**
+ * Delivers events to any number of async iterators. A slow one misses the oldest, which bounds
+ * memory.
+ */
 import { isAborted, onAbort } from "../time/on-abort.js";
 
 const BUFFERED_MAX = 256;
@@ -27,8 +30,8 @@ export class Feed<T> {
   }
 
   /**
-   * Returns the events from this call on, until {@link end}, or until `signal` fires, which ends the iteration without an
-   * error.
+   * Returns the events from this call on, until {@link end}, or until `signal` fires, which ends
+   * the iteration without an error.
    */
   listen(signal?: AbortSignal): AsyncIterableIterator<T> {
     const listener: Listener<T> = { buffered: [], wake: undefined };

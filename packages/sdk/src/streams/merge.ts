@@ -1,4 +1,7 @@
-/** Merges several streams into one. A source continues once its last item was consumed, so a slow reader slows all sources. */
+/**
+ * Merges several streams into one. A source continues once its last item was consumed, so a slow
+ * reader slows all sources.
+ */
 
 interface Offer<T> {
   readonly item: T;
@@ -6,7 +9,8 @@ interface Offer<T> {
 }
 
 /**
- * Yields the items of all sources, each source's in order. Ends when all have ended, or throws the first error.
+ * Yields the items of all sources, each source's in order. Ends when all have ended, or throws the
+ * first error.
  *
  * @param stop aborted when the reader leaves, to end the sources
  */

@@ -35,7 +35,10 @@ export interface TraceSource {
   readonly route: Route;
 }
 
-/** Yields one server's events. Ends when `signal` fires or the client is closed. @throws {VclockError} */
+/**
+ * Yields one server's events. Ends when `signal` fires or the client is closed.
+ * @throws {VclockError}
+ */
 export async function* traceServer(
   route: Route,
   timeoutMs: number,

@@ -1,13 +1,16 @@
 /**
- * The time that a call has left, and its abort signal. One budget covers everything that a call does: connecting, trying
- * other servers, resolving, writing again.
+ * The time that a call has left, and its abort signal. One budget covers everything that a call
+ * does: connecting, trying other servers, resolving, writing again.
  */
 import { TIMEOUT_MS_MAX } from "@vclock/protocol";
 import { AbortedError, InvalidOptionError, TimeoutError, type ErrorDetails } from "../errors.js";
 import { onAbort } from "./on-abort.js";
 import { deadlineIn, onDeadline, steadyNow } from "./steady-time.js";
 
-/** Checks a number of milliseconds. @throws {InvalidOptionError} unless a timer can hold it and it is at least 1 */
+/**
+ * Checks a number of milliseconds.
+ * @throws {InvalidOptionError} unless a timer can hold it and it is at least 1
+ */
 export function checkTimeoutMs(value: number, name: string): number {
   if (typeof value === "number" && value >= 1 && value <= TIMEOUT_MS_MAX) return value;
   throw new InvalidOptionError(

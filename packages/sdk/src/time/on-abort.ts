@@ -1,4 +1,7 @@
-/** Shares one `AbortSignal` between many calls. Node would take a thousand listeners on it for a leak, and print a warning. */
+/**
+ * Shares one `AbortSignal` between many calls. Node would take a thousand listeners on it for a
+ * leak, and print a warning.
+ */
 
 const waiting = new WeakMap<AbortSignal, Set<() => void>>();
 

@@ -1,4 +1,7 @@
-/** The one retry loop of this package. Each caller decides which failures may pass, and for how long. */
+/**
+ * The one retry loop of this package. Each caller decides which failures may pass, and for how
+ * long.
+ */
 
 /** Pauses that double, up to a limit. */
 export interface Backoff {

@@ -1,9 +1,10 @@
 /**
  * The clock for all deadlines of this package. It stops while the process is suspended.
  *
- * After SIGSTOP or a closed laptop, Node runs timers before it reads sockets. By real time, every deadline would have passed
- * although the replies have arrived. So a pause between two readings counts for at most `PAUSE_MS_MAX`. Readings every
- * `TICK_MS` ensure that only a suspended process has longer pauses.
+ * After SIGSTOP or a closed laptop, Node runs timers before it reads sockets. By real time, every
+ * deadline would have passed although the replies have arrived. So a pause between two readings
+ * counts for at most `PAUSE_MS_MAX`. Readings every `TICK_MS` ensure that only a suspended process
+ * has longer pauses.
  */
 import { TIMEOUT_MS_MAX } from "@vclock/protocol";
 import { afterReading, PAUSE_MS_MAX, unref } from "#platform";
@@ -16,7 +17,10 @@ let readMs = performance.now();
 let neededUntilMs = 0;
 let ticking: NodeJS.Timeout | undefined;
 
-/** Milliseconds. Only differences have a meaning, and only until a deadline of {@link deadlineIn} has passed. */
+/**
+ * Milliseconds. Only differences have a meaning, and only until a deadline of {@link deadlineIn}
+ * has passed.
+ */
 export function steadyNow(): number {
   const nowMs = performance.now();
   steadyMs += Math.min(nowMs - readMs, PAUSE_MS_MAX);

@@ -1,4 +1,7 @@
-/** One timer for the deadlines of many requests: most requests end long before theirs, so a timer for each would be wasted. */
+/**
+ * One timer for the deadlines of many requests: most requests end long before theirs, so a timer
+ * for each would be wasted.
+ */
 import { onDeadline, steadyNow } from "./steady-time.js";
 
 /** The shortest time between two checks, because each looks at all requests. */

@@ -26,7 +26,10 @@ export interface Input {
 }
 
 export interface Link {
-  /** Resolves when nothing more can arrive. The words of the fault are for a link that had no hello yet. */
+  /**
+   * Resolves when nothing more can arrive. The words of the fault are for a link that had no hello
+   * yet.
+   */
   readonly lost: Promise<Fault>;
   /** @returns `false` if the link is full now */
   write(frames: readonly Uint8Array[]): boolean;

@@ -1,4 +1,7 @@
-/** A WebSocket of the package `ws`. Unlike the standard one, it takes certificates, says why it failed, and lets an idle process end. */
+/**
+ * A WebSocket of the package `ws`. Unlike the standard one, it takes certificates, says why it
+ * failed, and lets an idle process end.
+ */
 import type { Socket } from "node:net";
 import type { SecureContext } from "node:tls";
 import type { WebSocket } from "ws";

@@ -5,7 +5,10 @@ import type { Address } from "@vclock/protocol/internal";
 import { type Fault, type Input, type Transport, UNREACHABLE_HINT } from "./link.js";
 import { tlsFault } from "./tls.js";
 
-/** All sockets read into this buffer, and their chunks are copied. Node would allocate a new one for each `data` event. */
+/**
+ * All sockets read into this buffer, and their chunks are copied. Node would allocate a new one for
+ * each `data` event.
+ */
 const readBuffer = Buffer.alloc(65_536);
 
 export function overTcp(tls: SecureContext | undefined): Transport<Address> {

@@ -106,7 +106,8 @@ export function tlsFault(
       hint: "Use an address with one of these names, or add this one to the server's certificate.",
     };
   }
-  // Before it is secure, the connection is closed by servers that take the first bytes of TLS for a broken frame.
+  // Before it is secure, the connection is closed by servers that take the first bytes of TLS for a
+  // broken frame.
   if (code === "ECONNRESET") {
     return {
       what: "closed the connection before TLS was established",

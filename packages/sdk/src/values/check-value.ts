@@ -5,7 +5,8 @@ import { InvalidValueError, TooLargeError } from "../errors.js";
 /**
  * Checks a value and all its parts.
  *
- * @param nodesMax the most parts. Each takes at least a byte, so a value with more parts than bytes allowed cannot fit.
+ * @param nodesMax the most parts. Each takes at least a byte, so a value with more parts than bytes
+ *   allowed cannot fit.
  * @throws {InvalidValueError} naming the part that is not plain data
  * @throws {TooLargeError} for more than `nodesMax` parts
  */

@@ -29,8 +29,9 @@ export class Codec {
   }
 
   /**
-   * Stores the value as given, not as the schema returns it, because a schema may drop properties that another program needs.
-   * Returns a promise only with a schema, so that without one, requests leave in the order of their calls.
+   * Stores the value as given, not as the schema returns it, because a schema may drop properties
+   * that another program needs. Returns a promise only with a schema, so that without one, requests
+   * leave in the order of their calls.
    *
    * @throws {InvalidValueError | TooLargeError}
    */
@@ -46,8 +47,8 @@ export class Codec {
   }
 
   /**
-   * Never throws for a value that does not fit the schema: it is returned like one that cannot be decoded. Returns a promise
-   * only with a schema.
+   * Never throws for a value that does not fit the schema: it is returned like one that cannot be
+   * decoded. Returns a promise only with a schema.
    */
   decode<T>(
     key: string,
@@ -85,8 +86,9 @@ function faultOf({ message, path }: Invalid): string {
 }
 
 /**
- * Copies a value without the properties that are `undefined`, as JSON does. Elements of arrays stay: without them, others would
- * have another position. What is not an array or a plain object, or nested too deeply to be stored, is returned as it is.
+ * Copies a value without the properties that are `undefined`, as JSON does. Elements of arrays
+ * stay: without them, others would have another position. What is not an array or a plain object,
+ * or nested too deeply to be stored, is returned as it is.
  */
 export function omitUndefined(value: unknown, depth = 0): unknown {
   if (typeof value !== "object" || value === null || depth > VALUE_DEPTH_MAX) return value;
@@ -95,7 +97,8 @@ export function omitUndefined(value: unknown, depth = 0): unknown {
   if (prototype !== null && prototype !== Object.prototype) return value;
   if (Object.getOwnPropertySymbols(value).length > 0) return value;
   const present: Record<string, unknown> = {};
-  // A local copy passes all its rows through here, and `Object.fromEntries` takes several times as long.
+  // A local copy passes all its rows through here, and `Object.fromEntries` takes several times as
+  // long.
   for (const key of Object.keys(value)) {
     const item = omitUndefined((value as Record<string, unknown>)[key], depth + 1);
     if (item === undefined) continue;

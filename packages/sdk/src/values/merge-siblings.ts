@@ -1,12 +1,15 @@
-/** Calls a resolver, and checks what it returns: the next update stores that in place of all siblings. */
+/**
+ * Calls a resolver, and checks what it returns: the next update stores that in place of all
+ * siblings.
+ */
 import { isEqual } from "#platform";
 import { InvalidValueError } from "../errors.js";
 import type { Resolver } from "../options/options.js";
 import type { Sibling } from "../keys/read-result.js";
 
 /**
- * @param isRead the result is returned to the caller, and not written. It may then be `undefined` or the siblings themselves, by which a
- * program can tell a conflict.
+ * @param isRead the result is returned to the caller, and not written. It may then be `undefined`
+ *   or the siblings themselves, by which a program can tell a conflict.
  * @throws {InvalidValueError} if the result cannot be what the key holds
  */
 export async function mergeSiblings<T>(

@@ -22,8 +22,8 @@ export class RawValue {
 }
 
 /**
- * Creates a value that `update` stores unchanged. Tag 0 means plain bytes, 1 msgpack, and 2 to 255 are for your own
- * encodings.
+ * Creates a value that `update` stores unchanged. Tag 0 means plain bytes, 1 msgpack, and 2 to 255
+ * are for your own encodings.
  *
  * A read returns tags above 1 as `undecodable`, with `raw`.
  *

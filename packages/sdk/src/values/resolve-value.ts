@@ -35,7 +35,10 @@ function commonValue<T>(read: ConflictRead<T>): T {
   throw new ConflictError(read);
 }
 
-/** The resolver of a call: its own, or else that of the client, of which the caller knows that it fits what the key holds. */
+/**
+ * The resolver of a call: its own, or else that of the client, of which the caller knows that it
+ * fits what the key holds.
+ */
 export function resolverOf<T>(
   { resolver }: Pick<GetOptions<T>, "resolver">,
   settings: Settings,

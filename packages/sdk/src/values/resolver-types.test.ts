@@ -1,4 +1,7 @@
-/** What the compiler takes as a resolver of a client, of a call and of a property. `tsc` checks it; nothing here connects. */
+/**
+ * What the compiler takes as a resolver of a client, of a call and of a property. `tsc` checks it;
+ * nothing here connects.
+ */
 import { expectTypeOf, it } from "vitest";
 import type { Client, ConnectOptions } from "../client.js";
 import type { Resolver } from "../options/options.js";

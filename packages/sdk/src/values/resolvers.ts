@@ -1,6 +1,6 @@
 /**
- * Resolvers for simple cases. Only `latest` picks a winner by time: concurrent updates have no order, and inventing one
- * loses an update.
+ * Resolvers for simple cases. Only `latest` picks a winner by time: concurrent updates have no
+ * order, and inventing one loses an update.
  */
 import { isEqual } from "#platform";
 import { packValue } from "@vclock/protocol";
@@ -11,13 +11,15 @@ import { UnresolvableError } from "../errors.js";
 import type { Data, Sibling } from "../keys/read-result.js";
 
 /**
- * Merges arrays that represent sets: every element of any sibling, once, in order of first appearance.
+ * Merges arrays that represent sets: every element of any sibling, once, in order of first
+ * appearance.
  *
- * An element that one side removed and the other kept comes back, because the two cases look the same. All clients that
- * resolve the same conflict get the same array, since siblings come in order of their dots.
+ * An element that one side removed and the other kept comes back, because the two cases look the
+ * same. All clients that resolve the same conflict get the same array, since siblings come in order
+ * of their dots.
  *
- * Objects with equal properties are one element. If one side changed an object and the other did not, the array has both: to merge such
- * objects, give each a key of its own (`client.map`).
+ * Objects with equal properties are one element. If one side changed an object and the other did
+ * not, the array has both: to merge such objects, give each a key of its own (`client.map`).
  *
  * @typeParam T the type of the elements; not checked
  * @throws {UnresolvableError} if a sibling is not an array of plain data
@@ -71,9 +73,11 @@ export function maximum(siblings: readonly Sibling<unknown>[], key: string): num
 }
 
 /**
- * Picks the value that was written last, and drops the others. For caches and sessions, where a lost update does no harm.
+ * Picks the value that was written last, and drops the others. For caches and sessions, where a
+ * lost update does no harm.
  *
- * A sibling without a time is older than any with one. Of several with the same time, the last dot wins, so all clients pick the same.
+ * A sibling without a time is older than any with one. Of several with the same time, the last dot
+ * wins, so all clients pick the same.
  */
 export function latest<T = Data>(siblings: readonly Sibling<T>[]): T {
   const timeOf = ({ writtenAt }: Sibling<T>): number => writtenAt?.getTime() ?? -1;
@@ -83,9 +87,10 @@ export function latest<T = Data>(siblings: readonly Sibling<T>[]): T {
 /**
  * Merges plain objects: every property of any sibling. `property` merges those that differ.
  *
- * It sees only the siblings, not the value that they were made from. So a property or element that one side removed and the
- * other kept comes back. If your program removes things, store two sets that only grow, one of added and one of removed
- * things, and show the difference: `mergeObjects(union)` merges these exactly.
+ * It sees only the siblings, not the value that they were made from. So a property or element that
+ * one side removed and the other kept comes back. If your program removes things, store two sets
+ * that only grow, one of added and one of removed things, and show the difference:
+ * `mergeObjects(union)` merges these exactly.
  *
  * @typeParam P the type of the properties; not checked
  * @param property resolves one property; its key is `"<key>.<property>"`

@@ -13,10 +13,11 @@ import { RawValue } from "./raw-value.js";
 import type { Version } from "../keys/read-result.js";
 
 /**
- * Encodes a value. A bare `Uint8Array` is stored unchanged; anything else becomes msgpack, with dates as timestamps.
+ * Encodes a value. A bare `Uint8Array` is stored unchanged; anything else becomes msgpack, with
+ * dates as timestamps.
  *
- * The result shares no memory with `value`, except for a bare `Uint8Array`, which must not change until the write is
- * answered.
+ * The result shares no memory with `value`, except for a bare `Uint8Array`, which must not change
+ * until the write is answered.
  *
  * @throws {InvalidValueError | TooLargeError}
  */

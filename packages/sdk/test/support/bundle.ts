@@ -1,7 +1,10 @@
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 
-/** Bundles exports of the built package as an app's bundler would. Any warning, such as one about a Node module, is an error. */
+/**
+ * Bundles exports of the built package as an app's bundler would. Any warning, such as one about a
+ * Node module, is an error.
+ */
 export async function bundleFor(conditionNames: string[], names: string): Promise<string> {
   const input = join(import.meta.dirname, "app.js");
   const bundle = await rolldown({

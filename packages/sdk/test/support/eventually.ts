@@ -1,4 +1,6 @@
-/** Waits until a condition holds. Fails after `withinMs`, which is long because machines are busy. */
+/**
+ * Waits until a condition holds. Fails after `withinMs`, which is long because machines are busy.
+ */
 export async function eventually(
   condition: () => boolean | Promise<boolean>,
   withinMs = 20_000,

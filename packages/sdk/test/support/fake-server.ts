@@ -1,4 +1,6 @@
-/** A server that speaks the protocol over real sockets and does as a test tells it, right or wrong. */
+/**
+ * A server that speaks the protocol over real sockets and does as a test tells it, right or wrong.
+ */
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import { CausalContext, nodeId, VersionVector } from "@vclock/clock";
 import {
@@ -35,7 +37,9 @@ export interface FakeOptions {
   readonly name?: string;
   readonly port?: number;
   readonly behaviour?: Behaviour;
-  /** The latest version of credentials that it accepts; 0: none, as servers of the first release. */
+  /**
+   * The latest version of credentials that it accepts; 0: none, as servers of the first release.
+   */
   readonly credentials?: 0 | 2 | 3 | 4;
   /** The boot id. */
   readonly run?: string;

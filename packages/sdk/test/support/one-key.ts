@@ -1,6 +1,6 @@
 /**
- * One key of one server, as simple as can be: dots in a set, a context covers what it covers. The naive twin for tests of
- * reading, resolving and writing.
+ * One key of one server, as simple as can be: dots in a set, a context covers what it covers. The
+ * naive twin for tests of reading, resolving and writing.
  */
 import { CausalContext, dot, nodeId, VersionVector, type Dot } from "@vclock/clock";
 import { Budget } from "../../src/time/deadline.js";

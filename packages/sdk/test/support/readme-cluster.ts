@@ -1,6 +1,6 @@
 /**
- * Set-up of all test files. For the README's examples, it starts three servers, whose addresses `vitest.config.ts` puts into
- * the examples.
+ * Set-up of all test files. For the README's examples, it starts three servers, whose addresses
+ * `vitest.config.ts` puts into the examples.
  */
 import { afterAll, beforeAll, expect } from "vitest";
 

@@ -1,4 +1,7 @@
-/** Suspends this process as a laptop's lid does, with everything in it, and continues it after so many milliseconds. */
+/**
+ * Suspends this process as a laptop's lid does, with everything in it, and continues it after so
+ * many milliseconds.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 

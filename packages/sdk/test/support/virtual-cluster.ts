@@ -1,6 +1,6 @@
 /**
- * One key on several servers, in virtual time: a naive model of what real servers do. Messages take a random time. A majority
- * confirms reads and writes.
+ * One key on several servers, in virtual time: a naive model of what real servers do. Messages take
+ * a random time. A majority confirms reads and writes.
  */
 import { CausalContext, compareDots, dot, nodeId, VersionVector, type Dot } from "@vclock/clock";
 import type { Data, Sibling } from "../../src/keys/read-result.js";

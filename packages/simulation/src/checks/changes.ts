@@ -1,4 +1,7 @@
-/** Checks the answers to clients that follow the changes: they skip nothing and show only what is true (P-10). */
+/**
+ * Checks the answers to clients that follow the changes: they skip nothing and show only what is
+ * true (P-10).
+ */
 import { dotsEqual, type VersionVector } from "@vclock/clock";
 import type { Follower, Told } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
@@ -10,7 +13,10 @@ import type { Knowledge } from "./knowledge.js";
 import { checkClock, checkSession } from "./replies.js";
 import { checkHidden, list, listCarried, withoutHidden } from "./shows.js";
 
-/** @returns whether the client can continue from there: false if the server has another disk since it answered */
+/**
+ * @returns whether the client can continue from there: false if the server has another disk since
+ *   it answered
+ */
 export function checkChanges(
   knowledge: Knowledge,
   instance: Instance,
@@ -44,7 +50,10 @@ export function checkChanges(
   return true;
 }
 
-/** A client that got all changes up to a cut has exactly its versions. @param wallMs what has expired by then may be missing */
+/**
+ * A client that got all changes up to a cut has exactly its versions.
+ * @param wallMs what has expired by then may be missing
+ */
 export function checkCopy(
   model: CausalModel,
   keys: Iterable<string>,
@@ -63,7 +72,8 @@ export function checkCopy(
     );
     const [demanded, has] = [list(live), listCarried(versions)];
     if (has === demanded) continue;
-    // After a warning about forgotten deletes, the copy can have too many versions, but not too few.
+    // After a warning about forgotten deletes, the copy can have too many versions, but not too
+    // few.
     const isComplete = live.every(({ dot }) => versions.some((other) => dotsEqual(other.dot, dot)));
     if (hasGap && isComplete) continue;
     throw new Violation(

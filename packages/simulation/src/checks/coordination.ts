@@ -60,7 +60,10 @@ export function checkCoordinated(
   return { key, dot, value, context, deps, expiresAtMs, writtenAtMs };
 }
 
-/** An update is the one that a client requested, happens once, and has the context that the client had seen. */
+/**
+ * An update is the one that a client requested, happens once, and has the context that the client
+ * had seen.
+ */
 function checkOrigin(
   { updates, refused, dots, model }: Knowledge,
   { key, dot, deps, context }: Coordinated,

@@ -1,4 +1,7 @@
-/** Checks counters: a reader sees the sum of all increments in its cut, each once, however often it was sent (R-15). */
+/**
+ * Checks counters: a reader sees the sum of all increments in its cut, each once, however often it
+ * was sent (R-15).
+ */
 import { dotsEqual, formatDot, type VersionVector } from "@vclock/clock";
 import type { UpdateRequest, Value, Version } from "@vclock/protocol";
 import { interpret } from "@vclock/replica/inspect";
@@ -9,7 +12,10 @@ import type { KnownOperation } from "../model/causal-model.js";
 import type { Knowledge } from "./knowledge.js";
 import { checkShown, listCarried } from "./shows.js";
 
-/** The increments that a server's part of a counter names. @throws Violation if no client asked for one */
+/**
+ * The increments that a server's part of a counter names.
+ * @throws Violation if no client asked for one
+ */
 export function additionsIn({ additions }: Knowledge, at: string, value: Value): readonly string[] {
   const found = interpret(value);
   if (found?.type !== "part") throw new Violation("R-15", `${at} to something that is no part`);
@@ -21,7 +27,10 @@ export function additionsIn({ additions }: Knowledge, at: string, value: Value):
   return named.map(([id]) => id);
 }
 
-/** Notes whether an increment is repeated after so many others that its server no longer knows it. It may then count again. */
+/**
+ * Notes whether an increment is repeated after so many others that its server no longer knows it.
+ * It may then count again.
+ */
 export function noteLate(
   knowledge: Knowledge,
   additions: readonly string[],
@@ -68,7 +77,8 @@ export function checkSeen(
   if (version === undefined && live.length === 0) return;
   const isLive = live.some(({ dot }) => version !== undefined && dotsEqual(dot, version.dot));
   if (versions.length === 1 && isLive && version && textOf(version.value) === String(sum)) return;
-  // A server that continued under a new id took over what an old disk then brings back (SPEC.md, limits of the promises).
+  // A server that continued under a new id took over what an old disk then brings back (SPEC.md,
+  // limits of the promises).
   const mayDiffer = cluster.disks.restored > 0 || knowledge.hasLateAddition;
   if (mayDiffer && versions.length === 1 && isLive) return;
   const parts = live.map(({ dot, value }) => `${formatDot(dot)}=${value}`).join(" ");

@@ -1,4 +1,7 @@
-/** Checks the content of a disk: exactly the versions and deletes of its clock, and an index of them (I-3, I-4, I-5, R-4, R-5). */
+/**
+ * Checks the content of a disk: exactly the versions and deletes of its clock, and an index of them
+ * (I-3, I-4, I-5, R-4, R-5).
+ */
 import { formatDot } from "@vclock/clock";
 import type { Version } from "@vclock/protocol";
 import { type Inspection, interpret } from "@vclock/replica/inspect";
@@ -42,7 +45,10 @@ export function checkContent(
   checkDeletes(model, label, held);
 }
 
-/** A server that makes room may lack only those versions of its cut that are superseded at the awaited clock. */
+/**
+ * A server that makes room may lack only those versions of its cut that are superseded at the
+ * awaited clock.
+ */
 function checkNothingLiveDropped(
   model: CausalModel,
   keys: Iterable<string>,
@@ -93,7 +99,10 @@ function isConflict(container: readonly Version[]): boolean {
   return container.length - Math.max(0, parts - 1) > 1;
 }
 
-/** Checks that the disk remembers every delete of its cut, or has it below its delete horizon: pulls must include it. */
+/**
+ * Checks that the disk remembers every delete of its cut, or has it below its delete horizon: pulls
+ * must include it.
+ */
 function checkDeletes(model: CausalModel, label: string, { deletes, cut }: Inspection): void {
   const { clock, floor } = cut;
   const remembered = new Set(deletes.map(({ dot }) => formatDot(dot)));

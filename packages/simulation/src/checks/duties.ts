@@ -1,6 +1,7 @@
 /**
- * Checks what a server must do: at level `one` it answers alone and at once (P-7); on a new disk it serves only after it has everything
- * acknowledged (R-6); and its watermarks of peers are never ahead of them (I-6).
+ * Checks what a server must do: at level `one` it answers alone and at once (P-7); on a new disk it
+ * serves only after it has everything acknowledged (R-6); and its watermarks of peers are never
+ * ahead of them (I-6).
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { Asked } from "../cluster/requests.js";

@@ -1,4 +1,7 @@
-/** What the checks know of a simulated cluster: exact causal histories, and everything that was ever on a disk. */
+/**
+ * What the checks know of a simulated cluster: exact causal histories, and everything that was ever
+ * on a disk.
+ */
 import { type CausalContext, type Dot, formatDot, type VersionVector } from "@vclock/clock";
 import type { Consistency } from "@vclock/protocol";
 import type { SimulatedCluster } from "../cluster/cluster.js";
@@ -46,7 +49,8 @@ export class Knowledge {
   }
 
   /**
-   * The cut of a server's clock. A clock that others see can leave out former ids without live versions (R-7); they are added here.
+   * The cut of a server's clock. A clock that others see can leave out former ids without live
+   * versions (R-7); they are added here.
    *
    * @throws Violation if such an id has a live version
    */

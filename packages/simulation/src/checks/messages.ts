@@ -37,7 +37,10 @@ export function checkSent(
   );
 }
 
-/** The containers and the clock of a whole reply are one state. Parts of a larger transfer are of the state at their time. */
+/**
+ * The containers and the clock of a whole reply are one state. Parts of a larger transfer are of
+ * the state at their time.
+ */
 function checkPulled(
   { model }: Knowledge,
   label: string,

@@ -1,4 +1,7 @@
-/** Checks a cluster at rest: all servers are equal, no acknowledged write is lost, and nothing is left over (I-8, P-3, P-6, P-7, P-9). */
+/**
+ * Checks a cluster at rest: all servers are equal, no acknowledged write is lost, and nothing is
+ * left over (I-8, P-3, P-6, P-7, P-9).
+ */
 import { formatDot } from "@vclock/clock";
 import type { KeysReply } from "@vclock/protocol";
 import type { SimulatedCluster } from "../cluster/cluster.js";

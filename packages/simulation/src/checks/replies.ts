@@ -64,7 +64,8 @@ export function checkSession(
 
 /**
  * @param mayBeEarlier whether the disk may have more than the answer
- * @returns the whole cut of an answer's clock, which must be on the server's disk; `undefined` if that disk is gone
+ * @returns the whole cut of an answer's clock, which must be on the server's disk; `undefined` if
+ *   that disk is gone
  */
 export function checkClock(
   knowledge: Knowledge,

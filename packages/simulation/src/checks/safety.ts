@@ -1,4 +1,7 @@
-/** Checks everything that a server does and shows, at once: against exact causal histories, and against the content of the disks. */
+/**
+ * Checks everything that a server does and shows, at once: against exact causal histories, and
+ * against the content of the disks.
+ */
 import { type Dot, formatDot, VersionVector } from "@vclock/clock";
 import type { ClientReply, PeerMessage } from "@vclock/protocol";
 import type { End, ReplicaEvent } from "@vclock/replica";
@@ -91,7 +94,8 @@ export class Safety extends Knowledge implements Watch {
     if (disks.isStale(instance)) return;
     checkReply(this, instance, asked, reply);
     if (reply.type === "writeReply") {
-      // A server with an old member list may have counted too few servers (SPEC.md, limits of the promises).
+      // A server with an old member list may have counted too few servers (SPEC.md, limits of the
+      // promises).
       const isWeak = disks.levelsAreWeak || hasOldLists;
       for (const { dot } of [reply, ...(reply.others ?? [])])
         if (dot !== undefined) this.#acknowledge(dot, isWeak ? "one" : asked.request.consistency);

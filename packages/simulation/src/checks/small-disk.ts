@@ -1,4 +1,7 @@
-/** Checks how servers with small disks make room: only while a majority has the awaited clock, and whenever the data fits. */
+/**
+ * Checks how servers with small disks make room: only while a majority has the awaited clock, and
+ * whenever the data fits (R-4, R-12).
+ */
 import { dataBytes } from "../cluster/capacity.js";
 import type { SimulatedCluster } from "../cluster/cluster.js";
 import { healOnce } from "../cluster/heal.js";
@@ -8,9 +11,15 @@ import type { Knowledge } from "./knowledge.js";
 
 /** Heartbeats in which the other servers agree. */
 const ROUNDS_MIN = 20;
-/** Heartbeats for two refused transfers, a survey and a third transfer, with the pauses between them and a key at a time. */
+/**
+ * Heartbeats for two refused transfers, a survey and a third transfer, with the pauses between them
+ * and a key at a time.
+ */
 const ROUNDS_MAX = 160;
-/** A server knows its room only to the size of one reply, which can be all the data. It also keeps a margin. */
+/**
+ * A server knows its room only to the size of one reply, which can be all the data. It also keeps a
+ * margin.
+ */
 const CAPACITY_FACTOR = 2.5;
 
 export function checkAwaited({ cluster, everDurable }: Knowledge, instance: Instance): void {
@@ -28,7 +37,11 @@ export function checkAwaited({ cluster, everDurable }: Knowledge, instance: Inst
   );
 }
 
-/** Heals everything but the small disks, whose servers must catch up if the data fits. Then the disks are enlarged. @throws Violation */
+/**
+ * Heals everything but the small disks, whose servers must catch up if the data fits. Then the
+ * disks are enlarged.
+ * @throws Violation
+ */
 export function checkSmallDisks(cluster: SimulatedCluster): void {
   for (const small of cluster.servers()) {
     if (small.capacityBytes === undefined) continue;
@@ -58,7 +71,10 @@ function mustCatchUp(cluster: SimulatedCluster, small: Instance): boolean {
   });
 }
 
-/** What the versions take in containers and index, roughly. Remembered deletes do not count: a server can do without them. */
+/**
+ * What the versions take in containers and index, roughly. Remembered deletes do not count: a
+ * server can do without them.
+ */
 function liveBytes(held: Instance["held"]): number {
   let bytes = 0;
   for (const [key, container] of held?.containers ?? [])

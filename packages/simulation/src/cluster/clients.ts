@@ -1,7 +1,9 @@
 /**
- * The clients of a simulated cluster: sessions that remember what they have seen, and the history of what they did.
+ * The clients of a simulated cluster: sessions that remember what they have seen, and the history
+ * of what they did.
  *
- * History times count the inputs of servers, so two operations overlap exactly if they did in the simulation.
+ * History times count the inputs of servers, so two operations overlap exactly if they did in the
+ * simulation.
  */
 import type { HistoryOperation } from "@vclock/checker";
 import { CausalContext, type NodeId, type VersionVector } from "@vclock/clock";
@@ -92,7 +94,8 @@ export class Clients {
   /**
    * Records an answer.
    *
-   * @param isVoid the server's disk went back in time and the server has not noticed it: the answer counts for nothing
+   * @param isVoid the server's disk went back in time and the server has not noticed it: the answer
+   *   counts for nothing
    * @param isWeak whatever the requested level, the server could only promise `one`
    * @returns the request; `undefined` if no client waits for it
    */
@@ -119,7 +122,10 @@ export class Clients {
     return asked;
   }
 
-  /** The connection to a process broke. Its requests may have been applied; the `kept` ones still wait. */
+  /**
+   * The connection to a process broke. Its requests may have been applied; the `kept` ones still
+   * wait.
+   */
   disconnected(label: string, isVoid: boolean, kept: ReadonlySet<number>): void {
     for (const asked of this.#asked.values()) {
       if (asked.label !== label || kept.has(asked.handle)) continue;
@@ -129,8 +135,8 @@ export class Clients {
   }
 
   /**
-   * A restored disk undid a node's operations after `counter`, and no other server has them. What clients saw of them is void (SPEC.md, limits
-   * of the promises).
+   * A restored disk undid a node's operations after `counter`, and no other server has them. What
+   * clients saw of them is void (SPEC.md, limits of the promises).
    */
   undo(node: NodeId, counter: number): void {
     const sees = (...clocks: readonly (VersionVector | undefined)[]): boolean =>

@@ -1,6 +1,6 @@
 /**
- * A cluster in one thread: real replicas with a simulated network, disks, clients and time. Nothing happens by itself and nothing is random,
- * so the same calls give the same run.
+ * A cluster in one thread: real replicas with a simulated network, disks, clients and time. Nothing
+ * happens by itself and nothing is random, so the same calls give the same run.
  */
 import { nodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";

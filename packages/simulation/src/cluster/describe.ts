@@ -96,7 +96,10 @@ export function describeReply(reply: ClientReply): string {
   }
 }
 
-/** Values of the simulation are short ASCII texts, even if they expire, and the numbers of a counter. */
+/**
+ * Values of the simulation are short ASCII texts, even if they expire, and the numbers of a
+ * counter.
+ */
 export function textOf(value: Value): string {
   const { tag, bytes } = bare(value);
   if (tag === ValueTag.msgpack) return String(unpackValue(bytes));

@@ -5,7 +5,10 @@ import { nameOfNode } from "@vclock/replica";
 import type { SimulatedCluster } from "./cluster.js";
 import type { Instance } from "./instance.js";
 
-/** Whether the promises survive a fault of this server's disk: all others serve, and have made good the last loss. */
+/**
+ * Whether the promises survive a fault of this server's disk: all others serve, and have made good
+ * the last loss.
+ */
 export function canLoseDisk(cluster: SimulatedCluster, name: string): boolean {
   const { disks, members, instances } = cluster;
   if (!members.includes(name) || members.length < 2) return false;
@@ -34,12 +37,13 @@ export function spendLoss(
 }
 
 /**
- * Replaces the disk of a stopped server with its backup. Operations that only the replaced disk had are void, and so is what clients saw of
- * them (SPEC.md, limits of the promises).
+ * Replaces the disk of a stopped server with its backup. Operations that only the replaced disk had
+ * are void, and so is what clients saw of them (SPEC.md, limits of the promises).
  */
 export function restoreDisk(cluster: SimulatedCluster, instance: Instance): boolean {
   if (instance.backup === undefined) return false;
-  // Operations that wait or are staged at other servers are in no clock yet, but can still get into one.
+  // Operations that wait or are staged at other servers are in no clock yet, but can still get into
+  // one.
   if (cluster.running().some((other) => hasMoreComing(cluster.status(other)))) return false;
   const { disks } = cluster;
   const others = [...cluster.instances.values()].filter((other) => other !== instance);

@@ -1,6 +1,6 @@
 /**
- * What happened to whole disks. The promises hold for one lost disk at a time (SPEC.md P-6), and not for what a restored disk undid (SPEC.md,
- * limits of the promises).
+ * What happened to whole disks. The promises hold for one lost disk at a time (SPEC.md P-6), and
+ * not for what a restored disk undid (SPEC.md, limits of the promises).
  */
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { Instance } from "./instance.js";
@@ -10,7 +10,9 @@ export class DiskHistory {
   readonly stale: Set<NodeId> = new Set();
   /** Ids that others have replaced. They get no new operations, and clocks can leave them out. */
   readonly former: Set<NodeId> = new Set();
-  /** These, and former ids that came back with an old disk. Some servers may have finalised them. */
+  /**
+   * These, and former ids that came back with an old disk. Some servers may have finalised them.
+   */
   readonly everFormer: Set<NodeId> = new Set();
   /** Servers that ever had a second process on a copy of their disk. */
   readonly cloned: Set<string> = new Set();
@@ -21,8 +23,9 @@ export class DiskHistory {
   owed: { readonly names: readonly string[]; readonly clock: VersionVector } | undefined;
 
   /**
-   * Whether an old disk was restored, or two processes ran as one server. A majority can then include a server that has less than it had
-   * confirmed, so levels above `one` promise no more than `one`.
+   * Whether an old disk was restored, or two processes ran as one server. A majority can then
+   * include a server that has less than it had confirmed, so levels above `one` promise no more
+   * than `one`.
    */
   get levelsAreWeak(): boolean {
     return this.cloned.size > 0 || this.restored > 0;

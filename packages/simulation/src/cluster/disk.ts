@@ -7,7 +7,10 @@ interface Pair {
   readonly value: Uint8Array;
 }
 
-/** A disk in memory. The simulator decides when it commits; it survives its process and can be copied. */
+/**
+ * A disk in memory. The simulator decides when it commits; it survives its process and can be
+ * copied.
+ */
 export class SimulatedDisk implements Store {
   readonly #pairs = new Map<string, Pair>();
   /** In the order of their keys; `undefined` after a commit. */
@@ -44,7 +47,9 @@ export class SimulatedDisk implements Store {
     }
   }
 
-  /** The machine stopped while it wrote the batch. A correct store is atomic: it drops the batch. */
+  /**
+   * The machine stopped while it wrote the batch. A correct store is atomic: it drops the batch.
+   */
   tear(_batch: Batch): void {}
 
   clone(): SimulatedDisk {

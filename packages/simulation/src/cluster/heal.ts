@@ -1,13 +1,17 @@
 /**
- * The second half of a run. All servers run with the present member list and are connected, every message arrives, and every disk works.
- * The cluster must then come to rest within a number of heartbeats.
+ * The second half of a run. All servers run with the present member list and are connected, every
+ * message arrives, and every disk works. The cluster must then come to rest within a number of
+ * heartbeats.
  */
 import type { PeerStatus, ServerStatus } from "@vclock/protocol";
 import { Violation } from "../violation.js";
 import type { SimulatedCluster } from "./cluster.js";
 import type { Instance } from "./instance.js";
 
-/** Heartbeats after which a healed cluster must be at rest. Most clusters need four; restarts, new members and transfers take longer. */
+/**
+ * Heartbeats after which a healed cluster must be at rest. Most clusters need four; restarts, new
+ * members and transfers take longer.
+ */
 export const HEALING_ROUNDS_MAX = 60;
 /** Acknowledgements of acknowledgements take at least so many rounds. */
 const ROUNDS_MIN = 3;
@@ -33,10 +37,16 @@ export function heal(cluster: SimulatedCluster, roundsMax: number = HEALING_ROUN
   );
 }
 
-/** A value of a server that has left is deleted by another, which looks for such values every ten seconds. */
+/**
+ * A value of a server that has left is deleted by another, which looks for such values every ten
+ * seconds.
+ */
 const LOOKS = 6;
 
-/** Waits until the values of a key have expired, by the clocks of all servers. @throws Violation if one stays */
+/**
+ * Waits until the values of a key have expired, by the clocks of all servers.
+ * @throws Violation if one stays
+ */
 export function outlast(cluster: SimulatedCluster, key: string): void {
   const isThere = ({ held }: Instance): boolean => held?.containers.has(key) === true;
   for (let look = 0; cluster.servers().some(isThere); look++) {

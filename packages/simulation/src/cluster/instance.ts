@@ -62,8 +62,8 @@ export class Instance {
   }
 
   /**
-   * Does what `apps/server` does before it passes a read on. It also gets reads over HTTP, which all need a step: so every other read
-   * does.
+   * Does what `apps/server` does before it passes a read on. It also gets reads over HTTP, which
+   * all need a step: so every other read does.
    */
   readNow(clusterMs: number, { handle, request }: Asked): ReadReply | undefined {
     const { process } = this;

@@ -1,4 +1,7 @@
-/** Connections between simulated processes. A message waits on its connection until it is delivered or lost. */
+/**
+ * Connections between simulated processes. A message waits on its connection until it is delivered
+ * or lost.
+ */
 import type { PeerMessage } from "@vclock/protocol";
 
 export interface Flight {
@@ -9,7 +12,9 @@ export interface Flight {
   readonly message: PeerMessage;
 }
 
-/** Messages that wait in one direction. With more, the oldest is dropped, as if the peer never read. */
+/**
+ * Messages that wait in one direction. With more, the oldest is dropped, as if the peer never read.
+ */
 const WAITING_MAX = 4_096;
 
 interface Way {
@@ -72,7 +77,10 @@ export class Network {
     this.#blocked.clear();
   }
 
-  /** Takes a message for delivery. With `copy`, it arrives again after all others that wait. `undefined` if there is none or the way is blocked. */
+  /**
+   * Takes a message for delivery. With `copy`, it arrives again after all others that wait.
+   * `undefined` if there is none or the way is blocked.
+   */
   take(from: string, to: string, at: number, copy: boolean): Flight | undefined {
     const way = this.#ways.get(wayName(from, to));
     const flight = way?.flights[at];

@@ -1,4 +1,7 @@
-/** Carries out the actions of a schedule. An action that is impossible in the present state does nothing. */
+/**
+ * Carries out the actions of a schedule. An action that is impossible in the present state does
+ * nothing.
+ */
 import type { Action, ActionType, ClientAction, SiteAction } from "../schedule/action.js";
 import { dataBytes } from "./capacity.js";
 import type { SimulatedCluster } from "./cluster.js";

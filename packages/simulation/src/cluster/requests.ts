@@ -17,7 +17,10 @@ export interface Asked {
   readonly isFinal: boolean;
 }
 
-/** The key that `add` adds to, and the one that `lease` updates. Histories leave them out: rules for plain values do not fit. */
+/**
+ * The key that `add` adds to, and the one that `lease` updates. Histories leave them out: rules for
+ * plain values do not fit.
+ */
 export const COUNTER = "counter";
 export const LEASE = "lease";
 

@@ -18,7 +18,10 @@ export interface Watch {
   sends(instance: Instance, message: PeerMessage): void;
   /** A reply to a client that waits for it. */
   replies(instance: Instance, asked: Asked, reply: ClientReply): void;
-  /** An answer to a client that follows the changes. @returns whether the client can continue from there */
+  /**
+   * An answer to a client that follows the changes.
+   * @returns whether the client can continue from there
+   */
   tells(instance: Instance, told: Told): boolean;
   /** A reply that no client waits for. */
   repliesUnasked(instance: Instance, handle: number): void;

@@ -17,8 +17,8 @@ export interface Row {
 }
 
 /**
- * Which of the entries without consequences to show, such as messages with a clock only: none, all, or those that were an action of their
- * own.
+ * Which of the entries without consequences to show, such as messages with a clock only: none, all,
+ * or those that were an action of their own.
  */
 export type Quiet = "none" | "acted" | "all";
 

@@ -1,4 +1,7 @@
-/** The clients of a small world: builds their requests from earlier answers, and keeps what later requests need of an answer. */
+/**
+ * The clients of a small world: builds their requests from earlier answers, and keeps what later
+ * requests need of an answer.
+ */
 import { CausalContext, type Dot, formatDot, type VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest } from "@vclock/protocol";
 import { valueOf } from "../cluster/describe.js";

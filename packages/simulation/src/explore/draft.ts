@@ -1,4 +1,7 @@
-/** The state of a cluster while an event changes it, and the messages and replies that the event causes. */
+/**
+ * The state of a cluster while an event changes it, and the messages and replies that the event
+ * causes.
+ */
 import type { ClientReply } from "@vclock/protocol";
 import type { End, Input } from "@vclock/replica";
 import { Violation } from "../violation.js";

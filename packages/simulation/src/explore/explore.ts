@@ -1,10 +1,12 @@
 /**
- * Explores everything that can happen in a small world: a breadth-first search of all states, with the real code.
+ * Explores everything that can happen in a small world: a breadth-first search of all states, with
+ * the real code.
  *
- * A process is a function of its inputs. So a state is the input history of each server, the messages on their way, and the faults that are
- * left. Interleavings that differ only in the order of independent steps lead to one state, which is explored once: an exact partial-order
- * reduction. Each input history is run once, however many states have it. States in which only faults and time are left are healed, and then
- * all servers must agree.
+ * A process is a function of its inputs. So a state is the input history of each server, the
+ * messages on their way, and the faults that are left. Interleavings that differ only in the order
+ * of independent steps lead to one state, which is explored once: an exact partial-order reduction.
+ * Each input history is run once, however many states have it. States in which only faults and time
+ * are left are healed, and then all servers must agree.
  *
  * @see Mazurkiewicz 1987, Trace Theory; Holzmann 1997, The Model Checker SPIN
  * @example
@@ -75,7 +77,9 @@ class Explorer {
   readonly #judge: Judge;
   readonly #healer: Healer;
   readonly #seen = new Set<string>();
-  /** For each state the previous one on the shortest way, and the number of the event between them. */
+  /**
+   * For each state the previous one on the shortest way, and the number of the event between them.
+   */
   readonly #parents: number[] = [];
   readonly #ordinals: number[] = [];
   #transitions = 0;

@@ -1,4 +1,7 @@
-/** Numbers the messages that are not delivered yet. Equal messages between the same servers have the same number. */
+/**
+ * Numbers the messages that are not delivered yet. Equal messages between the same servers have the
+ * same number.
+ */
 import { encodePeerMessage, type PeerMessage } from "@vclock/protocol";
 import { Interner } from "./interner.js";
 

@@ -1,5 +1,6 @@
 /**
- * Heals a state: all servers run and are connected, no message is lost, and time passes. Then all servers must agree, with nothing left over.
+ * Heals a state: all servers run and are connected, no message is lost, and time passes. Then all
+ * servers must agree, with nothing left over.
  *
  * @see SPEC.md I-8, P-6, P-7
  */
@@ -115,7 +116,10 @@ export class Healer {
     return undefined;
   }
 
-  /** Acknowledged writes must exist; after a lost disk, only those that more than one server acknowledged. */
+  /**
+   * Acknowledged writes must exist; after a lost disk, only those that more than one server
+   * acknowledged.
+   */
   #checkAcknowledged(cells: Cells): void {
     const { ground, clients } = this.#parts;
     const { layout, world, places } = ground;

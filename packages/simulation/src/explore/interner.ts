@@ -1,4 +1,6 @@
-/** Numbers items from 0 in the order of their first use. Items with equal keys have the same number. */
+/**
+ * Numbers items from 0 in the order of their first use. Items with equal keys have the same number.
+ */
 export class Interner<T> {
   readonly #ids = new Map<string, number>();
   readonly #things: T[] = [];

@@ -1,5 +1,6 @@
 /**
- * Checks every state: compares what servers store, send and answer with the exact causal histories of the operations so far.
+ * Checks every state: compares what servers store, send and answer with the exact causal histories
+ * of the operations so far.
  */
 import { type CausalContext, formatDot, type VersionVector } from "@vclock/clock";
 import type { Pulled, ReadReply, WriteReply } from "@vclock/protocol";
@@ -63,7 +64,10 @@ export class Judge {
     }
   }
 
-  /** The histories of all operations that led to a state. @throws Violation if a dot was issued twice */
+  /**
+   * The histories of all operations that led to a state.
+   * @throws Violation if a dot was issued twice
+   */
   modelOf(draft: Draft): CausalModel {
     const { layout } = this.#ground;
     return this.model(
@@ -130,7 +134,8 @@ export class Judge {
       if (clock !== undefined && !reply.clock.dominates(clock))
         throw new Violation("P-4", `request ${client} is answered from a state before its session`);
     }
-    // Without a context from the client, the server chooses one. It must be on disk, like everything in an answer.
+    // Without a context from the client, the server chooses one. It must be on disk, like
+    // everything in an answer.
     const isServers = reply.type === "writeReply" && (asked.context ?? "server") === "server";
     if (isServers && reply.server === nameOfServer(server)) {
       const told = reply.context.ceiling();

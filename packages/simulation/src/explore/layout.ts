@@ -1,6 +1,6 @@
 /**
- * The state of a cluster as a row of small integers: the states of the servers, the messages between them, the answers so far, and the
- * faults that are left. Equal rows are equal states.
+ * The state of a cluster as a row of small integers: the states of the servers, the messages
+ * between them, the answers so far, and the faults that are left. Equal rows are equal states.
  */
 import { FAULT_KINDS, type FaultBudget, type SmallWorld } from "./small-world.js";
 

@@ -1,4 +1,7 @@
-/** One process on its disk. Each step must succeed, send only what is on disk, and never move the clock on disk back. */
+/**
+ * One process on its disk. Each step must succeed, send only what is on disk, and never move the
+ * clock on disk back.
+ */
 import { nodeId, type NodeId } from "@vclock/clock";
 import type { ClientReply, PeerMessage, ServerStatus } from "@vclock/protocol";
 import { type Batch, DEFAULT_TUNING, type Effects, type End, type Input } from "@vclock/replica";

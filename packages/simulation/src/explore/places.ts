@@ -1,6 +1,6 @@
 /**
- * The states of single servers: every input history of a process, from the disk on which it started. Each history is run once, because a
- * process is a function of it.
+ * The states of single servers: every input history of a process, from the disk on which it
+ * started. Each history is run once, because a process is a function of it.
  */
 import type { ClientReply, ServerStatus } from "@vclock/protocol";
 import type { Batch, End, Input } from "@vclock/replica";

@@ -1,5 +1,6 @@
 /**
- * Disks and operations, which survive their process. Equal records exist once, so each is examined once.
+ * Disks and operations, which survive their process. Equal records exist once, so each is examined
+ * once.
  */
 import { formatDot, type NodeId, VersionVector } from "@vclock/clock";
 import { type Inspection, inspect } from "@vclock/replica/inspect";
@@ -19,7 +20,10 @@ export interface DiskRecord {
   readonly clock: VersionVector;
 }
 
-/** The operations that all processes of a server coordinated, in order, without those that a crash undid. */
+/**
+ * The operations that all processes of a server coordinated, in order, without those that a crash
+ * undid.
+ */
 export interface OperationsRecord {
   readonly id: number;
   readonly operations: readonly KnownOperation[];

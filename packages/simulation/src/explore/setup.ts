@@ -14,7 +14,8 @@ const ROUNDS = 3;
 const PREPARED_CLIENT = 1_000;
 
 /**
- * Starts the servers on empty disks. Depending on the world, they also connect, serve and process the prepared requests.
+ * Starts the servers on empty disks. Depending on the world, they also connect, serve and process
+ * the prepared requests.
  *
  * @throws Violation
  */

@@ -1,6 +1,6 @@
 /**
- * A small world: a few servers, a few requests, and a limit for each kind of fault. The explorer tries everything that can happen within these
- * limits.
+ * A small world: a few servers, a few requests, and a limit for each kind of fault. The explorer
+ * tries everything that can happen within these limits.
  */
 import type { Consistency } from "@vclock/checker";
 import type { Tuning } from "@vclock/replica";
@@ -11,7 +11,10 @@ export interface SmallRequest {
   readonly key: string;
   /** Default: `one`. */
   readonly consistency?: Consistency;
-  /** What the client has seen: everything at the server (default), nothing, or the answer to a request, counted from 0. */
+  /**
+   * What the client has seen: everything at the server (default), nothing, or the answer to a
+   * request, counted from 0.
+   */
   readonly context?: "server" | "none" | number;
   /** The earlier request of the same session, counted from 0. This one is sent after its answer. */
   readonly session?: number;
@@ -62,8 +65,9 @@ export interface SmallWorld {
   /** Whether messages from one server to another can overtake each other. */
   readonly delivery: "any-order" | "in-order";
   /**
-   * Whether to treat servers without events as interchangeable. They differ only in the order of their names, which decides ties, such as the
-   * first source of a pull. The explorer then tries one outcome of such a tie.
+   * Whether to treat servers without events as interchangeable. They differ only in the order of
+   * their names, which decides ties, such as the first source of a pull. The explorer then tries
+   * one outcome of such a tie.
    */
   readonly symmetry: boolean;
   readonly faults: Partial<FaultBudget>;

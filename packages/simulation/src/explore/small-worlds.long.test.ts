@@ -1,6 +1,7 @@
 /**
- * Small worlds, and replicas with one broken rule that a small world must show. `LONG=1` explores all worlds of the list, `DEEP=1` also
- * the larger ones, which take minutes. `WORLD=name` explores the worlds whose names begin so, and prints figures.
+ * Small worlds, and replicas with one broken rule that a small world must show. `LONG=1` explores
+ * all worlds of the list, `DEEP=1` also the larger ones, which take minutes. `WORLD=name` explores
+ * the worlds whose names begin so, and prints figures.
  */
 import { describe, expect, it } from "vitest";
 import { DELETES_UNTOLD } from "../../test/support/canaries/deletes.js";

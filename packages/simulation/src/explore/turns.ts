@@ -1,4 +1,7 @@
-/** Turns in which all servers process everything that waits for them: to prepare a world and to heal it. */
+/**
+ * Turns in which all servers process everything that waits for them: to prepare a world and to heal
+ * it.
+ */
 import { DEFAULT_TUNING, type Input } from "@vclock/replica";
 import { Draft, type Ground } from "./draft.js";
 import type { Cells } from "./layout.js";

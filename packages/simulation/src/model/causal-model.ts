@@ -1,11 +1,12 @@
 /**
- * A naive model of a replica: it keeps every operation with exactly what its client had seen, and derives what a cut must show.
+ * A naive model of a replica: it keeps every operation with exactly what its client had seen, and
+ * derives what a cut must show.
  *
- * It has no merged clocks, batches, pulls or forgotten deletes. A version is live in a cut if the cut has its operation, and no operation whose
- * context covers it.
+ * It has no merged clocks, batches, pulls or forgotten deletes. A version is live in a cut if the
+ * cut has its operation, and no operation whose context covers it.
  *
- * @see Burckhardt, Gotsman, Yang, Zawirski 2014, Replicated Data Types: Specification, Verification, Optimality (the
- *   multi-value register)
+ * @see Burckhardt, Gotsman, Yang, Zawirski 2014, Replicated Data Types: Specification,
+ *   Verification, Optimality (the multi-value register)
  */
 import {
   type CausalContext,
@@ -113,7 +114,10 @@ export class CausalModel {
       .filter((dot) => context.covers(dot));
   }
 
-  /** An operation of the cut whose dependencies the cut lacks; `undefined` if the cut is causally closed. */
+  /**
+   * An operation of the cut whose dependencies the cut lacks; `undefined` if the cut is causally
+   * closed.
+   */
   open(cut: VersionVector): KnownOperation | undefined {
     for (const [node, counter] of cut) {
       const newest = this.#byNode.get(node)?.get(counter);

@@ -1,11 +1,14 @@
 /**
- * The actions on a simulated cluster. An action that is impossible in the present state, such as a crash of a stopped server, does nothing, so
- * any part of a schedule is a schedule.
+ * The actions on a simulated cluster. An action that is impossible in the present state, such as a
+ * crash of a stopped server, does nothing, so any part of a schedule is a schedule.
  */
 import type { Consistency } from "@vclock/checker";
 import type { Tuning } from "@vclock/replica";
 
-/** The context of a request: what the client saw last or earlier of the key, the server's clock, or nothing. */
+/**
+ * The context of a request: what the client saw last or earlier of the key, the server's clock, or
+ * nothing.
+ */
 export type ContextChoice = "last" | "old" | "server" | "none";
 
 export type Action =
@@ -38,7 +41,9 @@ export type Action =
       readonly context: ContextChoice;
       readonly remove: boolean;
     }
-  /** Adds to a counter. With `again`, the client sends its last increment once more, if it has one. */
+  /**
+   * Adds to a counter. With `again`, the client sends its last increment once more, if it has one.
+   */
   | {
       readonly type: "add";
       readonly client: string;
@@ -58,7 +63,10 @@ export type Action =
       readonly context: ContextChoice;
       readonly ttlMs: number;
     }
-  /** A client that follows the changes asks for at most so many keys. If the number is odd, it waits for a first one. */
+  /**
+   * A client that follows the changes asks for at most so many keys. If the number is odd, it waits
+   * for a first one.
+   */
   | {
       readonly type: "watch";
       readonly client: string;
@@ -67,7 +75,10 @@ export type Action =
       /** A client keeps the prefix of its first request. */
       readonly prefix?: string | undefined;
     }
-  /** Delivers the message at this place in the queue. With `copy`, it arrives again after all others. */
+  /**
+   * Delivers the message at this place in the queue. With `copy`, it arrives again after all
+   * others.
+   */
   | {
       readonly type: "deliver";
       readonly from: string;
@@ -134,7 +145,10 @@ export type SiteAction =
     }
   /** A worker's link connects again, and repeats the last entries. */
   | { readonly type: "repeat"; readonly server: string; readonly log: number }
-  /** A log tells a worker where it ends. With `late`, the answer is on its way until the next one, and a deposed leader gives it if it can. */
+  /**
+   * A log tells a worker where it ends. With `late`, the answer is on its way until the next one,
+   * and a deposed leader gives it if it can.
+   */
   | { readonly type: "look"; readonly server: string; readonly late: boolean }
   /** The next entries of the log of one worker's site reach the site of another. */
   | {
@@ -166,11 +180,17 @@ export interface Setup {
   readonly keys: number;
   /** Whether all servers are connected before the first action. */
   readonly connected: boolean;
-  /** The number of sites. If it is given, the servers are workers: the first one of the first site, the second one of the second, and so on. */
+  /**
+   * The number of sites. If it is given, the servers are workers: the first one of the first site,
+   * the second one of the second, and so on.
+   */
   readonly sites?: number;
   /** The number of parts of each site, a power of two. */
   readonly parts?: number;
-  /** The largest batch that the logs of sites take, in bytes. Without it, each entry has one request. */
+  /**
+   * The largest batch that the logs of sites take, in bytes. Without it, each entry has one
+   * request.
+   */
   readonly batchBytes?: number;
   /** Differences from the replica's defaults. */
   readonly tuning: Partial<Tuning>;

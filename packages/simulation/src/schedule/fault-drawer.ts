@@ -160,7 +160,10 @@ export class FaultDrawer {
     return { type: "backup", server: name };
   }
 
-  /** Restores the backup. Often the server then cannot reach others, and so does not learn which dots it has given. */
+  /**
+   * Restores the backup. Often the server then cannot reach others, and so does not learn which
+   * dots it has given.
+   */
   #putBack(name: string): Action[] {
     const random = this.#random;
     const others = this.#others(name);

@@ -1,4 +1,7 @@
-/** Draws the next action of a run. It skips actions that are impossible, and seeks rare moments such as a transfer half-way. */
+/**
+ * Draws the next action of a run. It skips actions that are impossible, and seeks rare moments such
+ * as a transfer half-way.
+ */
 import type { SimulatedCluster } from "../cluster/cluster.js";
 import type { Random } from "../random.js";
 import type { Action } from "./action.js";

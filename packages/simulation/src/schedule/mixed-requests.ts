@@ -1,4 +1,7 @@
-/** Draws the requests beyond plain ones: several keys at once, increments to a counter, and values that expire. */
+/**
+ * Draws the requests beyond plain ones: several keys at once, increments to a counter, and values
+ * that expire.
+ */
 import type { Random } from "../random.js";
 import type { ClientAction } from "./action.js";
 import type { Swarm } from "./swarm.js";

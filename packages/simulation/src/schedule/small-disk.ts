@@ -1,4 +1,7 @@
-/** Draws runs in which one server has a small disk. Clients write more than it holds and delete most of that, in turns, under the usual faults. */
+/**
+ * Draws runs in which one server has a small disk. Clients write more than it holds and delete most
+ * of that, in turns, under the usual faults.
+ */
 import type { SimulatedCluster } from "../cluster/cluster.js";
 import type { Random } from "../random.js";
 import type { Action, Setup } from "./action.js";

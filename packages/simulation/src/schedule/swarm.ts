@@ -1,6 +1,6 @@
 /**
- * Swarm testing: each run draws which faults it has and how strong they are. Many runs with a few faults each find more than runs with all of
- * them, because faults hide one another.
+ * Swarm testing: each run draws which faults it has and how strong they are. Many runs with a few
+ * faults each find more than runs with all of them, because faults hide one another.
  *
  * @see Groce, Zhang, Eide, Chen, Regehr 2012, Swarm Testing
  */

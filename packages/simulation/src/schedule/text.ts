@@ -1,8 +1,8 @@
 /**
  * Schedules as text, to save and edit.
  *
- * One action a line, in order; `#` begins a comment. Defaults are left out: a message is delivered from the head of its queue, and a crash
- * loses the batch that was not yet on disk.
+ * One action a line, in order; `#` begins a comment. Defaults are left out: a message is delivered
+ * from the head of its queue, and a crash loses the batch that was not yet on disk.
  *
  * @example
  * # P-7: both updates are shown, although s2 missed the first.

@@ -2,7 +2,10 @@
 import type { Action, ActionType } from "../schedule/action.js";
 import type { Search } from "./search.js";
 
-/** Finds a short failing beginning by halves. Longer schedules need not all fail, so it may not be the shortest. */
+/**
+ * Finds a short failing beginning by halves. Longer schedules need not all fail, so it may not be
+ * the shortest.
+ */
 export function cutTail(search: Search): void {
   let passing = -1;
   while (search.actions.length - passing > 1 && !search.isOver) {
@@ -66,8 +69,8 @@ export function dropKinds(search: Search): void {
 }
 
 /**
- * Delta debugging: leaves out a half, a quarter and so on, at last single actions, until no action can be left out. It goes backwards, because
- * the consequences of an action come after it.
+ * Delta debugging: leaves out a half, a quarter and so on, at last single actions, until no action
+ * can be left out. It goes backwards, because the consequences of an action come after it.
  */
 export function minimizeActions(search: Search): void {
   let size = Math.ceil(search.actions.length / 2);

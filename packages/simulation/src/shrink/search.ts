@@ -8,7 +8,9 @@ export interface ShrinkProgress {
   readonly best: Schedule;
 }
 
-/** Passing schedules with at most so many actions are remembered, so that they are not tried twice. */
+/**
+ * Passing schedules with at most so many actions are remembered, so that they are not tried twice.
+ */
 const REMEMBERED_ACTIONS_MAX = 100;
 
 /** Keeps the smallest failing schedule and counts attempts. */

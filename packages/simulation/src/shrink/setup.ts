@@ -76,7 +76,10 @@ function namesOf(action: Action, fields: readonly string[]): string[] {
   return fields.map((field) => parts[field]).filter((name) => typeof name === "string");
 }
 
-/** @returns `undefined` if a name has no replacement, or if both ends of a connection would be one server */
+/**
+ * @returns `undefined` if a name has no replacement, or if both ends of a connection would be one
+ *   server
+ */
 function renamed(
   action: Action,
   fields: readonly string[],

@@ -1,4 +1,7 @@
-/** Draws the actions of a run with sites. As in clusters, each run has some of the faults, with strengths of their own. */
+/**
+ * Draws the actions of a run with sites. As in clusters, each run has some of the faults, with
+ * strengths of their own.
+ */
 import type { Random } from "../random.js";
 import type { Action } from "../schedule/action.js";
 import { drawRequest, type RequestSource } from "../schedule/draw-request.js";
@@ -51,7 +54,10 @@ export function drawSiteSwarm(random: Random): SiteSwarm {
   return { ...swarm, setup, faults };
 }
 
-/** Lets the logs take batches. These need many requests at once, and differ most from other entries if workers have different parts. */
+/**
+ * Lets the logs take batches. These need many requests at once, and differ most from other entries
+ * if workers have different parts.
+ */
 export function withBatches(random: Random, swarm: SiteSwarm): SiteSwarm {
   const setup = { ...swarm.setup, parts: 4, batchBytes: random.pick([1_000, 100_000]) };
   const faults = new Map(swarm.faults).set("serve", 2);

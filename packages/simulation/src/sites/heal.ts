@@ -1,4 +1,7 @@
-/** The second half of a run: everything works, and all workers must come to rest with the same content. */
+/**
+ * The second half of a run: everything works, and all workers must come to rest with the same
+ * content.
+ */
 import { formatDot, VersionVector } from "@vclock/clock";
 import { inspectContainer } from "@vclock/replica/inspect";
 import { counterAfter } from "@vclock/replica/site";

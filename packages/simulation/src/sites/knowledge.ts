@@ -1,4 +1,7 @@
-/** What the checks know of simulated sites: exact causal histories, read from the logs one entry after another. */
+/**
+ * What the checks know of simulated sites: exact causal histories, read from the logs one entry
+ * after another.
+ */
 import { CausalContext, type Dot, formatDot, VersionVector } from "@vclock/clock";
 import type { LogChange, LogEntry } from "@vclock/protocol";
 import { interpret } from "@vclock/replica/inspect";

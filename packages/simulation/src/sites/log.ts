@@ -1,4 +1,7 @@
-/** The simulated log of a site: what a JetStream stream with its mirrors can do, as far as workers can tell. */
+/**
+ * The simulated log of a site: what a JetStream stream with its mirrors can do, as far as workers
+ * can tell.
+ */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { LogEntry } from "@vclock/protocol";
 import { hasPart } from "@vclock/protocol/internal";
@@ -14,7 +17,10 @@ export interface StoredEntry {
   readonly atMs: number;
 }
 
-/** How long a log remembers ids. Longer than an entry is published, as with NATS, but not longer than different workers publish the same. */
+/**
+ * How long a log remembers ids. Longer than an entry is published, as with NATS, but not longer
+ * than different workers publish the same.
+ */
 const DUPLICATE_WINDOW_MS = 15_000;
 
 /** The newest entries that a deposed leader does not know. */
@@ -46,7 +52,10 @@ export class SimulatedLog {
     return this.#entries.length;
   }
 
-  /** The newest sequence that workers of a site can read. @param isDeposed as a leader says that others have replaced */
+  /**
+   * The newest sequence that workers of a site can read.
+   * @param isDeposed as a leader says that others have replaced
+   */
   endAt(site: number, isDeposed = false): number {
     const end = this.#ends[site] ?? 0;
     return isDeposed ? Math.max(this.first - 1, end - DEPOSED_LACKS) : end;

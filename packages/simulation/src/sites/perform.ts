@@ -1,4 +1,7 @@
-/** Carries out the actions of a schedule for sites. An action that is impossible in the present state, or unknown to sites, does nothing. */
+/**
+ * Carries out the actions of a schedule for sites. An action that is impossible in the present
+ * state, or unknown to sites, does nothing.
+ */
 import { hasPart } from "@vclock/protocol/internal";
 import type { PartRange } from "@vclock/replica/site";
 import { COUNTER, LEASE } from "../cluster/requests.js";
@@ -122,7 +125,8 @@ const HANDLERS: Handlers = {
     sites.crash(worker);
     const { clock } = worker;
     sites.start(worker, { count, first, last });
-    // Parts from older copies can wait for another site's log. As after a lost disk, the worker then serves with less than before.
+    // Parts from older copies can wait for another site's log. As after a lost disk, the worker
+    // then serves with less than before.
     if (sites.logs.length > 1 && !worker.clock.dominates(clock)) sites.disksLost++;
   },
 };

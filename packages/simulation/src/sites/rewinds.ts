@@ -1,4 +1,7 @@
-/** A worker must notice a rewound log with whatever it has on disk. It would then stop, so the run goes on with the real log. */
+/**
+ * A worker must notice a rewound log with whatever it has on disk. It would then stop, so the run
+ * goes on with the real log.
+ */
 import { isLost } from "@vclock/replica/internal";
 import { sequenceOf, storedStamps } from "@vclock/replica/site";
 import { Violation } from "../violation.js";

@@ -1,4 +1,6 @@
-/** Checks what workers show, at once, against exact causal histories and the content of their disks. */
+/**
+ * Checks what workers show, at once, against exact causal histories and the content of their disks.
+ */
 import { type CausalContext, type Dot, formatDot, VersionVector } from "@vclock/clock";
 import type { ClientReply, KeyOutcome, ReadReply, Version, WriteReply } from "@vclock/protocol";
 import { sequenceOf } from "@vclock/replica/site";

@@ -1,6 +1,7 @@
 /**
- * Simulated sites: the real worker keeps all rules, and workers with one broken rule each are found. If a change moves a fault to another seed,
- * the test prints the new one; put it into the table.
+ * Simulated sites: the real worker keeps all rules, and workers with one broken rule each are
+ * found. If a change moves a fault to another seed, the test prints the new one; put it into the
+ * table.
  */
 import { isClean } from "@vclock/checker";
 import { describe, expect, it } from "vitest";

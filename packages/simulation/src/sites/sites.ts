@@ -1,6 +1,6 @@
 /**
- * Sites in one thread: real workers with simulated logs, mirrors, disks, clients and time. Nothing happens by itself and nothing is random, so
- * the same calls give the same run.
+ * Sites in one thread: real workers with simulated logs, mirrors, disks, clients and time. Nothing
+ * happens by itself and nothing is random, so the same calls give the same run.
  */
 import { VersionVector } from "@vclock/clock";
 import type { ClientReply, ReadRequest } from "@vclock/protocol";

@@ -20,7 +20,9 @@ export interface SiteProcess {
 export interface SiteSystem {
   /** Starts a worker with the content of the store. */
   open(config: SiteConfig, store: Store): SiteProcess;
-  /** Fills an empty store from copies of others. Each batch is written before the next is asked for. */
+  /**
+   * Fills an empty store from copies of others. Each batch is written before the next is asked for.
+   */
   fill(store: Store, copies: readonly Store[], config: SiteConfig): Iterable<Batch>;
   /** The last entry that may leave a log. By default, the real rule. @internal */
   readonly removable?: typeof removable;

@@ -31,7 +31,10 @@ export function simulateWatched(seed: bigint, system?: System): SimulationResult
 /** `c` has the counter too, `l` the lease, and `z` nothing. */
 const PREFIXES = ["a", "b", "c", "l", "z", undefined];
 
-/** Runs a seed with followers of prefixes. New ones keep coming, and some stay away for long, so that many are far behind. */
+/**
+ * Runs a seed with followers of prefixes. New ones keep coming, and some stay away for long, so
+ * that many are far behind.
+ */
 export function simulatePrefixes(seed: bigint, sites: boolean, system?: System): SimulationResult {
   const { schedule } = simulate(seed, { sites, model: false, ...(!sites && { actions: ACTIONS }) });
   const random = new Random(seed + 2n);

@@ -25,7 +25,10 @@ async function storeWith(segmentBytes: number, batches: readonly Batch[]): Promi
   return store;
 }
 
-/** Batch `n` says its number, and changes keys all over the store. Some are so long that they go directly to LMDB. */
+/**
+ * Batch `n` says its number, and changes keys all over the store. Some are so long that they go
+ * directly to LMDB.
+ */
 function batchOf(n: number, random: () => number): Batch {
   const puts = new Map([["m", `${n}`]]);
   const deletes = new Set<string>();

@@ -1,9 +1,10 @@
 /**
  * Copies a store while it is in use.
  *
- * Walks over the keys in order, a few in each turn of the event loop. No read stays open in between, so LMDB can reuse its
- * pages. Keys that change behind the walk are copied again. At the end, between two batches, the last changes are read at
- * once: the copy is the state of that moment.
+ * Walks over the keys in order, a few in each turn of the event loop. No read stays open in
+ * between, so LMDB can reuse its pages. Keys that change behind the walk are copied again. At the
+ * end, between two batches, the last changes are read at once: the copy is the state of that
+ * moment.
  */
 import { setImmediate, setTimeout as delay } from "node:timers/promises";
 
@@ -15,8 +16,8 @@ import { keyText } from "../journal/key-order.js";
 import { CopyWriter } from "./format.js";
 
 /**
- * What is read in one turn of the event loop, while batches wait. The tree reads pairs in runs of 8, 16, 32, … 512: this is
- * their sum, so that none is read in vain.
+ * What is read in one turn of the event loop, while batches wait. The tree reads pairs in runs of
+ * 8, 16, 32, … 512: this is their sum, so that none is read in vain.
  */
 const RECORD_PAIRS_MAX = 1016;
 const RECORD_BYTES_MAX = 256 * 1024;
@@ -28,7 +29,10 @@ const CHANGED_KEYS_SOON = 4096;
 const CHANGED_MEMORY_BYTES_MAX = 64 * 2 ** 20;
 const MEMORY_BYTES_PER_KEY = 128;
 
-/** The size of what is read at once at the end. It may rise, because a busy store changes while its changes are copied. */
+/**
+ * The size of what is read at once at the end. It may rise, because a busy store changes while its
+ * changes are copied.
+ */
 const LAST_BYTES_MIN = 2 ** 20;
 const LAST_BYTES_MAX = 32 * 2 ** 20;
 

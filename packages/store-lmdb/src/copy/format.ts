@@ -1,6 +1,7 @@
 /**
- * A copy of a store as a stream: a line of JSON, then records as in the journal, numbered from 1. A later record replaces
- * what earlier ones say of its keys. An empty record is the end: without it, the copy was cut off.
+ * A copy of a store as a stream: a line of JSON, then records as in the journal, numbered from 1. A
+ * later record replaces what earlier ones say of its keys. An empty record is the end: without it,
+ * the copy was cut off.
  */
 import type { Batch } from "@vclock/replica";
 import { FORMAT_MAX } from "@vclock/replica/inspect";
@@ -26,7 +27,10 @@ const RECORD_BYTES_MAX = 256 * 2 ** 20;
 
 const NOTHING: Batch = { puts: [], deletes: [] };
 
-/** A copy has the format number of its store, but 1 in place of 2: every release that reads copies knows the data of format 2. */
+/**
+ * A copy has the format number of its store, but 1 in place of 2: every release that reads copies
+ * knows the data of format 2.
+ */
 function versionFor(storeFormat: number): number {
   return storeFormat === 2 ? 1 : storeFormat;
 }

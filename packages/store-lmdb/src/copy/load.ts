@@ -26,7 +26,8 @@ const WRITE_ENTRIES = 4096;
 /**
  * Makes a store from a copy that `LmdbStore.copy` has made.
  *
- * The store is built in `DIRECTORY.incomplete`, which is renamed when it is complete and on the disk, and deleted after an error.
+ * The store is built in `DIRECTORY.incomplete`, which is renamed when it is complete and on the
+ * disk, and deleted after an error.
  *
  * @param directory must not exist yet
  * @throws CopyError if the copy is cut off or damaged

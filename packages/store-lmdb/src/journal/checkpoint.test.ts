@@ -1,4 +1,6 @@
-/** Bringing a journal into LMDB, left at any moment, for want of room or by a crash, and done again. */
+/**
+ * Bringing a journal into LMDB, left at any moment, for want of room or by a crash, and done again.
+ */
 import { mkdirSync } from "node:fs";
 
 import { StoreFullError, type Batch, type Range } from "@vclock/replica";
@@ -14,7 +16,9 @@ import { statePair } from "./state.js";
 const STATE = { applied: 3, seed: 7 };
 const [STATE_KEY, STATE_VALUE] = statePair(STATE);
 
-/** Stands for LMDB: takes so many batches, of at most so many entries, and then there is no room. */
+/**
+ * Stands for LMDB: takes so many batches, of at most so many entries, and then there is no room.
+ */
 class Pairs {
   readonly twin: Twin;
   readonly sizes: number[] = [];
@@ -76,7 +80,9 @@ async function emptySegment(): Promise<Segment> {
   return segment;
 }
 
-/** Puts a thousand keys, changes a third of them, and deletes a quarter and as many that LMDB has. */
+/**
+ * Puts a thousand keys, changes a third of them, and deletes a quarter and as many that LMDB has.
+ */
 async function journalAndOutcome(): Promise<{ segment: Segment; before: Twin; after: Twin }> {
   const segment = await emptySegment();
   const name = (i: number): string => `key ${String(i).padStart(4, "0")}`;
@@ -139,7 +145,8 @@ describe("a checkpoint", { timeout: 60_000 }, () => {
     await next.append(put("b", "c"), 6);
     const pairs = new Pairs(new Map());
     await bring(segment, pairs, next);
-    // Without batch 6, the journal would still have "a" and "d", but neither "b" nor the "c" of batch 4.
+    // Without batch 6, the journal would still have "a" and "d", but neither "b" nor the "c" of
+    // batch 4.
     expect(pairsOf(pairs.twin)).toEqual([
       ["b", "old"],
       ["c", "old"],

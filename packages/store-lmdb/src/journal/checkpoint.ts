@@ -1,11 +1,13 @@
 /**
- * Copies the content of a segment into LMDB: the newest value of each key, in order of the keys. The transactions are large
- * enough to be efficient and small enough to let others use the disk in between.
+ * Copies the content of a segment into LMDB: the newest value of each key, in order of the keys.
+ * The transactions are large enough to be efficient and small enough to let others use the disk in
+ * between.
  *
- * What the next segment has replaced is left out, since the journal has it. So the later a checkpoint runs, the less it writes.
+ * What the next segment has replaced is left out, since the journal has it. So the later a
+ * checkpoint runs, the less it writes.
  *
- * A checkpoint can stop and start again at any time. Until its last transaction marks it as complete, reads prefer the
- * journal.
+ * A checkpoint can stop and start again at any time. Until its last transaction marks it as
+ * complete, reads prefer the journal.
  */
 import { setImmediate } from "node:timers/promises";
 
@@ -17,7 +19,10 @@ import type { Segment } from "./segment.js";
 import { statePair } from "./state.js";
 import { TreeKeys } from "./tree-keys.js";
 
-/** Of one transaction. A large segment has larger ones, so that it takes no more syncs than one of 16 MiB. */
+/**
+ * Of one transaction. A large segment has larger ones, so that it takes no more syncs than one of
+ * 16 MiB.
+ */
 const COMMIT_BYTES_MAX = 512 * 1024;
 const COMMIT_SEGMENT_SHARE = 1 / 32;
 /** A short entry counts as so many bytes: it may change a page of its own. */
@@ -91,8 +96,8 @@ export class Checkpoint {
   }
 
   /**
-   * The entries that LMDB has to write or delete. A key that was created and deleted within the journal is not in LMDB. Most
-   * deleted keys are of this kind.
+   * The entries that LMDB has to write or delete. A key that was created and deleted within the
+   * journal is not in LMDB. Most deleted keys are of this kind.
    */
   async #findEntries(): Promise<Uint32Array> {
     const { tree, segment, next } = this.#parts;

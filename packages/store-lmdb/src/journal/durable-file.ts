@@ -8,7 +8,10 @@ import { open, type FileHandle } from "node:fs/promises";
 
 import { isDsyncDurable } from "../files.js";
 
-/** After a write that took longer, the next one does not block the process: beside it, waking another thread costs little. */
+/**
+ * After a write that took longer, the next one does not block the process: beside it, waking
+ * another thread costs little.
+ */
 const QUICK_MS = 2;
 
 export class DurableFile {
@@ -28,7 +31,8 @@ export class DurableFile {
   /**
    * Writes all of `bytes` at a position. If it fails, it is unknown how much of it is on the disk.
    *
-   * @param mayBlock whether this thread may write itself. That saves waking another one, and being woken by it.
+   * @param mayBlock whether this thread may write itself. That saves waking another one, and being
+   *   woken by it.
    */
   write(bytes: Uint8Array, at: number, mayBlock = false): Promise<void> {
     const { fd } = this.#handle;
@@ -55,7 +59,10 @@ export class DurableFile {
     });
   }
 
-  /** To be called once. All of the file, which is then on the disk: a process may have been killed between a write and its sync. */
+  /**
+   * To be called once. All of the file, which is then on the disk: a process may have been killed
+   * between a write and its sync.
+   */
   async read(): Promise<Buffer> {
     if (!isDsyncDurable()) await this.#handle.datasync();
     return this.#handle.readFile();

@@ -1,4 +1,7 @@
-/** A disk that is full when the journal's files are made, while they take batches, and when they are brought into LMDB. */
+/**
+ * A disk that is full when the journal's files are made, while they take batches, and when they are
+ * brought into LMDB.
+ */
 import {
   cpSync,
   existsSync,
@@ -115,7 +118,8 @@ describe("a full disk", { timeout: 60_000 }, () => {
         segments = fullestSegments(store.directory, segments);
       }
       await store.close();
-      // As it was left behind before anything was brought into LMDB, and without the room that had been made for that.
+      // As it was left behind before anything was brought into LMDB, and without the room that had
+      // been made for that.
       const directory = join(small.path, "store");
       cpSync(store.directory, directory, { recursive: true });
       SEGMENT_FILES.forEach((name, i) => writeFileSync(join(directory, name), segments![i]!));

@@ -207,7 +207,8 @@ describe("the directory of a store", { timeout: 60_000 }, () => {
     };
     check(found);
     const drop = { puts: [], deletes: [...keys, bytes("drained")] };
-    // From here on, the first is brought into LMDB, in one transaction. The other one still counts when that is done.
+    // From here on, the first is brought into LMDB, in one transaction. The other one still counts
+    // when that is done.
     const path = join(directory, "data.mdb");
     const transaction = lastTransaction(path);
     await found.write({ puts: [[bytes("one more"), bytes("1")]], deletes: [bytes("drained")] });
@@ -233,7 +234,8 @@ describe("the directory of a store", { timeout: 60_000 }, () => {
     await store.close();
     const closed = freshDirectory();
     cpSync(store.directory, closed, { recursive: true });
-    // Batches with numbers that are still to come, of the time before the store was closed, and garbage.
+    // Batches with numbers that are still to come, of the time before the store was closed, and
+    // garbage.
     const more = await openWith({ directory: later }, SEGMENT_BYTES);
     await writeMany(more, 3, 4);
     cpSync(join(later, SEGMENT_FILES[0]), join(closed, SEGMENT_FILES[0]));

@@ -1,9 +1,10 @@
 /**
- * A journal in front of LMDB. Batches are appended to a file, which costs a fraction of a transaction, and kept in memory
- * until LMDB has them.
+ * A journal in front of LMDB. Batches are appended to a file, which costs a fraction of a
+ * transaction, and kept in memory until LMDB has them.
  *
- * There are two segments. One takes batches. Once it is full, the other one takes over, and the content of the first is copied
- * into LMDB before that one is full, too. Reads look at both segments, then at LMDB.
+ * There are two segments. One takes batches. Once it is full, the other one takes over, and the
+ * content of the first is copied into LMDB before that one is full, too. Reads look at both
+ * segments, then at LMDB.
  */
 import {
   StoreError,
@@ -26,7 +27,10 @@ import { recover, resize, reuseOrMake } from "./recovery.js";
 import { HEADER_BYTES, type JournalFiles, type Segment } from "./segment.js";
 import { newSeed, statePair, type JournalState } from "./state.js";
 
-/** Longer batches make efficient transactions of LMDB, so they go there directly if no more than that waits in the journal. */
+/**
+ * Longer batches make efficient transactions of LMDB, so they go there directly if no more than
+ * that waits in the journal.
+ */
 const SHORT_BATCH_BYTES = 256 * 1024;
 
 /** A segment that was left with more room was not full: a large batch has emptied it. */
@@ -116,7 +120,8 @@ export class Journal {
         await this.#drain();
         await this.#tree.commit(batch, claimOf(batch));
       } else {
-        // Usually there is nothing to wait for, and the write begins before this function first returns.
+        // Usually there is nothing to wait for, and the write begins before this function first
+        // returns.
         if (!this.#tree.room.isAmple(this.#bytesWith(batch, bytes))) await this.#admit(batch);
         if (this.#active?.hasRoom(bytes) !== true || this.#seed === undefined)
           await this.#makeRoom(bytes);
@@ -130,7 +135,10 @@ export class Journal {
     }
   }
 
-  /** Brings all into LMDB, unless the disk has failed or is full: then the journal is read when the store is opened again. */
+  /**
+   * Brings all into LMDB, unless the disk has failed or is full: then the journal is read when the
+   * store is opened again.
+   */
   async close(): Promise<void> {
     this.#isClosing = true;
     try {
@@ -164,7 +172,10 @@ export class Journal {
     return this.#tree.expect(this.#bytesWith(batch, recordBytes(batch)), claimOf(batch));
   }
 
-  /** What everything that waits takes up in LMDB, together with a batch whose record has so many bytes. */
+  /**
+   * What everything that waits takes up in LMDB, together with a batch whose record has so many
+   * bytes.
+   */
   #bytesWith({ puts }: Batch, bytes: number): number {
     return this.#waitingBytes + bytes + NODE_EXTRA_BYTES * puts.length;
   }
@@ -181,13 +192,19 @@ export class Journal {
     this.#freeze();
   }
 
-  /** Lets the checkpoint run in the background if it is due. Its error is reported when its segment is needed. */
+  /**
+   * Lets the checkpoint run in the background if it is due. Its error is reported when its segment
+   * is needed.
+   */
   #keepPace(): void {
     if (this.#advancing !== undefined || !this.#isBehind) return;
     this.#thaw(() => this.#isBehind).catch(() => undefined);
   }
 
-  /** Waits until a late checkpoint has made up for it. If there is no room for it, that matters only once its segment is needed. */
+  /**
+   * Waits until a late checkpoint has made up for it. If there is no room for it, that matters only
+   * once its segment is needed.
+   */
   async #holdBack(): Promise<void> {
     try {
       await this.#thaw(() => this.#isLate);
@@ -196,7 +213,10 @@ export class Journal {
     }
   }
 
-  /** Makes the files, and has LMDB say that they have to be there. Before that, nothing of them counts. */
+  /**
+   * Makes the files, and has LMDB say that they have to be there. Before that, nothing of them
+   * counts.
+   */
   async #begin(): Promise<void> {
     const { tree, segmentBytes } = this.#parts;
     const seed = this.#freshSeed;
@@ -220,7 +240,8 @@ export class Journal {
       const mayBlock = batch.mayBlock === true && this.#advancing === undefined;
       await segment.append(batch, this.#last + 1, mayBlock);
     } catch (error) {
-      // Some file systems need room to write what a file has already. Nothing may be left of a batch that is refused.
+      // Some file systems need room to write what a file has already. Nothing may be left of a
+      // batch that is refused.
       const isWiped = isFull(error) && (await segment.wipe().then(...isDone));
       if (isWiped) throw this.#tree.full("no space left on the disk", error);
       throw this.#tree.failed("it is not known what of it is on the disk", error);
@@ -229,8 +250,9 @@ export class Journal {
   }
 
   /**
-   * Whether a batch whose record has so many bytes does not go into the journal. It then waits until LMDB has all that is there,
-   * so it must be about as long as that. Otherwise the next batch would grow meanwhile, and be longer still.
+   * Whether a batch whose record has so many bytes does not go into the journal. It then waits
+   * until LMDB has all that is there, so it must be about as long as that. Otherwise the next batch
+   * would grow meanwhile, and be longer still.
    */
   #goesToTree(batch: Batch, bytes: number): boolean {
     if (HEADER_BYTES + bytes > this.#segmentBytesMin) return true;
@@ -290,7 +312,10 @@ export class Journal {
     }
   }
 
-  /** One step, for all who wait for it: a transaction, or after the last one, making the segment ready for batches. */
+  /**
+   * One step, for all who wait for it: a transaction, or after the last one, making the segment
+   * ready for batches.
+   */
   async #advance(frozen: Segment): Promise<void> {
     try {
       this.#checkpoint ??= new Checkpoint({
@@ -327,7 +352,10 @@ export class Journal {
     return segment;
   }
 
-  /** A store that is closed gives large segments back: the next process may have less memory, or less to do. */
+  /**
+   * A store that is closed gives large segments back: the next process may have less memory, or
+   * less to do.
+   */
   #nextSize({ size, fullness }: Segment): number {
     const first = this.#parts.segmentBytes;
     if (this.#isClosing) return Math.min(size, usualBytes(first));

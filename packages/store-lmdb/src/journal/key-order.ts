@@ -1,8 +1,9 @@
 /**
  * The entries of a segment in the order of their keys, sorted only where a range reads them.
  *
- * Each chunk holds the entries between two bounds. A range divides the chunks that it reaches, as quicksort does, until they are
- * short. So the first range reads each key about once, and later ones find most of the work done.
+ * Each chunk holds the entries between two bounds. A range divides the chunks that it reaches, as
+ * quicksort does, until they are short. So the first range reads each key about once, and later
+ * ones find most of the work done.
  *
  * A key is read as a latin1 string with one character for each byte: it sorts like its bytes.
  */
@@ -14,7 +15,10 @@ import type { KeyTable } from "./key-table.js";
 const CHUNK_KEYS_MAX = 256;
 /** Into so many, since fetching a key from memory takes longer than several comparisons. */
 const PARTS = 16;
-/** Far more than different keys need. All keys are the same once the segment has been filled with zeros. */
+/**
+ * Far more than different keys need. All keys are the same once the segment has been filled with
+ * zeros.
+ */
 const DIVISIONS_MAX = 64;
 
 interface Chunk {

@@ -4,7 +4,10 @@ import { generator, randomSeed } from "../../test/support/random.js";
 import { bytes } from "../../test/support/twin.js";
 import { KeyTable } from "./key-table.js";
 
-/** A table over an image that holds these texts one after another, and a function that sets the next one. */
+/**
+ * A table over an image that holds these texts one after another, and a function that sets the next
+ * one.
+ */
 function tableOver(texts: readonly string[]): { table: KeyTable; setNext: () => number } {
   const image = Buffer.from(texts.join(""), "latin1");
   const table = new KeyTable(image);

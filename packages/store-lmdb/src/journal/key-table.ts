@@ -1,10 +1,10 @@
 /**
- * Finds the entries of a segment by their keys. Numbers refer to the keys, which stay in the segment's bytes: an object for
- * each key would keep the garbage collector busy.
+ * Finds the entries of a segment by their keys. Numbers refer to the keys, which stay in the
+ * segment's bytes: an object for each key would keep the garbage collector busy.
  *
- * Clients choose keys, so a client must not be able to choose many with the same hash. The hash is the sum of each byte times
- * a secret random number of its position. Of this sum, the upper 24 bits are equal for two keys with a probability of 2^-23
- * at most, whatever the keys are.
+ * Clients choose keys, so a client must not be able to choose many with the same hash. The hash is
+ * the sum of each byte times a secret random number of its position. Of this sum, the upper 24 bits
+ * are equal for two keys with a probability of 2^-23 at most, whatever the keys are.
  */
 import { randomFillSync } from "node:crypto";
 
@@ -58,8 +58,8 @@ export class KeyTable {
   }
 
   /**
-   * Brings what {@link set} will read for some keys into the CPU's caches. A search waits for memory three times, one after the other.
-   * Here, the CPU waits for all keys at once.
+   * Brings what {@link set} will read for some keys into the CPU's caches. A search waits for
+   * memory three times, one after the other. Here, the CPU waits for all keys at once.
    *
    * @param count at most {@link PREFETCHED_MAX}
    */

@@ -1,5 +1,6 @@
 /**
- * The result of a segment's batches by key: its newest value, or that it was deleted. Kept until LMDB has it.
+ * The result of a segment's batches by key: its newest value, or that it was deleted. Kept until
+ * LMDB has it.
  *
  * Values are not copied; a position in the segment's image refers to them.
  */
@@ -9,8 +10,8 @@ import { sortEntries } from "./sort-entries.js";
 import { visitRecord, type EntryVisitor, type RecordHead } from "./record.js";
 
 /**
- * The bytes that LMDB adds to a key and a value: the node's header, a pointer to it, the key's first byte, the checksum,
- * padding.
+ * The bytes that LMDB adds to a key and a value: the node's header, a pointer to it, the key's
+ * first byte, the checksum, padding.
  */
 export const NODE_EXTRA_BYTES = 16;
 
@@ -18,8 +19,8 @@ export class Overlay implements EntryVisitor {
   readonly #image: Buffer;
   readonly #table: KeyTable;
   /**
-   * Keys in order, for ranges. Most ranges lie among keys with the same first byte, and these are few. So keys are put in
-   * order by their first byte, when it is asked for.
+   * Keys in order, for ranges. Most ranges lie among keys with the same first byte, and these are
+   * few. So keys are put in order by their first byte, when it is asked for.
    */
   readonly #order: KeyOrder;
   /** For each first byte: the entries before this one were added to it. */
@@ -53,7 +54,8 @@ export class Overlay implements EntryVisitor {
   }
 
   /**
-   * Returns the value, `null` if the key was deleted, or `undefined` if this segment has no entry for it.
+   * Returns the value, `null` if the key was deleted, or `undefined` if this segment has no entry
+   * for it.
    *
    * The value is a view of the segment: copy it if it is needed after the segment is cleared.
    */

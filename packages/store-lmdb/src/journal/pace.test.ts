@@ -1,4 +1,7 @@
-/** The size of segments, and how much of a checkpoint a batch waits for if LMDB gets on only while a batch waits. */
+/**
+ * The size of segments, and how much of a checkpoint a batch waits for if LMDB gets on only while a
+ * batch waits.
+ */
 import { mkdirSync } from "node:fs";
 import { totalmem } from "node:os";
 import { setImmediate } from "node:timers/promises";

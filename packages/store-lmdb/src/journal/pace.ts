@@ -1,11 +1,20 @@
-/** How large the journal's segments become, and when their checkpoints run. Both depend on the size of the store. */
+/**
+ * How large the journal's segments become, and when their checkpoints run. Both depend on the size
+ * of the store.
+ */
 import { totalmem } from "node:os";
 
-/** When the transactions of a checkpoint are due, by how full the segment is that takes batches: 0 to 1. */
+/**
+ * When the transactions of a checkpoint are due, by how full the segment is that takes batches: 0
+ * to 1.
+ */
 export interface Pace {
   readonly begin: number;
   readonly end: number;
-  /** If a checkpoint is later than this, batches wait for it: each a little, instead of one for long. */
+  /**
+   * If a checkpoint is later than this, batches wait for it: each a little, instead of one for
+   * long.
+   */
   readonly slack: number;
 }
 
@@ -19,9 +28,15 @@ const LARGE_SEGMENTS = 4;
 
 /** How much larger a segment becomes at a time, at most. */
 const GROWTH = 4;
-/** In multiples of the first size. This bounds the time that closing takes, and opening after a crash. */
+/**
+ * In multiples of the first size. This bounds the time that closing takes, and opening after a
+ * crash.
+ */
 const GROWTH_MAX = 16;
-/** Segments are also in memory. Beyond the usual size, one takes at most this share of what the process may use. */
+/**
+ * Segments are also in memory. Beyond the usual size, one takes at most this share of what the
+ * process may use.
+ */
 const MEMORY_SHARE_MAX = 1 / 32;
 
 export function paceOf(segmentBytes: number, storeBytes: number): Pace {
@@ -34,8 +49,8 @@ export function usualBytes(firstBytes: number): number {
 }
 
 /**
- * The next size of a segment that has been full. The longer entries stay in the journal, the more of them are replaced before
- * LMDB has to write them, and the more of the others share a page.
+ * The next size of a segment that has been full. The longer entries stay in the journal, the more
+ * of them are replaced before LMDB has to write them, and the more of the others share a page.
  */
 export function grownBytes(firstBytes: number, segmentBytes: number, storeBytes: number): number {
   // Without a limit, Node gives 0 or a number beyond any machine's memory.

@@ -12,11 +12,13 @@
  * | 26  | 2     | how many of the sectors that it lies in are all zeros                        |
  * | 28  | …     | puts: length of the key (2), of the value (4), key, value; then deletes: length of the key (2), key |
  *
- * The head has a checksum of its own so that a length is known to be right before that many bytes are looked at: clients
- * choose what is in a payload, and could otherwise make a search for records long.
+ * The head has a checksum of its own so that a length is known to be right before that many bytes
+ * are looked at: clients choose what is in a payload, and could otherwise make a search for records
+ * long.
  *
- * A record is written over zeros, and a disk writes a sector whole or not at all. So a record that was never finished has
- * more sectors of zeros than it says, and one that was damaged later has not. A head lies within one sector.
+ * A record is written over zeros, and a disk writes a sector whole or not at all. So a record that
+ * was never finished has more sectors of zeros than it says, and one that was damaged later has
+ * not. A head lies within one sector.
  */
 import { crc32 } from "node:zlib";
 

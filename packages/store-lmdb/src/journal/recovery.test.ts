@@ -1,6 +1,6 @@
 /**
- * What is made of a journal that a process or a machine left behind when it ended. Here without LMDB: the files are real, and
- * `applied` stands for what LMDB says.
+ * What is made of a journal that a process or a machine left behind when it ended. Here without
+ * LMDB: the files are real, and `applied` stands for what LMDB says.
  */
 import { mkdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -92,7 +92,10 @@ function flipped(files: Files, segment: 0 | 1, at: number): Files {
   return copy;
 }
 
-/** A journal of so many batches in its first segment, and where each record begins and the last one ends. */
+/**
+ * A journal of so many batches in its first segment, and where each record begins and the last one
+ * ends.
+ */
 async function journalOf(count: number): Promise<{
   directory: string;
   files: Files;
@@ -245,9 +248,10 @@ describe("a journal", { timeout: 60_000 }, () => {
 });
 
 /**
- * A power failure: of the write in flight, any of the sectors that it goes to may be on the disk, and the others have what
- * was there before. What was acknowledged before is there, and nothing is taken for lost. The segments go round, and are
- * filled with zeros in between, which can be interrupted, too.
+ * A power failure: of the write in flight, any of the sectors that it goes to may be on the disk,
+ * and the others have what was there before. What was acknowledged before is there, and nothing is
+ * taken for lost. The segments go round, and are filled with zeros in between, which can be
+ * interrupted, too.
  */
 describe("a power failure during any write", { timeout: 120_000 }, () => {
   it("leaves each batch whole or not at all, and takes none of those before", async () => {

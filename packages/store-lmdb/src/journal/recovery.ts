@@ -1,11 +1,13 @@
 /**
  * Reads the journal when a store is opened.
  *
- * Only one record is written at a time, and a segment is reused only once LMDB has all its content. So each batch that LMDB
- * lacks is found exactly once, up to the last one. What follows it is an unfinished record, and no caller was told that it is
- * durable. A missing number followed by a later one means damage.
+ * Only one record is written at a time, and a segment is reused only once LMDB has all its content.
+ * So each batch that LMDB lacks is found exactly once, up to the last one. What follows it is an
+ * unfinished record, and no caller was told that it is durable. A missing number followed by a
+ * later one means damage.
  *
- * Damage to the very last record loses its batch. The rest is a state that the store once had, so the store is opened.
+ * Damage to the very last record loses its batch. The rest is a state that the store once had, so
+ * the store is opened.
  */
 import { DirectoryDamagedError, StoreDirectoryError } from "../errors.js";
 import { syncDirectory } from "../files.js";
@@ -50,7 +52,10 @@ async function openPresent(files: JournalFiles, index: SegmentIndex): Promise<Se
   throw new DirectoryDamagedError(files.directory, `${SEGMENT_FILES[index]} is gone`);
 }
 
-/** Returns a segment of at least so many bytes for a new journal: the existing file if it can be reused, or a new one. */
+/**
+ * Returns a segment of at least so many bytes for a new journal: the existing file if it can be
+ * reused, or a new one.
+ */
 export async function reuseOrMake(
   files: JournalFiles,
   index: SegmentIndex,
@@ -67,8 +72,8 @@ export async function reuseOrMake(
 }
 
 /**
- * Puts a file of another size in place of a segment whose content is in LMDB. If that fails, for want of room or of file handles, the
- * segment stays as large as it was.
+ * Puts a file of another size in place of a segment whose content is in LMDB. If that fails, for
+ * want of room or of file handles, the segment stays as large as it was.
  *
  * @throws errors of the file system, after which the journal must not be used
  */
@@ -113,8 +118,8 @@ function beyond(segment: Segment, applied: number): RecordHead[] {
 }
 
 /**
- * Ensures that the recovered data survives a power failure. On a full file system that may fail, but then the data is already
- * on disk.
+ * Ensures that the recovered data survives a power failure. On a full file system that may fail,
+ * but then the data is already on disk.
  */
 async function makeDurable(segment: Segment, last: RecordHead): Promise<void> {
   try {

@@ -1,8 +1,9 @@
 /**
- * One of the journal's two files. It has a fixed size and is filled with zeros in advance, so that appending needs no disk
- * space and changes only contents.
+ * One of the journal's two files. It has a fixed size and is filled with zeros in advance, so that
+ * appending needs no disk space and changes only contents.
  *
- * The first page names the store. Records follow it, and zeros follow the last record. All of the file is also in memory.
+ * The first page names the store. Records follow it, and zeros follow the last record. All of the
+ * file is also in memory.
  */
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -31,7 +32,10 @@ export const HEADER_BYTES = 4096;
 
 const FORMAT_NAME = "vclock-journal";
 
-/** In format 1, anything may follow the last record. A segment is converted to format 2 before it is written to. */
+/**
+ * In format 1, anything may follow the last record. A segment is converted to format 2 before it is
+ * written to.
+ */
 const FORMAT_VERSION = 2;
 
 /** A header is written whole or not at all. */
@@ -137,8 +141,8 @@ export class Segment {
   }
 
   /**
-   * Whether a batch other than the last one changes a key of another segment. The last one can be lost to damage without the
-   * store being lost, and the key's former value then counts.
+   * Whether a batch other than the last one changes a key of another segment. The last one can be
+   * lost to damage without the store being lost, and the key's former value then counts.
    */
   replaces(other: Overlay, entry: number): boolean {
     const at = this.overlay.placeOf(other, entry);
@@ -174,7 +178,8 @@ export class Segment {
   }
 
   /**
-   * Overwrites everything after the last record with zeros: failed batches, earlier ones, and those of earlier versions.
+   * Overwrites everything after the last record with zeros: failed batches, earlier ones, and those
+   * of earlier versions.
    *
    * @throws errors of the file system; may be called again
    */
@@ -207,7 +212,9 @@ export class Segment {
     this.takeIn({ at, bytes, number });
   }
 
-  /** Writes a recovered record again, because its process may have ended before it was on the disk. */
+  /**
+   * Writes a recovered record again, because its process may have ended before it was on the disk.
+   */
   async writeAgain({ at, bytes }: RecordHead): Promise<void> {
     await this.#file.write(this.#image.subarray(at, at + bytes), at);
   }

@@ -1,8 +1,8 @@
 /**
  * Sorts the entries of a segment by their keys, without making an object for any of them.
  *
- * A radix sort from the first byte on, which skips what all keys of a part start with. It looks at each byte of a key a few
- * times at most, whatever keys clients choose.
+ * A radix sort from the first byte on, which skips what all keys of a part start with. It looks at
+ * each byte of a key a few times at most, whatever keys clients choose.
  */
 import type { KeyTable } from "./key-table.js";
 
@@ -19,7 +19,8 @@ const STEP_ENTRIES = 16_384;
 type Part = readonly [from: number, to: number, known: number];
 
 /**
- * Puts numbers of entries in the order of their keys, in steps: other work can run between them. No key is there twice.
+ * Puts numbers of entries in the order of their keys, in steps: other work can run between them. No
+ * key is there twice.
  */
 export function* sortEntries(
   entries: Uint32Array,
@@ -62,7 +63,10 @@ export function* sortEntries(
     }
   };
 
-  /** Orders a part by the first byte in which its keys differ, and notes the smaller parts that result. */
+  /**
+   * Orders a part by the first byte in which its keys differ, and notes the smaller parts that
+   * result.
+   */
   const divide = (from: number, to: number, known: number): void => {
     const first = entries[from] as number;
     let depth = common(first, entries[to - 1] as number, known);

@@ -1,4 +1,7 @@
-/** The record in LMDB that says which batches of the journal LMDB has. The transaction that copies them updates it. */
+/**
+ * The record in LMDB that says which batches of the journal LMDB has. The transaction that copies
+ * them updates it.
+ */
 import { randomInt } from "node:crypto";
 
 import { JOURNAL_KEY } from "../environment.js";
@@ -9,8 +12,8 @@ export interface JournalState {
   /** Every batch up to this number is in LMDB. */
   readonly applied: number;
   /**
-   * The seed of the records' checksums, if the journal may hold batches that LMDB lacks; its files must then exist. Each new
-   * journal has a new seed, so that older records are invalid.
+   * The seed of the records' checksums, if the journal may hold batches that LMDB lacks; its files
+   * must then exist. Each new journal has a new seed, so that older records are invalid.
    */
   readonly seed: number | undefined;
 }

@@ -1,17 +1,24 @@
 /**
  * Tells which keys LMDB lacks, while it does not change.
  *
- * Most keys that a segment deletes are entries of the index that came and went within the journal. They lie behind the last entry of
- * their node that LMDB has. So a few gaps between LMDB's keys answer for nearly all of them.
+ * Most keys that a segment deletes are entries of the index that came and went within the journal.
+ * They lie behind the last entry of their node that LMDB has. So a few gaps between LMDB's keys
+ * answer for nearly all of them.
  */
 import { LAST_KEY } from "../environment.js";
 import type { Tree } from "../tree.js";
 
 /** More than a cluster has servers. */
 const GAPS_MAX = 16;
-/** To find the end of a gap costs as much as several searches, and may be of no use. So only one in so many misses leads to it. */
+/**
+ * To find the end of a gap costs as much as several searches, and may be of no use. So only one in
+ * so many misses leads to it.
+ */
 const MISSES_FOR_GAP = 32;
-/** In a large store, nearly all other keys are there, and a search is slow. After so many hits, only one key in so many is searched for. */
+/**
+ * In a large store, nearly all other keys are there, and a search is slow. After so many hits, only
+ * one key in so many is searched for.
+ */
 const HITS_FOR_TRUST = 64;
 
 /** LMDB has no key `k` with `from <= k < to`. */

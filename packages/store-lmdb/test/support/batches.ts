@@ -10,7 +10,10 @@ const KEPT = 40;
 
 const everything = { from: new Uint8Array(0), to: new Uint8Array(100).fill(0xff) };
 
-/** Batch `n` puts ten keys under its number, of very different sizes, and deletes those of a batch before it. */
+/**
+ * Batch `n` puts ten keys under its number, of very different sizes, and deletes those of a batch
+ * before it.
+ */
 export function batchOf(n: number): Batch {
   const gone = n - KEPT;
   return {
@@ -33,7 +36,10 @@ function numbered(store: Store): number[] {
   return [...found.keys()];
 }
 
-/** The number of the last batch written; -1 when there is none. Throws when it is not exactly the last ones that are there. */
+/**
+ * The number of the last batch written; -1 when there is none. Throws when it is not exactly the
+ * last ones that are there.
+ */
 export function lastWhole(store: Store): number {
   const all = numbered(store);
   const last = all.at(-1) ?? -1;

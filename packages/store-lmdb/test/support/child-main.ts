@@ -1,6 +1,6 @@
 /**
- * What the tests' child processes run: `node child.mjs COMMAND DIRECTORY [SEGMENT_BYTES]`. Prints one line of JSON for each
- * thing that happened, and ends when its standard input does.
+ * What the tests' child processes run: `node child.mjs COMMAND DIRECTORY [SEGMENT_BYTES]`. Prints
+ * one line of JSON for each thing that happened, and ends when its standard input does.
  */
 import { cpSync, writeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
@@ -38,7 +38,10 @@ async function openOnly(): Promise<void> {
   }
 }
 
-/** Says the last batch it finds, and writes more until it is killed; says each one's number once it is durable. */
+/**
+ * Says the last batch it finds, and writes more until it is killed; says each one's number once it
+ * is durable.
+ */
 async function writeForever(): Promise<void> {
   const store = await open();
   const last = lastWhole(store);
@@ -65,7 +68,10 @@ async function writeAsTold(): Promise<void> {
   await attempts(async () => say({ event: "open" }));
 }
 
-/** The same, after it has copied its own directory: that opens and closes the files which LMDB has locks on. */
+/**
+ * The same, after it has copied its own directory: that opens and closes the files which LMDB has
+ * locks on.
+ */
 async function writeAfterCopying(): Promise<void> {
   await attempts(async () => {
     cpSync(directory, `${directory}.copy`, { recursive: true });
@@ -80,7 +86,10 @@ async function writeInLittleSpace(): Promise<void> {
   await writeAsTold();
 }
 
-/** Writes until it is killed, and copies the store meanwhile, again and again. Says the last batch before each copy. */
+/**
+ * Writes until it is killed, and copies the store meanwhile, again and again. Says the last batch
+ * before each copy.
+ */
 async function copyForever(): Promise<void> {
   const store = await open();
   let last = lastWhole(store);

@@ -42,7 +42,9 @@ export interface Line {
   readonly [field: string]: unknown;
 }
 
-/** A child process that says what happens to it, a line of JSON each. Killed when the test is over. */
+/**
+ * A child process that says what happens to it, a line of JSON each. Killed when the test is over.
+ */
 export class Child {
   readonly lines: Line[] = [];
   readonly process: ChildProcessWithoutNullStreams;

@@ -10,7 +10,10 @@ export function pageBytesOf(path: string): number {
   return newest(path).pageBytes;
 }
 
-/** How many times larger than 4 KiB the pages of a new store are: 4 on Apple silicon and the Raspberry Pi 5. */
+/**
+ * How many times larger than 4 KiB the pages of a new store are: 4 on Apple silicon and the
+ * Raspberry Pi 5.
+ */
 export async function pageScale(): Promise<number> {
   const directory = mkdtempSync(join(tmpdir(), "vclock-store-"));
   try {

@@ -17,7 +17,10 @@ export function skipWithout(what: string): never {
   return TestRunner.getCurrentTest()!.context.skip(`needs ${what}`);
 }
 
-/** A small file system in memory, gone when the test is over. Skips the test if this user may not mount one. */
+/**
+ * A small file system in memory, gone when the test is over. Skips the test if this user may not
+ * mount one.
+ */
 export function freshDisk(size: string): Disk {
   const path = dirname(freshDirectory());
   if (spawnSync("mount", ["-t", "tmpfs", "-o", `size=${size}`, "tmpfs", path]).status !== 0)

@@ -1,14 +1,21 @@
-/** Makes text from logs safe to show: it may contain control characters, invisible ones, and those that change the writing direction. */
+/**
+ * Makes text from logs safe to show: it may contain control characters, invisible ones, and those
+ * that change the writing direction.
+ */
 
-/** Controls, line and paragraph separators, directions, invisible characters, halves of surrogate pairs, non-characters. */
+/**
+ * Controls, line and paragraph separators, directions, invisible characters, halves of surrogate
+ * pairs, non-characters.
+ */
 const HIDDEN =
   /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}\u00ad\u061c\u180e\u200b\u200e\u200f\u202a-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\ufffe\uffff\u{e0000}-\u{e0fff}]/gu;
 const NOT_ASCII = /[^\x20-\x7e]/gu;
 const QUOTED_LENGTH_MAX = 60;
 
 /**
- * Replaces hidden characters by visible ones: a C0 control by its picture (`␛`, `␊`), half a surrogate pair by `�`, others by `\u{202e}`. The
- * joiners of emoji and of Persian and Indic words stay. O(length).
+ * Replaces hidden characters by visible ones: a C0 control by its picture (`␛`, `␊`), half a
+ * surrogate pair by `�`, others by `\u{202e}`. The joiners of emoji and of Persian and Indic words
+ * stay. O(length).
  *
  * @example
  * showControls("a\u001b[31mb\nc") //=> "a␛[31mb␊c"

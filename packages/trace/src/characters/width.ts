@@ -6,7 +6,10 @@ const SIMPLE = /^[\x20-\x7e\u00a1-\u00ac\u00ae-\u02ff\u2010-\u2027\u2030-\u205e\
 const MARK = /^[\p{Mn}\p{Me}\p{Cf}]$/u;
 const EMOJI = /\p{Emoji_Presentation}|\p{Extended_Pictographic}\uFE0F|^[0-9#*]\uFE0F?\u20E3/u;
 
-/** First and last code points with the East Asian Width W or F, without emoji. Gaps without assigned characters are left out. */
+/**
+ * First and last code points with the East Asian Width W or F, without emoji. Gaps without assigned
+ * characters are left out.
+ */
 const WIDE: readonly (readonly [first: number, last: number])[] = [
   [0x11_00, 0x11_5f],
   [0x23_29, 0x23_2a],
@@ -57,7 +60,8 @@ function findWidth(character: string): number {
 }
 
 /**
- * The width of a string without control characters: Chinese, Japanese and Korean characters and emoji take two cells. O(length).
+ * The width of a string without control characters: Chinese, Japanese and Korean characters and
+ * emoji take two cells. O(length).
  *
  * @example
  * widthOf("日本 né") //=> 7

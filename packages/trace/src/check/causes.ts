@@ -4,8 +4,8 @@ import type { CheckContext } from "./context.js";
 import { contradictionOf, reportContradiction, type Contradiction } from "./contradiction.js";
 
 /**
- * Drops events that contradict a cause. Only direct causes are compared, since what another cause knew was compared there: one comparison of
- * clocks for an event that receives one message.
+ * Drops events that contradict a cause. Only direct causes are compared, since what another cause
+ * knew was compared there: one comparison of clocks for an event that receives one message.
  */
 export function checkCauses(context: CheckContext): void {
   const { index, order, kept, overcounts } = context;

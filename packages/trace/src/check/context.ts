@@ -6,7 +6,10 @@ import type { Overcounts } from "./overcounts.js";
 /** What the checks of one execution share. */
 export interface CheckContext {
   readonly index: EventIndex;
-  /** All ids, each event after those that happened before it, as far as clocks do not contradict each other. */
+  /**
+   * All ids, each event after those that happened before it, as far as clocks do not contradict
+   * each other.
+   */
   readonly order: Uint32Array;
   readonly kept: KeptEvents;
   readonly overcounts: Overcounts;

@@ -1,4 +1,7 @@
-/** Contradictions of two clocks: an event knows another one but not all that it knew, or both know each other. */
+/**
+ * Contradictions of two clocks: an event knows another one but not all that it knew, or both know
+ * each other.
+ */
 import type { CheckContext } from "./context.js";
 
 export interface Contradiction {
@@ -12,7 +15,10 @@ export interface Contradiction {
   readonly isMissing: boolean;
 }
 
-/** The first contradiction between an event and one that it knows. O(entries), times a logarithm where clocks do not name all hosts. */
+/**
+ * The first contradiction between an event and one that it knows. O(entries), times a logarithm
+ * where clocks do not name all hosts.
+ */
 export function contradictionOf(
   { index, overcounts }: CheckContext,
   id: number,

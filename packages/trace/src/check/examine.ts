@@ -20,8 +20,9 @@ export interface Examined {
 /**
  * Checks events and drops those whose clocks contradict others. The rest is a partial order.
  *
- * Missing events are reported, but contradict nothing. An event is dropped when its clock has no entry for its own host, when its counter is
- * taken, when an entry is smaller than before, when it lacks what an event that it knows knew, or when both know each other.
+ * Missing events are reported, but contradict nothing. An event is dropped when its clock has no
+ * entry for its own host, when its counter is taken, when an entry is smaller than before, when it
+ * lacks what an event that it knows knew, or when both know each other.
  *
  * O(entries) where events have few direct causes, as those that receive one message have.
  *

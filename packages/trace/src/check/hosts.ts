@@ -1,11 +1,15 @@
-/** Checks that hold among the events of one host: counters have no gaps and do not repeat, and no entry decreases. */
+/**
+ * Checks that hold among the events of one host: counters have no gaps and do not repeat, and no
+ * entry decreases.
+ */
 import { firstWhere } from "../lower-bound.js";
 import type { CheckContext } from "./context.js";
 import { contradictionOf, reportContradiction } from "./contradiction.js";
 import type { InferredCounters } from "./own-entries.js";
 
 /**
- * Reports own counters that are missing or repeated. Of two events with one counter the later in the log is dropped.
+ * Reports own counters that are missing or repeated. Of two events with one counter the later in
+ * the log is dropped.
  *
  * @param inferred counters of events whose clocks lack them.
  */
@@ -86,7 +90,10 @@ export function checkMonotone(context: CheckContext): void {
   }
 }
 
-/** Whether an event counts more of a host than it can know. Reports that, unless it was reported before. */
+/**
+ * Whether an event counts more of a host than it can know. Reports that, unless it was reported
+ * before.
+ */
 function isOverstated(context: CheckContext, id: number, host: number): boolean {
   const { index, overcounts } = context;
   if (overcounts.has(id, host)) return true;

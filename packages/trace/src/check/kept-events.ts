@@ -3,7 +3,9 @@ import type { EventIndex } from "../table/event-index.js";
 /** The events that contradict no other one so far. Checks drop those that do. */
 export class KeptEvents {
   readonly #index: EventIndex;
-  /** By id: itself when it is kept, else an earlier id. Chains are shortened as they are followed. */
+  /**
+   * By id: itself when it is kept, else an earlier id. Chains are shortened as they are followed.
+   */
   readonly #back: Int32Array;
 
   constructor(index: EventIndex) {
@@ -35,7 +37,8 @@ export class KeptEvents {
     let id = start;
     while (id >= first && back[id] !== id) {
       const next = back[id] as number;
-      // A chain that leaves the host's events is not shortened: it may end at a kept event of another host.
+      // A chain that leaves the host's events is not shortened: it may end at a kept event of
+      // another host.
       if (next >= first) back[id] = back[next] as number;
       id = next;
     }

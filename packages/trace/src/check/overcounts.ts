@@ -2,8 +2,9 @@ import type { EventIndex } from "../table/event-index.js";
 import type { KeptEvents } from "./kept-events.js";
 
 /**
- * Entries of clocks that count more events of a host than there are. Each is reported once, at the event where it first appears. Other
- * checks ask here which of two contradicting events is to blame.
+ * Entries of clocks that count more events of a host than there are. Each is reported once, at the
+ * event where it first appears. Other checks ask here which of two contradicting events is to
+ * blame.
  */
 export class Overcounts {
   readonly #index: EventIndex;
@@ -11,7 +12,10 @@ export class Overcounts {
   /** `id host` of each reported entry. */
   readonly #reported = new Set<string>();
 
-  /** @param isPartial whether events may be missing at the ends of the log. Then nothing is reported, and entries count in full. */
+  /**
+   * @param isPartial whether events may be missing at the ends of the log. Then nothing is
+   *   reported, and entries count in full.
+   */
   constructor(index: EventIndex, isPartial: boolean) {
     this.#index = index;
     this.#isPartial = isPartial;
@@ -30,7 +34,10 @@ export class Overcounts {
     return this.#reported.size > 0 && this.#reported.has(`${id} ${host}`);
   }
 
-  /** Whether the entry was reported, and no later event of the same host repeats it. Then the entry itself is wrong. */
+  /**
+   * Whether the entry was reported, and no later event of the same host repeats it. Then the entry
+   * itself is wrong.
+   */
   isAlone(id: number, host: number, kept: KeptEvents): boolean {
     if (!this.has(id, host)) return false;
     const own = this.#index.host(id);

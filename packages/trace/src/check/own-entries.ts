@@ -3,7 +3,10 @@ import { quote } from "../characters/escape.js";
 import type { EventTable } from "../table/event-table.js";
 import type { Findings } from "./findings.js";
 
-/** By host, ascending: the own counters that clocks lack, as far as the neighbours in the log tell them. */
+/**
+ * By host, ascending: the own counters that clocks lack, as far as the neighbours in the log tell
+ * them.
+ */
 export type InferredCounters = ReadonlyMap<number, readonly number[]>;
 
 /** Rows of a host without own entry that follow each other. */

@@ -2,7 +2,10 @@
 import { quote } from "../characters/escape.js";
 import type { CheckContext } from "./context.js";
 
-/** Reports each entry that counts too many events, at the event where it first appears. Events that received it are not reported. */
+/**
+ * Reports each entry that counts too many events, at the event where it first appears. Events that
+ * received it are not reported.
+ */
 export function checkPresence(context: CheckContext): void {
   const { index, order, kept, overcounts } = context;
   const last = Float64Array.from({ length: index.hostCount }, (_, host) => index.last(host));
@@ -17,7 +20,10 @@ export function checkPresence(context: CheckContext): void {
   }
 }
 
-/** Whether an event that this one knows, or the one before it on its host, counts too many events of the host, too. */
+/**
+ * Whether an event that this one knows, or the one before it on its host, counts too many events of
+ * the host, too.
+ */
 function hasReceived({ index, kept }: CheckContext, id: number, host: number): boolean {
   const counts = (other: number, least: number): boolean =>
     other >= 0 && other !== id && kept.has(other) && index.count(other, host) >= least;

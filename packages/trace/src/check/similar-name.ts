@@ -2,8 +2,9 @@ const NAME_LENGTH_MAX = 64;
 const CANDIDATES_MAX = 1_000;
 
 /**
- * The candidate that is most similar to a name: it differs by case or by at most two typos, but not by more than one in three characters.
- * Names that differ only in their numbers are those of different hosts.
+ * The candidate that is most similar to a name: it differs by case or by at most two typos, but not
+ * by more than one in three characters. Names that differ only in their numbers are those of
+ * different hosts.
  *
  * @example
  * similarName("alcie", ["bob", "alice"]) //=> "alice"
@@ -29,7 +30,9 @@ function withoutDigits(name: string): string {
   return name.replaceAll(/\d+/g, "");
 }
 
-/** Characters to insert, delete, replace, or swap with the next one (Damerau 1964). O(|a| × |b|). */
+/**
+ * Characters to insert, delete, replace, or swap with the next one (Damerau 1964). O(|a| × |b|).
+ */
 function typosBetween(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, at) => at)];
   const cell = (row: number, at: number) => rows[row]?.[at] as number;

@@ -34,7 +34,10 @@ export interface Violation {
   readonly expected: number;
   /** The entry, 0 when there is none. */
   readonly found: number;
-  /** The violation as a sentence. Text from the log is quoted, shortened and without control characters. */
+  /**
+   * The violation as a sentence. Text from the log is quoted, shortened and without control
+   * characters.
+   */
   readonly message: string;
   /** A possible cause. */
   readonly hint?: string;
@@ -42,8 +45,9 @@ export interface Violation {
 
 export interface CheckOptions {
   /**
-   * Whether the log may be cut off, as that of a ring buffer is. Events before the first and after the last event of each host may then be
-   * missing, and all of hosts without events. Default: `false`.
+   * Whether the log may be cut off, as that of a ring buffer is. Events before the first and after
+   * the last event of each host may then be missing, and all of hosts without events. Default:
+   * `false`.
    */
   readonly partial?: boolean;
   /** The greatest number of violations to return. Default: 10,000. */

@@ -2,7 +2,8 @@
 import type { EventIndex } from "../table/event-index.js";
 
 /**
- * The ids of the direct causes of an event on other hosts, without those that happened before another of them. O(entries), for each cause.
+ * The ids of the direct causes of an event on other hosts, without those that happened before
+ * another of them. O(entries), for each cause.
  *
  * @param among looks at these hosts only, as if there were no others.
  */
@@ -25,7 +26,8 @@ export function remoteParents(
 }
 
 /**
- * The last event of each other host that this event knows and the previous one of its own host does not.
+ * The last event of each other host that this event knows and the previous one of its own host does
+ * not.
  *
  * @param previous -1 for none.
  * @param latest the id of a host's last event up to a counter, -1 for none.

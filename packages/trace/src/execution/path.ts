@@ -4,9 +4,11 @@ import { remoteParents } from "./parents.js";
 const UNREACHED = 0xff_ff_ff_ff;
 
 /**
- * The ids on the shortest causal path from one event to a later one: the fewest messages, then the fewest events. Deterministic.
+ * The ids on the shortest causal path from one event to a later one: the fewest messages, then the
+ * fewest events. Deterministic.
  *
- * Walks backwards through the events in between, each after those that it caused. O(events in between × entries).
+ * Walks backwards through the events in between, each after those that it caused. O(events in
+ * between × entries).
  *
  * @param order all ids, each after those that happened before it.
  */

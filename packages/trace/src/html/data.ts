@@ -23,7 +23,10 @@ type PageEvent = readonly [
   index: number,
   count: number,
   text: string,
-  /** The clock's entries that differ from those of the item before on its lifeline: hosts and counts in turn. */
+  /**
+   * The clock's entries that differ from those of the item before on its lifeline: hosts and counts
+   * in turn.
+   */
   clock: readonly number[],
   /** Direct causes on other lifelines. */
   parents: readonly number[],

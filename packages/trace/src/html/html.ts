@@ -32,10 +32,12 @@ const HELP =
   "<p>Time runs downwards. An event happened before another if a path of lines and arrows leads down from it to the other.</p>";
 
 /**
- * Draws an execution as an interactive page in one file: readers can search events, compare two of them, and see the causal path between them. Without
- * JavaScript it shows the diagram only. 10,000 events scroll smoothly. Messages through more than 512 rows are drawn only near their ends.
+ * Draws an execution as an interactive page in one file: readers can search events, compare two of
+ * them, and see the causal path between them. Without JavaScript it shows the diagram only. 10,000
+ * events scroll smoothly. Messages through more than 512 rows are drawn only near their ends.
  *
- * The page loads nothing from the network; its content security policy forbids it. Equal executions give equal pages.
+ * The page loads nothing from the network; its content security policy forbids it. Equal executions
+ * give equal pages.
  *
  * @throws {UnknownHostError} when `hosts` names a host without events.
  * @example

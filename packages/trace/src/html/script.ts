@@ -196,7 +196,7 @@ showSelection();
 `;
 
 /**
- * The script of the page. All pages have the same, so that the content security policy can name its hash. Text from the log reaches the page only as text
- * nodes.
+ * The script of the page. All pages have the same, so that the content security policy can name its
+ * hash. Text from the log reaches the page only as text nodes.
  */
 export const PAGE_SCRIPT: string = `"use strict";\n(() => {\n${PAGE_MODEL}\n${PAGE}\n})();\n`;

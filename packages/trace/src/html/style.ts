@@ -63,7 +63,10 @@ aside,form{display:none}
 const DARK_RULES = (scope: string): string =>
   `${scope}{${pageColors(DARK)};color-scheme:dark}\n${themeRules(DARK, `${scope} `)}`;
 
-/** The style sheet of the page. All pages have the same, so that the content security policy can name its hash. */
+/**
+ * The style sheet of the page. All pages have the same, so that the content security policy can
+ * name its hash.
+ */
 export const PAGE_STYLE: string = [
   `:root{${pageColors(LIGHT)};color-scheme:light}`,
   SHAPE_RULES,

@@ -3,7 +3,10 @@ import type { Part } from "../svg/draw.js";
 
 /** The rows of a tile: some screens. */
 const ROWS = 64;
-/** A message through more tiles is drawn only in the first and last ones, so that long messages do not make the page larger. */
+/**
+ * A message through more tiles is drawn only in the first and last ones, so that long messages do
+ * not make the page larger.
+ */
 const TILES_MAX = 8;
 
 /** Splits a layout into tiles, so that the browser paints only those in view. */

@@ -9,7 +9,10 @@ export interface Cause {
   readonly isDirect: boolean;
 }
 
-/** Returns a function that finds the causes of an event as if the execution had only these hosts. It takes O(hosts) for each cause. */
+/**
+ * Returns a function that finds the causes of an event as if the execution had only these hosts. It
+ * takes O(hosts) for each cause.
+ */
 export function causeFinder(
   execution: Execution,
   hosts: readonly string[],

@@ -5,15 +5,18 @@ import { type Cause, causeFinder } from "./causes.js";
 import { foldedRuns } from "./fold.js";
 
 export interface LayoutOptions {
-  /** The hosts to draw, from left to right. Default: all. Messages through other hosts are drawn as dashed arrows. */
+  /**
+   * The hosts to draw, from left to right. Default: all. Messages through other hosts are drawn as
+   * dashed arrows.
+   */
   readonly hosts?: readonly string[];
   /** The first row to draw. Default: 1. Rows keep their numbers. */
   readonly from?: number;
   /** The last row to draw. Default: all. */
   readonly to?: number;
   /**
-   * The length from which consecutive events of a host that neither send nor receive are drawn as one item. `true` means 4. Default: `false`, none are
-   * folded.
+   * The length from which consecutive events of a host that neither send nor receive are drawn as
+   * one item. `true` means 4. Default: `false`, none are folded.
    */
   readonly fold?: number | boolean;
   /** Events that are not folded. */
@@ -50,7 +53,10 @@ export interface Layout {
   readonly to: number;
   /** The items in these rows, by row and column. */
   readonly items: readonly LayoutItem[];
-  /** The messages that cross these rows, in the order of the items that receive them. One end may be in another row. */
+  /**
+   * The messages that cross these rows, in the order of the items that receive them. One end may be
+   * in another row.
+   */
   readonly edges: readonly LayoutEdge[];
   /** The number of drawn events, also of folded ones. */
   readonly eventCount: number;
@@ -59,10 +65,11 @@ export interface Layout {
 }
 
 /**
- * Lays out an execution as a space–time diagram: a column for each host, and a row for each step of logical time. All drawings use it.
+ * Lays out an execution as a space–time diagram: a column for each host, and a row for each step of
+ * logical time. All drawings use it.
  *
- * The row of an event is the length of the longest causal path to it. So causality leads only downwards, and events in one row are concurrent.
- * O(events × (hosts + log events)).
+ * The row of an event is the length of the longest causal path to it. So causality leads only
+ * downwards, and events in one row are concurrent. O(events × (hosts + log events)).
  *
  * @throws {UnknownHostError} when `hosts` names a host without events.
  * @see Lamport 1978, Time, Clocks, and the Ordering of Events in a Distributed System

@@ -16,8 +16,9 @@ const DIGITS_MAX = 15;
 /**
  * Reads clocks, which are JSON objects of counts by host, into the entries of a table.
  *
- * Most clocks of a log name the same hosts in the same order. So the reader guesses each name from the one before it, and compares instead of
- * slicing the text and looking the name up. JSON with escapes or unusual spaces goes through `JSON.parse`.
+ * Most clocks of a log name the same hosts in the same order. So the reader guesses each name from
+ * the one before it, and compares instead of slicing the text and looking the name up. JSON with
+ * escapes or unusual spaces goes through `JSON.parse`.
  */
 export class ClockReader {
   readonly #table: EventTable;
@@ -33,7 +34,8 @@ export class ClockReader {
   }
 
   /**
-   * Adds the entries of a clock to the table, for the next `commit`. Reports text that is not a clock, and returns false.
+   * Adds the entries of a clock to the table, for the next `commit`. Reports text that is not a
+   * clock, and returns false.
    *
    * @param line for the report.
    */

@@ -2,7 +2,10 @@ import type { Executions } from "./executions.js";
 import type { FormatReader } from "./format-reader.js";
 import { TRAILING_DIGITS } from "./text-then-clock.js";
 
-/** A host, which is one word, and the beginning of its clock. Linear, since a match begins only between words. */
+/**
+ * A host, which is one word, and the beginning of its clock. Linear, since a match begins only
+ * between words.
+ */
 const HOST = /(?<!\S)(\S*) \{/;
 const HOST_AFTER_TIMESTAMP = / (\S*) \{/;
 
@@ -18,9 +21,11 @@ interface Pending {
 }
 
 /**
- * Reads events of two lines, host and clock, then the text: logs of GoVector, with or without a timestamp before the host.
+ * Reads events of two lines, host and clock, then the text: logs of GoVector, with or without a
+ * timestamp before the host.
  *
- * Finds what the regular expressions in `PATTERNS` find, but in linear time, and also clocks that blanks follow.
+ * Finds what the regular expressions in `PATTERNS` find, but in linear time, and also clocks that
+ * blanks follow.
  */
 export class ClockThenText implements FormatReader {
   readonly #executions: Executions;

@@ -7,7 +7,10 @@ import type { FormatName, ReadOptions } from "./result.js";
 /** How much of a log is read to detect its format, in characters. */
 export const HEAD_LENGTH: number = 1 << 17;
 
-/** The first two lines of a log for ShiViz: the regular expressions of its events and of its delimiters. */
+/**
+ * The first two lines of a log for ShiViz: the regular expressions of its events and of its
+ * delimiters.
+ */
 export interface Header {
   readonly pattern: string;
   readonly delimiter: string | undefined;
@@ -16,8 +19,8 @@ export interface Header {
 }
 
 /**
- * The header of a log, if it has one. An empty line stands for the default expression of ShiViz, but only where a delimiter with a named group
- * follows: a log may start with an empty line.
+ * The header of a log, if it has one. An empty line stands for the default expression of ShiViz,
+ * but only where a delimiter with a named group follows: a log may start with an empty line.
  */
 export function readHeader(head: string): Header | undefined {
   const [first = "", second = ""] = head.split("\n", 2);
@@ -33,7 +36,9 @@ export function readHeader(head: string): Header | undefined {
 
 type Format = NonNullable<ReadOptions["format"]>;
 
-/** Instead of `^`, `$` and `.`, which also stop at other line ends than `\n`, such as a single `\r`. */
+/**
+ * Instead of `^`, `$` and `.`, which also stop at other line ends than `\n`, such as a single `\r`.
+ */
 const [START, END, TEXT] = [
   String.raw`(?<![^\n])`,
   String.raw`(?![^\n])`,
@@ -83,8 +88,9 @@ export interface Detected {
 }
 
 /**
- * Detects the format of a log: reads its head in each format, and chooses the one that drops the least. Of two that drop the same, it chooses the
- * one whose events begin earlier, since logs have more other text at their ends. Comments at the beginning are ignored.
+ * Detects the format of a log: reads its head in each format, and chooses the one that drops the
+ * least. Of two that drop the same, it chooses the one whose events begin earlier, since logs have
+ * more other text at their ends. Comments at the beginning are ignored.
  *
  * @param isWhole whether the log ends with the head. Else its last line may be incomplete.
  */
@@ -111,7 +117,8 @@ function tryFormat(format: Format, text: string, isWhole: boolean): Fit {
   const setup = formatSetup(format, executions, DELIMITER);
   const splitter = new LineSplitter(executions, setup);
   splitter.push(text);
-  // Where the log goes on, the last line may be the first half of an event. Regular expressions search only at the end.
+  // Where the log goes on, the last line may be the first half of an event. Regular expressions
+  // search only at the end.
   if (isWhole || setup.lengthMax !== undefined) splitter.end();
   const timestamp = typeof format === "string" ? TIMESTAMP[format] : undefined;
   let events = 0;

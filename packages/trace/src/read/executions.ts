@@ -3,7 +3,10 @@ import { ExecutionBuilder } from "../execution-builder.js";
 import { ClockReader } from "./clock-reader.js";
 import { ReadReport } from "./report.js";
 
-/** GoVector labels an execution with the time at which the process started, which differs between the files of the processes. */
+/**
+ * GoVector labels an execution with the time at which the process started, which differs between
+ * the files of the processes.
+ */
 const START_TIME = /^Execution #\D/;
 
 type Open = { readonly builder: ExecutionBuilder; readonly clocks: ClockReader };
@@ -15,7 +18,10 @@ export class Executions {
   readonly #byLabel = new Map<string, Open>();
   /** The labels of this file. */
   readonly #begun = new Set<string>();
-  /** Labels that are start times: the first one of each file stands for the same execution, and so on. */
+  /**
+   * Labels that are start times: the first one of each file stands for the same execution, and so
+   * on.
+   */
   readonly #startTimes: string[] = [];
   #startTimesInFile = 0;
   #current = this.#open("");

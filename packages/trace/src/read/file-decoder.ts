@@ -1,6 +1,9 @@
 import { NotUtf8Error } from "../errors.js";
 
-/** The encoding of a text file. `windows-1252`: some bytes are not UTF-8, and are read as Windows-1252, a superset of Latin-1. */
+/**
+ * The encoding of a text file. `windows-1252`: some bytes are not UTF-8, and are read as
+ * Windows-1252, a superset of Latin-1.
+ */
 export type FileEncoding = "utf-8" | "utf-16le" | "utf-16be" | "windows-1252";
 
 interface Decoder {
@@ -23,7 +26,8 @@ const strict = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const loose = new TextDecoder("utf-8", { ignoreBOM: true });
 
 /**
- * Decodes a text file that comes in chunks: UTF-8 with or without a byte order mark, UTF-16, or Windows-1252.
+ * Decodes a text file that comes in chunks: UTF-8 with or without a byte order mark, UTF-16, or
+ * Windows-1252.
  *
  * @example
  * const decoder = new FileDecoder();
@@ -31,7 +35,10 @@ const loose = new TextDecoder("utf-8", { ignoreBOM: true });
  * decoder.encoding //=> "utf-16le"
  */
 export class FileDecoder {
-  /** An error to throw where the text must be exact. It names the first line that is neither UTF-8 nor UTF-16. */
+  /**
+   * An error to throw where the text must be exact. It names the first line that is neither UTF-8
+   * nor UTF-16.
+   */
   notUtf8: NotUtf8Error | undefined;
   #utf16: Decoder | undefined;
   #isBegun = false;
@@ -163,11 +170,17 @@ function newlinesIn(bytes: Uint8Array): number {
 
 /** Windows-1252 from 0x80 on, where Latin-1 has controls. */
 const PUNCTUATION = "€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ";
-/** Matches characters in UTF-8, and other bytes from 0x80 on, in a text with one character for each byte. */
+/**
+ * Matches characters in UTF-8, and other bytes from 0x80 on, in a text with one character for each
+ * byte.
+ */
 const BEYOND_ASCII =
   /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g;
 
-/** Decodes a line that mixes UTF-8 and Windows-1252. For the latter, the `TextDecoder` of some versions of Node decodes Latin-1. */
+/**
+ * Decodes a line that mixes UTF-8 and Windows-1252. For the latter, the `TextDecoder` of some
+ * versions of Node decodes Latin-1.
+ */
 function mixed(line: Uint8Array): string {
   let bytes = "";
   for (const byte of line) bytes += String.fromCharCode(byte);

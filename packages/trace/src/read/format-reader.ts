@@ -6,8 +6,14 @@ export interface FormatReader {
   end(): void;
 }
 
-/** The longest line of formats that are read in linear time, in characters. Longer lines are reported and read as empty. */
+/**
+ * The longest line of formats that are read in linear time, in characters. Longer lines are
+ * reported and read as empty.
+ */
 export const LINE_LENGTH_MAX: number = 1 << 24;
 
-/** The longest line for regular expressions, in characters: many take time that grows with the square of the length. */
+/**
+ * The longest line for regular expressions, in characters: many take time that grows with the
+ * square of the length.
+ */
 export const PATTERN_LINE_LENGTH_MAX: number = 1 << 16;

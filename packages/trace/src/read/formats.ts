@@ -9,7 +9,8 @@ import type { FormatName, ReadOptions } from "./result.js";
 import { TextThenClock } from "./text-then-clock.js";
 
 /**
- * The regular expression of each named format, for other tools. JSON lines have none. All but `tla` are read without them, in linear time.
+ * The regular expression of each named format, for other tools. JSON lines have none. All but `tla`
+ * are read without them, in linear time.
  *
  * @example
  * new RegExp(PATTERNS.govector, "m").exec('s1 {"s1":1}\nINFO starts').groups.event //=> "INFO starts"
@@ -30,7 +31,8 @@ export interface FormatSetup extends LineOptions {
 }
 
 /**
- * The reader of a format. The regular expression of a named format is read as that format. JSON lines have no delimiters.
+ * The reader of a format. The regular expression of a named format is read as that format. JSON
+ * lines have no delimiters.
  *
  * @throws {InvalidPatternError}
  */

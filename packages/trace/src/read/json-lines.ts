@@ -3,11 +3,15 @@ import { isObject, parseJsonObject } from "./clock-reader.js";
 import type { Executions } from "./executions.js";
 import type { FormatReader } from "./format-reader.js";
 
-/** A line as `toJsonLines` writes it, without fields and escapes. It is read faster than by `JSON.parse`. */
+/**
+ * A line as `toJsonLines` writes it, without fields and escapes. It is read faster than by
+ * `JSON.parse`.
+ */
 const PLAIN = /^\{"host":"([^"\\\p{Cc}]*)","clock":(\{[^{}\\]*\}),"event":"([^"\\\p{Cc}]*)"\}$/u;
 
 /**
- * Reads JSON lines, one event each: `{"host":"a","clock":{"a":1},"event":"sends","fields":{"key":"fruit"},"trace":"first run"}`.
+ * Reads JSON lines, one event each:
+ * `{"host":"a","clock":{"a":1},"event":"sends","fields":{"key":"fruit"},"trace":"first run"}`.
  *
  * `fields` and `trace` are optional, other members are ignored.
  */

@@ -16,7 +16,8 @@ export interface LineOptions {
 /**
  * Splits text that comes in chunks into lines, and passes them to the reader of a format.
  *
- * Lines end with `\n` or `\r\n`. A byte order mark at the beginning is dropped. After a last line end there is one more line, an empty one.
+ * Lines end with `\n` or `\r\n`. A byte order mark at the beginning is dropped. After a last line
+ * end there is one more line, an empty one.
  */
 export class LineSplitter {
   readonly #reader: FormatReader;

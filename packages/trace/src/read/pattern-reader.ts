@@ -4,8 +4,8 @@ import type { FormatReader } from "./format-reader.js";
 const OWN_GROUPS = new Set(["host", "clock", "event"]);
 
 /**
- * Reads a log with a regular expression, which may span lines: collects the lines of an execution, and searches them when it ends, as ShiViz
- * does.
+ * Reads a log with a regular expression, which may span lines: collects the lines of an execution,
+ * and searches them when it ends, as ShiViz does.
  */
 export class PatternReader implements FormatReader {
   readonly #executions: Executions;

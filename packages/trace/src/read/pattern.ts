@@ -34,7 +34,10 @@ export function delimiterPattern(pattern: LogPattern): RegExp {
   throw new InvalidPatternError(compiled.source, "a delimiter stands on one line");
 }
 
-/** The label of the execution that begins after this line, `""` without one; `undefined` when the line is not a delimiter. */
+/**
+ * The label of the execution that begins after this line, `""` without one; `undefined` when the
+ * line is not a delimiter.
+ */
 export function labelIn(line: string, delimiter: RegExp): string | undefined {
   const match = line.length > PATTERN_LINE_LENGTH_MAX ? null : delimiter.exec(line);
   return match === null ? undefined : (match.groups?.["trace"] ?? "");

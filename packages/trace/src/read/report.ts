@@ -12,7 +12,10 @@ export class ReadReport {
   readonly problems: Problem[] = [];
   skippedCount = 0;
   problemCount = 0;
-  /** What speaks against the format: each skipped line, and twice each skipped end of a line that starts with an event. */
+  /**
+   * What speaks against the format: each skipped line, and twice each skipped end of a line that
+   * starts with an event.
+   */
   doubts = 0;
   /** Called with the label of each skipped line that looks like a delimiter. */
   delimiterFound: ((label: string, line: number) => void) | undefined;

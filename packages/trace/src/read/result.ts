@@ -2,26 +2,37 @@ import type { Violation } from "../check/violation.js";
 import type { Execution } from "../execution.js";
 import type { FileEncoding } from "./file-decoder.js";
 
-/** The named formats. `jsonl` is that of this package; the others are those of the tools they are named after. */
+/**
+ * The named formats. `jsonl` is that of this package; the others are those of the tools they are
+ * named after.
+ */
 export type FormatName = "shiviz" | "govector" | "govector-timestamps" | "tsviz" | "tla" | "jsonl";
 
-/** A regular expression with the named groups `host`, `clock` and `event`. All other named groups are fields. The flags g and m are set.
- * Only the length of lines limits the time that a slow expression takes. */
+/**
+ * A regular expression with the named groups `host`, `clock` and `event`. All other named groups
+ * are fields. The flags g and m are set. Only the length of lines limits the time that a slow
+ * expression takes.
+ */
 export type LogPattern = string | RegExp;
 
 export interface ReadOptions {
   /**
-   * By default that of the log's header, else it is detected. A header, as ShiViz reads it, is two lines: the regular expression of events, and that of
-   * `delimiter` or an empty line. The first line can be empty, for `shiviz`, if the second one has a group `trace`.
+   * By default that of the log's header, else it is detected. A header, as ShiViz reads it, is two
+   * lines: the regular expression of events, and that of `delimiter` or an empty line. The first
+   * line can be empty, for `shiviz`, if the second one has a group `trace`.
    */
   readonly format?: FormatName | { readonly pattern: LogPattern };
   /**
-   * A regular expression for the lines between two executions. Its group `trace`, if any, is the label of the next execution; the first one has the
-   * label `""`. By default that of the log's header, else lines such as `=== label ===` that belong to no event. JSON lines name their execution
-   * themselves.
+   * A regular expression for the lines between two executions. Its group `trace`, if any, is the
+   * label of the next execution; the first one has the label `""`. By default that of the log's
+   * header, else lines such as `=== label ===` that belong to no event. JSON lines name their
+   * execution themselves.
    */
   readonly delimiter?: LogPattern;
-  /** Whether events may be missing before the first and after the last event of each host: see `CheckOptions`. */
+  /**
+   * Whether events may be missing before the first and after the last event of each host: see
+   * `CheckOptions`.
+   */
   readonly partial?: boolean;
 }
 
@@ -75,7 +86,10 @@ export interface Problem {
 }
 
 export interface ReadResult {
-  /** The executions that have events, in the order of the log, without events whose clocks contradict others: see `checkExecution`. */
+  /**
+   * The executions that have events, in the order of the log, without events whose clocks
+   * contradict others: see `checkExecution`.
+   */
   readonly executions: readonly Execution[];
   /** What `checkExecution` returns for all events that were read. */
   readonly violations: readonly Violation[];

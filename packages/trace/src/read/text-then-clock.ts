@@ -2,11 +2,11 @@ import type { Executions } from "./executions.js";
 import type { FormatReader } from "./format-reader.js";
 
 /**
- * Reads events of two lines, the text, then host and clock: the default format of ShiViz, and that of TSViz, where the text starts with a
- * timestamp.
+ * Reads events of two lines, the text, then host and clock: the default format of ShiViz, and that
+ * of TSViz, where the text starts with a timestamp.
  *
- * Finds what the regular expressions in `PATTERNS` find, but in linear time: text after a clock is the text of the next event, if its clock
- * follows on the next line.
+ * Finds what the regular expressions in `PATTERNS` find, but in linear time: text after a clock is
+ * the text of the next event, if its clock follows on the next line.
  */
 export class TextThenClock implements FormatReader {
   readonly #executions: Executions;
@@ -40,7 +40,10 @@ export class TextThenClock implements FormatReader {
     this.#executions.report.skip(this.#textLine, this.#text, this.#isAfterClock);
   }
 
-  /** Reads an event when the line has a host and a clock. Returns what follows the clock, `undefined` when there is none. */
+  /**
+   * Reads an event when the line has a host and a clock. Returns what follows the clock,
+   * `undefined` when there is none.
+   */
   #readEvent(text: string, line: string, number: number): string | undefined {
     const space = line.search(/\s/);
     if (space < 0 || !line.startsWith(" {", space)) return undefined;
@@ -60,5 +63,8 @@ export class TextThenClock implements FormatReader {
   }
 }
 
-/** The digits at the end of a string; there may be none. Linear, since a match cannot begin between two digits. */
+/**
+ * The digits at the end of a string; there may be none. Linear, since a match cannot begin between
+ * two digits.
+ */
 export const TRAILING_DIGITS: RegExp = /(?<!\d)\d*$/;

@@ -68,7 +68,10 @@ type LabelSide = "above" | "beside" | "below";
 
 const LABEL_DY: Readonly<Record<LabelSide, number>> = { above: -4, beside: 4, below: 13 };
 
-/** Messages to the right lead downwards, and messages from the right come from above. All other texts are beside their events. */
+/**
+ * Messages to the right lead downwards, and messages from the right come from above. All other
+ * texts are beside their events.
+ */
 function labelSides(edges: readonly LayoutEdge[]): ReadonlyMap<LayoutItem, LabelSide> {
   const sides = new Map<LayoutItem, LabelSide>();
   const avoid = (item: LayoutItem, side: LabelSide): void => {
@@ -81,7 +84,10 @@ function labelSides(edges: readonly LayoutEdge[]): ReadonlyMap<LayoutItem, Label
   return sides;
 }
 
-/** Returns a function that draws an event with its text and tooltip, as a group with the given attributes. */
+/**
+ * Returns a function that draws an event with its text and tooltip, as a group with the given
+ * attributes.
+ */
 export function itemDrawer(
   execution: Execution,
   geometry: Geometry,

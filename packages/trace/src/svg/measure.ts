@@ -1,4 +1,7 @@
-/** Estimates the width of text, in pixels at font size 12. The font is unknown, so estimates are rather too great than too small. */
+/**
+ * Estimates the width of text, in pixels at font size 12. The font is unknown, so estimates are
+ * rather too great than too small.
+ */
 import { characterWidth, charactersOf } from "../characters/width.js";
 
 const THIN = /[iljtfrI.,:;'|!()[\]{} ]/;

@@ -1,4 +1,7 @@
-/** The colours of a theme. The contrast to the background is at least 4.5 for text, and 2.8 for lines. */
+/**
+ * The colours of a theme. The contrast to the background is at least 4.5 for text, and 2.8 for
+ * lines.
+ */
 export interface Palette {
   readonly background: string;
   /** Text. */

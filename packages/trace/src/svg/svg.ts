@@ -9,7 +9,10 @@ import { styleOf, type Theme } from "./style.js";
 export interface SvgOptions extends Omit<LayoutOptions, "keep"> {
   /** Default: `auto`, which follows the reader's system. */
   readonly theme?: Theme;
-  /** The width in pixels. Default: as many as the hosts need, up to 1,120. Drawings of many hosts are wider. */
+  /**
+   * The width in pixels. Default: as many as the hosts need, up to 1,120. Drawings of many hosts
+   * are wider.
+   */
   readonly width?: number;
   /** Events to mark, such as a causal path. A line connects them, and all others are faint. */
   readonly highlight?: Iterable<TraceEvent>;
@@ -18,8 +21,8 @@ export interface SvgOptions extends Omit<LayoutOptions, "keep"> {
 const TITLE_HEIGHT = 58;
 
 /**
- * Draws an execution as an SVG document, without scripts and external files. Time runs downwards. Tooltips show the host, clock and fields of
- * events. Equal executions give equal documents.
+ * Draws an execution as an SVG document, without scripts and external files. Time runs downwards.
+ * Tooltips show the host, clock and fields of events. Equal executions give equal documents.
  *
  * @throws {UnknownHostError} when `hosts` names a host without events.
  * @example

@@ -1,14 +1,18 @@
 /**
  * A growing column of integers from 0 to 2^53 - 1, in as few bytes as its greatest number needs.
  *
- * A million events of thirty hosts have thirty million entries: too many for objects, but 2 to 8 bytes each in a column.
+ * A million events of thirty hosts have thirty million entries: too many for objects, but 2 to 8
+ * bytes each in a column.
  */
 type Cells = Uint16Array | Uint32Array | Float64Array;
 
 const UINT16_MAX = 0xff_ff;
 const UINT32_MAX = 0xff_ff_ff_ff;
 const LENGTH_FIRST = 16;
-/** From here on a column grows by half, not to its double: the old and the new cells are in memory together. */
+/**
+ * From here on a column grows by half, not to its double: the old and the new cells are in memory
+ * together.
+ */
 const LENGTH_LARGE = 1 << 24;
 
 export class Column {

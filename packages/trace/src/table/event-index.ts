@@ -2,8 +2,8 @@ import { firstWhere } from "../lower-bound.js";
 import type { EventTable } from "./event-table.js";
 
 /**
- * Events of a table by host and own counter. Each has a number, its id: the events of a host have consecutive ids, in the order in which
- * they happened.
+ * Events of a table by host and own counter. Each has a number, its id: the events of a host have
+ * consecutive ids, in the order in which they happened.
  */
 export class EventIndex {
   readonly table: EventTable;
@@ -61,7 +61,9 @@ export class EventIndex {
     return this.#counters[id] as number;
   }
 
-  /** How many of the events in the index the event's clock counts. It grows along happens before. */
+  /**
+   * How many of the events in the index the event's clock counts. It grows along happens before.
+   */
   sum(id: number): number {
     return this.#sums[id] as number;
   }
@@ -95,7 +97,10 @@ export class EventIndex {
     return id >= 0 && this.counter(id) === counter ? id : -1;
   }
 
-  /** The id of a host's last event up to a counter, -1 when there is none. O(1) where no events are missing, else O(log events). */
+  /**
+   * The id of a host's last event up to a counter, -1 when there is none. O(1) where no events are
+   * missing, else O(log events).
+   */
   latest(host: number, counter: number): number {
     if (!(host >= 0 && host < this.hostCount)) return -1;
     const first = this.first(host);
@@ -107,7 +112,10 @@ export class EventIndex {
     return firstWhere(first, end, (id) => this.counter(id) > counter) - 1;
   }
 
-  /** Whether `other` happened before the event, or is the event. O(1) where clocks name all hosts, else O(log hosts). */
+  /**
+   * Whether `other` happened before the event, or is the event. O(1) where clocks name all hosts,
+   * else O(log hosts).
+   */
   knows(id: number, other: number): boolean {
     return this.count(id, this.host(other)) >= this.counter(other);
   }
@@ -126,7 +134,10 @@ export function indexEvents(table: EventTable): EventIndex {
   return new EventIndex(table, counted);
 }
 
-/** All ids, every event after those that happened before it: by `sum`, then by host. Linear where sums are about as many as events. */
+/**
+ * All ids, every event after those that happened before it: by `sum`, then by host. Linear where
+ * sums are about as many as events.
+ */
 export function causalOrder(index: EventIndex): Uint32Array {
   const { size } = index;
   const ids = new Uint32Array(size).map((_, id) => id);
@@ -138,7 +149,8 @@ export function causalOrder(index: EventIndex): Uint32Array {
 }
 
 /**
- * Sorts the numbers below `size` by a key below `keyCount`; equal keys stay in order. O(size + keyCount).
+ * Sorts the numbers below `size` by a key below `keyCount`; equal keys stay in order. O(size +
+ * keyCount).
  *
  * @returns also where the numbers of each key begin, and the end.
  */

@@ -6,10 +6,11 @@ const NO_FIELDS: Readonly<Record<string, string>> = Object.freeze(
 );
 
 /**
- * Events as they were added, valid or not: a row for each, in the order of the log. Hosts are numbers.
+ * Events as they were added, valid or not: a row for each, in the order of the log. Hosts are
+ * numbers.
  *
- * The clocks of all rows stand one after the other in two columns; the entries of a row are sorted by host, without zeros. Rows are only
- * added, so their number identifies a state of the table.
+ * The clocks of all rows stand one after the other in two columns; the entries of a row are sorted
+ * by host, without zeros. Rows are only added, so their number identifies a state of the table.
  */
 export class EventTable {
   readonly hosts: HostNames = new HostNames();
@@ -91,7 +92,9 @@ export class EventTable {
     return fields;
   }
 
-  /** Calls `visit` for each entry of the row's clock until it returns true. Returns whether it did. */
+  /**
+   * Calls `visit` for each entry of the row's clock until it returns true. Returns whether it did.
+   */
   someEntry(row: number, visit: (host: number, count: number) => boolean | void): boolean {
     const hosts = this.entryHosts.cells;
     const counts = this.entryCounts.cells;
@@ -102,7 +105,10 @@ export class EventTable {
     return false;
   }
 
-  /** The entry of a host in the row's clock, 0 when there is none. O(1) where clocks name all hosts, else O(log entries). */
+  /**
+   * The entry of a host in the row's clock, 0 when there is none. O(1) where clocks name all hosts,
+   * else O(log entries).
+   */
   count(row: number, host: number): number {
     const start = this.#starts.at(row);
     let high = Math.min(this.#starts.at(row + 1) - 1, start + host);
@@ -120,7 +126,10 @@ export class EventTable {
     return 0;
   }
 
-  /** Sorts the entries from `start` on by host. Of two with one host the later stays, and the host is returned; else -1. */
+  /**
+   * Sorts the entries from `start` on by host. Of two with one host the later stays, and the host
+   * is returned; else -1.
+   */
   #sortEntries(start: number): number {
     const { cells, length } = this.entryHosts;
     let at = start + 1;

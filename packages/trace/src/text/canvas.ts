@@ -6,7 +6,10 @@ export type Style = string;
 /** The content of the cell after a wide character. */
 const HALF = "";
 
-/** A line of a terminal, cell by cell. Later text overwrites earlier text, and wide characters take two cells. */
+/**
+ * A line of a terminal, cell by cell. Later text overwrites earlier text, and wide characters take
+ * two cells.
+ */
 export class CanvasLine {
   readonly #characters: string[] = [];
   readonly #styles: Style[] = [];
@@ -16,7 +19,10 @@ export class CanvasLine {
     this.#width = width;
   }
 
-  /** Writes text from a cell on. Text beyond the width is cut, with `mark` at its end. Returns the cell after the text. */
+  /**
+   * Writes text from a cell on. Text beyond the width is cut, with `mark` at its end. Returns the
+   * cell after the text.
+   */
   put(at: number, text: string, style: Style = "", mark = ""): number {
     let cell = at;
     for (const character of charactersOf(shorten(text, this.#width - at, mark))) {

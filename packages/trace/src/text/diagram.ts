@@ -35,8 +35,8 @@ const COLORS: readonly Style[] = ["36", "33", "35", "32", "34", "96", "93", "95"
 const FAINT = "2";
 
 /**
- * Draws an execution as a space–time diagram for the terminal: a lifeline for each host, and a line for each event. Arrows show the messages that an
- * event received.
+ * Draws an execution as a space–time diagram for the terminal: a lifeline for each host, and a line
+ * for each event. Arrows show the messages that an event received.
  *
  *     a  b
  *     ●  │  a:1  asks
@@ -44,10 +44,12 @@ const FAINT = "2";
  *     │  ┊  … 12 events, b:2–13
  *     ●◄─┤  a:2 ← b:14  learns the answer
  *
- * Runs of events that neither send nor receive are folded unless `fold` is false. Where the hosts need too much space, one
- * lifeline stands for the last of them. Control characters from the log are shown as visible ones.
+ * Runs of events that neither send nor receive are folded unless `fold` is false. Where the hosts
+ * need too much space, one lifeline stands for the last of them. Control characters from the log
+ * are shown as visible ones.
  *
- * @returns lines of at most `columns` cells, each with a line feed; `""` for an execution without events.
+ * @returns lines of at most `columns` cells, each with a line feed; `""` for an execution without
+ *   events.
  * @throws {UnknownHostError} when `hosts` names a host without events.
  * @example
  * const { executions } = readLog('asks\na {"a":1}\nhears\nb {"a":1,"b":1}');

@@ -10,8 +10,9 @@ export function listOf(executions: Executions): Execution[] {
 }
 
 /**
- * Writes executions as JSON lines, one event each, causes first: `{"host":"a","clock":{"a":1},"event":"…","fields":{…},"trace":"…"}`. `readJsonLines`
- * reads everything back except line numbers.
+ * Writes executions as JSON lines, one event each, causes first:
+ * `{"host":"a","clock":{"a":1},"event":"…","fields":{…},"trace":"…"}`. `readJsonLines` reads
+ * everything back except line numbers.
  *
  * @example
  * const { executions } = readLog('starts\na {"a":1}');

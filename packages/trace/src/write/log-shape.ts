@@ -24,8 +24,9 @@ const RESERVED = ["host", "clock", "event", "trace", "__proto__"];
 const MISLEADING = /\(\?<|^=|^\S* \{|^\d* |^\s*\{|^(?:State )?\d+: <|^\/\\/;
 
 /**
- * Logs for ShiViz always have a header, since ShiViz reads the first two lines as one. Logs of GoVector have one when their readers would be misled
- * without it: by fields, several executions, hosts with spaces, or misleading texts.
+ * Logs for ShiViz always have a header, since ShiViz reads the first two lines as one. Logs of
+ * GoVector have one when their readers would be misled without it: by fields, several executions,
+ * hosts with spaces, or misleading texts.
  */
 export function shapeOf(
   executions: readonly Execution[],
@@ -47,7 +48,8 @@ export function shapeOf(
   );
   const isNamed = executions.length > 1 || executions.some(({ label }) => label !== "");
   const isPlain = fields.length === 0 && !areSpacesKept && !isMisleading;
-  // The end of the line before an execution could be taken for an empty text. Text with a marker cannot.
+  // The end of the line before an execution could be taken for an empty text. Text with a marker
+  // cannot.
   const marker = isMisleading && isTextFirst ? "- " : "";
   const plain = isTextFirst ? PATTERNS.shiviz : PATTERNS.govector;
   const pattern = isPlain ? plain : exactPattern(order, areSpacesKept, marker, fields);
@@ -92,7 +94,10 @@ function look(executions: readonly Execution[], areFieldsKept: boolean): Seen {
   return seen;
 }
 
-/** Matches each event as whole lines, so that no text can be taken for the beginning of another event. */
+/**
+ * Matches each event as whole lines, so that no text can be taken for the beginning of another
+ * event.
+ */
 function exactPattern(
   order: LineOrder,
   areSpacesKept: boolean,

@@ -6,15 +6,19 @@ import { type Executions, listOf } from "./json-lines.js";
 import { type LineOrder, type LogShape, shapeOf } from "./log-shape.js";
 
 export interface LogOptions {
-  /** Whether to write the fields of events. Default: `true`. Logs with fields start with a header. */
+  /**
+   * Whether to write the fields of events. Default: `true`. Logs with fields start with a header.
+   */
   readonly fields?: boolean;
 }
 
 /**
- * Writes executions as a log for ShiViz: a header with its two regular expressions, then two lines for each event, causes first.
+ * Writes executions as a log for ShiViz: a header with its two regular expressions, then two lines
+ * for each event, causes first.
  *
- * `readLog` reads everything back, except that control characters become `\n` or `\u{1b}`, that equal labels get numbers, and
- * that spaces in hosts become `_` if one is at an end of a host or before a brace.
+ * `readLog` reads everything back, except that control characters become `\n` or `\u{1b}`, that
+ * equal labels get numbers, and that spaces in hosts become `_` if one is at an end of a host or
+ * before a brace.
  *
  * @example
  * const { executions } = readLog('{"host":"a","clock":{"a":1},"event":"starts"}');
@@ -33,8 +37,9 @@ export function shiVizLines(
 }
 
 /**
- * Writes executions as GoVector does, with the line of host and clock first. See `toShiViz`. The log has a header only if it has
- * fields, several executions, hosts with spaces, or texts that look like something else.
+ * Writes executions as GoVector does, with the line of host and clock first. See `toShiViz`. The
+ * log has a header only if it has fields, several executions, hosts with spaces, or texts that look
+ * like something else.
  *
  * @example
  * const { executions } = readLog('starts\na {"a":1}');

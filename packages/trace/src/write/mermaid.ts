@@ -17,11 +17,12 @@ const SPECIAL =
   /[^\p{L}\p{M}\p{N}\p{Extended_Pictographic}\p{Join_Control}\u2400-\u2426 .,/=()'?!+_…–·→×-]/gu;
 
 /**
- * Draws an execution as a Mermaid `sequenceDiagram`, for Markdown files and wikis. Events that receive a message label its arrow, all others are
- * notes. Runs of other events are folded unless `fold` is false.
+ * Draws an execution as a Mermaid `sequenceDiagram`, for Markdown files and wikis. Events that
+ * receive a message label its arrow, all others are notes. Runs of other events are folded unless
+ * `fold` is false.
  *
- * Text from the log cannot become syntax: special characters are written as numbered entities. By default Mermaid rejects texts of more than 50,000
- * characters; draw a part with `from` and `to`.
+ * Text from the log cannot become syntax: special characters are written as numbered entities. By
+ * default Mermaid rejects texts of more than 50,000 characters; draw a part with `from` and `to`.
  *
  * @throws {UnknownHostError} when `hosts` names a host without events.
  * @example

@@ -129,7 +129,10 @@ describe.each([
   });
 });
 
-/** Reads a log as ShiViz does: the first two lines are regular expressions; the rest is trimmed, split and searched. */
+/**
+ * Reads a log as ShiViz does: the first two lines are regular expressions; the rest is trimmed,
+ * split and searched.
+ */
 function uploaded(text: string): string[][] {
   const [pattern = "", delimiter = "", ...lines] = text.split("\n");
   const log = lines.join("\n").trim();

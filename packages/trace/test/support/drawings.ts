@@ -1,5 +1,6 @@
 /**
- * Executions to draw and to write: some with harmful names and texts, large ones, and the one of the golden files.
+ * Executions to draw and to write: some with harmful names and texts, large ones, and the one of
+ * the golden files.
  */
 import * as fc from "fast-check";
 import type { Execution } from "../../src/execution.js";

@@ -63,7 +63,10 @@ export interface WrittenLog {
   lineOf(event: LoggedEvent): number;
 }
 
-/** Writes a log. The format `header` has one line an event, and its regular expression in the header. */
+/**
+ * Writes a log. The format `header` has one line an event, and its regular expression in the
+ * header.
+ */
 export function writeLog(
   events: readonly LoggedEvent[],
   format: LogFormat,

@@ -118,7 +118,10 @@ export default class AccessAdd extends VcCommand {
     throw new OutputError("The token could not be printed, so nothing was changed.");
   }
 
-  /** After `> FILE`, the shell has already emptied the file, and the token in it is lost. A script that only sets permissions goes on. */
+  /**
+   * After `> FILE`, the shell has already emptied the file, and the token in it is lost. A script
+   * that only sets permissions goes on.
+   */
   private explainMissingToken(name: string, isChanged: boolean): void {
     const message = `${name} exists already, so no token is printed.`;
     const command = commandLine(this.ui.view.call, "access add", [name], ["--new-token"]);

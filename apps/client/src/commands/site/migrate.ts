@@ -172,7 +172,10 @@ export default class SiteMigrate extends VcCommand {
   }
 }
 
-/** The hints for servers that do not answer name flags that this command does not have, and not the side. */
+/**
+ * The hints for servers that do not answer name flags that this command does not have, and not the
+ * side.
+ */
 function withSides(error: unknown, checks: readonly string[]): unknown {
   const { code, exitCode, message, hint, applied } = toCliError(error);
   const lines = linesOf(hint);

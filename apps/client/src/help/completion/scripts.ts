@@ -1,5 +1,6 @@
 /**
- * Completion scripts. They include all commands, flags and values. Only for names of servers do they run `vc`.
+ * Completion scripts. They include all commands, flags and values. Only for names of servers do
+ * they run `vc`.
  */
 import { firstWords, type CommandWords, type FirstWord, type FlagWords } from "./words.js";
 

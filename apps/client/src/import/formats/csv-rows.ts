@@ -1,5 +1,6 @@
 /**
- * The rows of a CSV file (RFC 4180), also with semicolons or tabs, and with line ends of any system.
+ * The rows of a CSV file (RFC 4180), also with semicolons or tabs, and with line ends of any
+ * system.
  */
 import { invalidLine, type Located } from "./record.js";
 
@@ -21,7 +22,10 @@ const QUOTES_HINT =
 export class RowReader {
   #text = "";
   #line = 1;
-  /** An incomplete row is read again only when its length has doubled. So a long one costs linear time. */
+  /**
+   * An incomplete row is read again only when its length has doubled. So a long one costs linear
+   * time.
+   */
   #retryLength = 0;
 
   /** @param isSpaced whether spaces after a separator are not part of the next field: `a, "b"` */

@@ -1,5 +1,6 @@
 /**
- * Reads a CSV file with a column for the key and one for the value, as spreadsheets of all countries save it.
+ * Reads a CSV file with a column for the key and one for the value, as spreadsheets of all
+ * countries save it.
  */
 import { UsageError } from "../../cli/errors.js";
 import { RowReader, type Row, type Separator } from "./csv-rows.js";
@@ -76,7 +77,9 @@ export async function* csvRecords(
   for (const title of titles) yield recordOf(title, WITHOUT_HEADER, ",", notes);
 }
 
-/** Without a header, the first row is a key, even if it may be a title or a header with other names. */
+/**
+ * Without a header, the first row is a key, even if it may be a title or a header with other names.
+ */
 function noteFirst(row: Row, notes: Notes): void {
   if (!isTitle(row) && !row.content.some((field) => /^(?:key|value)s?$/i.test(field.trim())))
     return;
@@ -138,7 +141,10 @@ function columnsOf({ content }: Row): Columns | undefined {
   };
 }
 
-/** Finds out how the first rows are split into a key and a value. @throws UsageError if there are several ways */
+/**
+ * Finds out how the first rows are split into a key and a value.
+ * @throws UsageError if there are several ways
+ */
 function readerFor(sample: string, isEnd: boolean): RowReader {
   const found = SEPARATORS.map((separator) => {
     const { rows, isInvalid } = rowsOf(sample, separator, isEnd);
@@ -205,7 +211,10 @@ function rowsOf(
   return { rows, isInvalid: false };
 }
 
-/** Joins small parts, so that the first one shows the separator. Says which part is the last: its last row may lack a line break. */
+/**
+ * Joins small parts, so that the first one shows the separator. Says which part is the last: its
+ * last row may lack a line break.
+ */
 async function* inParts(
   texts: AsyncIterable<string>,
 ): AsyncGenerator<readonly [text: string, isEnd: boolean], void> {

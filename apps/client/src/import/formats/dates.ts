@@ -1,5 +1,6 @@
 /**
- * Dates in files. `Date.parse` alone would guess: it reads "3600" as a year, 03.04.2031 as 4 March, and 30 February as 2 March.
+ * Dates in files. `Date.parse` alone would guess: it reads "3600" as a year, 03.04.2031 as 4 March,
+ * and 30 February as 2 March.
  */
 import { shorten } from "@vclock/toolkit/text";
 
@@ -8,7 +9,10 @@ import type { Notes } from "./notes.js";
 
 const CHARACTERS_MAX = 100;
 const MONTH = "(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*";
-/** Spellings in which day and month cannot be swapped: the year is first, or the month has a name. Captures the day. */
+/**
+ * Spellings in which day and month cannot be swapped: the year is first, or the month has a name.
+ * Captures the day.
+ */
 const DAY = new RegExp(
   String.raw`^(?:\d{4}[-/]\d\d?[-/](\d\d?)|(?:[a-z]+,? )?(?:(\d\d?)[ -]${MONTH}|${MONTH} (\d\d?)),?[ -]\d{4})(?!\d)`,
   "i",

@@ -1,6 +1,6 @@
 /**
- * Splits a stream of text into JSON documents: one per line, one over several lines, or the elements of one large list. So a file of
- * any size needs only the memory for its largest document.
+ * Splits a stream of text into JSON documents: one per line, one over several lines, or the
+ * elements of one large list. So a file of any size needs only the memory for its largest document.
  */
 import { UsageError } from "../../cli/errors.js";
 import { atLine, invalidLine, type Located } from "./record.js";
@@ -31,14 +31,20 @@ export async function* jsonDocuments(
 
 class Splitter {
   #chunk = "";
-  /** Up to here the chunk was looked at. Beyond its end if it ends with a backslash, which escapes the next character. */
+  /**
+   * Up to here the chunk was looked at. Beyond its end if it ends with a backslash, which escapes
+   * the next character.
+   */
   #at = 0;
   #line = 1;
   #depth = 0;
   /** 1 within a list that holds the documents. */
   #outside = 0;
   #isInString = false;
-  /** The open document. `earlier` is its text in earlier chunks: to search it would copy it for each chunk. */
+  /**
+   * The open document. `earlier` is its text in earlier chunks: to search it would copy it for each
+   * chunk.
+   */
   #begun: { readonly line: number; earlier: string; start: number } | undefined;
 
   *add(chunk: string): Generator<JsonDocument, void> {

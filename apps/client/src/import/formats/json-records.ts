@@ -1,5 +1,6 @@
 /**
- * Reads JSON files: of `vc export`, one object for each key, one object with all keys, and those of other stores.
+ * Reads JSON files: of `vc export`, one object for each key, one object with all keys, and those of
+ * other stores.
  */
 import type { Storable } from "@vclock/sdk";
 
@@ -110,7 +111,9 @@ function keysOf({ version, keys }: Fields, line: number): number {
   return keys;
 }
 
-/** What `vc --json` prints besides keys would otherwise be read as one object with keys and values. */
+/**
+ * What `vc --json` prints besides keys would otherwise be read as one object with keys and values.
+ */
 function checkNoReport({ error, servers }: Fields, line: number): void {
   const { code, message } = isObject(error) ? error : {};
   if (typeof code === "string" && code.startsWith("VC_") && typeof message === "string") {
@@ -139,7 +142,10 @@ function notRecords(document: JsonDocument): UsageError {
   );
 }
 
-/** rdbtools writes an object for each database. Only its line breaks show this: one before each key, and none after the last. */
+/**
+ * rdbtools writes an object for each database. Only its line breaks show this: one before each key,
+ * and none after the last.
+ */
 function isOfRdbtools({ text, isInList }: JsonDocument): boolean {
   return isInList && /^\{\r?\n"/.test(text) && text.at(-2) !== "\n";
 }
@@ -200,7 +206,8 @@ function expiryOf(content: Fields, count: number, notes: Notes): Read<Partial<En
     if (ofWrangler !== undefined) return ofWrangler;
     if (isRedisType(type)) return [redisExpiry(ttl, db !== undefined), "ttl"];
   }
-  // Without a type, the unit of a TTL is unknown. `vc read --json` has the remaining TTL, but not since when.
+  // Without a type, the unit of a TTL is unknown. `vc read --json` has the remaining TTL, but not
+  // since when.
   const all: readonly unknown[] = Array.isArray(versions) ? versions : [];
   const ttls = [ttl, ...all.map((version) => isObject(version) && version["ttlMs"])];
   return [{ hadTtl: ttls.some((each) => typeof each !== "object" && Number(each) > 0) }];

@@ -3,7 +3,10 @@ import { escapeInLine, shorten } from "@vclock/toolkit/text";
 const NAMES_MAX = 20;
 const NAME_COLUMNS_MAX = 40;
 
-/** What the user must know about a file that can be imported: which parts were left out, and how the others were read. */
+/**
+ * What the user must know about a file that can be imported: which parts were left out, and how the
+ * others were read.
+ */
 export class Notes {
   readonly #texts = new Set<string>();
   readonly #unused = new Set<string>();

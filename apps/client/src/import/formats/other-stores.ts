@@ -14,7 +14,9 @@ import { parseDocument } from "./json-documents.js";
 import type { Notes } from "./notes.js";
 import { type Entry, type Fields, isObject } from "./record.js";
 
-/** September 2001, in seconds since 1970. A larger number is a time, and a smaller one a duration. */
+/**
+ * September 2001, in seconds since 1970. A larger number is a time, and a smaller one a duration.
+ */
 const TIME_S_MIN = 1e9;
 /** A larger time is in milliseconds. */
 const TIME_S_MAX = 1e11;
@@ -37,7 +39,10 @@ export function isRedisType(type: unknown): type is string {
   return typeof type === "string" && (REDIS_TYPE.test(type) || REDIS_JSON.test(type));
 }
 
-/** The fields of a hash are never special, whatever their names. RIOT writes the documents of RedisJSON as text. */
+/**
+ * The fields of a hash are never special, whatever their names. RIOT writes the documents of
+ * RedisJSON as text.
+ */
 export function redisValue(type: string, value: unknown): Storable {
   if (/^(?:hash|zset|stream)$/i.test(type)) return value as Storable;
   if (!REDIS_JSON.test(type) || typeof value !== "string") return fromFileValue(value);
@@ -52,7 +57,8 @@ export function redisValue(type: string, value: unknown): Storable {
 }
 
 /**
- * redis-dump writes the seconds that are left, and RIOT the time of expiry, in milliseconds or as a date.
+ * redis-dump writes the seconds that are left, and RIOT the time of expiry, in milliseconds or as a
+ * date.
  *
  * @param isRedisDump for RIOT, 0 means that the key stays
  */
@@ -64,7 +70,10 @@ export function redisExpiry(ttl: unknown, isRedisDump: boolean): Expiry {
   return ms === undefined ? { hadTtl: true } : { expiresMs: [ms] };
 }
 
-/** Reads `{KEY: {"type", "value", "ttl"}}` of npm's redis-dump and Python's redis-dump-load. `undefined`: it is another object. */
+/**
+ * Reads `{KEY: {"type", "value", "ttl"}}` of npm's redis-dump and Python's redis-dump-load.
+ * `undefined`: it is another object.
+ */
 export function redisDumpEntries(content: Fields, notes: Notes): readonly Entry[] | undefined {
   const isKey = (each: unknown): boolean =>
     isObject(each) &&
@@ -98,7 +107,10 @@ export function consulEntry(content: Fields, notes: Notes): Entry | undefined {
   return { key, values: [base64Value(value, hint)] };
 }
 
-/** Reads responses of etcd to range requests. Keys and values are base64, and an empty value is left out. */
+/**
+ * Reads responses of etcd to range requests. Keys and values are base64, and an empty value is left
+ * out.
+ */
 export class EtcdPages {
   #keys = 0;
   #keysExpected = 0;

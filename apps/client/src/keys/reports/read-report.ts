@@ -24,7 +24,10 @@ interface ReadReportOptions extends AnswerOptions {
   readonly mergedFrom?: number | undefined;
   /** Whether the values are those that a merge rule merges. */
   readonly unmerged?: boolean;
-  /** Whether there are keys that continue this one after a slash, such as the members of a set or map. */
+  /**
+   * Whether there are keys that continue this one after a slash, such as the members of a set or
+   * map.
+   */
   readonly hasMembers?: boolean;
 }
 

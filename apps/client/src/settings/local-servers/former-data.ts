@@ -18,8 +18,9 @@ export interface FormerData {
 }
 
 /**
- * The data of servers that have none in `settings.data`. If a server has run there before, its folder was lost or moved away. It
- * then has to fetch the data of the others: what it had before that start is older.
+ * The data of servers that have none in `settings.data`. If a server has run there before, its
+ * folder was lost or moved away. It then has to fetch the data of the others: what it had before
+ * that start is older.
  */
 export function formerData(
   settings: Settings,
@@ -58,7 +59,10 @@ export function lastStartIn(data: string, name: string, records: Records): Local
   return records.find((each) => each.data === data && each.name === name && !each.site);
 }
 
-/** The workers that ran last at these addresses, as long as their data exists. Each has the name that the list gives its address. */
+/**
+ * The workers that ran last at these addresses, as long as their data exists. Each has the name
+ * that the list gives its address.
+ */
 export function formerWorkers(
   servers: readonly ServerAddress[],
   records: Records,

@@ -1,8 +1,10 @@
 /**
- * Prevents that a server starts with the data of another one because the list of servers has changed.
+ * Prevents that a server starts with the data of another one because the list of servers has
+ * changed.
  *
- * Servers without names are called s1, s2, … in the order of the list. Removing one renames those after it, and the name
- * decides the data folder. Therefore `members.json` in the data folder records the name at each address.
+ * Servers without names are called s1, s2, … in the order of the list. Removing one renames those
+ * after it, and the name decides the data folder. Therefore `members.json` in the data folder
+ * records the name at each address.
  */
 import { join } from "node:path";
 
@@ -21,7 +23,10 @@ export function rememberNames({ data, servers }: Settings): void {
   writeJson(join(data, FILE), Object.fromEntries(names));
 }
 
-/** The list of servers that this data was last used with, if the user gives none and the default differs. */
+/**
+ * The list of servers that this data was last used with, if the user gives none and the default
+ * differs.
+ */
 export function lastServers(settings: Settings): readonly ServerAddress[] | undefined {
   const { data, servers, serversSource } = settings;
   if (serversSource !== FROM_DEFAULT) return undefined;
@@ -43,9 +48,11 @@ export function listWithNames(servers: readonly ServerAddress[]): string {
 }
 
 /**
- * @param startsAll whether all servers start on this machine: then ports may change, as long as every data folder is used
+ * @param startsAll whether all servers start on this machine: then ports may change, as long as
+ *   every data folder is used
  * @param howTo the command that starts the servers with a value of VC_SERVERS
- * @throws ConfigError when a server would get the data of another one; the hint has the names that the servers had
+ * @throws ConfigError when a server would get the data of another one; the hint has the names that
+ *   the servers had
  */
 export function checkNames(
   settings: Settings,

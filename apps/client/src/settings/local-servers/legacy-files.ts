@@ -1,6 +1,6 @@
 /**
- * Reads the four files in which earlier versions remembered the servers of this machine. They are never changed, so that these
- * versions still find them.
+ * Reads the four files in which earlier versions remembered the servers of this machine. They are
+ * never changed, so that these versions still find them.
  */
 import { basename, dirname } from "node:path";
 

@@ -1,8 +1,9 @@
 /**
- * Remembers how the servers of this machine were started, so that `vc` can warn before one starts empty, and suggest commands that
- * start it as before.
+ * Remembers how the servers of this machine were started, so that `vc` can warn before one starts
+ * empty, and suggest commands that start it as before.
  *
- * Each record is a file of its own in the user's state directory. So commands that run at the same time need no lock.
+ * Each record is a file of its own in the user's state directory. So commands that run at the same
+ * time need no lock.
  */
 import { createHash } from "node:crypto";
 import { readdirSync, rmSync } from "node:fs";
@@ -60,7 +61,10 @@ export function readRecords(env: Env = process.env): Records {
   return [...servers, ...readLegacyRecords(env).filter(isServer)];
 }
 
-/** Replaces the earlier records of these servers with the same data. Beyond the limit, the oldest records are removed. */
+/**
+ * Replaces the earlier records of these servers with the same data. Beyond the limit, the oldest
+ * records are removed.
+ */
 export function writeRecords(servers: readonly LocalServer[], env: Env = process.env): void {
   const sequence = (readFiles(env)[0]?.sequence ?? 0) + 1;
   for (const server of servers) {

@@ -1,5 +1,6 @@
 /**
- * Turns records into calls of `vc serve` that start the servers as they ran before. All commands that suggest a start use it.
+ * Turns records into calls of `vc serve` that start the servers as they ran before. All commands
+ * that suggest a start use it.
  */
 import { shellWord } from "@vclock/toolkit/text";
 
@@ -47,8 +48,9 @@ export function startOf(call: Call, settings: Settings, records: Records = readR
 }
 
 /**
- * The flags that these servers had with their data in `settings.data`: those that protected them, if the present settings protect no
- * server, and their merge rules and HTTP ports, if `call` has none.
+ * The flags that these servers had with their data in `settings.data`: those that protected them,
+ * if the present settings protect no server, and their merge rules and HTTP ports, if `call` has
+ * none.
  */
 export function formerFlags(
   { data, security, servers }: Settings,

@@ -1,6 +1,6 @@
 /**
- * Keeps the state of a key that the reader saw when they began to edit it, and what they typed. A write replaces exactly this state, and
- * keeps every newer value.
+ * Keeps the state of a key that the reader saw when they began to edit it, and what they typed. A
+ * write replaces exactly this state, and keeps every newer value.
  */
 import { useEffect, useState } from "preact/hooks";
 import type { Reading } from "../../api/types.js";
@@ -20,7 +20,10 @@ interface Edits {
   readonly isOpen: boolean;
   /** What the reader picked for a merge. */
   readonly picks: Picks | undefined;
-  /** Merges the reader's text with the state that they loaded; `undefined` if there is nothing to merge. */
+  /**
+   * Merges the reader's text with the state that they loaded; `undefined` if there is nothing to
+   * merge.
+   */
   readonly merging: Merging | undefined;
   /** Whether the reader began the text before this state was there: then they need to see both. */
   readonly isContinued: boolean;
@@ -38,21 +41,33 @@ const NO_EDITS: Edits = {
 type Held = Edits & { readonly reading: Reading };
 
 export interface Editing extends Edits {
-  /** The state that is shown, and that a write replaces: the latest, or the one from when the reader began. */
+  /**
+   * The state that is shown, and that a write replaces: the latest, or the one from when the reader
+   * began.
+   */
   readonly reading: Reading | undefined;
   /** The latest state, if the key has changed since the reader began. */
   readonly news: Reading | undefined;
   /** When the key expires, by its latest state that has a value. */
   readonly expiresAtMs: number | undefined;
-  /** False for a moment after the display has changed: a click is then still meant for the display before. */
+  /**
+   * False for a moment after the display has changed: a click is then still meant for the display
+   * before.
+   */
   readonly isSettled: boolean;
   /** Begins to edit, or continues. */
   readonly hold: (change?: Partial<Edits>) => void;
-  /** Continues with the latest state, and merges the typed text with it. @throws DraftError if the text is not valid */
+  /**
+   * Continues with the latest state, and merges the typed text with it.
+   * @throws DraftError if the text is not valid
+   */
   readonly load: () => void;
   /** Ends: drops the typed text, and shows the latest state. */
   readonly release: () => void;
-  /** Ends if nothing was typed but what was written, if anything. Otherwise the reader goes on with their text, from this state. */
+  /**
+   * Ends if nothing was typed but what was written, if anything. Otherwise the reader goes on with
+   * their text, from this state.
+   */
   readonly renew: (latest: Reading | undefined, written: Draft | undefined) => void;
 }
 

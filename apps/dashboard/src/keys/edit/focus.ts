@@ -1,6 +1,6 @@
 /**
- * Keeps the focus at the same place when a button and the form that it opens take turns. The focus moves before the page is painted: what the
- * user then types at once is not lost.
+ * Keeps the focus at the same place when a button and the form that it opens take turns. The focus
+ * moves before the page is painted: what the user then types at once is not lost.
  */
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
@@ -17,7 +17,9 @@ export function useFocusInto(form: RefObject<HTMLElement | null>, isOpened: bool
   }, []);
 }
 
-/** Moves the focus back to the button with `data-opens` when the form closes with the focus in it. */
+/**
+ * Moves the focus back to the button with `data-opens` when the form closes with the focus in it.
+ */
 export function useFocusAfter(box: RefObject<HTMLElement | null>, isOpen: boolean): void {
   const wasOpen = useRef(isOpen);
   useLayoutEffect(() => {

@@ -1,6 +1,7 @@
 /**
- * The last change that the user made to each key, and what it replaced. This tab keeps them until it is closed or another user signs in, so that a
- * value can be brought back after a look at other keys, a reload, or a write by another client.
+ * The last change that the user made to each key, and what it replaced. This tab keeps them until
+ * it is closed or another user signs in, so that a value can be brought back after a look at other
+ * keys, a reload, or a write by another client.
  */
 import { useEffect, useState } from "preact/hooks";
 import { onOtherUser } from "../../api/session.js";

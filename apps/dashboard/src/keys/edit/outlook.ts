@@ -1,4 +1,7 @@
-/** What a key is now, and what becomes of it if the reader writes anyway: a write replaces exactly the values that its context covers. */
+/**
+ * What a key is now, and what becomes of it if the reader writes anyway: a write replaces exactly
+ * the values that its context covers.
+ */
 import type { Reading, Version } from "../../api/types.js";
 import { quote } from "../../values/show.js";
 import { standingOf } from "../model.js";
@@ -7,7 +10,10 @@ export function presentText({ versions }: Reading): string {
   return versions.length === 0 ? "It has no value now." : `It is now ${quote(versions)}.`;
 }
 
-/** Completes “If you write anyway, …”. @param seen the reading whose context the write has, if any */
+/**
+ * Completes “If you write anyway, …”.
+ * @param seen the reading whose context the write has, if any
+ */
 export function outcomeOf(seen: Reading | undefined, { versions, merged }: Reading): string {
   if (versions.length === 0) return "it gets your value";
   if (merged !== undefined) return "your value replaces only the values that you had seen";

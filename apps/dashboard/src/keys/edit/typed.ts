@@ -1,6 +1,6 @@
 /**
- * What the user has typed and not written, by where they typed it. It outlives the form, and lasts until it is written or discarded, another
- * user signs in, or the page is closed.
+ * What the user has typed and not written, by where they typed it. It outlives the form, and lasts
+ * until it is written or discarded, another user signs in, or the page is closed.
  */
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { onOtherUser } from "../../api/session.js";
@@ -36,7 +36,8 @@ function set(place: string, value: Typed | undefined): void {
   const [oldest] = typed.keys();
   if (typed.size > TYPED_MAX && oldest !== undefined) typed.delete(oldest);
   const isAny = [...typed.values()].some((typed) => (textOf(typed)?.text ?? "") !== "");
-  // Only while there is something to lose: some browsers keep no page with this listener for the back button.
+  // Only while there is something to lose: some browsers keep no page with this listener for the
+  // back button.
   if (isAny) globalThis.addEventListener("beforeunload", ask);
   else globalThis.removeEventListener("beforeunload", ask);
   for (const listener of listeners) listener();

@@ -1,4 +1,6 @@
-/** A key that the reader looks at and writes: what is shown, what they type, and what came of it. */
+/**
+ * A key that the reader looks at and writes: what is shown, what they type, and what came of it.
+ */
 import { useEffect } from "preact/hooks";
 import { add, ApiError, NOTHING_SEEN, update } from "../../api/client.js";
 import type { RawValue, Reading, Written } from "../../api/types.js";
@@ -53,7 +55,10 @@ export interface EditedKey {
   readonly edit: Editing["hold"];
   /** Continues with the latest state, and merges the draft with it. Writes nothing. */
   readonly load: () => void;
-  /** Adds to a counter. To undo that, subtract: writing the former number would drop what others added. */
+  /**
+   * Adds to a counter. To undo that, subtract: writing the former number would drop what others
+   * added.
+   */
   readonly add: (amount: number) => void;
 }
 

@@ -1,5 +1,6 @@
 /**
- * Copies all keys with a prefix, as `vc export` does: one consistent cut, while clients go on writing.
+ * Copies all keys with a prefix, as `vc export` does: one consistent cut, while clients go on
+ * writing.
  *
  * @see SPEC.md R-10
  */
@@ -30,7 +31,8 @@ export async function exportKeys(
   signal: AbortSignal,
   progress: (keys: number) => void,
 ): Promise<readonly string[]> {
-  // A majority has every update that was acknowledged. The copy waits until this server has them, too.
+  // A majority has every update that was acknowledged. The copy waits until this server has them,
+  // too.
   const { context } = await readKey(prefix === "" ? "all" : prefix, { consistency: "quorum" });
   const lines = new Map<string, string>();
   const conflicts = new Set<string>();

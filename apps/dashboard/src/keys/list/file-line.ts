@@ -51,7 +51,10 @@ function isRounded(token: string): boolean {
   return /^-?\d{16,}$/.test(token) && String(Number(token)) !== token;
 }
 
-/** Whether a value has a number that may be a double or a 64-bit integer: JSON has the same digits for both. */
+/**
+ * Whether a value has a number that may be a double or a 64-bit integer: JSON has the same digits
+ * for both.
+ */
 export function isAmbiguous(value: unknown): boolean {
   if (typeof value === "number") return Math.abs(value) >= 2 ** 53 && Math.abs(value) < 2 ** 64;
   return typeof value === "object" && value !== null && Object.values(value).some(isAmbiguous);

@@ -1,4 +1,6 @@
-/** The second line of a key in the list: its value, type and TTL. Only the keys in view are read. */
+/**
+ * The second line of a key in the list: its value, type and TTL. Only the keys in view are read.
+ */
 import { useEffect, useRef, useState } from "preact/hooks";
 import { readKey } from "../../api/client.js";
 import type { Version } from "../../api/types.js";
@@ -7,7 +9,10 @@ import { mayKey, useMe } from "../../user/me.js";
 import { showShort, typeOf } from "../../values/show.js";
 import { lastExpiry } from "../edit/ttl.js";
 
-/** @param listing the response that has the key: a new one reads the key again, with at most one read in flight */
+/**
+ * @param listing the response that has the key: a new one reads the key again, with at most one
+ *   read in flight
+ */
 export function KeyPreview({ name, listing }: { name: string; listing: object | undefined }) {
   const line = useRef<HTMLSpanElement>(null);
   const [isInView, setInView] = useState(false);

@@ -1,4 +1,7 @@
-/** Keys as a tree. One stop for the Tab key; the arrow keys move within, and open and close branches. */
+/**
+ * Keys as a tree. One stop for the Tab key; the arrow keys move within, and open and close
+ * branches.
+ */
 import { useEffect, useRef } from "preact/hooks";
 import { branchLink, keyLink } from "../../ui/route.js";
 import { KeyPreview } from "./key-preview.js";
@@ -27,7 +30,10 @@ const STEPS: Readonly<Record<string, (at: number, last: number) => number>> = {
 export function KeyTree({ level, parts }: { level: Level; parts: TreeParts }) {
   const tree = useRef<HTMLUListElement>(null);
   const items = () => [...(tree.current?.querySelectorAll<HTMLElement>("[role=treeitem]") ?? [])];
-  /** The item that the Tab key reaches: the last one that had the focus, the chosen one, or the first. */
+  /**
+   * The item that the Tab key reaches: the last one that had the focus, the chosen one, or the
+   * first.
+   */
   const stop = useRef<Element>(undefined);
   const mark = () => {
     const all = items();

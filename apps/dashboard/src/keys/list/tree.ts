@@ -1,6 +1,6 @@
 /**
- * The tree of keys. Keys that begin alike, up to a separator, form a branch. A branch is as long as all its keys allow, and a key alone is
- * none: so no branch has only one entry.
+ * The tree of keys. Keys that begin alike, up to a separator, form a branch. A branch is as long as
+ * all its keys allow, and a key alone is none: so no branch has only one entry.
  */
 import type { LevelPage } from "../../api/types.js";
 

@@ -26,7 +26,10 @@ interface Found {
 const NOTHING = { rows: [], total: 0, isWhole: true };
 
 export interface Level {
-  /** `undefined` until the first answer. Then always the last answer, while the next one is on its way. */
+  /**
+   * `undefined` until the first answer. Then always the last answer, while the next one is on its
+   * way.
+   */
   readonly found: Found | undefined;
   /** Whether the rows are those of the last question. */
   readonly isSettled: boolean;

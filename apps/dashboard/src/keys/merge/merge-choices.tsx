@@ -1,4 +1,7 @@
-/** The differences between conflicting values as a list, from which the reader picks what the merged value has. */
+/**
+ * The differences between conflicting values as a list, from which the reader picks what the merged
+ * value has.
+ */
 import { list } from "@vclock/toolkit/text";
 import { Button, Check } from "../../ui/controls.js";
 import {
@@ -17,7 +20,9 @@ interface Props {
   readonly names: readonly string[];
   readonly picks: Picks;
   readonly pick: (picks: Picks) => void;
-  /** Drops the text that the reader typed in place of these choices; `undefined` if there is none. */
+  /**
+   * Drops the text that the reader typed in place of these choices; `undefined` if there is none.
+   */
   readonly chooseAgain: (() => void) | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * What the reader merges: the values of a conflict, or their own text with values that others wrote meanwhile. For these, what the reader
- * began with is the common ancestor, as long as it was replaced.
+ * What the reader merges: the values of a conflict, or their own text with values that others wrote
+ * meanwhile. For these, what the reader began with is the common ancestor, as long as it was
+ * replaced.
  */
 import type { Reading, Version } from "../../api/types.js";
 import { type Documents, documentsOf } from "../../values/documents.js";
@@ -60,7 +61,9 @@ export function mergeOwn(own: Own, latest: Reading, written?: Draft): Merging | 
   };
 }
 
-/** A value that is still there is concurrent with the new ones, so their writers had not seen it. */
+/**
+ * A value that is still there is concurrent with the new ones, so their writers had not seen it.
+ */
 function ancestorOf({ versions }: Reading, latest: Reading) {
   const [only, ...others] = versions;
   if (only === undefined || others.length > 0) return undefined;

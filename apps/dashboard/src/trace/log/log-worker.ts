@@ -1,4 +1,7 @@
-/** Reads a log beside the page, so that the page stays quick, and hands out the part of it that is drawn. */
+/**
+ * Reads a log beside the page, so that the page stays quick, and hands out the part of it that is
+ * drawn.
+ */
 import { type Execution, LogReader } from "@vclock/trace";
 import {
   type LogAnswer,

@@ -1,4 +1,7 @@
-/** A log that was dropped on the page: ours, ShiViz's, GoVector's, whatever is known. It stays in the browser. */
+/**
+ * A log that was dropped on the page: ours, ShiViz's, GoVector's, whatever is known. It stays in
+ * the browser.
+ */
 import { useEffect, useRef, useState } from "preact/hooks";
 import {
   type LogAnswer,
@@ -43,7 +46,9 @@ export interface LogState {
   readonly close: () => void;
 }
 
-/** @param opened called when there is something else to see, from its beginning and without a filter */
+/**
+ * @param opened called when there is something else to see, from its beginning and without a filter
+ */
 export function useLog(filter: Filter, opened: () => void): LogState {
   const [log, setLog] = useState<OpenLog>();
   const [reading, setReading] = useState<Reading>();

@@ -1,4 +1,7 @@
-/** The routes under `/api/`, for the dashboard only. With the field `server`, a request about keys is forwarded to that member. */
+/**
+ * The routes under `/api/`, for the dashboard only. With the field `server`, a request about keys
+ * is forwarded to that member.
+ */
 import { formatDot } from "@vclock/clock";
 import type { KeyEntry, Value, Version } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
@@ -34,7 +37,10 @@ const SEARCHED_KEYS_MAX = 20_000;
 const TRACE_WAIT_MS_MAX = 20_000;
 /** Of a reader's `known` versions, so many are looked at. */
 const KNOWN_MAX = 100;
-/** Values up to this length are never left out: the value of a counter can change while its dot stays. */
+/**
+ * Values up to this length are never left out: the value of a counter can change while its dot
+ * stays.
+ */
 const COUNTER_BYTES_MAX = 9;
 
 const STRING: Field<string> = {
@@ -179,7 +185,8 @@ async function searchKeys({ client }: Call, query: Given): Promise<KeysDocument>
 /**
  * The response has the dots of the siblings in `merged` if its value was merged.
  *
- * @param query with the dots of versions that the reader has in `known`: their values are left out of the response
+ * @param query with the dots of versions that the reader has in `known`: their values are left out
+ *   of the response
  */
 async function readKey({ services, client }: Call, query: Given): Promise<unknown> {
   const { mergeRules } = services.settings;
@@ -209,7 +216,10 @@ async function readKey({ services, client }: Call, query: Given): Promise<unknow
   };
 }
 
-/** A value with a TTL is inside `expiring`, so that a member of an earlier release rejects it, and does not drop the TTL. */
+/**
+ * A value with a TTL is inside `expiring`, so that a member of an earlier release rejects it, and
+ * does not drop the TTL.
+ */
 async function updateKey({ client }: Call, body: Given): Promise<unknown> {
   const content = (body["expiring"] ?? body) as Given;
   const value = parseValue(content["value"]);

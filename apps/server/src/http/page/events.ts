@@ -14,13 +14,19 @@ import type { Neighbour } from "./neighbours.js";
 import { readTrace, type TraceDocument, type TraceQuery, visibleTrace } from "./trace.js";
 
 const CLUSTER_EVERY_MS = 1_000;
-/** How often the page hears from this server, whatever the others do: silence means that the server hangs. */
+/**
+ * How often the page hears from this server, whatever the others do: silence means that the server
+ * hangs.
+ */
 const HEARTBEAT_MS = 1_000;
 const TRACE_WAIT_MS = 10_000;
 const TRACE_LIMIT = 1_000;
 /** Between two answers of one member. */
 const BETWEEN_MS = 100;
-/** Before asking a member again that could not be asked; for browsers, before they ask this server again. */
+/**
+ * Before asking a member again that could not be asked; for browsers, before they ask this server
+ * again.
+ */
 const AGAIN_MS = 1_000;
 
 /**
@@ -71,7 +77,8 @@ async function follow(
       if (trace.events.length > 0 || trace.host !== host) await stream.send("trace", trace);
       host = trace.host;
       after = trace.next;
-      // A busy cluster has more events than a reader can take in. The ring then drops the oldest, and counts them.
+      // A busy cluster has more events than a reader can take in. The ring then drops the oldest,
+      // and counts them.
       await stream.sleep(BETWEEN_MS);
     } catch {
       // Down, paused, or it traces nothing: how members are is sent beside this.

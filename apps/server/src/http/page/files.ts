@@ -1,6 +1,6 @@
 /**
- * The built page: the files of `public/`, read once and kept. There are none before the page was built; then `/` stays a line
- * of text.
+ * The built page: the files of `public/`, read once and kept. There are none before the page was
+ * built; then `/` stays a line of text.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,7 +8,10 @@ import { dirname, extname, join } from "node:path";
 import { HttpError } from "../http-error.js";
 import { type Family, type Headers, jsonError, type Reply, route } from "../router.js";
 
-/** The page comes from here and asks here; nothing else is loaded, and no other page shows it in a frame. */
+/**
+ * The page comes from here and asks here; nothing else is loaded, and no other page shows it in a
+ * frame.
+ */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'none'",
   "script-src 'self'",

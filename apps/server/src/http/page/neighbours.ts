@@ -1,6 +1,6 @@
 /**
- * Requests to the other members' pages on behalf of this page, since a browser may only contact the server that the page came
- * from.
+ * Requests to the other members' pages on behalf of this page, since a browser may only contact the
+ * server that the page came from.
  */
 import { type IncomingMessage, request as askHttp } from "node:http";
 import { request as askHttps, type RequestOptions } from "node:https";
@@ -87,7 +87,10 @@ export class Neighbours {
   }
 }
 
-/** Sends a request and reads the response, which is JSON. @param tls without it, the request is plaintext */
+/**
+ * Sends a request and reads the response, which is JSON.
+ * @param tls without it, the request is plaintext
+ */
 async function exchange(
   target: string,
   { timeoutMs, token, body, signal }: AskOptions,

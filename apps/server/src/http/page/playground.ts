@@ -1,6 +1,6 @@
 /**
- * The playground: what `vc serve --playground` lets the page do to the servers that it has started. A server cannot do it
- * itself; it asks its parent over the channel between them.
+ * The playground: what `vc serve --playground` lets the page do to the servers that it has started.
+ * A server cannot do it itself; it asks its parent over the channel between them.
  */
 import { HttpError } from "../http-error.js";
 

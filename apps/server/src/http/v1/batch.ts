@@ -1,4 +1,7 @@
-/** `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless they are to be atomic. */
+/**
+ * `POST /v1/batch`: several operations in one request. Each succeeds or fails by itself, unless
+ * they are to be atomic.
+ */
 import { VersionVector } from "@vclock/clock";
 import type { KeyChange, ReadReply, WriteReply } from "@vclock/protocol";
 import { keepingTtl } from "@vclock/protocol/internal";
@@ -158,7 +161,8 @@ function carryOut(
 /**
  * Updates and deletes that happen together, or reads of one moment.
  *
- * @throws HttpError if one of them fails: then nothing was changed, or the error says that it is unknown
+ * @throws HttpError if one of them fails: then nothing was changed, or the error says that it is
+ *   unknown
  */
 async function runAtomically(
   keys: Operations,

@@ -63,8 +63,8 @@ export const followChanges: PublicRoute = publicRoute("GET /v1/changes", {
 });
 
 /**
- * Goes on until the reader leaves. If something else ends it, the connection breaks, so that a part of the changes is not taken
- * for all of them.
+ * Goes on until the reader leaves. If something else ends it, the connection breaks, so that a part
+ * of the changes is not taken for all of them.
  */
 async function follow(call: Call, input: Input<typeof INPUT>): Promise<void> {
   const { client, request, response } = call;

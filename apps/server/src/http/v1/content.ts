@@ -6,7 +6,10 @@ import { parseJson, writeJson } from "./json.js";
 export const TEXT = "text/plain";
 export const JSON_TYPE = "application/json";
 export const BYTES = "application/octet-stream";
-/** For values that neither text nor JSON can hold: with dates, for example, or bytes within an object. */
+/**
+ * For values that neither text nor JSON can hold: with dates, for example, or bytes within an
+ * object.
+ */
 export const MSGPACK = "application/vnd.msgpack";
 
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
@@ -99,7 +102,9 @@ function msgpack(value: unknown): Value {
   return { tag: ValueTag.msgpack, bytes: packValue(value) };
 }
 
-/** `application/x-www-form-urlencoded` is what curl and Python send if they are told nothing else. */
+/**
+ * `application/x-www-form-urlencoded` is what curl and Python send if they are told nothing else.
+ */
 function isText(name: string): boolean {
   return name.startsWith("text/") || name === "application/x-www-form-urlencoded";
 }

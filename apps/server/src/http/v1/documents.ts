@@ -23,7 +23,10 @@ export function versionDocument({
   return { dot: formatDot(dot), ...embed(value), ttlMs, writtenAt, user };
 }
 
-/** The context of a key's versions. The workers of a site may show a key newer than the clock that all of them have. */
+/**
+ * The context of a key's versions. The workers of a site may show a key newer than the clock that
+ * all of them have.
+ */
 export function contextFor(versions: readonly Version[], clock: VersionVector): CausalContext {
   const newer = versions.filter(({ dot }) => !clock.covers(dot));
   return newer.reduce((all, { dot }) => all.add(dot), CausalContext.of(clock));
@@ -58,7 +61,10 @@ export function writeDocument(key: string | undefined, reply: WriteReply): objec
   return { key, dot, siblings, context: context.toToken(), ...participation(reply) };
 }
 
-/** With the sum, and the time that the counter stays. If it existed already, that of the request was ignored. */
+/**
+ * With the sum, and the time that the counter stays. If it existed already, that of the request was
+ * ignored.
+ */
 export function additionDocument(key: string, reply: WriteReply): object {
   const versions = (reply.versions ?? []).map(versionDocument);
   const { value, ttlMs } = versions.find((version) => typeof version.value === "number") ?? {};

@@ -1,4 +1,6 @@
-/** JSON that keeps integers of 64 bits, which `JSON.parse` would round and `JSON.stringify` rejects. */
+/**
+ * JSON that keeps integers of 64 bits, which `JSON.parse` would round and `JSON.stringify` rejects.
+ */
 import { randomUUID } from "node:crypto";
 import { repeatedField, utf8Length } from "@vclock/protocol";
 import { fits64Bits, replaceNumbers, VALUE_DEPTH_MAX } from "@vclock/protocol/internal";
@@ -13,7 +15,8 @@ const HALF_PAIR = /\\u[dD]/;
 /**
  * Parses JSON. Integers beyond 2^53 become bigints.
  *
- * @throws HttpError for what is not JSON, for repeated fields, for numbers that would be rounded, and for values that clients could not decode
+ * @throws HttpError for what is not JSON, for repeated fields, for numbers that would be rounded,
+ *   and for values that clients could not decode
  */
 export function parseJson(text: string): unknown {
   let value: unknown;

@@ -115,7 +115,10 @@ function endOf(keys: readonly string[], from: number, branch: string | undefined
   return firstAt(keys, from, (key) => !key.startsWith(branch));
 }
 
-/** The first key of a part of the list for which something is true. It is true for all keys after that one, too. */
+/**
+ * The first key of a part of the list for which something is true. It is true for all keys after
+ * that one, too.
+ */
 export function firstAt(
   keys: readonly string[],
   from: number,

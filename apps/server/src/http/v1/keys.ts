@@ -169,7 +169,10 @@ async function readValue(call: Call): Promise<Uint8Array> {
   return body;
 }
 
-/** Nothing, a part or a compressed form of a value must not be stored in its place. @throws HttpError */
+/**
+ * Nothing, a part or a compressed form of a value must not be stored in its place.
+ * @throws HttpError
+ */
 function checkWhole(headers: IncomingHttpHeaders): void {
   if (headers["content-length"] === undefined && headers["transfer-encoding"] === undefined) {
     throw HttpError.badRequest("The value is missing. Send it as the body, with curl -d VALUE");

@@ -1,6 +1,6 @@
 /**
- * The names of all keys in memory, for as long as clients look at them as a tree. Counting them in the store again and again would take
- * seconds.
+ * The names of all keys in memory, for as long as clients look at them as a tree. Counting them in
+ * the store again and again would take seconds.
  *
  * They are listed once. Before each answer, the server's own changes since then are added.
  */

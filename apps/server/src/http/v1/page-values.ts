@@ -54,8 +54,9 @@ export async function readAtOnce(request: PageRequest): Promise<Page<KeyValues>>
 }
 
 /**
- * Reads key by key, and then applies the changes since the start, as an export does. This is for pages that are no range of one
- * serving store. Workers need not agree on a clock, because an atomic update is within one of them.
+ * Reads key by key, and then applies the changes since the start, as an export does. This is for
+ * pages that are no range of one serving store. Workers need not agree on a clock, because an
+ * atomic update is within one of them.
  *
  * @param listLevel lists the keys of a level of the tree, to which no others are added
  * @throws HttpError
@@ -92,7 +93,10 @@ export async function readAndCorrect(
   throw new HttpError(503, "unavailable", "The keys change too fast. Use a longer prefix");
 }
 
-/** Returns when the server has what the session has seen. @param since `undefined` asks for no changes, only for the clock */
+/**
+ * Returns when the server has what the session has seen.
+ * @param since `undefined` asks for no changes, only for the clock
+ */
 export function changesOf(
   { client, asked: { prefix, timeoutMs } }: PageRequest,
   since: VersionVector | undefined,

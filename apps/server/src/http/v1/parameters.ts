@@ -22,7 +22,9 @@ export const TERMS: { readonly [Name in keyof Terms]: Field<Terms[Name]> } = {
   },
 };
 
-/** @see draft-ietf-httpapi-idempotency-key-header, which puts the key in quotes. Many clients do not */
+/**
+ * @see draft-ietf-httpapi-idempotency-key-header, which puts the key in quotes. Many clients do not
+ */
 export const WRITER: Field<Writer | undefined> = {
   header: "Idempotency-Key",
   schema: {

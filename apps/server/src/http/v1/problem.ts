@@ -69,7 +69,10 @@ const BEGINNING_BYTES = 256;
 export const NOT_A_VALUE =
   "This is not a value, but the description of a conflict or an error. Check the status of each answer";
 
-/** Whether a client that never looks at the status has taken a conflict or an error for a value, and sends it back. */
+/**
+ * Whether a client that never looks at the status has taken a conflict or an error for a value, and
+ * sends it back.
+ */
 export function isProblem(body: Buffer): boolean {
   const beginning = body.toString("latin1", 0, BEGINNING_BYTES);
   // Programs that write JSON add spaces, and some escape slashes.

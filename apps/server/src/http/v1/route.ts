@@ -13,7 +13,9 @@ interface Description {
   readonly id: string;
   readonly summary: string;
   readonly description?: string;
-  /** Query parameters and headers. Any other parameter is rejected, since it may be a misspelt one. */
+  /**
+   * Query parameters and headers. Any other parameter is rejected, since it may be a misspelt one.
+   */
   readonly input: Fields;
   /** The schema of the request's body, by media type. */
   readonly body?: Schema;

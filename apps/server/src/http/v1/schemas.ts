@@ -1,4 +1,7 @@
-/** Builds the JSON schemas of OpenAPI, and has those that several routes share. A test compares them with real responses. */
+/**
+ * Builds the JSON schemas of OpenAPI, and has those that several routes share. A test compares them
+ * with real responses.
+ */
 import type { Fields, Schema } from "../fields.js";
 import { JSON_TYPE, TEXT } from "./content.js";
 import { CODES } from "./problem.js";

@@ -1,15 +1,18 @@
 /**
  * Changes of the keys of several workers.
  *
- * Their clocks differ, and the reply has what all of them cover. So it may show some keys newer than its clock, and its reader is told of
- * those again. But its clock covers nothing of a key that it does not show: an update based on it would replace what its writer has not
- * seen.
+ * Their clocks differ, and the reply has what all of them cover. So it may show some keys newer
+ * than its clock, and its reader is told of those again. But its clock covers nothing of a key that
+ * it does not show: an update based on it would replace what its writer has not seen.
  */
 import { formatDot, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
 import type { Asked, Told, Workers } from "../workers.js";
 
-/** How long a worker is asked to wait for a change. If it fails meanwhile, its changes are late by as much. */
+/**
+ * How long a worker is asked to wait for a change. If it fails meanwhile, its changes are late by
+ * as much.
+ */
 const WAIT_MS_MAX = 5_000;
 
 type Following = Asked<ChangesRequest>;

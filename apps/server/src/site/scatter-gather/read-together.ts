@@ -1,8 +1,10 @@
 /**
- * Reads from several workers as of one clock, so that the reader sees a state that causality allows.
+ * Reads from several workers as of one clock, so that the reader sees a state that causality
+ * allows.
  *
- * Each worker has a clock of its own, and goes on. So all are asked first, and then whether what they showed is still the same at the
- * newest of their clocks. A worker where it is not shows something newer, and the others are asked once more.
+ * Each worker has a clock of its own, and goes on. So all are asked first, and then whether what
+ * they showed is still the same at the newest of their clocks. A worker where it is not shows
+ * something newer, and the others are asked once more.
  */
 import { VersionVector } from "@vclock/clock";
 import type { ChangedKey, ReadReply, ReadRequest } from "@vclock/protocol";

@@ -1,7 +1,10 @@
 import type { Metric, Registry } from "prom-client";
 
 interface Tally {
-  /** How many values are at most each bound, and above the one before. One more: those above all bounds. */
+  /**
+   * How many values are at most each bound, and above the one before. One more: those above all
+   * bounds.
+   */
   readonly counts: number[];
   sum: number;
 }
@@ -16,8 +19,8 @@ export interface DistributionOptions {
 }
 
 /**
- * A histogram for Prometheus that keeps plain numbers until it is read. With one of prom-client, counting a few values takes as
- * long as a step of the replica.
+ * A histogram for Prometheus that keeps plain numbers until it is read. With one of prom-client,
+ * counting a few values takes as long as a step of the replica.
  */
 export class Distribution {
   readonly #options: DistributionOptions;

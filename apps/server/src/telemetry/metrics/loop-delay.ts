@@ -1,7 +1,9 @@
 /**
- * How late the event loop is. Node records the time from one look to the next, which is the delay and the time that was planned.
+ * How late the event loop is. Node records the time from one look to the next, which is the delay
+ * and the time that was planned.
  *
- * Each look wakes an idle process. With Node's usual hundred per second, they took half of its CPU time.
+ * Each look wakes an idle process. With Node's usual hundred per second, they took half of its CPU
+ * time.
  */
 import { monitorEventLoopDelay, type IntervalHistogram } from "node:perf_hooks";
 import { collectDefaultMetrics, type Gauge, type Registry } from "prom-client";

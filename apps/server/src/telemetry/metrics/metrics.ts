@@ -1,4 +1,7 @@
-/** What a server counts, for Prometheus. Each server has a registry of its own, so that several live in one process. */
+/**
+ * What a server counts, for Prometheus. Each server has a registry of its own, so that several live
+ * in one process.
+ */
 import { Counter, Registry } from "prom-client";
 import { Traffic } from "../../net/connection.js";
 import { Distribution } from "./distribution.js";
@@ -33,7 +36,9 @@ export type RefusalReason =
 export type BatchOutcome = "durable" | "full" | "failed";
 
 export interface MetricsOptions extends Omit<Readings, "loopDelay"> {
-  /** Whether to add Node's own figures of this process: memory, CPU, collections. Once a process. */
+  /**
+   * Whether to add Node's own figures of this process: memory, CPU, collections. Once a process.
+   */
   readonly processMetrics: boolean;
 }
 
@@ -136,7 +141,10 @@ export class Metrics {
     this.registry.clear();
   }
 
-  /** @param fill recomputes it at each scrape. What happens with every frame, request or step is kept as a plain number until then */
+  /**
+   * @param fill recomputes it at each scrape. What happens with every frame, request or step is
+   *   kept as a plain number until then
+   */
   #counter(
     name: string,
     help: string,

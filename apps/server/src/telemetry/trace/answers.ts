@@ -1,6 +1,6 @@
 /**
- * Answers requests for the events of this process: at once if there are any, otherwise when the next one occurs or the time
- * is up.
+ * Answers requests for the events of this process: at once if there are any, otherwise when the
+ * next one occurs or the time is up.
  */
 import type { ErrorReply, TraceReply, TraceRequest } from "@vclock/protocol";
 import { failure } from "../../clients/failure.js";

@@ -1,6 +1,6 @@
 /**
- * What is traced, as it is kept in the ring: particulars only, no values of users, no text. The text is made when somebody
- * reads it.
+ * What is traced, as it is kept in the ring: particulars only, no values of users, no text. The
+ * text is made when somebody reads it.
  */
 import { type Dot, formatDot, type NodeId, type VersionVector } from "@vclock/clock";
 import {
@@ -13,7 +13,10 @@ import {
 import { isReceiptKey } from "@vclock/protocol/internal";
 import type { Envelope, ReplicaEvent } from "@vclock/replica";
 
-/** Operations of one message: how many, from which dot to which, and the key when it is one, and not that of a receipt. */
+/**
+ * Operations of one message: how many, from which dot to which, and the key when it is one, and not
+ * that of a receipt.
+ */
 interface Batch {
   readonly count: number;
   readonly first: Dot | undefined;
@@ -56,7 +59,10 @@ export type Happening = {
   readonly [K in EventKind]: { readonly kind: K } & Particulars[K];
 }[EventKind];
 
-/** What a message is as an event when it is sent; `undefined` when it is none: heartbeats, greetings, questions for clocks. */
+/**
+ * What a message is as an event when it is sent; `undefined` when it is none: heartbeats,
+ * greetings, questions for clocks.
+ */
 export function sending(
   message: PeerMessage,
   envelopes: readonly Envelope[],
@@ -197,7 +203,10 @@ function list(dots: readonly Dot[]): string {
 
 const SHOWN_MAX = 60;
 
-/** A key in a sentence: as it is where it is plain, else quoted; a long one is cut. All of it is in the fields. */
+/**
+ * A key in a sentence: as it is where it is plain, else quoted; a long one is cut. All of it is in
+ * the fields.
+ */
 function shown(key: string): string {
   const cut = key.length > SHOWN_MAX ? `${key.slice(0, SHOWN_MAX)}…` : key;
   return /^[\w.:/@-]+$/.test(key) ? cut : JSON.stringify(cut);

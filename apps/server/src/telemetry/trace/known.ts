@@ -1,8 +1,8 @@
 /**
  * The events of other processes that this one knows of: the newest of each line.
  *
- * The number of lines is limited. At the limit, after many restarts, the line that has been silent longest is forgotten,
- * until there is news of it.
+ * The number of lines is limited. At the limit, after many restarts, the line that has been silent
+ * longest is forgotten, until there is news of it.
  */
 import { type NodeId, type VectorClock, VersionVector } from "@vclock/clock";
 import { STAMP_ENTRIES_MAX } from "@vclock/protocol";

@@ -1,7 +1,10 @@
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { Happening } from "./happening.js";
 
-/** A ring of the last `size` items, numbered from 1 in the order of arrival. The oldest item is used again for the next. */
+/**
+ * A ring of the last `size` items, numbered from 1 in the order of arrival. The oldest item is used
+ * again for the next.
+ */
 export class Ring<T> {
   readonly #size: number;
   readonly #make: () => T;
@@ -40,8 +43,9 @@ export class Ring<T> {
 /**
  * A place in the ring of events. It is used again and again.
  *
- * Each update is an event at each server. Its objects would stay in the ring just long enough to reach V8's old generation, and
- * that would be most of the garbage collector's work. So a slot copies the parts of these events into its own fields.
+ * Each update is an event at each server. Its objects would stay in the ring just long enough to
+ * reach V8's old generation, and that would be most of the garbage collector's work. So a slot
+ * copies the parts of these events into its own fields.
  */
 export class Slot {
   /** What was known of others. Shared by all events between two frames. */

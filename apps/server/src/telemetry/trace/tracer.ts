@@ -1,9 +1,11 @@
 /**
- * Traces what a server's process does: each event with a vector clock, the recent ones kept in a ring.
+ * Traces what a server's process does: each event with a vector clock, the recent ones kept in a
+ * ring.
  *
- * The clocks count events, apart from the store's version vector, which counts updates. Their stamps ride on frames between
- * servers, so that of any two events of any two servers it is known which can have caused the other. A frame that only keeps
- * a connection alive carries a stamp, too, but is no event.
+ * The clocks count events, apart from the store's version vector, which counts updates. Their
+ * stamps ride on frames between servers, so that of any two events of any two servers it is known
+ * which can have caused the other. A frame that only keeps a connection alive carries a stamp, too,
+ * but is no event.
  *
  * Recording only fills a slot. Clocks and texts are made when a client reads the events.
  *
@@ -75,7 +77,9 @@ export class EventTracer {
     return this.#stamp;
   }
 
-  /** What a frame brought: whatever is recorded from now on comes after it. Is no event of its own. */
+  /**
+   * What a frame brought: whatever is recorded from now on comes after it. Is no event of its own.
+   */
   take(stamp: VectorClock): void {
     if (this.#known.take(stamp)) this.#stamp = undefined;
   }
@@ -92,7 +96,11 @@ export class EventTracer {
       if (!("key" in event && isReceiptKey(event.key))) this.record(happeningOf(event), atMs);
   }
 
-  /** A message is about to leave for the first time. @param envelopes which it is in, among others. @returns its stamp */
+  /**
+   * A message is about to leave for the first time.
+   * @param envelopes which it is in, among others.
+   * @returns its stamp
+   */
   sends(message: PeerMessage, envelopes: readonly Envelope[]): VectorClock {
     const happening = sending(message, envelopes);
     if (happening !== undefined) this.record(happening);

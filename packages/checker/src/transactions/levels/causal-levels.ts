@@ -93,7 +93,10 @@ function memoryFindings(
   return findings;
 }
 
-/** The last node of every chain: its session must assume at least as much at this node as at the earlier ones. */
+/**
+ * The last node of every chain: its session must assume at least as much at this node as at the
+ * earlier ones.
+ */
 function lastOfChains({ nodes, chain }: CompiledHistory): readonly number[] {
   const last = new Map<number, number>();
   for (let node = 1; node < nodes; node += 1) last.set(chain[node] as number, node);

@@ -1,19 +1,27 @@
 /**
- * Causal consistency by saturation: if a transaction reads x from t1, and t2, another writer of x, is in the reader's causal past, then t2
- * comes before t1. For CC, this must hold for each reader alone. For CCv and transactional causal consistency, which are the same, one
- * commit order must satisfy all readers.
+ * Causal consistency by saturation: if a transaction reads x from t1, and t2, another writer of x,
+ * is in the reader's causal past, then t2 comes before t1. For CC, this must hold for each reader
+ * alone. For CCv and transactional causal consistency, which are the same, one commit order must
+ * satisfy all readers.
  *
  * @see Biswas and Enea 2019, On the Complexity of Checking Transactional Consistency, Fig. 2c
- * @see Bouajjani, Enea, Guerraoui and Hamza 2017, On Verifying Causal Consistency, §3.1–3.2 and Table 3
+ * @see Bouajjani, Enea, Guerraoui and Hamza 2017, On Verifying Causal Consistency, §3.1–3.2 and
+ *   Table 3
  */
 import type { CausalPast } from "../model/causal-past.js";
 import type { CompiledHistory } from "../model/compile.js";
 import { Forced } from "./forced.js";
 
-/** Why the reads of one transaction contradict each other: the reads, and for each the later writer that it should have seen. */
+/**
+ * Why the reads of one transaction contradict each other: the reads, and for each the later writer
+ * that it should have seen.
+ */
 export interface SelfConflict {
   readonly reader: number;
-  /** Round the cycle: `writer` comes before what `read` saw, which comes before the next `writer` or is that writer. */
+  /**
+   * Round the cycle: `writer` comes before what `read` saw, which comes before the next `writer` or
+   * is that writer.
+   */
   readonly steps: readonly { readonly read: number; readonly writer: number }[];
 }
 
@@ -23,7 +31,10 @@ interface Demand {
   readonly writer: number;
 }
 
-/** The demands of all readers that the causal order does not contain. O(over all reads, the chains that write the key · log writers). */
+/**
+ * The demands of all readers that the causal order does not contain. O(over all reads, the chains
+ * that write the key · log writers).
+ */
 export function causalEdges(history: CompiledHistory, past: CausalPast): Forced {
   const { nodes, sources } = history;
   const forced = new Forced(nodes);
@@ -63,9 +74,11 @@ function demandsOf(
 }
 
 /**
- * Readers whose own reads fit no order. They violate CC, for which each reader can have its own order.
+ * Readers whose own reads fit no order. They violate CC, for which each reader can have its own
+ * order.
  *
- * @param within the nodes that are on a cycle of all demands, or after one: there are no conflicts elsewhere
+ * @param within the nodes that are on a cycle of all demands, or after one: there are no conflicts
+ *   elsewhere
  * @param conflictsMax at least 1
  */
 export function selfConflicts(
@@ -91,7 +104,10 @@ export function selfConflicts(
 /** From how many demands of one reader the search for the shortest cycle starts. */
 const STARTS_MAX = 100;
 
-/** A short cycle among the demands of one reader, given the causal order; `undefined` if there is none. */
+/**
+ * A short cycle among the demands of one reader, given the causal order; `undefined` if there is
+ * none.
+ */
 function selfConflict(
   { sources }: CompiledHistory,
   past: CausalPast,
@@ -129,7 +145,10 @@ function selfConflict(
   return shortest?.map((at) => own[at] as Demand);
 }
 
-/** Removes from 0…size−1 whatever has nothing before it, until all have something before them. O(size²). */
+/**
+ * Removes from 0…size−1 whatever has nothing before it, until all have something before them.
+ * O(size²).
+ */
 function withoutEnds(size: number, follows: (a: number, b: number) => boolean): readonly number[] {
   const missing = Array.from({ length: size }, () => 0);
   const all = [...missing.keys()];

@@ -1,8 +1,8 @@
 import type { ForcedEdges } from "../model/order.js";
 
 /**
- * Edges that a level demands of the commit order: `from` before `to`, because a read saw `to` although `from`, another writer of the key,
- * was in sight.
+ * Edges that a level demands of the commit order: `from` before `to`, because a read saw `to`
+ * although `from`, another writer of the key, was in sight.
  */
 export class Forced implements ForcedEdges {
   readonly from: number[] = [];

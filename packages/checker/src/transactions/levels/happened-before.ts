@@ -1,13 +1,16 @@
 /**
- * For causal memory: the relation HB_o that one session must assume at its last operation o. It contains those of its earlier operations.
+ * For causal memory: the relation HB_o that one session must assume at its last operation o. It
+ * contains those of its earlier operations.
  *
- * HB_o is the smallest transitive relation on the causal past of o that contains the causal order and satisfies the session's reads: if a
- * read r of x, at o or before, saw the write w, then every other writer of x that is before r is also before w. Here, nodes are whole
- * transactions.
+ * HB_o is the smallest transitive relation on the causal past of o that contains the causal order
+ * and satisfies the session's reads: if a read r of x, at o or before, saw the write w, then every
+ * other writer of x that is before r is also before w. Here, nodes are whole transactions.
  *
- * A clock is copied from the causal past when it grows, so a session costs only what differs from the causal order.
+ * A clock is copied from the causal past when it grows, so a session costs only what differs from
+ * the causal order.
  *
- * @see Bouajjani, Enea, Guerraoui and Hamza 2017, On Verifying Causal Consistency, Definition 5 and Lemma 6
+ * @see Bouajjani, Enea, Guerraoui and Hamza 2017, On Verifying Causal Consistency, Definition 5 and
+ *   Lemma 6
  */
 import { getOrAdd } from "../../collections.js";
 import type { CausalPast } from "../model/causal-past.js";
@@ -112,7 +115,10 @@ export class HappenedBefore {
     return this.#steps < 0 ? { type: "too many steps" } : undefined;
   }
 
-  /** Puts `before`, and everything before it, before the node. @returns whether the node is then before itself */
+  /**
+   * Puts `before`, and everything before it, before the node.
+   * @returns whether the node is then before itself
+   */
   #join(node: number, before: number): boolean {
     const { chain, position, chains } = this.#history;
     this.#steps -= chains;

@@ -1,11 +1,13 @@
 /**
- * Read committed and read atomic, by saturation. If a transaction reads x from t1 and has t2, another writer of x, in sight, then the
- * commit order must have t2 before t1.
+ * Read committed and read atomic, by saturation. If a transaction reads x from t1 and has t2,
+ * another writer of x, in sight, then the commit order must have t2 before t1.
  *
  * - Read committed: t2 is in sight of the reads that follow a read from t2.
- * - Read atomic: t2 is in sight of all reads if the transaction reads from t2 or if t2 comes before it in its session.
+ * - Read atomic: t2 is in sight of all reads if the transaction reads from t2 or if t2 comes before
+ *   it in its session.
  *
- * @see Biswas and Enea 2019, On the Complexity of Checking Transactional Consistency, Fig. 2a, 2b and Algorithm 1
+ * @see Biswas and Enea 2019, On the Complexity of Checking Transactional Consistency, Fig. 2a, 2b
+ *   and Algorithm 1
  */
 import { groupBy } from "../../collections.js";
 import type { TransactionLimits } from "../limits.js";
@@ -52,11 +54,15 @@ function nameOf(
   return `${base}${order}`;
 }
 
-/** O(for each transaction, over those it reads from, the fewer of what they write and what it reads). */
+/**
+ * O(for each transaction, over those it reads from, the fewer of what they write and what it
+ * reads).
+ */
 function readCommittedEdges(history: CompiledHistory): Forced {
   const forced = new Forced(history.nodes);
   forEachInSight(history, (seen, via, readsOfKey) => {
-    // The first read of the key from another transaction is enough: that one is in sight of the later reads.
+    // The first read of the key from another transaction is enough: that one is in sight of the
+    // later reads.
     const read = readsOfKey.find((each) => each > via && history.sources[each] !== seen);
     if (read !== undefined) forced.add(seen, history.sources[read] as number, read, via);
   });
@@ -85,10 +91,16 @@ function readAtomicEdges(history: CompiledHistory): Forced {
   return forced;
 }
 
-/** A transaction `seen` that another one reads from, first by the read `via`, and that one's reads of a key that `seen` writes. */
+/**
+ * A transaction `seen` that another one reads from, first by the read `via`, and that one's reads
+ * of a key that `seen` writes.
+ */
 type Visit = (seen: number, via: number, readsOfKey: readonly number[]) => void;
 
-/** Calls `visit` for every transaction that another one reads from, with every key that the one writes and the other reads. */
+/**
+ * Calls `visit` for every transaction that another one reads from, with every key that the one
+ * writes and the other reads.
+ */
 function forEachInSight(history: CompiledHistory, visit: Visit): void {
   const { nodes, reads, sources } = history;
   for (let node = 1; node < nodes; node++) {

@@ -1,8 +1,10 @@
 /**
- * The causal order, which is the transitive closure of session order and reads-from, as vector clocks.
+ * The causal order, which is the transitive closure of session order and reads-from, as vector
+ * clocks.
  *
- * For each chain, a clock counts the transactions that come before the node. The count of the node's own chain is its position, so a node
- * that learns nothing from other chains shares the clock of the node before it.
+ * For each chain, a clock counts the transactions that come before the node. The count of the
+ * node's own chain is its position, so a node that learns nothing from other chains shares the
+ * clock of the node before it.
  *
  * @see Mattern 1989, Virtual Time and Global States of Distributed Systems, §5
  */
@@ -72,7 +74,9 @@ export class CausalPast {
     }
   }
 
-  /** Adds `other` and what comes before it to the clock of the node, which gets a clock of its own. */
+  /**
+   * Adds `other` and what comes before it to the clock of the node, which gets a clock of its own.
+   */
   #join(node: number, own: Int32Array | undefined, other: number): Int32Array {
     let clock = own;
     if (clock === undefined) {

@@ -1,9 +1,10 @@
 /**
  * A history as integers for transactions, keys and sessions, with the source of each read.
  *
- * Committed transactions become nodes 1, 2, …. Node 0 is the initial transaction, which wrote every key before all others. Aborted
- * transactions are left out. A transaction with an unknown outcome becomes a node if another node reads from it, because then it did
- * commit; it may have committed late, so no transaction of its session comes after it.
+ * Committed transactions become nodes 1, 2, …. Node 0 is the initial transaction, which wrote every
+ * key before all others. Aborted transactions are left out. A transaction with an unknown outcome
+ * becomes a node if another node reads from it, because then it did commit; it may have committed
+ * late, so no transaction of its session comes after it.
  */
 import type { HistoryTransaction, TransactionHistory } from "../history.js";
 import { Anomalies, internalReads, type ExternalRead } from "./internal.js";
@@ -19,7 +20,10 @@ export interface CompiledHistory {
   readonly sessionNames: readonly string[];
   /** By node. */
   readonly session: Int32Array;
-  /** By node. A session is a chain; a node with an unknown outcome can be a chain of its own. Node 0 has chain −1. */
+  /**
+   * By node. A session is a chain; a node with an unknown outcome can be a chain of its own. Node 0
+   * has chain −1.
+   */
   readonly chain: Int32Array;
   /** By node: the position in its chain, from 0. */
   readonly position: Int32Array;
@@ -110,7 +114,9 @@ export function compile(
 
 const list = (): number[] => [];
 
-/** By transaction, whether it committed: by its outcome, or because a committed one read from it. */
+/**
+ * By transaction, whether it committed: by its outcome, or because a committed one read from it.
+ */
 function committedTransactions(index: WriteIndex): Uint8Array {
   const committed = new Uint8Array(index.transactions.length);
   const waiting: number[] = [];

@@ -7,7 +7,8 @@ export type Identity = string | number | boolean;
 /**
  * What identifies a write of a key: its version if it has one, otherwise its value.
  *
- * Objects and arrays are equal if their JSON text is. Strings, numbers and versions never equal each other.
+ * Objects and arrays are equal if their JSON text is. Strings, numbers and versions never equal
+ * each other.
  */
 export function identityOf({ value, version }: TransactionOperation): Identity {
   if (version !== undefined) return `v${JSON.stringify(version)}`;

@@ -1,7 +1,8 @@
 /**
  * Bad patterns within one transaction or of one read: TAP-a to TAP-f of Plume.
  *
- * @see Liu, Gu, Wei and Basin 2024, Plume: Efficient and Complete Black-Box Checking of Weak Isolation Levels, §3.2, Table 1
+ * @see Liu, Gu, Wei and Basin 2024, Plume: Efficient and Complete Black-Box Checking of Weak
+ *   Isolation Levels, §3.2, Table 1
  */
 import type { Evidence } from "../../verdict.js";
 import { describeOperation } from "../describe.js";
@@ -49,7 +50,10 @@ export class Anomalies {
   }
 }
 
-/** A read from another transaction: the key, that transaction (`undefined`: the initial one), and the read's place in its own. */
+/**
+ * A read from another transaction: the key, that transaction (`undefined`: the initial one), and
+ * the read's place in its own.
+ */
 export interface ExternalRead {
   readonly key: number;
   readonly from: number | undefined;
@@ -57,7 +61,8 @@ export interface ExternalRead {
 }
 
 /**
- * Goes through one transaction, and adds its reads from others to `external`, and bad patterns to `anomalies`.
+ * Goes through one transaction, and adds its reads from others to `external`, and bad patterns to
+ * `anomalies`.
  *
  * @returns the keys it writes
  */

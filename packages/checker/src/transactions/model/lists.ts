@@ -1,4 +1,7 @@
-/** Lists of integers in one array: those of `i` are from `start[i]` up to, not including, `start[i + 1]`. */
+/**
+ * Lists of integers in one array: those of `i` are from `start[i]` up to, not including,
+ * `start[i + 1]`.
+ */
 export class Packed {
   readonly start: Int32Array;
   readonly items: Int32Array;

@@ -22,7 +22,8 @@ export class Order {
   readonly #history: CompiledHistory;
   readonly #edges: ForcedEdges;
   readonly #forced: Packed;
-  // Of the latest search, by node: the search's number if it reached the node, from where, and by which forced edge.
+  // Of the latest search, by node: the search's number if it reached the node, from where, and by
+  // which forced edge.
   #search = 0;
   #reached: Int32Array | undefined;
   #via: Int32Array | undefined;
@@ -47,7 +48,10 @@ export class Order {
     }
   }
 
-  /** All nodes except node 0 in their order. Nodes on a cycle, or after one, are left out. O(nodes + edges). */
+  /**
+   * All nodes except node 0 in their order. Nodes on a cycle, or after one, are left out. O(nodes +
+   * edges).
+   */
   sorted(): Int32Array {
     const { nodes } = this.#history;
     const missing = new Int32Array(nodes);
@@ -111,7 +115,8 @@ export class Order {
   }
 
   /**
-   * The shortest cycle through one of the given edges that the budget allows; `undefined` if there is none.
+   * The shortest cycle through one of the given edges that the budget allows; `undefined` if there
+   * is none.
    *
    * @param seeds edges, of which every cycle has at least one
    */

@@ -25,7 +25,8 @@ export class WriteIndex {
   readonly #initial: Identity | undefined;
 
   /**
-   * @throws AmbiguousHistoryError if two transactions that may have committed write the same value to a key
+   * @throws AmbiguousHistoryError if two transactions that may have committed write the same value
+   *   to a key
    * @throws TransactionHistoryTooLargeError
    */
   constructor(history: TransactionHistory, operationsMax: number) {
@@ -68,7 +69,8 @@ export class WriteIndex {
   /**
    * Where the value of a read comes from.
    *
-   * @throws AmbiguousHistoryError if the read saw the initial value and a transaction writes that value, too
+   * @throws AmbiguousHistoryError if the read saw the initial value and a transaction writes that
+   *   value, too
    */
   sourceOf(read: TransactionOperation): Source {
     const key = this.keyOf(read.key);

@@ -20,7 +20,10 @@ export class Writers {
     this.#positions.at(-1)?.push(position);
   }
 
-  /** The last writer among the first `count` transactions of the chain at `index` of `chains`; 0 if there is none. O(log writers). */
+  /**
+   * The last writer among the first `count` transactions of the chain at `index` of `chains`; 0 if
+   * there is none. O(log writers).
+   */
   lastAt(index: number, count: number): number {
     const positions = this.#positions[index] as number[];
     const isAll = (positions.at(-1) as number) < count;

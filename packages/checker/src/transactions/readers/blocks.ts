@@ -1,6 +1,6 @@
 /**
- * The test format of AWDIT: `r key value` and `w key value`, one operation a line. Lines of `-` separate transactions, lines of `=`
- * sessions. Keys have no value at the start.
+ * The test format of AWDIT: `r key value` and `w key value`, one operation a line. Lines of `-`
+ * separate transactions, lines of `=` sessions. Keys have no value at the start.
  *
  * @see Møldrup and Pavlogiannis 2025, AWDIT: An Optimal Weak Database Isolation Tester
  */

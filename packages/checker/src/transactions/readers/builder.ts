@@ -52,7 +52,10 @@ export function match(pattern: RegExp, text: string): RegExpExecArray | null {
   return text.length < PATTERN_LENGTH_MAX ? pattern.exec(text) : null;
 }
 
-/** @throws TransactionSyntaxError if a value is nested too deeply to be compared, or a number too large to be exact. */
+/**
+ * @throws TransactionSyntaxError if a value is nested too deeply to be compared, or a number too
+ *   large to be exact.
+ */
 export function checkedValue(value: unknown, line: number): HistoryValue {
   if (typeof value === "number" && Number.isInteger(value) && !Number.isSafeInteger(value)) {
     throw new TransactionSyntaxError(

@@ -1,13 +1,16 @@
 /**
  * Histories of dbcop, as JSON and as text.
  *
- * JSON: `{"data": [session, …]}` or the sessions alone. A session is a list of transactions `{"events": [event, …], "committed": true}`.
- * An event is `{"Write": {"variable": 0, "version": 1}}`, `["w", 0, 1]`, or, in the version of 2019, `{"write": true, "variable": 0,
- * "value": 1, "success": true}` in transactions with `success`.
+ * JSON: `{"data": [session, …]}` or the sessions alone. A session is a list of transactions
+ * `{"events": [event, …], "committed": true}`. An event is
+ * `{"Write": {"variable": 0, "version": 1}}`, `["w", 0, 1]`, or, in the version of 2019,
+ * `{"write": true, "variable": 0, "value": 1, "success": true}` in transactions with `success`.
  *
- * Text: `[x:=1 y==2] [z==?]!` are transactions of a session, with `!` after an aborted one. `---` separates sessions, `//` begins a comment.
+ * Text: `[x:=1 y==2] [z==?]!` are transactions of a session, with `!` after an aborted one. `---`
+ * separates sessions, `//` begins a comment.
  *
- * A read of version 0 saw the initial value, unless some transaction writes version 0 of that variable.
+ * A read of version 0 saw the initial value, unless some transaction writes version 0 of that
+ * variable.
  *
  * @see Biswas and Enea 2019, On the Complexity of Checking Transactional Consistency, §7
  */

@@ -1,8 +1,9 @@
 /**
- * Reads EDN as far as histories need it: nil, booleans, numbers, strings, keywords, symbols, characters, lists, vectors, sets, maps,
- * tagged values (without the tag), discards and comments.
+ * Reads EDN as far as histories need it: nil, booleans, numbers, strings, keywords, symbols,
+ * characters, lists, vectors, sets, maps, tagged values (without the tag), discards and comments.
  *
- * Keywords keep their colon: `:ok` becomes the string `":ok"`. Lists, vectors and sets become arrays.
+ * Keywords keep their colon: `:ok` becomes the string `":ok"`. Lists, vectors and sets become
+ * arrays.
  *
  * @see https://github.com/edn-format/edn
  */
@@ -45,7 +46,10 @@ export function parseEdn(text: string): readonly EdnValue[] {
 }
 
 const BLANK = /[\s,]*(?:;.*(?!.)[\s,]*)*/y;
-/** A string, a character, the beginning of a set or discard, a bracket, or anything else up to the next delimiter. */
+/**
+ * A string, a character, the beginning of a set or discard, a bracket, or anything else up to the
+ * next delimiter.
+ */
 const TOKEN = /"[^"\\]*(?:\\[^][^"\\]*)*"|\\(?:\w+|[^])|#[{_]|[()[\]{}]|[^\s,"()[\]{};]+/y;
 const CLOSING = new Map([
   ["(", ")"],

@@ -1,10 +1,12 @@
 /**
- * Histories of Jepsen and Elle, as EDN or JSON: operations `{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:w :y 2]]}`
- * and their completions of type `:ok`, `:fail` or `:info`, one a line or all in a vector.
+ * Histories of Jepsen and Elle, as EDN or JSON: operations
+ * `{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:w :y 2]]}` and their completions of
+ * type `:ok`, `:fail` or `:info`, one a line or all in a vector.
  *
- * The completion of a transaction has its operations. For a transaction that failed or has no known outcome, the invocation has them,
- * with unknown reads. Single operations are `:read` and `:write` (also `:r`, `:w`, `:cas`) of a value, or of a key and a value if the
- * test has independent keys. Operations of the nemesis are left out.
+ * The completion of a transaction has its operations. For a transaction that failed or has no known
+ * outcome, the invocation has them, with unknown reads. Single operations are `:read` and `:write`
+ * (also `:r`, `:w`, `:cas`) of a value, or of a key and a value if the test has independent keys.
+ * Operations of the nemesis are left out.
  */
 import type { Outcome } from "../../history/history.js";
 import { TransactionSyntaxError, UnsupportedHistoryError } from "../errors.js";
@@ -29,7 +31,10 @@ interface Event {
   readonly line: number;
 }
 
-/** @throws TransactionSyntaxError, UnsupportedHistoryError for lists that are appended to, and other data */
+/**
+ * @throws TransactionSyntaxError, UnsupportedHistoryError for lists that are appended to, and other
+ *   data
+ */
 export function readJepsenEdn(text: string): TransactionHistory {
   const values = parseEdn(text);
   const maps = values.flatMap((value) =>
@@ -106,7 +111,8 @@ function fromEvents(events: readonly Event[]): TransactionHistory {
 }
 
 /**
- * Reads of banks, sets and queues look like those of registers. Their other operations differ; without any, the values do.
+ * Reads of banks, sets and queues look like those of registers. Their other operations differ;
+ * without any, the values do.
  *
  * @throws UnsupportedHistoryError when there are reads of collections and no writes
  */

@@ -6,8 +6,9 @@
  *     {"session": "b", "transaction": [{"operation": "write", "key": "x", "value": 3}], "outcome": "unknown"}
  *     {"session": "c", "operation": "read", "key": "x", "value": null}
  *
- * The first line can be a header with the initial value of all keys. A read of `null` saw the initial value; a read without a value
- * says nothing. A fourth part of the short form, or `version`, distinguishes writes of equal values.
+ * The first line can be a header with the initial value of all keys. A read of `null` saw the
+ * initial value; a read without a value says nothing. A fourth part of the short form, or
+ * `version`, distinguishes writes of equal values.
  */
 import type { HistoryValue, Outcome } from "../../history/history.js";
 import { TransactionSyntaxError } from "../errors.js";

@@ -1,8 +1,9 @@
 /**
- * The text format of Plume and PolySI: `r(key,value,session,transaction)` and `w(…)`, one operation a line.
+ * The text format of Plume and PolySI: `r(key,value,session,transaction)` and `w(…)`, one operation
+ * a line.
  *
- * Keys start at 0, so a write of 0 is part of the initial transaction. Transaction −1 is an aborted one. The transactions of a session
- * are in the order of their first operations.
+ * Keys start at 0, so a write of 0 is part of the initial transaction. Transaction −1 is an aborted
+ * one. The transactions of a session are in the order of their first operations.
  *
  * @see Liu, Gu, Wei and Basin 2024, Plume; Huang et al. 2023, PolySI
  */

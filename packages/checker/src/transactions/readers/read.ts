@@ -9,8 +9,10 @@ import { readJsonLines } from "./json-lines.js";
 import { isPlumeLine, readPlume } from "./plume.js";
 
 /**
- * - `json-lines`: one transaction or operation a line. - `plume`: `r(key,value,session,transaction)`, also of PolySI.
- * - `dbcop`: its JSON. - `dbcop-text`: `[x:=1 y==2]`. - `jepsen-edn`, `jepsen-json`: operation maps, also of Elle.
+ * - `json-lines`: one transaction or operation a line. - `plume`:
+ *   `r(key,value,session,transaction)`, also of PolySI.
+ * - `dbcop`: its JSON. - `dbcop-text`: `[x:=1 y==2]`. - `jepsen-edn`, `jepsen-json`: operation
+ *   maps, also of Elle.
  * - `awdit`: `r key value` in blocks.
  */
 export const transactionFormats = [

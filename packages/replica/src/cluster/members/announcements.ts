@@ -1,6 +1,7 @@
 /**
- * What two servers tell each other first on a connection, and again whenever it changes (the message `greet`): their clocks, which ids
- * are retired, and what each knows of the other's own operations. That shows whether a disk went back in time.
+ * What two servers tell each other first on a connection, and again whenever it changes (the
+ * message `greet`): their clocks, which ids are retired, and what each knows of the other's own
+ * operations. That shows whether a disk went back in time.
  *
  * @see SPEC.md R-7, R-8, R-9
  */
@@ -61,7 +62,10 @@ export class Announcements {
     member.announcementDue = true;
   }
 
-  /** Takes in what a peer announces. Ends this replica if its storage went back in time or its id is retired. */
+  /**
+   * Takes in what a peer announces. Ends this replica if its storage went back in time or its id is
+   * retired.
+   */
   received(member: Member, greet: Greet): void {
     const { state, outbox } = this.#deps.core;
     const { connection } = member;
@@ -100,7 +104,10 @@ export class Announcements {
     member.watermark = member.watermark.merge(clock);
   }
 
-  /** Whether this node issued what a peer knows of its operations. If not, this replica ends: its disk is an old copy. */
+  /**
+   * Whether this node issued what a peer knows of its operations. If not, this replica ends: its
+   * disk is an old copy.
+   */
   checkStorage(member: Member, known: KnownOfYou): boolean {
     const { state, outbox } = this.#deps.core;
     const { node, ownRuns } = state.identity;
@@ -162,7 +169,10 @@ export class Announcements {
     }
   }
 
-  /** Announces again to each peer that has not announced itself, or seems to have missed which ids are retired or finalised here. */
+  /**
+   * Announces again to each peer that has not announced itself, or seems to have missed which ids
+   * are retired or finalised here.
+   */
   repeat(): void {
     const { retired, closed } = this.#deps.core.state.identity;
     for (const member of this.#deps.members.others) {
@@ -195,8 +205,9 @@ export class Announcements {
   }
 
   /**
-   * Whether a peer that has retired this server's id ends instead, because its own id is retired here. Clocks only grow, so never do both
-   * end and set their data aside. If both stay, the next announcements decide.
+   * Whether a peer that has retired this server's id ends instead, because its own id is retired
+   * here. Clocks only grow, so never do both end and set their data aside. If both stay, the next
+   * announcements decide.
    */
   #outlives(peer: NodeId, clock: VersionVector): boolean {
     const { core, retiredIds } = this.#deps;

@@ -1,11 +1,13 @@
 /**
  * Whether this process may issue operations under the id on the disk.
  *
- * The disk may be an old copy, and a peer may have operations of this id that the copy lacks. An announcement shows it (R-8), but not
- * that of a peer that is away: the same dots would be issued again, for two different operations, and the servers would never agree.
- * So a process issues nothing before every other member has announced itself. If a write waits and a member does not do so in time, this
- * server keeps the data and goes on under a fresh id, of which no peer can have anything. It does not wait for a member that it has
- * never met, which has most likely not been started yet.
+ * The disk may be an old copy, and a peer may have operations of this id that the copy lacks. An
+ * announcement shows it (R-8), but not that of a peer that is away: the same dots would be issued
+ * again, for two different operations, and the servers would never agree. So a process issues
+ * nothing before every other member has announced itself. If a write waits and a member does not do
+ * so in time, this server keeps the data and goes on under a fresh id, of which no peer can have
+ * anything. It does not wait for a member that it has never met, which has most likely not been
+ * started yet.
  *
  * @see SPEC.md R-8
  */
@@ -51,8 +53,9 @@ export class Confirmation {
   }
 
   /**
-   * Takes a fresh id if a write waits and the time to confirm the old one is over, or at once if the store went back. Then clients may
-   * have seen updates of the old id that are lost, and other servers must not wait for them.
+   * Takes a fresh id if a write waits and the time to confirm the old one is over, or at once if
+   * the store went back. Then clients may have seen updates of the old id that are lost, and other
+   * servers must not wait for them.
    *
    * @param isAsked whether a write waits
    */
@@ -80,7 +83,10 @@ export class Confirmation {
     outbox.note("info", "takes a new id", { former: node, node: config.freshNode });
   }
 
-  /** Ends this replica when the fresh id is on disk: with this batch or, if that is refused, with the next. */
+  /**
+   * Ends this replica when the fresh id is on disk: with this batch or, if that is refused, with
+   * the next.
+   */
   #endWhenDurable(): void {
     const { batch } = this.#core.state;
     batch.onRefused(() => this.#endWhenDurable());

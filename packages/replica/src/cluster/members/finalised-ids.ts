@@ -1,9 +1,10 @@
 /**
  * Leaves finalised ids out of contexts, dependencies and announced clocks.
  *
- * Every member has all operations of a finalised id, so no clock needs to name it. A context does: one that does not name an id covers
- * nothing of it. So an id is left out only when no live version and no remembered delete here carries it. Whatever superseded its last
- * version is then in every context that this server gives out, and a server that accepts such a context has that too.
+ * Every member has all operations of a finalised id, so no clock needs to name it. A context does:
+ * one that does not name an id covers nothing of it. So an id is left out only when no live version
+ * and no remembered delete here carries it. Whatever superseded its last version is then in every
+ * context that this server gives out, and a server that accepts such a context has that too.
  *
  * @see SPEC.md R-7
  */

@@ -1,5 +1,6 @@
 /**
- * Ids that a newer incarnation replaced: first *retired*, then *finalised* when all members have the same of them.
+ * Ids that a newer incarnation replaced: first *retired*, then *finalised* when all members have
+ * the same of them.
  *
  * @see SPEC.md R-7
  */
@@ -13,7 +14,10 @@ export class RetiredIds {
   readonly #core: Core;
   readonly #members: Members;
 
-  /** Retires the ids of members that were taken out of the configuration: nothing of them is waited for. */
+  /**
+   * Retires the ids of members that were taken out of the configuration: nothing of them is waited
+   * for.
+   */
   constructor(core: Core, members: Members) {
     this.#core = core;
     this.#members = members;
@@ -42,7 +46,10 @@ export class RetiredIds {
     this.#members.announceToAll();
   }
 
-  /** Retires the former ids of this server in its own clock: no other member may be left that knows them as former ones. */
+  /**
+   * Retires the former ids of this server in its own clock: no other member may be left that knows
+   * them as former ones.
+   */
   retireFormer(): void {
     const { config, state } = this.#core;
     for (const node of state.open.clock.nodes()) {
@@ -50,7 +57,10 @@ export class RetiredIds {
     }
   }
 
-  /** Takes in what a peer has retired and finalised. An id is finalised here if `clock` has as much of it. */
+  /**
+   * Takes in what a peer has retired and finalised. An id is finalised here if `clock` has as much
+   * of it.
+   */
   adopt({ retired, closed }: Pick<Greet, "retired" | "closed">, clock: VersionVector): void {
     for (const node of retired) this.retire(node);
     for (const [node, counter] of closed) {
@@ -60,8 +70,9 @@ export class RetiredIds {
   }
 
   /**
-   * Finalises the retired ids that all members agree on. A finalised id of which there is more here is retired again: a disk came
-   * back that had been given up for lost, and all members have to agree again.
+   * Finalises the retired ids that all members agree on. A finalised id of which there is more here
+   * is retired again: a disk came back that had been given up for lost, and all members have to
+   * agree again.
    */
   finaliseAgreed(): void {
     this.#reopen();
@@ -72,8 +83,8 @@ export class RetiredIds {
   }
 
   /**
-   * The last counter of a retired id that all members agree on: no more of it can arrive. `undefined` when the id is not retired or
-   * they do not agree yet.
+   * The last counter of a retired id that all members agree on: no more of it can arrive.
+   * `undefined` when the id is not retired or they do not agree yet.
    */
   finalCounter(node: NodeId): number | undefined {
     const { durable, open, identity } = this.#core.state;
@@ -92,7 +103,10 @@ export class RetiredIds {
     return counter;
   }
 
-  /** An id of which a client has seen more than can still arrive: the rest was only on a destroyed disk. */
+  /**
+   * An id of which a client has seen more than can still arrive: the rest was only on a destroyed
+   * disk.
+   */
   lostIn(seen: VersionVector): NodeId | undefined {
     const { open } = this.#core.state;
     for (const [node, counter] of seen) {

@@ -1,6 +1,7 @@
 /**
- * Decides whether this server stamps values: only if all members understand stamps. That is recorded, so that it also holds after a restart
- * while a member is away. Older releases ignore the record.
+ * Decides whether this server stamps values: only if all members understand stamps. That is
+ * recorded, so that it also holds after a restart while a member is away. Older releases ignore the
+ * record.
  *
  * @see SPEC.md R-18
  */

@@ -1,10 +1,11 @@
 /**
  * Answers pulls with what this server has and the peer lacks, in replies of bounded size.
  *
- * Only while no batch is out: the store then shows exactly the durable cut, so containers and clock match. Each request
- * says where the transfer stands.
+ * Only while no batch is out: the store then shows exactly the durable cut, so containers and clock
+ * match. Each request says where the transfer stands.
  *
- * @see SPEC.md R-3, R-4; Petersen et al. 1997, Flexible Update Propagation for Weakly Consistent Replication
+ * @see SPEC.md R-3, R-4; Petersen et al. 1997, Flexible Update Propagation for Weakly Consistent
+ *   Replication
  */
 import type { Dot, VersionVector } from "@vclock/clock";
 import {
@@ -88,7 +89,8 @@ function answerPull(core: Core, pull: Pull): Pulled {
   if (isFirstPass && (pull.clock.size === 0 || !pull.clock.dominates(floor))) {
     return walkKeys(core, reply, start);
   }
-  // Deletes that a later pass would have to carry are forgotten: only a walk of every key tells them.
+  // Deletes that a later pass would have to carry are forgotten: only a walk of every key tells
+  // them.
   return pull.since.dominates(floor) ? walkDots(core, reply, start) : reply.end("restart", clock);
 }
 
@@ -177,7 +179,8 @@ class PullReply {
       everyKey,
       cursor,
       deletes: this.#deletes,
-      // A server that got every key got no deletes: to those that pull from it, all deletes before `clock` are forgotten.
+      // A server that got every key got no deletes: to those that pull from it, all deletes before
+      // `clock` are forgotten.
       floor: everyKey ? clock : durable.floor,
       runs: part === "whole" ? [...durable.runs] : [],
       retired: [...identity.retired],

@@ -1,5 +1,6 @@
 /**
- * How many keys one batch of a transfer changes. A batch takes room before it frees any, so a nearly full disk accepts only small ones.
+ * How many keys one batch of a transfer changes. A batch takes room before it frees any, so a
+ * nearly full disk accepts only small ones.
  *
  * @see SPEC.md R-4
  */

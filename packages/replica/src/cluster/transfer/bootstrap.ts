@@ -1,8 +1,10 @@
 /**
- * The bootstrap transfer: a large transfer to a server that has nothing yet. Parts go where they belong at once, without a staging area.
+ * The bootstrap transfer: a large transfer to a server that has nothing yet. Parts go where they
+ * belong at once, without a staging area.
  *
- * Such a server serves no clients and accepts no operations, so the parts stay invisible. A durable mark says that they are not a valid state until
- * the transfer is whole; whatever an abandoned one leaves is removed.
+ * Such a server serves no clients and accepts no operations, so the parts stay invisible. A durable
+ * mark says that they are not a valid state until the transfer is whole; whatever an abandoned one
+ * leaves is removed.
  *
  * @see SPEC.md R-4
  */
@@ -30,8 +32,9 @@ import { GatheredIndex } from "./gathered-index.js";
 import { recordIn } from "./packed-records.js";
 
 /**
- * Keys come in order, and so their dots in any: written at once, each entry of the index would change a page of its own. So entries
- * are gathered until they take up as much as this many replies, and written in order. With the default tuning, that is 64 MiB.
+ * Keys come in order, and so their dots in any: written at once, each entry of the index would
+ * change a page of its own. So entries are gathered until they take up as much as this many
+ * replies, and written in order. With the default tuning, that is 64 MiB.
  */
 const GATHERED_REPLIES = 64;
 /** How many entries of the index a batch has for each key that it may have. */
@@ -39,7 +42,9 @@ const ENTRIES_FOR_KEY = 4;
 
 const MARK_KEY: Uint8Array = textKey(Table.meta, BOOTSTRAP_MARK);
 
-/** Whether this server has nothing, and is not about to serve either: that may not be on disk yet. */
+/**
+ * Whether this server has nothing, and is not about to serve either: that may not be on disk yet.
+ */
 export function mayBootstrap({ state }: Core): boolean {
   const { hasServed, identity, open } = state;
   if (hasServed || identity.everServed) return false;
@@ -147,7 +152,10 @@ function packed(containers: readonly CarriedContainer[]): PackedContainers {
   return writer.finish();
 }
 
-/** Removes a part of what an abandoned bootstrap transfer left. Called while no batch is out. @returns whether that was all. */
+/**
+ * Removes a part of what an abandoned bootstrap transfer left. Called while no batch is out.
+ * @returns whether that was all.
+ */
 export function clearBootstrap({ state, store }: Core, keysMax: number): boolean {
   if (store.get(MARK_KEY) === undefined) return true;
   // What is still to be written is not in the store yet, where this looks.

@@ -44,7 +44,10 @@ export class Comparison {
     return this.#position.isDone;
   }
 
-  /** The next keys: first those of the reply, then those that it should have listed if the source had them. Called while no batch is out. */
+  /**
+   * The next keys: first those of the reply, then those that it should have listed if the source
+   * had them. Called while no batch is out.
+   */
   next(keysMax: number): Compared[] {
     const { containers, everyKey } = this.reply;
     this.#previous = this.#position;
@@ -61,8 +64,8 @@ export class Comparison {
   }
 
   /**
-   * Stages the containers that differ. That is enough only while no operation changes the containers here. If the batch is refused,
-   * {@link next} returns the same keys again.
+   * Stages the containers that differ. That is enough only while no operation changes the
+   * containers here. If the batch is refused, {@link next} returns the same keys again.
    *
    * @returns those containers
    */

@@ -1,8 +1,13 @@
-/** A value that the disk has lost costs one key, for as long as no other server is there that has it. */
+/**
+ * A value that the disk has lost costs one key, for as long as no other server is there that has
+ * it.
+ */
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../test/support/cluster.js";
 
-/** Both servers have k; then s1 cannot read it any more, and starts again without having used it. */
+/**
+ * Both servers have k; then s1 cannot read it any more, and starts again without having used it.
+ */
 function damaged(servers = 2, value = "v"): Cluster {
   const cluster = new Cluster(servers);
   cluster.update("s1", "other", "v", { consistency: "all" });

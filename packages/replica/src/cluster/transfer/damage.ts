@@ -1,6 +1,6 @@
 /**
- * Damaged values. Their dots are known, so their keys can be updated, deleted and merged, but not read. A pull from a server that has
- * the values restores them.
+ * Damaged values. Their dots are known, so their keys can be updated, deleted and merged, but not
+ * read. A pull from a server that has the values restores them.
  *
  * @see SPEC.md R-12
  */
@@ -21,7 +21,10 @@ export class Damage {
     this.#members = members;
   }
 
-  /** A server that has a missing value, and a clock to pull with that does not cover the value's dot. */
+  /**
+   * A server that has a missing value, and a clock to pull with that does not cover the value's
+   * dot.
+   */
   source(): readonly [source: Member, clock: VersionVector] | undefined {
     const { state, nowMs } = this.#core;
     if (state.damaged.size === 0) return undefined;
@@ -57,7 +60,10 @@ export class Damage {
     }
   }
 
-  /** Gives up the values that no other server has. Before that, other servers cannot pull their dots from here. */
+  /**
+   * Gives up the values that no other server has. Before that, other servers cannot pull their dots
+   * from here.
+   */
   giveUpLost(): void {
     const { state, outbox } = this.#core;
     const others = this.#members.others;

@@ -78,7 +78,8 @@ function placesInOrder(counters: readonly number[]): Uint32Array {
     for (let at = 0; at < places.length; at++) places[at] = at;
     return places.sort((a, b) => (counters[a] as number) - (counters[b] as number));
   }
-  // Numbers are sorted several times as fast without a function that compares them. So each has counter and place.
+  // Numbers are sorted several times as fast without a function that compares them. So each has
+  // counter and place.
   const numbers = new Float64Array(counters.length);
   for (let at = 0; at < numbers.length; at++)
     numbers[at] = ((counters[at] as number) - least) * RUN_ENTRIES_MAX + at;

@@ -1,4 +1,7 @@
-/** A full server that has missed updates catches up by itself when the data fits (SPEC.md ). */
+/**
+ * A full server that has missed updates catches up by itself when the data fits (SPEC.md R-4,
+ * R-12).
+ */
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../test/support/cluster.js";
 import type { Tuning } from "../../config.js";
@@ -42,7 +45,10 @@ class Cramped extends Cluster {
     return bytesOf([...this.world.disk("s1").range(all)]);
   }
 
-  /** Runs for a minute, or until the condition holds after a batch of s1. @returns whether it did */
+  /**
+   * Runs for a minute, or until the condition holds after a batch of s1.
+   * @returns whether it did
+   */
   run(until: () => boolean = () => this.hasCaughtUp): boolean {
     const { world } = this;
     for (let passedMs = 0; passedMs < 60_000; passedMs += 50) {

@@ -1,8 +1,10 @@
 /**
- * Makes room for a transfer that the disk refuses, by dropping superseded versions before their successors are here.
+ * Makes room for a transfer that the disk refuses, by dropping superseded versions before their
+ * successors are here.
  *
- * The containers are no cut after that, so the cut on disk names an awaited clock, and this server answers nothing until it has reached it.
- * That is safe because a majority of other disks has everything up to that clock.
+ * The containers are no cut after that, so the cut on disk names an awaited clock, and this server
+ * answers nothing until it has reached it. That is safe because a majority of other disks has
+ * everything up to that clock.
  *
  * @see SPEC.md R-4
  */
@@ -19,13 +21,22 @@ import type { StagingArea } from "./staging-area.js";
 
 /** One refusal may be bad luck: the store's reserve is not open before it. */
 const REFUSALS_BEFORE_SURVEY = 2;
-/** Sizes are estimates, and a server that drops versions in vain is out of service. So only this share of the room counts. */
+/**
+ * Sizes are estimates, and a server that drops versions in vain is out of service. So only this
+ * share of the room counts.
+ */
 const ROOM_SHARE = 0.75;
 /** The estimated size of an entry of the store without its key and value. */
 const ENTRY_BYTES = 24;
-/** Versions of each kind that a survey remembers. If the transfer needs more room, the next survey finds further superseded ones. */
+/**
+ * Versions of each kind that a survey remembers. If the transfer needs more room, the next survey
+ * finds further superseded ones.
+ */
 const VERSIONS_MAX = 100_000;
-/** A survey loads its source, so the pause after one in vain is this many times as long as the survey, within a limit. */
+/**
+ * A survey loads its source, so the pause after one in vain is this many times as long as the
+ * survey, within a limit.
+ */
 const PAUSE_FACTOR = 4;
 const PAUSE_PULL_TIMEOUTS_MAX = 15;
 
@@ -124,7 +135,10 @@ export class MakeRoom {
     return this.#core.state.open.awaited?.dominates(clock) === true;
   }
 
-  /** Drops the next superseded versions, or waits until that is allowed. Called while no batch is out. */
+  /**
+   * Drops the next superseded versions, or waits until that is allowed. Called while no batch is
+   * out.
+   */
   drop(survey: Survey, keysMax: number): "continues" | "done" | "declined" {
     const core = this.#core;
     const { state, store } = core;
@@ -160,7 +174,10 @@ export class MakeRoom {
     return "continues";
   }
 
-  /** The disk has no room for the rest of an install. @returns whether the open batch may remove its mark */
+  /**
+   * The disk has no room for the rest of an install.
+   * @returns whether the open batch may remove its mark
+   */
   giveUpInstall(source: VersionVector): boolean {
     this.#refusals = REFUSALS_BEFORE_SURVEY;
     this.#warn(NO_ROOM, {});
@@ -189,7 +206,10 @@ export class MakeRoom {
   }
 }
 
-/** Removes a part of what an install left beyond the clock. Called while no batch is out. @returns whether there is nothing. */
+/**
+ * Removes a part of what an install left beyond the clock. Called while no batch is out.
+ * @returns whether there is nothing.
+ */
 export function clearGivenUpInstall(core: Core, keysMax: number): boolean {
   const { state } = core;
   const { clock, awaited = [] } = state.open;

@@ -1,13 +1,18 @@
 /**
- * Prepares the next part of a transfer of all keys before the peer asks for it. Otherwise, each server waits while the other one works.
+ * Prepares the next part of a transfer of all keys before the peer asks for it. Otherwise, each
+ * server waits while the other one works.
  *
- * A prepared part is sent only if nothing has changed here since, so it is the same as one that is made when the question arrives.
+ * A prepared part is sent only if nothing has changed here since, so it is the same as one that is
+ * made when the question arrives.
  */
 import type { Pull, Pulled } from "@vclock/protocol";
 import type { Core } from "../../state/core.js";
 import type { Cut, Identity } from "../../state/layout/records.js";
 
-/** After a part was prepared in vain, this server is busy with updates: it prepares none for so many questions. */
+/**
+ * After a part was prepared in vain, this server is busy with updates: it prepares none for so many
+ * questions.
+ */
 const QUESTIONS_RESTED = 16;
 
 export class NextAnswer {

@@ -110,7 +110,10 @@ describe("an operation (R-2)", () => {
 });
 
 describe("messages of operations", () => {
-  /** What s1 sends to s2: the dots of each message, `+` where what an operation depends on is left out. */
+  /**
+   * What s1 sends to s2: the dots of each message, `+` where what an operation depends on is left
+   * out.
+   */
   function sent({ world }: Cluster): string[] {
     return world.flights.flatMap(({ message }) =>
       message.type === "operations"

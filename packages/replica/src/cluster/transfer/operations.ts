@@ -1,5 +1,6 @@
 /**
- * Replicates operations: sends those of this server's clients to the others, and applies those of the others in causal order.
+ * Replicates operations: sends those of this server's clients to the others, and applies those of
+ * the others in causal order.
  *
  * @see SPEC.md R-1, R-2
  */
@@ -34,7 +35,10 @@ export class Operations {
     return this.#room.size;
   }
 
-  /** Sends an operation of the open batch to the other servers, with all others of that batch, once it is durable. */
+  /**
+   * Sends an operation of the open batch to the other servers, with all others of that batch, once
+   * it is durable.
+   */
   replicate(operation: Operation): void {
     const { batch } = this.#core.state;
     batch.operations.push(operation);
@@ -69,7 +73,10 @@ export class Operations {
     this.#applyReady();
   }
 
-  /** Drops what a node sent on an earlier connection: its storage may have gone back since, and it can be pulled from. */
+  /**
+   * Drops what a node sent on an earlier connection: its storage may have gone back since, and it
+   * can be pulled from.
+   */
   dropNode(node: NodeId): void {
     this.#room.dropNode(node);
   }
@@ -111,7 +118,8 @@ export class Operations {
     } else if (this.#room.hold(operation)) {
       outbox.event(heldBack(operation, state.open.clock));
     } else {
-      // The sender has all that is missing: pull it now. A part of the message must not wait here, or it could be applied alone.
+      // The sender has all that is missing: pull it now. A part of the message must not wait here,
+      // or it could be applied alone.
       this.#room.dropNode(dot.node);
       member.lead = { clock: deps, sinceMs: nowMs - tuning.graceMs };
     }
@@ -142,7 +150,8 @@ export class Operations {
   }
 
   /**
-   * Splits operations into messages. Dependencies that follow from the operation before are left out.
+   * Splits operations into messages. Dependencies that follow from the operation before are left
+   * out.
    *
    * @param joined those that stay in one message with the operation before
    */

@@ -1,13 +1,18 @@
 /**
- * Containers on their way from disk to disk. The store's record of a version is `[node, counter, tag, bytes]`, and a message has
- * `[[node, counter], [tag, bytes]]`. So the bytes of a container with one version are almost the same.
+ * Containers on their way from disk to disk. The store's record of a version is
+ * `[node, counter, tag, bytes]`, and a message has `[[node, counter], [tag, bytes]]`. So the bytes
+ * of a container with one version are almost the same.
  */
 import type { ContainerReader, ContainerWriter } from "@vclock/protocol";
 import { Table } from "../../state/layout/keyspace.js";
 import type { StorePut } from "../../state/raw-writes.js";
 import { FOUR, NODE_AT, ONE, placesIn } from "../../state/layout/single-version.js";
 
-/** Adds a record to a message. @returns the length of its value; `undefined` if it has several versions, or is unusual: then nothing was added */
+/**
+ * Adds a record to a message.
+ * @returns the length of its value; `undefined` if it has several versions, or is unusual: then
+ *   nothing was added
+ */
 export function addRecord(
   containers: ContainerWriter,
   storeKey: Uint8Array,

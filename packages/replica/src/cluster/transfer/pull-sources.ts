@@ -36,7 +36,8 @@ export class PullSources {
 
   next(): PullSource | undefined {
     const { hasServed, open, durable } = this.#core.state;
-    // A new incarnation asks for everything until what it pulled is on disk: one transfer of that is enough.
+    // A new incarnation asks for everything until what it pulled is on disk: one transfer of that
+    // is enough.
     if (!hasServed && !durable.clock.dominates(open.clock)) return undefined;
     const source = hasServed ? this.#leader() : this.#unconsulted();
     if (source !== undefined) return [source, durable.clock];
@@ -67,8 +68,9 @@ export class PullSources {
   }
 
   /**
-   * Whether a new incarnation has every acknowledged update: it has pulled from N − W + 1 of the others, of which at least one took
-   * part in each. A member that has never served has acknowledged nothing.
+   * Whether a new incarnation has every acknowledged update: it has pulled from N − W + 1 of the
+   * others, of which at least one took part in each. A member that has never served has
+   * acknowledged nothing.
    */
   hasCaughtUp(): boolean {
     const members = this.#members;

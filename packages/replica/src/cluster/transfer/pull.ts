@@ -25,7 +25,10 @@ interface Question {
   readonly untilMs: number;
 }
 
-/** A question or its answer may be lost, so a question is asked up to this many times before another peer is tried. */
+/**
+ * A question or its answer may be lost, so a question is asked up to this many times before another
+ * peer is tried.
+ */
 const TIMES_ASKED_MAX = 3;
 
 /** No answer is waited for longer than this many times `pullTimeoutMs`. */
@@ -101,7 +104,10 @@ export class Pull {
     return true;
   }
 
-  /** Notes what a reply says of the pull. @returns false when it does not answer the present question. */
+  /**
+   * Notes what a reply says of the pull.
+   * @returns false when it does not answer the present question.
+   */
   answered(reply: Pulled): boolean {
     const question = this.#question;
     const askedAtMs = question?.atMs[reply.request - question.request];
@@ -129,17 +135,24 @@ export class Pull {
     this.#isBetweenPasses = true;
   }
 
-  /** Asks for the next part while those before it are written, but never for more than the disk keeps up with. */
+  /**
+   * Asks for the next part while those before it are written, but never for more than the disk
+   * keeps up with.
+   */
   askNext(): void {
     if (this.#question !== undefined) return;
     const { state } = this.#core;
-    // What a pass brings may replace what is still to be written. Within one, a reply may wait while another is written.
+    // What a pass brings may replace what is still to be written. Within one, a reply may wait
+    // while another is written.
     if (this.#isBetweenPasses ? !state.isDurable(this.keptIn) : state.batchIsOut) return;
     this.#isBetweenPasses = false;
     this.#ask([]);
   }
 
-  /** @param before when the same was asked already: each time is given twice as long as the one before */
+  /**
+   * @param before when the same was asked already: each time is given twice as long as the one
+   *   before
+   */
   #ask(before: readonly number[]): void {
     const { outbox, nowMs } = this.#core;
     const request = this.#nextRequest();

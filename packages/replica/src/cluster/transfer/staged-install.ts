@@ -1,6 +1,7 @@
 /**
- * Puts a whole staging area in place. That may take several batches, and until the last of them the containers are no cut. So a
- * durable mark says that it is in progress: meanwhile this server answers nothing, and after a crash it goes on from the staging area alone.
+ * Puts a whole staging area in place. That may take several batches, and until the last of them the
+ * containers are no cut. So a durable mark says that it is in progress: meanwhile this server
+ * answers nothing, and after a crash it goes on from the staging area alone.
  *
  * @see SPEC.md R-4
  */
@@ -54,7 +55,10 @@ export function installPart(core: Core, staging: StagingArea, keysMax: number): 
   return true;
 }
 
-/** The next keys in order: those staged and, when the source listed every key, those that are only here. */
+/**
+ * The next keys in order: those staged and, when the source listed every key, those that are only
+ * here.
+ */
 function nextKeys(
   { store }: Core,
   { source, doneUntil }: InstallMark,
@@ -68,7 +72,8 @@ function nextKeys(
   const absent = local.found.filter(({ key }) => !stagedKeys.has(key));
   const order = (a: Incoming, b: Incoming): number =>
     compareBytes(a.storeKey.subarray(1), b.storeKey.subarray(1));
-  // Where one list was cut off, the other's later keys have to wait, or a staged one would look absent.
+  // Where one list was cut off, the other's later keys have to wait, or a staged one would look
+  // absent.
   return [...staged.found, ...absent]
     .sort(order)
     .filter(

@@ -1,5 +1,6 @@
 /**
- * Where a transfer too large for one batch is collected: on disk, apart from the containers, and no part of what this server holds.
+ * Where a transfer too large for one batch is collected: on disk, apart from the containers, and no
+ * part of what this server holds.
  */
 import type { Dot } from "@vclock/clock";
 import type { CarriedContainer, CarriedDelete, Pulled } from "@vclock/protocol";
@@ -64,7 +65,10 @@ export class StagingArea {
     return this.#core.store.get(textKey(Table.stage, key)) !== undefined;
   }
 
-  /** Removes a part of what is left in it. Called while no batch is out. @returns whether there is nothing. */
+  /**
+   * Removes a part of what is left in it. Called while no batch is out.
+   * @returns whether there is nothing.
+   */
   clear(keysMax: number): boolean {
     // What is still to be written is not in the store yet, where this looks.
     if (this.#core.state.batch.raw.hasNamed) return false;

@@ -6,7 +6,10 @@ import { viewContainers } from "../../state/layout/records.js";
 import { soundRange } from "../../state/salvage.js";
 import type { Store } from "../../store.js";
 
-/** Records are decoded when there are this many bytes of them. What a reply has no room for was decoded in vain. */
+/**
+ * Records are decoded when there are this many bytes of them. What a reply has no room for was
+ * decoded in vain.
+ */
 const BLOCK_BYTES = 16 * 1024;
 
 /** msgpack: an array with a length of four bytes, a text with one of one byte, nil. */
@@ -17,7 +20,8 @@ const NIL = 0xc0;
 const HEAD_BYTES = 5;
 
 /**
- * The keys after one of them, in order, with their containers; `undefined` in place of a damaged one.
+ * The keys after one of them, in order, with their containers; `undefined` in place of a damaged
+ * one.
  *
  * @throws StoreReadError, StoreDamagedError
  */

@@ -1,6 +1,7 @@
 /**
- * Brings what is missing here from a peer that has it: after a lost message, a healed partition, a long absence, or for a new
- * incarnation that has nothing yet. One transfer at a time; `transitions.ts` has the table of its states.
+ * Brings what is missing here from a peer that has it: after a lost message, a healed partition, a
+ * long absence, or for a new incarnation that has nothing yet. One transfer at a time;
+ * `transitions.ts` has the table of its states.
  *
  * @see SPEC.md R-3, R-4
  */
@@ -30,7 +31,10 @@ type State =
   | { readonly type: "staging"; readonly pull: Pull }
   /** This server had nothing: parts go where they belong at once. */
   | { readonly type: "bootstrapping"; readonly pull: Pull; readonly bootstrap: Bootstrap }
-  /** Replies are compared with the containers. The differences go into the survey or, without one, into the staging area. */
+  /**
+   * Replies are compared with the containers. The differences go into the survey or, without one,
+   * into the staging area.
+   */
   | Comparing
   /** The superseded versions that a survey found are dropped, if that is allowed. */
   | { readonly type: "dropping"; readonly survey: Survey }
@@ -76,7 +80,10 @@ export class Transfer {
     return this.#pull?.status;
   }
 
-  /** Whether containers and index are no cut: part of a transfer is in place, or versions were dropped to make room for one. */
+  /**
+   * Whether containers and index are no cut: part of a transfer is in place, or versions were
+   * dropped to make room for one.
+   */
   get isInstalling(): boolean {
     return this.#state.type === "installing" || this.#deps.core.state.open.awaited !== undefined;
   }
@@ -192,7 +199,10 @@ export class Transfer {
     this.#state = next;
   }
 
-  /** A mark on disk says that a whole staging area is being installed; whatever else is there is not whole. */
+  /**
+   * A mark on disk says that a whole staging area is being installed; whatever else is there is not
+   * whole.
+   */
   #stateOnDisk(): State {
     return { type: this.#staging.mark() === undefined ? "cleaning" : "installing" };
   }
@@ -234,7 +244,10 @@ export class Transfer {
     this.askNext();
   }
 
-  /** Compares the next keys of a reply. After the last of them are on disk, asks for more or ends the pull. */
+  /**
+   * Compares the next keys of a reply. After the last of them are on disk, asks for more or ends
+   * the pull.
+   */
   #compare({ pull, survey, comparison }: Comparing): void {
     if (comparison === undefined) return;
     const { core } = this.#deps;

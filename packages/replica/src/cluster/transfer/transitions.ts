@@ -1,5 +1,6 @@
 /**
- * How a transfer goes on: from each state, on each event, the states that may follow. None: the event cannot happen there.
+ * How a transfer goes on: from each state, on each event, the states that may follow. None: the
+ * event cannot happen there.
  *
  * SPEC.md (R-4) has the same table, with a word on each state and event; a test compares the two.
  */

@@ -1,5 +1,6 @@
 /**
- * Operations that arrived before others that they depend on. Bounded: if there is no room for one, it is pulled later.
+ * Operations that arrived before others that they depend on. Bounded: if there is no room for one,
+ * it is pulled later.
  *
  * @see SPEC.md R-2
  */
@@ -52,7 +53,10 @@ export class WaitingRoom {
     return true;
   }
 
-  /** Takes out an operation that may be applied on top of `clock`, or `undefined` when there is none. */
+  /**
+   * Takes out an operation that may be applied on top of `clock`, or `undefined` when there is
+   * none.
+   */
   takeReady(clock: VersionVector): CausalOperation | undefined {
     for (const [node, held] of this.#byNode) {
       const next = held.get(clock.get(node) + 1);

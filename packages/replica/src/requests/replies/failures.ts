@@ -1,5 +1,6 @@
 /**
- * What a client is told when its request fails: what failed and why. `applied` says whether anything was changed.
+ * What a client is told when its request fails: what failed and why. `applied` says whether
+ * anything was changed.
  */
 import type { Dot } from "@vclock/clock";
 import type { ErrorCode } from "@vclock/protocol";
@@ -22,7 +23,10 @@ export function storeFull(server: string): Failure {
   return unapplied("store-full", `the disk of ${server} is full`);
 }
 
-/** For what needs the updates of other servers. Without it, the client would wait for its timeout before it asks one of them. */
+/**
+ * For what needs the updates of other servers. Without it, the client would wait for its timeout
+ * before it asks one of them.
+ */
 export function stuck(server: string): Failure {
   const message = `the disk of ${server} is full, so it lacks updates that other servers have`;
   return unapplied("unavailable", message);

@@ -31,7 +31,10 @@ export function listKeys(core: Core, request: KeysRequest): KeysReply {
   return { type: "keysReply", id: request.id, keys, after, server: core.config.name };
 }
 
-/** One page of the keys that start with `prefix`, with their values. @throws StoreReadError, StoreDamagedError */
+/**
+ * One page of the keys that start with `prefix`, with their values.
+ * @throws StoreReadError, StoreDamagedError
+ */
 export function readPage(
   core: Core,
   prefix: string,
@@ -88,7 +91,10 @@ function* listed(
   }
 }
 
-/** Most keys have one version that cannot expire: only others are decoded. @param record `undefined` if it is damaged */
+/**
+ * Most keys have one version that cannot expire: only others are decoded.
+ * @param record `undefined` if it is damaged
+ */
 function countSiblings(core: Core, key: string, record: Uint8Array | undefined): number {
   if (record === undefined) return countValues(core.state.container(key));
   if (plainTag(record) !== undefined) return 1;

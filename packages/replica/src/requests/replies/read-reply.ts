@@ -58,7 +58,10 @@ export function readReply(
   };
 }
 
-/** Reads each key once, however often the request names it: merging its siblings can take long. @throws ReplyTooLargeError */
+/**
+ * Reads each key once, however often the request names it: merging its siblings can take long.
+ * @throws ReplyTooLargeError
+ */
 function readOthers(
   core: Core,
   keys: readonly string[],

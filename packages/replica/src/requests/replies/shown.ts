@@ -21,7 +21,10 @@ export function shown(
   return presented(core, key, unhidden(core, readable(container)), isUnmerged);
 }
 
-/** The versions that have not expired (SPEC.md R-13). @param spared a version that stays in any case */
+/**
+ * The versions that have not expired (SPEC.md R-13).
+ * @param spared a version that stays in any case
+ */
 export function unhidden(core: Core, container: Container, spared?: Dot): Container {
   return unexpired(container, slowestWallMs(core), spared);
 }
@@ -43,7 +46,10 @@ export function countPresented(core: Core, key: string, container: Container): n
   return count > 1 && canMerge(core.config.mergeRules ?? {}, key, view(container, 0)) ? 1 : count;
 }
 
-/** What a key's versions count towards the size of a page or a batch. A short merged value can stand for long siblings, which all had to be read. */
+/**
+ * What a key's versions count towards the size of a page or a batch. A short merged value can stand
+ * for long siblings, which all had to be read.
+ */
 export function pageBytes(core: Core, key: string, versions: readonly Version[]): number {
   const hasRule = ruleFor(core.config.mergeRules ?? {}, key) !== undefined;
   return bytesOfValues(hasRule ? core.state.durableContainer(key) : versions);

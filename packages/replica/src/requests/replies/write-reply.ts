@@ -52,7 +52,8 @@ export function writeReply(
 }
 
 /**
- * What came of a delete that found nothing. That is a read: neither the answer nor its context may depend on a batch that may still be refused.
+ * What came of a delete that found nothing. That is a read: neither the answer nor its context may
+ * depend on a batch that may still be refused.
  *
  * @param clock the durable clock, as clients see it
  * @returns `undefined` while it would
@@ -77,7 +78,10 @@ export function nothingDeleted(
   return { ...outcome, context: request.context ?? seen, group };
 }
 
-/** What clients see of a key after its change. @param dot of the change, which they see even if its TTL was shorter than the wait for the reply */
+/**
+ * What clients see of a key after its change.
+ * @param dot of the change, which they see even if its TTL was shorter than the wait for the reply
+ */
 function left(
   core: Core,
   request: WriteRequest,

@@ -9,7 +9,10 @@ import { clusterOfOne } from "../config.js";
 import type { PartRange, SiteConfig } from "../io.js";
 import { partOf } from "../part-of.js";
 
-/** Advances the clock of a worker's store over entries that it will never get. @throws StoreError */
+/**
+ * Advances the clock of a worker's store over entries that it will never get.
+ * @throws StoreError
+ */
 export async function skipEntries(
   store: Store,
   config: SiteConfig,
@@ -21,7 +24,10 @@ export async function skipEntries(
   if (batch !== undefined) await store.write(batch);
 }
 
-/** Whether a store has an update or a delete in some parts that is after one clock, and covered by another. */
+/**
+ * Whether a store has an update or a delete in some parts that is after one clock, and covered by
+ * another.
+ */
 export function hasChangesIn(
   store: Store,
   parts: PartRange,

@@ -1,6 +1,6 @@
 /**
- * Decides which requests go into an entry. Requests wait while more are in flight than queued, and then share one. So entries grow
- * with the load, and a lone request never waits.
+ * Decides which requests go into an entry. Requests wait while more are in flight than queued, and
+ * then share one. So entries grow with the load, and a lone request never waits.
  *
  * @see SPEC.md S-10
  */
@@ -65,7 +65,10 @@ export class Batcher {
     return this.#queue.length === 0 ? Number.POSITIVE_INFINITY : this.#sentMs + HOLD_MS;
   }
 
-  /** @param id of an entry that other workers may publish, too. It has no other request, and leaves at once */
+  /**
+   * @param id of an entry that other workers may publish, too. It has no other request, and leaves
+   *   at once
+   */
   add(waiting: WaitingRequest, changes: readonly LogChange[], id?: string): void {
     const write = { waiting, changes, deps: this.#core.state.open.clock };
     if (id === undefined) this.#queue.push(write);
@@ -121,7 +124,10 @@ export class Batcher {
       if (untilMs < nowMs && writes.every(({ waiting }) => waiting.done)) this.forget(id);
   }
 
-  /** A worker that does not know batches would not get them. So each part first gets an empty one, at which that worker stops. */
+  /**
+   * A worker that does not know batches would not get them. So each part first gets an empty one,
+   * at which that worker stops.
+   */
   #fence(): void {
     if (this.#fences.size > 0) return;
     const { nowMs, state, commands } = this.#core;
@@ -160,7 +166,10 @@ export class Batcher {
   }
 }
 
-/** Cuts a queue into entries. A request that is too large for a batch is alone in its entry, so that only this request can fail for it. */
+/**
+ * Cuts a queue into entries. A request that is too large for a batch is alone in its entry, so that
+ * only this request can fail for it.
+ */
 function split(queue: readonly Write[], bytesMax: number): readonly (readonly Write[])[] {
   if (bytesMax === 0) return queue.map((write) => [write]);
   const entries: Write[][] = [];

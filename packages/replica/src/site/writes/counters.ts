@@ -1,8 +1,9 @@
 /**
- * Counters in a site: each increment is a version of its own, which replaces nothing. So workers never have to wait for each other.
+ * Counters in a site: each increment is a version of its own, which replaces nothing. So workers
+ * never have to wait for each other.
  *
- * A *fold* replaces many of them by one with their sum. Two workers may do that at the same time. A fold therefore names what it adds up, and
- * readers count what several parts name once.
+ * A *fold* replaces many of them by one with their sum. Two workers may do that at the same time. A
+ * fold therefore names what it adds up, and readers count what several parts name once.
  *
  * @see SPEC.md S-7
  */
@@ -72,7 +73,8 @@ export function foldOf(
 }
 
 /**
- * What corrects a fold that comes after a delete or an update of some versions that it replaces: a fold of those that are left, in its place.
+ * What corrects a fold that comes after a delete or an update of some versions that it replaces: a
+ * fold of those that are left, in its place.
  *
  * @param dot of the fold
  * @param before the container without the fold

@@ -1,5 +1,6 @@
 /**
- * The updates that a worker has accepted and not applied yet, by key. The limits of a key must leave room for them.
+ * The updates that a worker has accepted and not applied yet, by key. The limits of a key must
+ * leave room for them.
  *
  * @see SPEC.md S-4
  */
@@ -43,7 +44,10 @@ export class InFlight {
     return this.#loads.get(key)?.updates ?? 0;
   }
 
-  /** Whether the limits of a key may leave no room for a change once the updates in flight have come back. */
+  /**
+   * Whether the limits of a key may leave no room for a change once the updates in flight have come
+   * back.
+   */
   mayCrowdOut({ key, value, context }: LogChange, before: Container, tuning: Tuning): boolean {
     const load = this.#loads.get(key);
     if (load === undefined || value === undefined) return false;

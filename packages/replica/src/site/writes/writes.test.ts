@@ -1,4 +1,7 @@
-/** SPEC.md S-4: when updates and deletes are answered, and what clients learn if they are not carried out. */
+/**
+ * SPEC.md S-4: when updates and deletes are answered, and what clients learn if they are not
+ * carried out.
+ */
 import { CausalContext } from "@vclock/clock";
 import type { ClientRequest } from "@vclock/protocol";
 import { describe, expect, it } from "vitest";

@@ -1,5 +1,6 @@
 /**
- * Updates and deletes: published to the site's log, and answered when they come back and are on disk here.
+ * Updates and deletes: published to the site's log, and answered when they come back and are on
+ * disk here.
  *
  * @see SPEC.md S-4
  */
@@ -37,7 +38,10 @@ import { counterAfter, dotOfChange } from "../sequence.js";
 
 /** For entries that no client waits for. */
 const UPKEEP_MS = 10_000;
-/** In flight for one counter. Each is a version until the next fold, and applying one takes time for every version. */
+/**
+ * In flight for one counter. Each is a version until the next fold, and applying one takes time for
+ * every version.
+ */
 const INCREMENTS_MAX = 24;
 /** Before the oldest dot that a fold replaces, in the id of its entry. */
 const FOLD = "fold ";
@@ -87,7 +91,8 @@ export class SiteWrites implements Publisher {
    * Carries out an update or delete.
    *
    * @param isFresh whether this worker has what the site's log had when the request arrived
-   * @returns false if the outcome depends on that: for a retry, a repeat, a kept TTL, and a delete that finds nothing here
+   * @returns false if the outcome depends on that: for a retry, a repeat, a kept TTL, and a delete
+   *   that finds nothing here
    */
   write(waiting: WaitingRequest, request: WriteRequest, isFresh: boolean): boolean {
     const { config } = this.#core;
@@ -119,7 +124,8 @@ export class SiteWrites implements Publisher {
   }
 
   /**
-   * Publishes a change that no client waits for. Other workers may publish the same: the log keeps the first.
+   * Publishes a change that no client waits for. Other workers may publish the same: the log keeps
+   * the first.
    *
    * @param done called when it is about to be applied, or was not published
    * @returns whether it is new here
@@ -196,7 +202,10 @@ export class SiteWrites implements Publisher {
     this.#unconfirmed = [];
   }
 
-  /** All workers of the part find the same, and the log keeps the first correction. One that catches up leaves it to them. */
+  /**
+   * All workers of the part find the same, and the log keeps the first correction. One that catches
+   * up leaves it to them.
+   */
   #checkFold(change: LogChange, dot: Dot): void {
     const { state, phase } = this.#core;
     if (phase !== "serving") return;
@@ -210,7 +219,10 @@ export class SiteWrites implements Publisher {
     done?.();
   }
 
-  /** @returns `undefined` if the request is a repeat, has failed, or waits for an entry of its writer */
+  /**
+   * @returns `undefined` if the request is a repeat, has failed, or waits for an entry of its
+   *   writer
+   */
   #newReceipt(
     waiting: WaitingRequest,
     request: WriteRequest,
@@ -320,7 +332,8 @@ export class SiteWrites implements Publisher {
 /** @param outcome of each change of the request */
 function coordinatedOf({ add, others }: UpdateRequest, outcome: readonly Applied[]): Coordinated {
   const first = outcome[0] as Applied;
-  // The reply shows the sum, so its context covers all of it: an update with this context replaces the counter.
+  // The reply shows the sum, so its context covers all of it: an update with this context replaces
+  // the counter.
   if (add !== undefined) return { ...first, context: contextOf(first.container) };
   if (others === undefined) return first;
   const dot = outcome.findLast((each) => each.dot !== undefined)?.dot;
@@ -333,7 +346,10 @@ function withReceipt({ changes, found }: Plan, { key, value, context }: NewRecei
   return [...changes, { key, value: value(distances), context }];
 }
 
-/** @returns `undefined` if the log has kept the entry of a different request with this writer and number */
+/**
+ * @returns `undefined` if the log has kept the entry of a different request with this writer and
+ *   number
+ */
 function coordinatedOnce(
   request: UpdateRequest,
   outcome: readonly Applied[],

@@ -1,14 +1,18 @@
 /**
  * Writes a container as the store has it: a msgpack array of its versions. `records.ts` reads it.
  *
- * Spelt out, since every update and every key of a transfer needs one: `pack` takes several times as long.
+ * Spelt out, since every update and every key of a transfer needs one: `pack` takes several times
+ * as long.
  */
 import type { NodeId } from "@vclock/clock";
 import { type CarriedVersion, pack } from "@vclock/protocol";
 import { MISSING } from "../container.js";
 import { sharedBytes } from "./shared-bytes.js";
 
-/** The first bytes of msgpack's short arrays, and of binary data and integers whose size takes one byte. */
+/**
+ * The first bytes of msgpack's short arrays, and of binary data and integers whose size takes one
+ * byte.
+ */
 const ARRAY = 0x90;
 export const BIN8 = 0xc4;
 export const UINT8 = 0xcc;

@@ -1,4 +1,7 @@
-/** These tests fail when something new can be stored. Give it the next number in `format.ts`, and a sample here. */
+/**
+ * These tests fail when something new can be stored. Give it the next number in `format.ts`, and a
+ * sample here.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { nodeId } from "@vclock/clock";

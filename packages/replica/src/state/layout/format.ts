@@ -1,6 +1,7 @@
 /**
- * The format number of each kind of stored data. A store has the highest number of anything that was ever written to it, so a
- * release that would misread its data refuses it, and any other release still opens it.
+ * The format number of each kind of stored data. A store has the highest number of anything that
+ * was ever written to it, so a release that would misread its data refuses it, and any other
+ * release still opens it.
  *
  * A new kind of data gets the next number, and so does a new encoding that a release would misread.
  */
@@ -26,7 +27,10 @@ export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
   part: 2,
 };
 
-/** The record of a worker's store whose logs have batches. A release that continued from this store would skip them. */
+/**
+ * The record of a worker's store whose logs have batches. A release that continued from this store
+ * would skip them.
+ */
 export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
 const BATCHES_FORMAT = 3;
 
@@ -53,10 +57,12 @@ const formatOfTable = new Map<number | undefined, number>(
 );
 
 /**
- * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for the record that a worker's logs have
- * batches, 4 for stamped values, 5 for receipts, otherwise 1. Accepts any bytes.
+ * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for
+ * the record that a worker's logs have batches, 4 for stamped values, 5 for receipts, otherwise 1.
+ * Accepts any bytes.
  *
- * A durable store records the number before it writes the pair, and refuses to open with a number above {@link FORMAT_MAX}.
+ * A durable store records the number before it writes the pair, and refuses to open with a number
+ * above {@link FORMAT_MAX}.
  */
 export function formatOf(key: Uint8Array, record: Uint8Array): number {
   const table = key[0];

@@ -11,7 +11,8 @@ export interface IndexEntry {
 }
 
 /**
- * The next index entries of a node, of live versions and remembered deletes, in order of their counters.
+ * The next index entries of a node, of live versions and remembered deletes, in order of their
+ * counters.
  *
  * @param forgotten deletes of the same range that the index lacks
  * @param take how many to read of each kind. A shorter result has all entries of the range

@@ -11,7 +11,8 @@
  * | `stageDeletes` | dot | user's key |
  * | `meta` | a name | one record |
  *
- * A dot is its node id in UTF-8, a zero byte, and its counter in eight bytes, so that a node's dots lie together in order.
+ * A dot is its node id in UTF-8, a zero byte, and its counter in eight bytes, so that a node's dots
+ * lie together in order.
  */
 import type { Dot, NodeId } from "@vclock/clock";
 import { compareBytes } from "../../compare-bytes.js";
@@ -39,7 +40,10 @@ export const Table = {
 } as const;
 export type Table = (typeof Table)[keyof typeof Table];
 
-/** The names of two records: a staging area is being installed; a bootstrap transfer is not whole yet. */
+/**
+ * The names of two records: a staging area is being installed; a bootstrap transfer is not whole
+ * yet.
+ */
 export const INSTALL_MARK = "applying";
 export const BOOTSTRAP_MARK = "filling";
 
@@ -95,7 +99,9 @@ export function dotRange(table: Table, node: NodeId, after: number, until: numbe
   return { from: nodeKey(table, node, after + 1), to: nodeKey(table, node, until + 1) };
 }
 
-/** The store's key for a value that expires: like that of a dot, with the time before the counter. */
+/**
+ * The store's key for a value that expires: like that of a dot, with the time before the counter.
+ */
 export function expiryKey({ node, counter }: Dot, atMs: number): Uint8Array {
   const time = nodeKey(Table.expiries, node, atMs);
   const key = new Uint8Array(time.length + COUNTER_BYTES);
@@ -169,7 +175,9 @@ function nodeKey(table: Table, node: NodeId, counter: number): Uint8Array {
   return key;
 }
 
-/** The encoder is faster for longer texts only: a call costs as much as this many characters here. */
+/**
+ * The encoder is faster for longer texts only: a call costs as much as this many characters here.
+ */
 const SHORT_TEXT_MAX = 64;
 
 /** A text in UTF-8, after `room` free bytes. */
@@ -199,7 +207,10 @@ function prefixed(table: Table, bytes: Uint8Array, zeros: number): Uint8Array {
   return key;
 }
 
-/** The smallest byte string above all that start with `bytes`. Their first byte names a table, and is not 0xff. */
+/**
+ * The smallest byte string above all that start with `bytes`. Their first byte names a table, and
+ * is not 0xff.
+ */
 function successor(bytes: Uint8Array): Uint8Array {
   let length = bytes.length;
   while (bytes[length - 1] === 0xff) length--;

@@ -1,5 +1,6 @@
 /**
- * The records in the store, as bytes. Each is one msgpack array. Anything else means that the store is damaged.
+ * The records in the store, as bytes. Each is one msgpack array. Anything else means that the store
+ * is damaged.
  */
 import { type Dot, type NodeId, nodeId, VersionVector } from "@vclock/clock";
 import {
@@ -15,9 +16,15 @@ import { singleVersion } from "./single-version.js";
 import { StoreDamagedError } from "../../errors.js";
 import type { MergeRule, MergeRules } from "../../values/merge-rules.js";
 
-/** The layout of the records in the table `meta`. A newer one is rejected. `format.ts` numbers the kinds of data. */
+/**
+ * The layout of the records in the table `meta`. A newer one is rejected. `format.ts` numbers the
+ * kinds of data.
+ */
 export const FORMAT = 1;
-/** The format of a cut with an awaited clock. A release that ignored that clock would serve incomplete containers. */
+/**
+ * The format of a cut with an awaited clock. A release that ignored that clock would serve
+ * incomplete containers.
+ */
 const AWAITING_FORMAT = 2;
 
 /** The part of a replica's state that changes with every operation. */
@@ -37,7 +44,10 @@ export interface Cut {
   readonly merged: number;
   /** The rules that `merged` is counted by. */
   readonly mergeRules: MergeRules;
-  /** The awaited clock: until `clock` covers it, the containers may lack versions that are superseded at it. */
+  /**
+   * The awaited clock: until `clock` covers it, the containers may lack versions that are
+   * superseded at it.
+   */
   readonly awaited?: VersionVector | undefined;
 }
 
@@ -85,9 +95,11 @@ export function decodeContainer(bytes: Uint8Array): Version[] {
 }
 
 /**
- * Many keys and their containers, one after the other. Decoding them one by one takes several times as long.
+ * Many keys and their containers, one after the other. Decoding them one by one takes several times
+ * as long.
  *
- * @returns views on `bytes`, which are the caller's to keep; `undefined` in place of a container that is nil
+ * @returns views on `bytes`, which are the caller's to keep; `undefined` in place of a container
+ *   that is nil
  */
 export function viewContainers(
   bytes: Uint8Array,
@@ -105,7 +117,10 @@ export function countVersions(bytes: Uint8Array): number {
   return (head & 0xf0) === 0x90 ? head & 0x0f : decodeContainer(bytes).length;
 }
 
-/** A container as it travels: values that the receiver has may be left out. The bytes of its values are copies. */
+/**
+ * A container as it travels: values that the receiver has may be left out. The bytes of its values
+ * are copies.
+ */
 export function decodeCarried(bytes: Uint8Array): CarriedVersion[] {
   return viewCarried(bytes).map(({ dot, value }) => {
     if (value === undefined) return { dot, value };

@@ -1,4 +1,7 @@
-/** Small arrays of bytes that share blocks: an array with a buffer of its own takes several times as long, and more memory. */
+/**
+ * Small arrays of bytes that share blocks: an array with a buffer of its own takes several times as
+ * long, and more memory.
+ */
 
 /** How many arrays a block has at least. */
 const ARRAYS_MIN = 8;

@@ -6,7 +6,10 @@ import { encodeContainer } from "./container-record.js";
 import { decodeCarried } from "./records.js";
 import { singleVersion } from "./single-version.js";
 
-/** Around the places where msgpack takes another byte. All ids have the same end, and so the same place in the table. */
+/**
+ * Around the places where msgpack takes another byte. All ids have the same end, and so the same
+ * place in the table.
+ */
 const usual: fc.Arbitrary<Version> = fc.record({
   dot: fc.record({
     node: fc.constantFrom("s1~ab", "s2~ab", "é~ab", `${"s".repeat(28)}~ab`).map(nodeId),

@@ -1,7 +1,9 @@
 /**
- * Reads the usual record of a container: one version, `[[node, counter, tag, bytes]]` in msgpack. `records.ts` reads all others.
+ * Reads the usual record of a container: one version, `[[node, counter, tag, bytes]]` in msgpack.
+ * `records.ts` reads all others.
  *
- * Spelt out, since every update reads the container that it replaces: `unpack` takes several times as long.
+ * Spelt out, since every update reads the container that it replaces: `unpack` takes several times
+ * as long.
  */
 import { type NodeId, nodeId } from "@vclock/clock";
 import type { Version } from "@vclock/protocol";
@@ -57,7 +59,10 @@ export function singleVersion(record: Uint8Array): Version | undefined {
   };
 }
 
-/** The tag of a record with one version, whose value servers do not interpret; `undefined` for any other. Copies nothing. */
+/**
+ * The tag of a record with one version, whose value servers do not interpret; `undefined` for any
+ * other. Copies nothing.
+ */
 export function plainTag(record: Uint8Array): number | undefined {
   const places = placesIn(record);
   const tag = places && integer(record, places.tagAt);
@@ -86,7 +91,9 @@ function unsigned(record: Uint8Array, start: number, end: number): number {
   return value;
 }
 
-/** Recently read node ids, by their last bytes, which are random: a few ids are part of all dots. */
+/**
+ * Recently read node ids, by their last bytes, which are random: a few ids are part of all dots.
+ */
 const ids: (NodeId | undefined)[] = Array.from({ length: 256 }, () => undefined);
 /** Their bytes, as in records: after one that has the length. */
 const idBytes = new Uint8Array((1 + TEXT_BYTES_MAX) * ids.length);

@@ -1,4 +1,7 @@
-/** Wraps the real replica and changes its inputs, its outputs or its store. The replica itself is not changed. */
+/**
+ * Wraps the real replica and changes its inputs, its outputs or its store. The replica itself is
+ * not changed.
+ */
 import type { ClientReply, ClientRequest, PeerMessage, ServerStatus } from "@vclock/protocol";
 import {
   type Batch,
@@ -17,11 +20,16 @@ export interface Site {
   readonly disk: SimulatedDisk;
 }
 
-/** The changes, in the order in which they apply. Without a function, everything passes unchanged. */
+/**
+ * The changes, in the order in which they apply. Without a function, everything passes unchanged.
+ */
 export interface Changes {
   /** Replaces an input with any number of inputs, before all other changes. */
   readonly input?: (input: Input, nowMs: number) => readonly Input[];
-  /** A client's request, at the server that gets it from the client and at the one to which it is forwarded. */
+  /**
+   * A client's request, at the server that gets it from the client and at the one to which it is
+   * forwarded.
+   */
   readonly request?: (request: ClientRequest) => ClientRequest;
   readonly arriving?: (message: PeerMessage, peer: string) => PeerMessage | undefined;
   /** The effects of a step, before the changes below. */
@@ -33,7 +41,10 @@ export interface Changes {
   readonly status?: (status: ServerStatus) => ServerStatus;
 }
 
-/** A system whose replicas have these changes. The closure of `changes` keeps the state of a process. */
+/**
+ * A system whose replicas have these changes. The closure of `changes` keeps the state of a
+ * process.
+ */
 export function broken(changes: (site: Site) => Changes): System {
   return {
     dataTypes: true,

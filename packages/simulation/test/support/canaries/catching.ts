@@ -35,7 +35,10 @@ function isIntact(look: Look, seed: number, actions: number): boolean {
 const ACTIONS = 500;
 const SEEDS_MAX = 300;
 
-/** The first seed, from a known one on, that shows a fault of the system, but none of the real replica. */
+/**
+ * The first seed, from a known one on, that shows a fault of the system, but none of the real
+ * replica.
+ */
 export function firstCaught(system: System, look: Look, known: Seed): number | undefined {
   const [from, actions] =
     typeof known === "number" ? [known, ACTIONS] : [known.rare, ACTIONS_DEFAULT];

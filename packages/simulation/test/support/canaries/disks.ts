@@ -1,4 +1,7 @@
-/** Disks that are not atomic or not durable, and replicas that write or read them incorrectly (I-1, I-4, I-9, I-10, P-6). */
+/**
+ * Disks that are not atomic or not durable, and replicas that write or read them incorrectly (I-1,
+ * I-4, I-9, I-10, P-6).
+ */
 import { pack, type Plain, unpack } from "@vclock/protocol";
 import { type Batch, type Effects, type Input, Replica } from "@vclock/replica";
 import { SimulatedDisk } from "../../../src/cluster/disk.js";

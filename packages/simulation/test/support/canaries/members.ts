@@ -78,7 +78,10 @@ export const FINALISED_DROPPED: System = broken((site) => ({
   },
 }));
 
-/** Leaves an id out of answers once it was finalised, even if an old disk brings back more of its operations. */
+/**
+ * Leaves an id out of answers once it was finalised, even if an old disk brings back more of its
+ * operations.
+ */
 export const FINALISED_FOR_GOOD: System = broken((site) => {
   const finals = new Map<string, number>();
   return {
@@ -97,7 +100,9 @@ function withoutFinalised({ disk }: Site, clock: VersionVector): VersionVector {
   return clock.filter((node) => finalised.get(node) === 0);
 }
 
-/** If a context has operations that only a lost disk had, drops them instead of answering `lost`. */
+/**
+ * If a context has operations that only a lost disk had, drops them instead of answering `lost`.
+ */
 export const LOSS_IGNORED: System = broken((site) => ({
   request: (request) => {
     if (!("context" in request) || request.context === undefined) return request;

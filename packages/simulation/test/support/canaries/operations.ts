@@ -1,4 +1,7 @@
-/** Mistakes with replicated operations: their order, what they supersede, and their values. */
+/**
+ * Mistakes with replicated operations: their order, what they supersede, and their values (R-1,
+ * R-2).
+ */
 import { type Dot, VersionVector } from "@vclock/clock";
 import type { Operation, PeerMessage } from "@vclock/protocol";
 import type { System } from "../../../src/system.js";

@@ -1,4 +1,7 @@
-/** Mistakes in requests for missing data, in their answers, and in the installation of a transfer. */
+/**
+ * Mistakes in requests for missing data, in their answers, and in the installation of a transfer
+ * (R-3, R-4).
+ */
 import { dotsEqual, VersionVector } from "@vclock/clock";
 import type { CarriedContainer, PeerMessage, Pull, Pulled } from "@vclock/protocol";
 import type { System } from "../../../src/system.js";
@@ -126,7 +129,10 @@ export const STALE_REPLIES: System = broken(() => {
   };
 });
 
-/** Sees the staging area only during an installation, so it never clears what an abandoned transfer left there. */
+/**
+ * Sees the staging area only during an installation, so it never clears what an abandoned transfer
+ * left there.
+ */
 export const STAGING_KEPT: System = opened(({ disk }) => ({
   store: showing(disk, {
     range: (range) => {
@@ -144,7 +150,10 @@ export const INSTALL_FORGOTTEN: System = opened(({ disk }) => ({
   }),
 }));
 
-/** Does not see the parts that an unfinished bootstrap transfer wrote in place, so it never removes them. */
+/**
+ * Does not see the parts that an unfinished bootstrap transfer wrote in place, so it never removes
+ * them.
+ */
 export const BOOTSTRAP_KEPT: System = opened(({ disk }) => ({
   store: showing(disk, {
     range: (range) => {

@@ -66,7 +66,10 @@ export const NEWEST_CLOCK_HEARD: System = broken(() => {
   };
 });
 
-/** Caches its last answer for a key. Only writes of its own clients clear it, not those of other servers. */
+/**
+ * Caches its last answer for a key. Only writes of its own clients clear it, not those of other
+ * servers.
+ */
 export const READ_CACHE: System = broken(() => {
   const cache = new Map<string, readonly Version[]>();
   const keys = new Map<number, string>();

@@ -1,4 +1,7 @@
-/** Requests with their context, session or level changed, or processed twice (R-1, P-2, P-4, P-5, P-6, P-7). */
+/**
+ * Requests with their context, session or level changed, or processed twice (R-1, P-2, P-4, P-5,
+ * P-6, P-7).
+ */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import type { ClientRequest } from "@vclock/protocol";
 import type { Input } from "@vclock/replica";

@@ -282,7 +282,9 @@ export const OLD_SNAPSHOTS_IGNORED: SiteSystem = {
     ),
 };
 
-/** Trims a log as soon as each part has a snapshot beyond an entry, although other sites lack it. */
+/**
+ * Trims a log as soon as each part has a snapshot beyond an entry, although other sites lack it.
+ */
 export const OTHER_SITES_IGNORED: SiteSystem = {
   ...SITE_REPLICA,
   removable: (log, holders) => {

@@ -1,4 +1,7 @@
-/** The tables of a replica's store. The first byte of a key names its table, as in `keyspace.ts` of the replica. */
+/**
+ * The tables of a replica's store. The first byte of a key names its table, as in `keyspace.ts` of
+ * the replica.
+ */
 const TABLES = {
   c: "containers",
   d: "deletes",
