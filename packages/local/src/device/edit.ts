@@ -66,6 +66,9 @@ function increment(draft: Draft, change: Change): CausalContext {
   return change.context.add(localDot(draft.meta, change));
 }
 
+/** Prepares a state that is stored again after an eviction, and may be older than the lost one. */
+export function restored(_draft: Draft): void {}
+
 /**
  * Takes over the unconfirmed changes of a state whose storage was evicted, and that another tab has
  * recreated.

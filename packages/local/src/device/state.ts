@@ -151,6 +151,8 @@ export class State {
 export class Draft implements Patch {
   meta: Meta;
   readonly rows: Map<string, Row> = new Map();
+  /** Whether its entry should replace all earlier ones, so that removed data leaves the storage. */
+  purges = false;
 
   constructor(readonly base: State) {
     this.meta = base.meta;

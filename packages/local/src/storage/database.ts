@@ -5,7 +5,7 @@
  * @see SPEC.md D-8
  */
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
-import { adopt } from "../device/edit.js";
+import { adopt, restored } from "../device/edit.js";
 import { Draft, firstMeta, State } from "../device/state.js";
 import { decodeEntry, encodeEntry, type Entry } from "./entry.js";
 import type { DeviceStorage } from "./storage.js";
@@ -17,7 +17,15 @@ export interface DatabaseEvents {
   /** @param isOwn whether this tab wrote the entry */
   changed(keys: readonly string[], isOwn: boolean): void;
   evicted(): void;
+  /** The state in memory was replaced by one that may be older. */
+  rewound?(): void;
 }
+
+/**
+ * What happens to a step if the storage is full. An `edit` is refused. A step that should `free`
+ * room may use the reserve. A `sync` step stays in memory until an entry fits.
+ */
+export type StepKind = "edit" | "free" | "sync";
 
 interface Task {
   /** Changes nothing if it throws. @returns settles the caller's promise */
@@ -32,6 +40,8 @@ export function randomId(): string {
 
 export class Database {
   state: State = new State(firstMeta(randomId()));
+  /** Whether some steps are only in memory. */
+  isFull = false;
   readonly #storage: DeviceStorage;
   readonly #events: DatabaseEvents;
   readonly #tasks: Task[] = [];
@@ -59,7 +69,7 @@ export class Database {
    * Runs a step of the state machine, and resolves when its changes are stored. Steps that wait
    * together share an entry.
    */
-  run<R>(step: (draft: Draft) => R): Promise<R> {
+  run<R>(step: (draft: Draft) => R, _kind: StepKind = "edit"): Promise<R> {
     return new Promise((resolve, fail) => {
       if (this.#isClosed) throw new ClosedError("The local copy is closed");
       const task = (draft: Draft): (() => void) => {
@@ -92,6 +102,7 @@ export class Database {
       for (;;) {
         const isEmpty = this.#isStale && (await this.#load());
         const draft = new Draft(this.state);
+        if (isEmpty && this.#origin !== 0) restored(draft);
         for (const orphan of this.#orphans) adopt(draft, orphan);
         const outcomes = tasks.map(({ step }) => step(draft));
         if ((isEmpty || draft.isChanged) && !(await this.#store(draft, isEmpty))) continue;
@@ -110,7 +121,7 @@ export class Database {
     const last = await this.#storage.last();
     if (last === 0 || last === this.#position) return last === 0;
     for (const bytes of await this.#storage.read(last > this.#position ? this.#position : 0)) {
-      const entry = decodeEntry(bytes);
+      const entry = decodeEntry(bytes, this.state.meta);
       if (entry.origin === this.#origin && entry.position === this.#position + 1) {
         this.#apply(entry, bytes, [...entry.rows.keys()], false);
         continue;
@@ -129,17 +140,17 @@ export class Database {
   }
 
   /** @returns whether the entry was added */
-  async #store({ meta, rows }: Draft, isEmpty: boolean): Promise<boolean> {
+  async #store({ meta, rows, purges }: Draft, isEmpty: boolean): Promise<boolean> {
     const isEvicted = isEmpty && this.#origin !== 0;
     const origin = isEmpty ? 1 + Number.parseInt(randomId().slice(0, 10), 32) : this.#origin;
     const [after, position] = isEmpty ? [0, origin] : [this.#position, this.#position + 1];
     const { first, later } = this.#bytes;
     const isLarge = rows.size > this.state.rows.size;
-    const replaces = isEmpty || isLarge || later > Math.max(first, COMPACT_BYTES);
+    const replaces = isEmpty || purges || isLarge || later > Math.max(first, COMPACT_BYTES);
     const others = replaces ? new Map(this.state.rows) : undefined;
     for (const key of rows.keys()) others?.delete(key);
     const entry = { origin, position, meta, rows, others };
-    const bytes = encodeEntry(entry);
+    const bytes = encodeEntry(entry, this.state.meta);
     if (!(await this.#storage.append({ after, position, bytes, replaces }))) {
       this.#isStale = true;
       return false;

@@ -20,7 +20,8 @@ export interface Entry extends Patch {
   readonly others: ReadonlyMap<string, Row> | undefined;
 }
 
-export function encodeEntry(entry: Entry): Uint8Array {
+/** @param _before the meta that is stored before the entry */
+export function encodeEntry(entry: Entry, _before: Meta): Uint8Array {
   const meta = { ...entry.meta, clock: entry.meta.clock.toBytes() };
   const list = (rows: ReadonlyMap<string, Row>): unknown[] =>
     Array.from(rows, ([key, row]) => [key, withContexts(row, (context) => context.toBytes())]);
@@ -29,7 +30,7 @@ export function encodeEntry(entry: Entry): Uint8Array {
 }
 
 /** @throws if the bytes are damaged, or of a later release */
-export function decodeEntry(bytes: Uint8Array): Entry {
+export function decodeEntry(bytes: Uint8Array, _before: Meta): Entry {
   const entry = unpackValue(bytes) as Entry & { readonly format: unknown };
   if (entry.format !== FORMAT)
     throw new Error(`its data has format ${String(entry.format)}, which needs a later release`);
