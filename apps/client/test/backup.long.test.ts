@@ -174,6 +174,35 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     server.close();
   });
 
+  it("saves a format that it does not know, and says so", async () => {
+    const known = Buffer.from(await (await fetch(`${cluster.page}v1/backup`)).arrayBuffer());
+    const newer = known.toString("latin1").replace(/"version":\d+/, '"version":99');
+    const bodies = [newer.slice(0, -1), newer, newer];
+    const server = createServer((_, response) => {
+      response.writeHead(200, { "vclock-server": "s1" }).end(bodies.shift(), "latin1");
+    });
+    await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+    onTestFinished(() => void server.close());
+    const { port } = server.address() as AddressInfo;
+    const backUp = (dir: string, ...flags: string[]) =>
+      runCommand(["backup", dir, "--admin-ports", `${port}`, ...flags], {
+        VC_SERVERS: "s1=127.0.0.1:1",
+      });
+    const dir = join(backups, "newer");
+    expect((await backUp(dir)).stderr).toContain("the copy was cut off");
+    const saved = await backUp(dir);
+    expect(saved.stderr).toContain("could not verify it: it does not know format 99");
+    expect(saved.code).toBe(0);
+    const { stdout } = await backUp(join(backups, "newer-json"), "--json");
+    expect(JSON.parse(stdout)).toMatchObject({ unknownFormat: 99 });
+
+    const [free = ""] = await freePorts(1);
+    const data = ["--data", join(backups, "newer-data"), "--ports", free];
+    const restored = await runCommand(["restore", dir, ...data]);
+    expect(restored.stderr).toContain("format 99");
+    expect(restored.code).toBe(1);
+  });
+
   it.each([
     ["SIGKILL", null, true],
     ["SIGINT", 130, false],

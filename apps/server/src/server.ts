@@ -10,6 +10,7 @@ import { Clients } from "./clients/clients.js";
 import { Complaints } from "./telemetry/complaints.js";
 import { messageOf, ServerError, ServerStoppedError } from "./errors.js";
 import type { Self } from "./net/handshake.js";
+import { describeFormat } from "./incarnation/formats.js";
 import { Incarnations } from "./incarnation/incarnation.js";
 import { Listener } from "./net/listener.js";
 import type { Log } from "./telemetry/log.js";
@@ -92,6 +93,7 @@ export class Server {
     const put = (input: Input) => this.#incarnations.current?.front.put(input);
     const { name, limits, tuning, members } = settings;
     const site = () => this.#incarnations.current?.describeSite?.();
+    const format = () => describeFormat(settings, this.#incarnations.current?.store);
     const skewsMs = () => this.#incarnations.current?.skewsMs?.() ?? this.#wallClocks.skewsMs();
     this.#metrics = new Metrics({
       skewsMs,
@@ -137,6 +139,7 @@ export class Server {
       access,
       valueBytesMax: tuning.valueBytesMax,
       site,
+      format,
       admission,
     });
     this.#wallClocks = new WallClocks(settings, trust, log);
@@ -171,6 +174,7 @@ export class Server {
         admission,
         status,
         site,
+        format,
         skewsMs,
         wallClock: () => this.#wallClocks.report(),
         workers: () => this.#incarnations.current?.askWorkers?.(),
@@ -388,9 +392,10 @@ export class Server {
   }
 
   #self(): Self {
-    const { cluster, name, members } = this.#settings;
+    const { cluster, name, holdFormat } = this.#settings;
+    const members = this.#settings.members.map((member) => member.name);
     const { node, run, parts } = this.#incarnations.opened;
-    return { cluster, name, members: members.map((member) => member.name), node, run, parts };
+    return { cluster, name, members, node, run, parts, holdFormat };
   }
 }
 

@@ -10,6 +10,7 @@ import {
   UnsupportedVersionError,
 } from "@vclock/protocol";
 import { CAPABILITIES, withDetail } from "@vclock/protocol/internal";
+import { FORMAT_MAX } from "@vclock/replica/inspect";
 import { expect, it } from "vitest";
 import { defaults, TestClient, valueOf } from "./support/client.js";
 import { TestCluster, startMember, localMembers } from "./support/cluster.js";
@@ -17,7 +18,7 @@ import { serverHello, FakeListener, say, GREET } from "./support/fake-peer.js";
 import { RawConnection } from "./support/raw-connection.js";
 import { waitFor } from "./support/wait-for.js";
 
-const LISTED = [...CAPABILITIES, "patches"];
+const LISTED = [...CAPABILITIES, "patches", "formats", `format-${FORMAT_MAX}`];
 
 /** Connects as a client of this release. */
 async function listing(port: number, capabilities: readonly string[]) {

@@ -38,10 +38,11 @@ export interface ReplicaConfig {
    */
   readonly mergeRules?: MergeRules | undefined;
   /**
-   * Whether new versions get a time and a user, once all members have listed the capability
-   * `stamps`. Default false.
+   * Whether new versions get a time and a user, once all members accept stamps. Default false.
    */
   readonly stamps?: boolean | undefined;
+  /** The newest format of stored data to write (SPEC.md R-19). Default: all that it knows. */
+  readonly holdFormat?: number | undefined;
   /**
    * Whether each step reports what it did, in `Effects.events`. Costs an object for each operation.
    */

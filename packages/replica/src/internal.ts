@@ -1,8 +1,11 @@
 /** What our other packages share with this one. Not part of the API. */
+export { formatCapability } from "./cluster/members/member-formats.js";
 export { Filling, storeRecords } from "./site/fill.js";
 export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/stamps.js";
 export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-entries.js";
 export { removable } from "./site/trimming/removable.js";
+export { lowestLimit } from "./state/format-limit.js";
+export { FORMATS } from "./state/layout/format.js";
 export { ALL_RULES } from "./values/merge-rules.js";
 export { bare, timeOf } from "./values/stamp.js";

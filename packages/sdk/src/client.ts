@@ -138,6 +138,8 @@ export type ServerReport =
       readonly site?: string | undefined;
       /** Its version and capabilities. @internal */
       readonly release?: string | undefined;
+      /** The formats of its data, in JSON. @internal */
+      readonly format?: string | undefined;
     }
   | { readonly type: "down"; readonly server: ServerInfo; readonly error: VclockError };
 

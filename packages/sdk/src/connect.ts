@@ -126,11 +126,11 @@ class PooledClient extends RoutedAccess implements Client {
   async #report(index: number, options: RequestOptions): Promise<ServerReport> {
     const endpoint = this.shared.pool.find(index);
     try {
-      const { status, site, release } = await this.at(index).route.call(
+      const { status, site, release, format } = await this.at(index).route.call(
         statusPlan,
         this.budget(options),
       );
-      return { type: "up", server: endpoint.info, status, site, release };
+      return { type: "up", server: endpoint.info, status, site, release, format };
     } catch (error) {
       if (!(error instanceof VclockError)) throw error;
       return { type: "down", server: endpoint.info, error };

@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-export { loadCopy } from "./copy/load.js";
+export { loadAnyCopy, loadCopy } from "./copy/load.js";
 export {
   CopyError,
   DirectoryDamagedError,

@@ -28,22 +28,29 @@ export class LmdbStore implements Store {
   readonly lostBatch: LostBatch | undefined;
   /** Copies that are being made. */
   readonly #copies = new Set<Copying>();
+  readonly #keepsFormat1: boolean;
   #marker: Marker;
   #generation = 0;
   #writing: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
-  private constructor(tree: Tree, journal: Journal, marker: Marker) {
+  private constructor(tree: Tree, journal: Journal, marker: Marker, keepsFormat1: boolean) {
     this.directory = tree.directory;
     this.#tree = tree;
     this.#journal = journal;
     this.#marker = marker;
+    this.#keepsFormat1 = keepsFormat1;
     this.lostBatch = journal.lost;
   }
 
   /** @internal */
-  static on(tree: Tree, journal: Journal, marker: Marker): LmdbStore {
-    return new LmdbStore(tree, journal, marker);
+  static on(tree: Tree, journal: Journal, marker: Marker, keepsFormat1 = false): LmdbStore {
+    return new LmdbStore(tree, journal, marker, keepsFormat1);
+  }
+
+  /** The number that a release must know to open this store. It never falls. */
+  get format(): number {
+    return this.#marker.version;
   }
 
   get(key: Uint8Array): Uint8Array | undefined {
@@ -152,7 +159,7 @@ export class LmdbStore implements Store {
       if (format === FORMAT_MAX) break;
       if (value !== undefined) format = Math.max(format, formatOf(key, value));
     }
-    return format;
+    return format === 2 && this.#keepsFormat1 ? this.#marker.version : format;
   }
 
   /**

@@ -52,6 +52,11 @@ export interface LmdbStoreOptions {
    * 16 MiB; the rest is checked when it is read.
    */
   readonly checkBytesMax?: number;
+  /**
+   * Whether counters and TTLs leave a store at format 1. Release 727507a wrote them under that
+   * number, and opens no other.
+   */
+  readonly keepsFormat1?: boolean;
 }
 
 const MIB = 2 ** 20;
@@ -114,7 +119,8 @@ export async function openWith(
   checkOption("checkBytesMax", checkBytesMax, 0);
   try {
     await makeDirectory(directory);
-    const opening = { directory, mapSizeMax: Math.floor(mapSizeMax), checkBytesMax, segmentBytes };
+    const sizes = { mapSizeMax: Math.floor(mapSizeMax), checkBytesMax, segmentBytes };
+    const opening = { directory, keepsFormat1: options.keepsFormat1 ?? false, ...sizes };
     const giveUpAtMs = performance.now() + HELD_GRACE_MS;
     for (;;) {
       try {
@@ -191,7 +197,7 @@ async function openOnce(opening: Opening, found: Survey, hold: Hold): Promise<Lm
 }
 
 async function withJournal(
-  { directory, mapSizeMax, segmentBytes }: Opening,
+  { directory, mapSizeMax, segmentBytes, keepsFormat1 }: Opening,
   environment: Environment,
   marker: Marker,
   hold: Hold,
@@ -201,7 +207,7 @@ async function withJournal(
     const tree = new Tree({ directory, environment, room, hold });
     const state = parseState(directory, tree.get(JOURNAL_KEY));
     const journal = await Journal.open({ tree, storeId: marker.id, segmentBytes }, state);
-    return LmdbStore.on(tree, journal, marker);
+    return LmdbStore.on(tree, journal, marker, keepsFormat1);
   } catch (error) {
     await room.close();
     throw error;

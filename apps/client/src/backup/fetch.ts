@@ -29,6 +29,8 @@ export interface SavedBackup {
   /** The folder of the server in the backup. */
   readonly path: string;
   readonly bytes: number;
+  /** The format of the data, if this release does not know it. */
+  readonly unknownFormat?: number;
 }
 
 export interface FetchOptions {
@@ -143,7 +145,7 @@ async function save(
   const said = response.headers["vclock-protected"] ?? String(credentials.token !== undefined);
   let bytes = 0;
   async function* counted(): AsyncGenerator<Uint8Array, void> {
-    // Into the store that `loadCopy` is building, so that the backup never exists without it.
+    // Into the store that is being built, so that the backup never exists without it.
     if (said === "true") writeFileSync(join(`${path}.incomplete`, "protected"), "");
     try {
       for await (const chunk of response) {
@@ -157,12 +159,12 @@ async function save(
     }
   }
   try {
-    const { loadCopy } = await import("@vclock/server/backup");
-    await loadCopy(path, counted());
+    const { loadAnyCopy } = await import("@vclock/server/backup");
+    const unknownFormat = await loadAnyCopy(path, counted());
+    return { server, path, bytes, ...(unknownFormat !== undefined && { unknownFormat }) };
   } catch (error) {
     throw toBackupError(error, `cannot save the backup of ${server}`);
   } finally {
     response.destroy();
   }
-  return { server, path, bytes };
 }

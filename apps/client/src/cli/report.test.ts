@@ -307,6 +307,19 @@ describe("vc status", () => {
       `);
   });
 
+  it("shows the formats of the data, and what holds them", () => {
+    const formats = [
+      { stored: 1, newest: 5, held: 1 },
+      { stored: 4, newest: 5, held: 1 },
+    ];
+    const told = reports.map((each, i) => ({ ...each, format: JSON.stringify(formats[i]) }));
+    const { text, notes, document } = statusReport(describeReports(told, "vclock"), PLAIN_VIEW);
+    expect(text).toContain("data format: 1 on s1, 4 on s2 (the release knows up to 5)");
+    expect(notes?.join("\n")).toContain("Format 1 is held on s1 and s2, so newer features are off");
+    expect(notes).toContain("The data of s2 is already newer than format 1.");
+    expect(document).toMatchObject({ servers: [{ format: formats[0] }, {}, {}] });
+  });
+
   it.each([
     [80, "server  address         state         keys  conflicts  lag  id"],
     [66, "server  address         state         keys  conflicts  lag"],

@@ -33,7 +33,10 @@ export default class Backup extends VcCommand {
     "Back up a specific server": "vc backup /backup/monday --server s2",
   });
   static override exits = [EXIT.backupFailed, ...REQUEST_EXITS];
-  static override documents = { "--json": '{"server", "path", "bytes"}' };
+  static override documents = {
+    "--json":
+      '{"server", "path", "bytes", "unknownFormat"?}; unknownFormat is the format of a newer server, whose backup this vc cannot verify',
+  };
   static override related = ["restore", "export"];
   static override args = {
     folder: requiredArg("the folder for the backup: it must be new, or empty"),
@@ -62,6 +65,7 @@ export default class Backup extends VcCommand {
     this.print({
       document: saved,
       text: `saved ${saved.server} in ${saved.path}`,
+      notes: saved.unknownFormat === undefined ? [] : [view.err.yellow(unverified(saved))],
       remarks: [
         view.err.dim(`${byteCount(saved.bytes)} · ${took}`),
         `To restore it, stop all servers. Then:  ${restore}`,
@@ -97,6 +101,10 @@ export default class Backup extends VcCommand {
       progress.stop();
     }
   }
+}
+
+function unverified({ server, unknownFormat }: SavedBackup): string {
+  return `The backup arrived complete, but this vc could not verify it: it does not know format ${unknownFormat}. To restore it, install the release that ${server} runs.`;
 }
 
 /** No page answers if its server is down. Then the port of the page is not the cause. */

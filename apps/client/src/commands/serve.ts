@@ -98,6 +98,12 @@ export default class Serve extends VcCommand {
     only: listOption("N|NAME", "start only these servers, by number or name"),
     data: option("DIR", "folder for the servers' data [default: .vclock]"),
     memory: toggle("keep data in memory only"),
+    "hold-format": Flags.integer({
+      helpValue: "N",
+      min: 1,
+      description:
+        "write no data in a format newer than N, so that you can undo an upgrade; vc status shows the number",
+    }),
     playground: toggle("let the dashboard partition and restart servers"),
     bind: option("ADDRESS", "address to listen on [default: the server's host]"),
     ...httpPortsFlag,

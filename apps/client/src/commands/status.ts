@@ -14,7 +14,7 @@ import { onlyWorkers, withSites, workersIn } from "../site/workers.js";
 export default class Status extends VcCommand {
   static override summary = "Show the state of every server.";
   static override description =
-    "It lists which servers are up, with their clocks and their numbers of keys and conflicts. The lag is the number of writes that a server has not received yet. It also reports a lost quorum and an unfinished upgrade. The exit code is 0 if any server answers, unless you use --require.";
+    "It lists which servers are up, with their clocks and their numbers of keys and conflicts. The lag is the number of writes that a server has not received yet. It also reports a lost quorum, an unfinished upgrade and the format of the data. The exit code is 0 if any server answers, unless you use --require.";
   static override examples = examples({
     "Show the cluster on this machine": "vc status",
     "Show a cluster on other machines":
@@ -25,7 +25,7 @@ export default class Status extends VcCommand {
   static override exits = REQUEST_EXITS;
   static override documents = {
     "--json":
-      '{"cluster", "outdated": [names], "servers": [{"name", "address", "up", "id", "phase", "clock", "keys", "conflicts", "lag", "rememberedDeletes", "waitingOperations", "waitingRequests", "storeFull", "transfer", "peers", "site"?}]}; only workers of a site have "site"; for a server that is down {"name", "address", "up": false, "error": {"code", "message"}}',
+      '{"cluster", "outdated": [names], "servers": [{"name", "address", "up", "id", "phase", "clock", "keys", "conflicts", "lag", "rememberedDeletes", "waitingOperations", "waitingRequests", "storeFull", "transfer", "peers", "format"?: {"stored", "newest", "held"}, "site"?}]}; only workers of a site have "site"; for a server that is down {"name", "address", "up": false, "error": {"code", "message"}}',
   };
   static override synonyms = ["info", "ps"];
   static override related = ["doctor", "trace"];

@@ -46,7 +46,7 @@ export function planServers(
   flags: ServeFlags,
   site?: ServerOptions["site"],
 ): readonly ServerPlan[] {
-  const { servers, cluster } = settings;
+  const { servers, cluster, holdFormat } = settings;
   const adminPorts = adminPortsOf(servers, flags["http-ports"]);
   const allowedOrigins = flags["allow-origin"]?.map(checkOrigin);
   const mergeRules = flags.merge && Object.fromEntries(flags.merge.map(mergeRuleOf));
@@ -75,6 +75,7 @@ export function planServers(
       ...protectionOf(settings.security, name),
       ...(allowedOrigins === undefined ? {} : { allowedOrigins }),
       ...(mergeRules === undefined ? {} : { mergeRules }),
+      ...(holdFormat === undefined ? {} : { holdFormat }),
       ...(site === undefined ? {} : { site }),
       ...(flags["trace-events"] === undefined ? {} : { traceEvents: flags["trace-events"] }),
     };

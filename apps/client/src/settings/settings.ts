@@ -35,6 +35,8 @@ export interface Settings {
   readonly timeoutMs: number;
   /** The absolute path of the folder where `vc serve` keeps data, in one folder per server. */
   readonly data: string;
+  /** The newest format that `vc serve` writes there. */
+  readonly holdFormat?: number | undefined;
   readonly security: Security;
 }
 
@@ -65,6 +67,7 @@ export function resolveSettings(flags: ClusterFlags, env: Env, dir: string): Set
     consistency: checkConsistency(pick("consistency")),
     timeoutMs: checkTimeout(pick("timeoutMs")),
     data: resolve(dir, pick("data")?.value ?? DEFAULT_DATA),
+    holdFormat: pick("holdFormat")?.value,
     security: securityOf(pick, dir),
   };
 }

@@ -42,6 +42,15 @@ const MILLISECONDS: Type<number> = {
   },
   fromText: (text) => (Number.isNaN(Number(text)) ? Math.round(durationMs(text)) : Number(text)),
 };
+const FORMAT: Type<number> = {
+  name: "a format number, such as 5",
+  fromJson: (value) =>
+    Number.isSafeInteger(value) && Number(value) >= 1 ? Number(value) : undefined,
+  fromText: (text, source) => {
+    if (/^[1-9]\d{0,8}$/.test(text.trim())) return Number(text);
+    throw ConfigError.of(source, `${JSON.stringify(text)} is not a format number, such as 5`);
+  },
+};
 const BOOLEAN: Type<boolean> = {
   name: "true or false",
   fromJson: (value) => (typeof value === "boolean" ? value : undefined),
@@ -95,6 +104,7 @@ export const SETTINGS = {
     help: "timeout, such as 500ms or 1m; a bare number means milliseconds [default: 5s]",
   },
   data: { type: FOLDER, flag: "data" },
+  holdFormat: { type: FORMAT, variable: "VC_HOLD_FORMAT", flag: "hold-format" },
   tlsCert: {
     type: FILE,
     variable: "VC_TLS_CERT",
@@ -204,6 +214,7 @@ export const VARIABLES: readonly { readonly name: string; readonly about: string
   likeFlags("files that protect the servers", SETTINGS.clusterSecretFile, SETTINGS.accessFile),
   { name: SETTINGS.allowUnprotected.variable, about: "1 is the same as --allow-unprotected" },
   likeFlags("host names, separated by commas", SETTINGS.allowedHosts),
+  likeFlags("the newest format that servers write", SETTINGS.holdFormat),
   likeFlags("the credentials for NATS", SETTINGS.natsCreds),
   likeFlags("files for TLS with NATS", SETTINGS.natsCa, SETTINGS.natsCert, SETTINGS.natsKey),
 ];

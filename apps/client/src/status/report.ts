@@ -16,6 +16,7 @@ import {
   type ServerState,
   type UpServer,
 } from "./status.js";
+import { formatNotes, formatLine } from "./formats.js";
 import { entryOf, partsText } from "../site/workers.js";
 import { commandLine } from "../cli/suggestions.js";
 import { serverOfNode, type Report } from "../cli/report.js";
@@ -42,15 +43,18 @@ export function statusReport(
   const troubles = troublesOf(state, security);
   const up = state.servers.filter((server) => server.up);
   const isSame = up.length > 1 && up.every(({ lag, status }) => lag === 0 && !isWorker(status));
+  const format = formatLine(up);
   const which = up.length === state.servers.length ? "All servers" : "The servers that are up";
   return {
     document: statusDocument(state),
     text: [
       serverTable(state.servers, troubles, view),
       ...(up.length > 0 ? ["", clockTable(up, view)] : []),
+      ...(format === undefined ? [] : ["", format]),
     ].join("\n"),
     notes: [
       ...notes(state, up, troubles, view, security),
+      ...formatNotes(up),
       ...findingNotes([...sites, ...checkReleases(state)], view),
     ],
     remarks: isSame ? [view.err.dim(`${which} have the same data.`)] : [],
@@ -93,6 +97,7 @@ function statusDocument(state: ClusterState): unknown {
           lead: peer.lead,
           silentMs: peer.silentMs ?? null,
         })),
+        ...(server.format === undefined ? {} : { format: server.format }),
         ...(server.site === undefined ? {} : { site: server.site }),
       };
     }),

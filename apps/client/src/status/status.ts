@@ -15,6 +15,16 @@ interface Listed {
   readonly address: string;
 }
 
+/** The numbers of a server's formats of stored data. */
+export interface ServerFormat {
+  /** That of its data folder; `null` if it has none. */
+  readonly stored: number | null;
+  /** The newest that its release knows. */
+  readonly newest: number;
+  /** Its `--hold-format`. */
+  readonly held: number | null;
+}
+
 export interface UpServer extends Listed {
   readonly up: true;
   readonly status: ServerStatus;
@@ -27,6 +37,8 @@ export interface UpServer extends Listed {
   readonly site?: WorkerSite;
   /** Its version and capabilities. Older servers do not report them. */
   readonly release?: string | undefined;
+  /** Older servers do not report it. */
+  readonly format?: ServerFormat;
 }
 
 export interface DownServer extends Listed, Trouble {
@@ -105,10 +117,20 @@ export function describeReports(reports: readonly ServerReport[], cluster: strin
     if (report.type === "down") return downServer(report.server, report.error);
     const { server, status } = report;
     const { name, address } = server;
-    const { site: json = "", release } = report as { site?: string; release?: string };
-    const site = ignoringErrors(() => JSON.parse(json) as WorkerSite);
+    const { release, ...json } = report as { site?: string; release?: string; format?: string };
+    const site = ignoringErrors(() => JSON.parse(json.site ?? "") as WorkerSite);
+    const format = ignoringErrors(() => JSON.parse(json.format ?? "") as ServerFormat);
     const lag = lagOf(status, statuses);
-    return { up: true, name, address, status, lag, release, ...(site && { site }) };
+    return {
+      up: true,
+      name,
+      address,
+      status,
+      lag,
+      release,
+      ...(site && { site }),
+      ...(format && { format }),
+    };
   });
   return { cluster, servers };
 }

@@ -3,5 +3,5 @@
  *
  * @packageDocumentation
  */
-export { loadCopy } from "@vclock/store-lmdb";
+export { loadAnyCopy, loadCopy } from "@vclock/store-lmdb";
 export { restoreData, type RestoreStep, type RestoreTask } from "./restore.js";

@@ -43,6 +43,7 @@ export interface ClientsParts {
   readonly complaints: Complaints;
   /** What a worker says of its site. */
   readonly site?: () => object | undefined;
+  readonly format?: () => object;
 }
 
 interface Connected {
@@ -180,8 +181,10 @@ export class Clients {
   #send(connected: Connected, request: ClientRequest, reply: ClientReply): ClientReply {
     const { client, connection, guest } = connected;
     // Clients that list no capabilities cannot skip optional fields.
-    if (reply.type === "statusReply" && supports(guest.capabilities, "details"))
-      reply = { ...reply, site: JSON.stringify(this.#parts.site?.()), release: RELEASE };
+    if (reply.type === "statusReply" && supports(guest.capabilities, "details")) {
+      const site = JSON.stringify(this.#parts.site?.());
+      reply = { ...reply, site, release: RELEASE, format: JSON.stringify(this.#parts.format?.()) };
+    }
     let sent = reply;
     try {
       connection.send(encodeClientReply(replyFor(reply, guest.capabilities)));

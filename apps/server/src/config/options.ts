@@ -113,6 +113,11 @@ export interface ServerOptions {
    */
   readonly mergeRules?: MergeRules;
   /**
+   * Writes no data in a newer format than this, so that you can go back to the release before an
+   * upgrade. Features that need a newer format stay off, at the other members too.
+   */
+  readonly holdFormat?: number;
+  /**
    * Makes this server a worker of a site. It needs the package `@vclock/nats`, and is its only
    * member.
    */
@@ -123,7 +128,7 @@ export interface ServerOptions {
 export type Settings = Required<Omit<ServerOptions, WithoutDefault | keyof Completed>> &
   Completed & { readonly [Field in WithoutDefault]?: ServerOptions[Field] | undefined };
 
-type WithoutDefault = "log" | "tls" | "clusterSecretFile" | "accessFile" | "site";
+type WithoutDefault = "log" | "tls" | "clusterSecretFile" | "accessFile" | "holdFormat" | "site";
 
 interface Completed {
   readonly listen: Required<Address>;
@@ -230,6 +235,7 @@ const OPTIONS = check.fields({
   allowedHosts: v.nullish(HOSTS, []),
   allowUnprotected: flag,
   mergeRules: v.nullish(RULES, {}),
+  holdFormat: v.optional(check.wholeNumber(1)),
   site: v.optional(SITE),
 } satisfies Record<keyof ServerOptions, unknown>);
 

@@ -12,6 +12,7 @@ import type { Settings } from "../config/options.js";
 import type { SiteWorkers } from "../site/roll-call.js";
 import type { SiteDocument, WorkerStatus } from "../site/status.js";
 import type { Complaints } from "../telemetry/complaints.js";
+import type { FormatDocument } from "../incarnation/formats.js";
 import type { WallClocks } from "../incarnation/wall-clocks.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import { protectionOf } from "../trust/protection.js";
@@ -37,6 +38,7 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
   readonly site: () => SiteDocument | undefined;
   /** Asks the workers of this server's site; `undefined` if it has none. */
   readonly workers: () => Promise<SiteWorkers> | undefined;
+  readonly format: () => FormatDocument;
   readonly wallClock: WallClocks["report"];
   readonly skewsMs: () => Record<string, number>;
   /**
@@ -71,6 +73,7 @@ export function createServices(parts: HttpParts): Services {
   const describe = () => ({
     ...parts.status(),
     site: parts.site(),
+    format: parts.format(),
     protection: protectionOf(settings, access),
     mergeRules,
     members: members.map((member) => ({ name: member.name, address: formatAddress(member) })),

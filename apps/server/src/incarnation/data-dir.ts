@@ -14,8 +14,9 @@ export const RESTORED = "restored";
 /** A file with this name in a data directory says that the data was served with an access file. */
 export const PROTECTED = "protected";
 
-/** A store, what a crash has damaged in it, and how to copy it if it is on a disk. */
+/** A store and, if it is on a disk, its format, what a crash has damaged, and how to copy it. */
 export type OpenedStore = Store & {
+  readonly format?: number;
   readonly lostBatch?: LostBatch | undefined;
   readonly copy?: () => AsyncIterable<Uint8Array>;
 };
@@ -27,10 +28,13 @@ export type OpenedStore = Store & {
  * @throws DataDirectoryError when the directory is damaged, foreign, of a newer format, or held by
  *   another process
  */
-export async function openStore(dataDir: string | undefined): Promise<OpenedStore> {
+export async function openStore(
+  dataDir: string | undefined,
+  holdFormat?: number,
+): Promise<OpenedStore> {
   if (dataDir === undefined) return new MemoryStore();
   try {
-    return await openLmdbStore({ directory: dataDir });
+    return await openLmdbStore({ directory: dataDir, keepsFormat1: holdFormat === 1 });
   } catch (cause) {
     throw refused(dataDir, cause);
   }

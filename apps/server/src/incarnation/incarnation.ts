@@ -189,7 +189,7 @@ async function openIncarnation(
     const beginWorker = await loadWorker();
     return beginWorker(settings, site, edge, gap);
   }
-  const store = await openStore(dataDir);
+  const store = await openStore(dataDir, settings.holdFormat);
   try {
     if (dataDir !== undefined && accessFile !== undefined) markProtected(dataDir);
     return incarnationOn(store, settings, edge, freshNode(settings.name));
@@ -228,6 +228,7 @@ function incarnationOn(
     events: traceEvents > 0,
     mergeRules,
     stamps: true,
+    holdFormat: settings.holdFormat,
   };
   const replica = Replica.open(config, store);
   if (replica.node === fresh) forgetRestored(dataDir);

@@ -18,6 +18,7 @@ import {
   type Store,
 } from "@vclock/replica";
 import type { NodeId } from "@vclock/clock";
+import { formatNote } from "./formats.js";
 import type { BatchOutcome, Metrics } from "../telemetry/metrics/metrics.js";
 
 /** Takes what clients, peers and the page ask for. */
@@ -64,7 +65,7 @@ export interface LoopOutput {
 
 export interface LoopParts<I = Input> {
   readonly replica: Steppable<I>;
-  readonly store: Store;
+  readonly store: Store & { readonly format?: number };
   readonly now: () => number;
   /**
    * Read for each step and each read, since it can jump at any time. `undefined`: not known yet.
@@ -257,6 +258,7 @@ export class Loop<I extends { readonly type: string } = Input> {
     const { store, metrics } = this.#parts;
     const since = performance.now();
     this.#writingSince = since;
+    const { format } = store;
     let outcome: BatchOutcome = "durable";
     try {
       // Node writes to the sockets before a promise continues.
@@ -266,6 +268,7 @@ export class Loop<I extends { readonly type: string } = Input> {
       outcome = error instanceof StoreFullError ? "full" : "failed";
       if (outcome === "failed") this.#fail(error);
     }
+    if (store.format !== format) this.#parts.output.note(formatNote(format, store.format));
     const seconds = (performance.now() - since) / 1_000;
     this.#writingSince = undefined;
     if (outcome !== "failed") this.put({ type: outcome === "full" ? "storeFull" : "durable" });

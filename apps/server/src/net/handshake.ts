@@ -12,6 +12,7 @@ import {
 } from "@vclock/protocol";
 import { CAPABILITIES, withDetail } from "@vclock/protocol/internal";
 import { nameOfNode } from "@vclock/replica";
+import { formatCapability, lowestLimit } from "@vclock/replica/internal";
 
 /** Who this server is, to those who call. */
 export interface Self {
@@ -23,6 +24,7 @@ export interface Self {
   readonly run: string;
   /** What a worker of a site has. */
   readonly parts?: KeyParts | undefined;
+  readonly holdFormat?: number | undefined;
 }
 
 /** A peer that has said hello. */
@@ -42,8 +44,11 @@ export type Verdict =
 /** The capability of servers that understand `peers/patches.ts`. Clients have no use for it. */
 export const PATCHES = "patches";
 
+/** The capability of servers that also list the newest format that they accept. */
+const FORMATS = "formats";
+
 /** New ones go last: `vc status` takes the longer list for the later release. */
-export const SERVER_CAPABILITIES: readonly string[] = [...CAPABILITIES, PATCHES];
+export const SERVER_CAPABILITIES: readonly string[] = [...CAPABILITIES, PATCHES, FORMATS];
 
 /** What a person can do about a refusal between servers. */
 const ADVICE: Readonly<Record<Refusal["code"], string>> = {
@@ -73,6 +78,7 @@ export function explain(refusal: Refusal): string {
 
 /** @param lists whether the other side can read a list of capabilities */
 export function helloOf(self: Self, lists = false): ServerHello {
+  const format = formatCapability(lowestLimit(self).format);
   return {
     type: "hello",
     version: PROTOCOL_VERSION,
@@ -81,7 +87,7 @@ export function helloOf(self: Self, lists = false): ServerHello {
     name: self.name,
     node: self.node,
     run: self.run,
-    ...(lists && { capabilities: SERVER_CAPABILITIES }),
+    ...(lists && { capabilities: [...SERVER_CAPABILITIES, format] }),
   };
 }
 

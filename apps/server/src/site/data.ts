@@ -42,7 +42,7 @@ const SET_ASIDE_MAX = 5;
 
 /** @throws DataDirectoryError, InvalidConfigError when the data directory will not do */
 export async function openData(parts: DataParts): Promise<WorkerData> {
-  const store = await openStore(parts.dataDir);
+  const store = await openStore(parts.dataDir, parts.config.holdFormat);
   try {
     for (let attempt = 1; ; attempt++) {
       try {
@@ -115,7 +115,7 @@ async function fill(
   const place = dataDir && followLink(dataDir);
   const target = place && place + FILLING;
   if (target) await rm(target, { recursive: true, force: true });
-  const filled = await openStore(target);
+  const filled = await openStore(target, config.holdFormat);
   try {
     const filling = new Filling(filled, config);
     const write = async (batches: Iterable<Batch>): Promise<void> => {
@@ -137,7 +137,7 @@ async function fill(
   if (isEmpty) await rm(place, { recursive: true });
   else await setAside(place, new Date());
   await rename(place + FILLING, place);
-  return openStore(dataDir);
+  return openStore(dataDir, config.holdFormat);
 }
 
 /**

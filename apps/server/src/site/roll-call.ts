@@ -1,4 +1,7 @@
-/** The workers of a site, as they describe themselves when one of them asks: for the page. */
+/**
+ * The workers of a site, as they describe themselves when one of them asks: for the page, and to
+ * learn which formats they accept.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Site } from "@vclock/nats";
 import type { WorkerStatus } from "./status.js";
@@ -12,10 +15,12 @@ export interface WorkerDocument {
   readonly page: string | undefined;
   /** Whether it keeps its events. */
   readonly isTracing: boolean;
+  /** The newest format that it accepts. Releases up to 403efd15 omit it. */
+  readonly format?: number;
   readonly status: WorkerStatus;
 }
 
-export interface OtherWorker extends Omit<WorkerDocument, "run" | "status"> {
+export interface OtherWorker extends Omit<WorkerDocument, "run" | "format" | "status"> {
   /** `undefined`: it does not answer. */
   readonly status: WorkerStatus | undefined;
 }
@@ -33,6 +38,8 @@ const SILENT_MS = 4_000;
 const FORGOTTEN_MS = 60_000;
 
 export class RollCall {
+  /** Is called after each answer. */
+  onAnswer: (() => void) | undefined;
   readonly #self: Pick<WorkerDocument, "name" | "run">;
   readonly #ask: () => void;
   readonly #heard = new Map<string, { readonly worker: WorkerDocument; readonly atMs: number }>();
@@ -50,6 +57,11 @@ export class RollCall {
       () => Buffer.from(JSON.stringify(describe())),
       (answer) => this.#hear(JSON.parse(Buffer.from(answer).toString()) as WorkerDocument),
     );
+  }
+
+  /** The latest answers of the workers that are not forgotten or replaced, this one's included. */
+  get answers(): readonly WorkerDocument[] {
+    return [...this.#heard.values()].map(({ worker }) => worker);
   }
 
   /** Asks all workers. Call it regularly, as long as the answers are of use. */
@@ -70,6 +82,7 @@ export class RollCall {
   #hear(worker: WorkerDocument): void {
     this.#heard.set(worker.run, { worker, atMs: performance.now() });
     if (worker.run === this.#self.run) this.#missingMs = undefined;
+    this.onAnswer?.();
   }
 
   /** Whether a worker is silent because it was started again: another one answers in its place. */

@@ -6,6 +6,7 @@ import { type NodeId, VersionVector } from "@vclock/clock";
 import { LogTrimmedError, type Serving, type Site } from "@vclock/nats";
 import { decodeWorkerRequest, encodeWorkerReply } from "@vclock/protocol";
 import { DamagedValueError, type Input } from "@vclock/replica";
+import { lowestLimit } from "@vclock/replica/internal";
 import {
   counterAfter,
   type PartRange,
@@ -28,6 +29,7 @@ import { RollCall, type SiteWorkers, type WorkerDocument } from "./roll-call.js"
 import { Router } from "./router.js";
 import { SnapshotSaver } from "./snapshot-saver.js";
 import { type SiteDocument, siteDocument } from "./status.js";
+import { watchFormats } from "./worker-formats.js";
 import { Workers } from "./workers.js";
 
 export interface WorkerParts extends WorkerData {
@@ -108,6 +110,12 @@ export class Worker implements Incarnation {
     };
     void this.#health.watch();
     void this.#saver.guard();
+    void watchFormats(
+      config,
+      this.#rollCall,
+      (input) => this.loop.put(input),
+      () => this.#isOver,
+    );
     const options = {
       range: config.parts,
       clock: this.loop.status().clock,
@@ -188,6 +196,7 @@ export class Worker implements Incarnation {
       run: this.run,
       page: pageOf(this.#parts.settings),
       isTracing: traceEvents > 0,
+      format: lowestLimit(this.#parts.config).format,
       status: { ...this.loop.status(), site },
     };
   }

@@ -17,12 +17,14 @@ export function logListening(
   settings: Settings,
   { node, port, adminPort }: { node: NodeId; port: number; adminPort: number | undefined },
 ): void {
-  const { listen, dataDir, cluster } = settings;
+  const { listen, dataDir, cluster, holdFormat } = settings;
   const at = formatAddress({ host: listen.host, port });
   log.info(
     { event: "listening", cluster, node, at, adminPort, dataDir: dataDir ?? null },
     `${node} of ${cluster} listens at ${at}; data in ${dataDir ?? "memory only"}`,
   );
+  if (holdFormat !== undefined)
+    log.info({ event: "format-held", holdFormat }, `writes no format newer than ${holdFormat}`);
   warnIfOpen(log, settings);
   if (dataDir !== undefined) void logSetAside(log, dataDir);
 }

@@ -351,6 +351,8 @@ export interface StatusReply {
   readonly site?: string | undefined;
   /** The server's version and capabilities, as `1.2.0+denials.details`. Older servers omit it. */
   readonly release?: string | undefined;
+  /** The field `format` of the HTTP route `/v1/status`, in JSON. Older servers omit it. */
+  readonly format?: string | undefined;
 }
 
 /** A key's state at the reply's clock. */

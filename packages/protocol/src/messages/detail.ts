@@ -11,7 +11,7 @@
  * - `log-full`: NATS has no room for the site's log. Only reads at level `one` work.
  * - `no-keep-ttl`: the server has TTLs, but cannot keep one across an update.
  * - `id-reused`: the writer has sent another request with this number, or one with a later number.
- * - `no-receipts`: another server runs a release without receipts.
+ * - `no-receipts`: a server runs a release without receipts, or is held at an older format.
  *
  * Of refusals:
  * - `tls-required`: the caller does not use TLS.

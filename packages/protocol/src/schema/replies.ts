@@ -90,7 +90,7 @@ const changedKey = record<ChangedKey>("changed key", { key, versions: list(versi
 
 type PlainReply =
   | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply | StatusReply>
-  | Omit<StatusReply, "site" | "release">
+  | Omit<StatusReply, "site" | "release" | "format">
   | Omit<ChangesReply, "unmerged" | "receipts">
   | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
@@ -155,7 +155,7 @@ const replies: MessageTable<PlainReply> = {
   statusReply: {
     code: 36,
     fields: { id: count, status },
-    optional: { site: text(0, 2 ** 20), release: text(0, 4_096) },
+    optional: { site: text(0, 2 ** 20), release: text(0, 4_096), format: text(0, 4_096) },
   },
   traceReply: {
     code: 37,

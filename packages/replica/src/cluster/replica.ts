@@ -21,7 +21,7 @@ import { FinalisedIds } from "./members/finalised-ids.js";
 import type { Member } from "../members/member.js";
 import { Members } from "../members/members.js";
 import { RetiredIds } from "./members/retired-ids.js";
-import { followStampSupport } from "./members/stamp-support.js";
+import { MemberFormats } from "./members/member-formats.js";
 import { Requests } from "./requests.js";
 import { describeStatus } from "../requests/replies/status.js";
 import { addBoot } from "../state/boot-ids.js";
@@ -46,7 +46,7 @@ import { Transfer } from "./transfer/transfer.js";
 export class Replica {
   readonly #core: Core;
   readonly #members: Members;
-  readonly #noteStampSupport: ReturnType<typeof followStampSupport>;
+  readonly #memberFormats: MemberFormats;
   readonly #retiredIds: RetiredIds;
   readonly #finalisedIds: FinalisedIds;
   readonly #announcements: Announcements;
@@ -79,7 +79,7 @@ export class Replica {
     this.#core = core;
     const members = new Members(core);
     this.#members = members;
-    this.#noteStampSupport = followStampSupport(core);
+    this.#memberFormats = new MemberFormats(core);
     const retiredIds = new RetiredIds(core, members);
     this.#retiredIds = retiredIds;
     this.#finalisedIds = new FinalisedIds(core);
@@ -195,7 +195,7 @@ export class Replica {
       this.#peerGone(peer);
       this.#operations.dropNode(node);
       this.#announcements.connected(peer, node, run, capabilities);
-      this.#noteStampSupport(peer, capabilities);
+      this.#memberFormats.connected(peer, capabilities);
     },
     peerDown: ({ peer }) => {
       this.#core.outbox.note("debug", "peer gone", { peer });

@@ -100,13 +100,7 @@ export class Writes {
     next: NewReceipt | Excess,
   ): Coordinated | Excess {
     if ("code" in next) return next;
-    const { members, coordinator } = this.#deps;
-    const older = members.others.find((member) => member.lacks("receipts"));
-    if (older !== undefined) {
-      const message = `${older.name} runs a release that does not support requests with an id: upgrade all servers first`;
-      return { code: "bad-request", detail: "no-receipts", message };
-    }
-    return coordinator.withReceipt(next, () => this.#coordinate(waiting, request));
+    return this.#deps.coordinator.withReceipt(next, () => this.#coordinate(waiting, request));
   }
 
   /**

@@ -3,7 +3,6 @@
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { Greet, Phase } from "@vclock/protocol";
-import { type Capability, supports } from "@vclock/protocol/internal";
 import type { Once } from "./once.js";
 
 /** How many replaced boot ids of a peer are kept, to notice one that comes back. */
@@ -61,7 +60,6 @@ export class Member {
   /** It refused to be pulled from, or did not answer: not before this time again. */
   pullNotBeforeMs = 0;
   /** What it listed on the connection before the present one. */
-  #lastCapabilities: readonly string[] | undefined;
   #lastBoot: string | undefined;
   readonly #replacedBoots = new Map<string, number>();
 
@@ -75,17 +73,7 @@ export class Member {
     this.clockDue = true;
   };
 
-  /**
-   * Whether it did not list a feature when it last connected. False until it has connected to this
-   * process.
-   */
-  lacks(capability: Capability): boolean {
-    const listed = this.connection?.capabilities ?? this.#lastCapabilities;
-    return listed !== undefined && !supports(listed, capability);
-  }
-
   disconnect(): void {
-    this.#lastCapabilities = this.connection?.capabilities ?? this.#lastCapabilities;
     this.connection = undefined;
     this.isDuplicate = false;
     this.lead = undefined;

@@ -13,6 +13,7 @@ import {
 } from "@vclock/protocol/internal";
 import type { Container } from "../state/container.js";
 import type { Core } from "../state/core.js";
+import { allows, whyNot } from "../state/format-limit.js";
 import { readable } from "../state/salvage.js";
 import { view } from "../values/view.js";
 import { DELETION, isIncrement } from "./changes-of.js";
@@ -68,6 +69,10 @@ export function decide(
   if (receipts.some((each) => each.number >= number)) {
     const message = "the id was already used for a different request: give each its own id";
     return { code: "bad-request", detail: "id-reused", message };
+  }
+  if (!allows(core.formatLimit, "receipts")) {
+    const message = whyNot(core.formatLimit, "receipts", "requests with an id");
+    return { code: "bad-request", detail: "no-receipts", message };
   }
   const superseded = receipts.filter(({ dot }) => handled?.covers(dot));
   if (receipts.length - superseded.length >= UNHANDLED_MAX) {

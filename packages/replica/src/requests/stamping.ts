@@ -10,6 +10,7 @@ import type { Value } from "@vclock/protocol";
 import type { WriteRequest } from "@vclock/protocol/internal";
 import { type Container, includesDot } from "../state/container.js";
 import { type Core, slowestWallMs } from "../state/core.js";
+import { allows } from "../state/format-limit.js";
 import { stamped, timeOf } from "../values/stamp.js";
 import type { WaitingRequest } from "./waiting-request.js";
 
@@ -43,7 +44,7 @@ export function withStamp(
 ): Value {
   const nowMs = Math.floor(slowestWallMs(core));
   let atMs = Math.max(0, nowMs - Math.min(author.ageMs ?? 0, AGE_MS_MAX));
-  let mayStamp = core.isStamping;
+  let mayStamp = core.isStamping && allows(core.formatLimit, "stamps");
   for (const { dot, value: earlier } of before) {
     const earlierMs = timeOf(earlier);
     if (earlierMs === undefined) continue;

@@ -30,6 +30,8 @@ export interface SiteConfig {
    * How siblings are merged for readers, by the prefix of the key. Give all workers the same rules.
    */
   readonly mergeRules?: MergeRules | undefined;
+  /** The newest format of stored data to write (SPEC.md R-19). Default: all that it knows. */
+  readonly holdFormat?: number | undefined;
   /**
    * Whether each step reports what it did, in `Effects.events`. Costs an object for each operation.
    */
@@ -112,6 +114,11 @@ export type LogInput =
   | { readonly type: "batches"; readonly bytesMax: number }
   /** Whether new versions get a time and a user from now on. At the start they do not. */
   | { readonly type: "stamps"; readonly isOn: boolean }
+  /** The newest format that each of the other workers accepts, as far as they are known. */
+  | {
+      readonly type: "formats";
+      readonly others: readonly { readonly server: string; readonly format: number }[];
+    }
   /** An entry was not published. If it was, nothing tells so but the entry itself. */
   | {
       readonly type: "notPublished";

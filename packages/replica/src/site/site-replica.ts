@@ -20,6 +20,7 @@ import {
   endIfDamaged,
   type Handlers,
   openCore,
+  setFormatLimit,
   setWallClock,
   valueBytes,
 } from "../state/core.js";
@@ -188,6 +189,7 @@ export class SiteReplica {
     stamps: ({ isOn }) => {
       this.#core.isStamping = isOn;
     },
+    formats: ({ others }) => setFormatLimit(this.#core, others),
     notPublished: (input) => this.#writes.notPublished(input),
     durable: () => {
       this.#core.state.settle();

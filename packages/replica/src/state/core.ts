@@ -4,6 +4,7 @@ import { completeTuning, type ReplicaConfig, type Tuning } from "../config.js";
 import { DamagedValueError, StoreDamagedError } from "../errors.js";
 import type { Store } from "../store.js";
 import { bytesOfValues } from "./container.js";
+import { type FormatLimit, lowestLimit } from "./format-limit.js";
 import { freshIdentity } from "./identity.js";
 import { Outbox } from "./outbox.js";
 import { State } from "./state.js";
@@ -23,8 +24,9 @@ export interface Core {
   epochSinceMs: number;
   /** How far the wall clock is ahead of the slowest member's. */
   leadMs: number;
-  /** Whether all servers understand stamps (SPEC.md R-18). */
+  /** Whether new values get stamps, if the format limit allows them (SPEC.md R-18). */
   isStamping: boolean;
+  formatLimit: FormatLimit;
   phase: Phase;
   /** The time of the last step. */
   steppedAtMs: number;
@@ -57,6 +59,7 @@ export function openCore(config: ReplicaConfig, store: Store): Core {
     epochSinceMs: 0,
     leadMs: 0,
     isStamping: false,
+    formatLimit: lowestLimit(config),
     phase: "catching-up",
     steppedAtMs: Number.NEGATIVE_INFINITY,
   };
@@ -80,6 +83,14 @@ export function endIfDamaged({ outbox }: Core, error: unknown): void {
 /** Bytes of the values that a key has on disk. @throws StoreReadError */
 export function valueBytes({ state }: Core, key: string): number {
   return bytesOfValues(state.durableContainer(key));
+}
+
+/** @param others the newest formats that the other servers accept */
+export function setFormatLimit(core: Core, others: readonly FormatLimit[]): void {
+  const from = core.formatLimit.format;
+  core.formatLimit = lowestLimit(core.config, others);
+  const { format: to, server: by } = core.formatLimit;
+  if (to !== from) core.outbox.note("info", "format limit", { from, to, by });
 }
 
 export function setWallClock(core: Core, epochMs: number, leadMs = 0): void {

@@ -2,6 +2,8 @@
  * A copy of a store as a stream: a line of JSON, then records as in the journal, numbered from 1. A
  * later record replaces what earlier ones say of its keys. An empty record is the end: without it,
  * the copy was cut off.
+ *
+ * This framing is the same for all formats, so that an older release can save a newer copy.
  */
 import type { Batch } from "@vclock/replica";
 import { FORMAT_MAX } from "@vclock/replica/inspect";
@@ -68,11 +70,15 @@ export class CopyWriter {
 /**
  * Reads a copy, one record at a time.
  *
+ * @param onNewer if given, a copy of a newer version is read too, and this receives its number
  * @throws CopyError if it is not complete, damaged, or of a newer version
  */
-export async function* readCopy(source: AsyncIterable<Uint8Array>): AsyncGenerator<Batch, void> {
+export async function* readCopy(
+  source: AsyncIterable<Uint8Array>,
+  onNewer?: (format: number) => void,
+): AsyncGenerator<Batch, void> {
   const input = new Input(source);
-  const seed = parseHeader(await input.takeLine());
+  const seed = parseHeader(await input.takeLine(), onNewer);
   for (let number = 1; ; number++) {
     const head = await input.peek(HEAD_BYTES);
     const bytes = announcedBytes(head, 0, seed);
@@ -85,7 +91,7 @@ export async function* readCopy(source: AsyncIterable<Uint8Array>): AsyncGenerat
   }
 }
 
-function parseHeader(line: string): number {
+function parseHeader(line: string, onNewer?: (format: number) => void): number {
   let header: { format?: unknown; version?: unknown; seed?: unknown } = {};
   try {
     header = Object(JSON.parse(line)) as typeof header;
@@ -93,7 +99,9 @@ function parseHeader(line: string): number {
   const { format, version, seed } = header;
   if (format !== FORMAT_NAME) throw new CopyError("this is not a copy of a store");
   const versionMax = versionFor(FORMAT_MAX);
-  if (typeof version !== "number" || version < 1 || version > versionMax)
+  if (onNewer && Number.isSafeInteger(version) && Number(version) > versionMax)
+    onNewer(Number(version));
+  else if (typeof version !== "number" || version < 1 || version > versionMax)
     throw new CopyError(
       `the copy has format ${String(version)}, but this version reads only up to ${versionMax}`,
     );

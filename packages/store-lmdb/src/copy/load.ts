@@ -3,12 +3,15 @@ import { existsSync } from "node:fs";
 import { open, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 
+import type { Batch } from "@vclock/replica";
+
 import { DirectoryForeignError, DirectoryHeldError } from "../errors.js";
 import { makeDirectory, syncDirectory } from "../files.js";
 import { Hold } from "../hold.js";
 import { keyText } from "../journal/key-order.js";
 import { SEGMENT_FILES } from "../journal/segment.js";
 import type { LmdbStore } from "../lmdb-store.js";
+import { readMarker, withVersion, writeMarker } from "../marker.js";
 import { openLmdbStore } from "../open.js";
 import { readMetas } from "../pages.js";
 import { DATA_FILE, LOCK_FILE } from "../survey.js";
@@ -35,6 +38,34 @@ const WRITE_ENTRIES = 4096;
  * @throws StoreDirectoryError if there is such a directory, or it cannot be made
  */
 export async function loadCopy(directory: string, copy: AsyncIterable<Uint8Array>): Promise<void> {
+  await build(directory, readCopy(copy));
+}
+
+/**
+ * Like {@link loadCopy}, but also takes a copy whose format this release does not know. The store
+ * gets that number, so only a release that knows the format opens it.
+ *
+ * @returns the number of an unknown format
+ */
+export async function loadAnyCopy(
+  directory: string,
+  copy: AsyncIterable<Uint8Array>,
+): Promise<number | undefined> {
+  let newer: number | undefined;
+  const records = readCopy(copy, (format) => (newer = format));
+  await build(directory, records, async (building) => {
+    const marker = await readMarker(building);
+    if (marker && newer !== undefined) await writeMarker(building, withVersion(marker, newer));
+  });
+  return newer;
+}
+
+/** @param finish is called when the store is closed, before it gets its name */
+async function build(
+  directory: string,
+  records: AsyncIterable<Batch>,
+  finish?: (building: string) => Promise<void>,
+): Promise<void> {
   const target = resolve(directory);
   const building = target + INCOMPLETE;
   if (existsSync(target)) throw new DirectoryForeignError(target, "it exists already");
@@ -42,7 +73,7 @@ export async function loadCopy(directory: string, copy: AsyncIterable<Uint8Array
   try {
     const store = await openLmdbStore({ directory: building });
     try {
-      await fill(store, copy);
+      await fill(store, records);
     } finally {
       await store.close();
     }
@@ -50,6 +81,7 @@ export async function loadCopy(directory: string, copy: AsyncIterable<Uint8Array
     for (const name of [...SEGMENT_FILES, LOCK_FILE])
       await rm(join(building, name), { force: true });
     await trim(join(building, DATA_FILE));
+    await finish?.(building);
     await syncDirectory(building);
     await rename(building, target);
   } catch (error) {
@@ -81,7 +113,7 @@ async function clear(building: string): Promise<void> {
   await rm(building, { recursive: true });
 }
 
-async function fill(store: LmdbStore, copy: AsyncIterable<Uint8Array>): Promise<void> {
+async function fill(store: LmdbStore, records: AsyncIterable<Batch>): Promise<void> {
   const entries = new Map<string, Uint8Array | undefined>();
   let bytes = 0;
   const write = async (): Promise<void> => {
@@ -93,7 +125,7 @@ async function fill(store: LmdbStore, copy: AsyncIterable<Uint8Array>): Promise<
     entries.clear();
     bytes = 0;
   };
-  for await (const record of readCopy(copy)) {
+  for await (const record of records) {
     for (const [key, value] of [...record.puts, ...record.deletes.map((key) => [key] as const)]) {
       entries.set(keyText(key), value);
       bytes += key.length + (value?.length ?? 0);

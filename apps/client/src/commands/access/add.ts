@@ -50,7 +50,9 @@ export default class AccessAdd extends VcCommand {
     write: prefixFlag("read, update and delete these keys"),
     list: prefixFlag("list these keys, without their values"),
     watch: prefixFlag("watch these keys, with their values"),
-    administer: toggle("see status, metrics and traces, and use the playground"),
+    administer: toggle(
+      "see status, metrics and traces, use the playground, and make backups, which contain every key and value",
+    ),
     monitor: toggle("see status and metrics only"),
     all: toggle("everything, on all keys"),
     "requests-per-second": limitFlag("throttle the user above this rate"),

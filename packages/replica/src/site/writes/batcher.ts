@@ -7,6 +7,7 @@
 import type { VersionVector } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type LogChange } from "@vclock/protocol";
 import type { WaitingRequest } from "../../requests/waiting-request.js";
+import { allows } from "../../state/format-limit.js";
 import type { SiteCore } from "../core.js";
 import { InFlight } from "./in-flight.js";
 import { partOf } from "../part-of.js";
@@ -82,8 +83,9 @@ export class Batcher {
     const queue = this.#queue;
     if (queue.length === 0) return;
     const isBusy = queue.length < this.#awaitedWrites;
-    if (this.bytesMax > 0 && (isBusy || queue.length > 1)) this.#fence();
-    const bytesMax = this.#unfenced.size === 0 ? this.bytesMax : 0;
+    const mayBatch = this.bytesMax > 0 && allows(this.#core.formatLimit, "batches");
+    if (mayBatch && (isBusy || queue.length > 1)) this.#fence();
+    const bytesMax = mayBatch && this.#unfenced.size === 0 ? this.bytesMax : 0;
     if (bytesMax > 0 && isBusy && this.#core.nowMs < this.wakeAtMs) return;
     this.#queue = [];
     for (const writes of split(queue, bytesMax)) this.#publish(writes);

@@ -3,7 +3,8 @@
  * was ever written to it, so a release that would misread its data refuses it, and any other
  * release still opens it.
  *
- * A new kind of data gets the next number, and so does a new encoding that a release would misread.
+ * A new kind of data gets the next number in {@link FORMATS}, and so does a new encoding that a
+ * release would misread.
  */
 import { RECEIPTS_PREFIX, STAMPED } from "@vclock/protocol/internal";
 import { compareBytes } from "../../compare-bytes.js";
@@ -11,6 +12,16 @@ import { interpret, type Interpreted } from "../../values/stored-value.js";
 import { Table, textKey } from "./keyspace.js";
 import { viewCarried } from "./records.js";
 import { plainTag } from "./single-version.js";
+
+/**
+ * The kinds of data that servers write only once all of them accept the format, and the operator
+ * does not hold them at an older one (`format-limit.ts`).
+ */
+export const FORMATS = {
+  batches: 3,
+  stamps: 4,
+  receipts: 5,
+} as const;
 
 export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
   containers: 1,
@@ -32,21 +43,15 @@ export const VALUE_FORMATS: Readonly<Record<Interpreted["type"], number>> = {
  * would skip them.
  */
 export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
-const BATCHES_FORMAT = 3;
-
-const STAMPS_FORMAT = 4;
 
 /** A release without receipts would show them as keys. */
-const RECEIPTS_FORMAT = 5;
 const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
 
 /** The newest format that this version reads and writes. */
 export const FORMAT_MAX: number = Math.max(
   ...Object.values(TABLE_FORMATS),
   ...Object.values(VALUE_FORMATS),
-  BATCHES_FORMAT,
-  STAMPS_FORMAT,
-  RECEIPTS_FORMAT,
+  ...Object.values(FORMATS),
 );
 
 const formatOfTable = new Map<number | undefined, number>(
@@ -66,15 +71,15 @@ const formatOfTable = new Map<number | undefined, number>(
  */
 export function formatOf(key: Uint8Array, record: Uint8Array): number {
   const table = key[0];
-  if (table === Table.meta && compareBytes(key, BATCHES_KEY) === 0) return BATCHES_FORMAT;
+  if (table === Table.meta && compareBytes(key, BATCHES_KEY) === 0) return FORMATS.batches;
   let format = formatOfTable.get(table) ?? 1;
   if (table !== Table.containers && table !== Table.stage) return format;
-  if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return RECEIPTS_FORMAT;
+  if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return FORMATS.receipts;
   const tag = plainTag(record);
-  if (tag !== undefined) return tag >= STAMPED ? STAMPS_FORMAT : format;
+  if (tag !== undefined) return tag >= STAMPED ? FORMATS.stamps : format;
   try {
     for (const { value } of viewCarried(record)) {
-      if (value !== undefined && value.tag >= STAMPED) return STAMPS_FORMAT;
+      if (value !== undefined && value.tag >= STAMPED) return FORMATS.stamps;
       const type = value && interpret(value)?.type;
       if (type !== undefined) format = Math.max(format, VALUE_FORMATS[type]);
     }

@@ -1,0 +1,46 @@
+/**
+ * Keeps a worker from writing formats that another worker of its site does not accept.
+ *
+ * @see SPEC.md R-19
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { FORMATS, lowestLimit } from "@vclock/replica/internal";
+import type { SiteConfig, SiteInput } from "@vclock/replica/site";
+import type { RollCall, WorkerDocument } from "./roll-call.js";
+
+const PAUSE_MS = 750;
+/** A busy worker may answer late, and it takes a roll call four seconds to miss NATS. */
+const CALLS_MIN = 6;
+
+/** Asks the other workers until none of them accepts less than this one. */
+export async function watchFormats(
+  config: SiteConfig,
+  rollCall: RollCall,
+  put: (input: SiteInput) => void,
+  isOver: () => boolean,
+): Promise<void> {
+  const own = lowestLimit(config).format;
+  let limit = own;
+  const update = (): void => {
+    const others = rollCall.answers.map((each) => ({ server: each.name, format: formatOf(each) }));
+    const { format } = lowestLimit(config, others);
+    if (format !== limit) put({ type: "formats", others });
+    limit = format;
+  };
+  // An answer counts at once, because this worker may serve before the first call is over.
+  rollCall.onAnswer = () => {
+    if (limit === own) update();
+  };
+  for (let calls = 1; !isOver(); calls++) {
+    const { isNatsUp } = await rollCall.call();
+    if (isNatsUp) update();
+    if (isNatsUp && limit === own && calls >= CALLS_MIN) break;
+    await sleep(PAUSE_MS, undefined, { ref: false });
+  }
+  rollCall.onAnswer = undefined;
+}
+
+/** Of the releases that name no format, 403efd15 reports `gaps`, and 727507a does not. */
+function formatOf({ format, status }: WorkerDocument): number {
+  return format ?? (status.site?.gaps === undefined ? 1 : FORMATS.receipts);
+}
