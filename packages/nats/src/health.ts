@@ -102,6 +102,7 @@ export async function healthOf(nats: Nats, logs: readonly Log[]): Promise<SiteHe
     ...health.logs.filter(({ name }) => own?.copiers?.[name] !== null).flatMap(logWarnings),
     ...(await unreadCopies(manager, logs).catch(() => [])),
     ...copiers.flatMap((copier) => holding(copier, logs[0] as Log)),
+    ...found.flatMap((each) => unpurgeable(each.info)),
     ...storageWarnings(health.storage, servers, streams),
   ];
   return { ...health, ...checked, warnings };
@@ -162,6 +163,14 @@ function unavailable({ stream }: Log, isLost: boolean): Warning {
     message: `the log ${stream} does not answer`,
     hint: "check that a majority of its NATS servers runs",
   };
+}
+
+function unpurgeable({ config }: StreamInfo): Warning[] {
+  if (!config.deny_purge) return [];
+  const message = `the log ${config.name} keeps all entries and grows, because the release that created it forbade purging`;
+  const hint =
+    "convert it with vc site backup and vc site restore: https://github.com/vclock/vclock/blob/main/docs/guides/sites.md#convert-a-log-that-cannot-be-trimmed";
+  return [{ code: "old-snapshots", message, hint }];
 }
 
 function holding({ name, active }: Copier, own: Log): Warning[] {

@@ -11,6 +11,7 @@ import { sequenceOf, type Stamp } from "@vclock/replica/site";
 import { LogRewoundError } from "./errors.js";
 import { logSubjects, parseDescription } from "./names.js";
 import { Puller } from "./puller.js";
+import { dropsEntries, unlimit } from "./retention.js";
 import type { Log, LogSetup } from "./log-options.js";
 
 /**
@@ -72,6 +73,7 @@ export class History {
     const { last_seq: end, first_seq: first } = info.state;
     if (parseDescription(info.config.description)?.site !== site)
       throw new LogRewoundError(stream, this.newest.sequence, end);
+    if (dropsEntries(info)) await unlimit(this.#setup.nats.manager, info);
     for (const stamp of [this.newest, ...this.#stored]) {
       const { sequence, timeMs } = stamp;
       // A copy that was restored catches up by itself.

@@ -17,6 +17,7 @@ import type { History } from "./history.js";
 import type { LogWriter, Outcome } from "./log-writer.js";
 import { entrySubject } from "./names.js";
 import { reaches, type Reader, STALL_MS } from "./reader.js";
+import { dropsEntries } from "./retention.js";
 import type { Log, LogSetup } from "./log-options.js";
 
 const RETRY_MS = 100;
@@ -88,8 +89,9 @@ export class Looker {
     const info = await nats.manager.streams.info(log.stream).catch(() => undefined);
     writer?.noteLeaderless(info !== undefined && !hasLeader(info));
     this.#first = info?.state.first_seq ?? this.#first;
-    if (writer === undefined || info === undefined) return info;
     // A new consumer makes the reader check the log.
+    if (info !== undefined && dropsEntries(info)) reader.restart();
+    if (writer === undefined || info === undefined) return info;
     if (info.state.last_seq < sequence) reader.restart();
     put({ type: "batches", bytesMax: batchBytesMax(nats, info.config) });
     put({ type: "stamps", isOn: takes("stamps", info.config) });

@@ -18,7 +18,7 @@ import {
   nuid,
   type Subscription,
 } from "@nats-io/transport-node";
-import { hasVersion, type Nats } from "./connection.js";
+import type { Nats } from "./connection.js";
 
 /** A message of a stream. */
 export interface StreamMessage {
@@ -34,8 +34,10 @@ export interface StreamMessage {
 export interface PullerOptions {
   readonly nats: Nats;
   readonly stream: string;
-  /** If there are several, messages with other subjects may come, too. */
+  /** Without one, all messages come. Several need NATS 2.15. */
   readonly filters: readonly string[];
+  /** Messages come without their data and id. */
+  readonly isOutline?: boolean;
   /** The sequence after which to begin. */
   readonly after: number;
   readonly message: (message: StreamMessage) => void;
@@ -44,6 +46,9 @@ export interface PullerOptions {
   /** A probe has ended. */
   readonly probed: () => void;
 }
+
+/** Where a reader gets its messages. */
+export type Source = Pick<Puller, "ended" | "began" | "pending" | "flow" | "probe" | "close">;
 
 const BATCH = 256;
 const BATCH_BYTES = 8 * 1024 * 1024;
@@ -95,10 +100,11 @@ export class Puller {
 
   /** Creates the consumer. It sends nothing before `flow`. */
   static async open(options: PullerOptions): Promise<Puller> {
-    const { nats, stream, filters, after } = options;
+    const { nats, stream, filters, after, isOutline = false } = options;
     const info = await nats.manager.consumers.add(stream, {
       name: nuid.next(),
-      ...filtering(nats, filters),
+      ...filtering(filters),
+      headers_only: isOutline,
       deliver_policy: DeliverPolicy.StartSequence,
       opt_start_seq: after + 1,
       ack_policy: AckPolicy.None,
@@ -172,7 +178,8 @@ export class Puller {
     this.pending = pending;
     // The message may belong to a probe. Then the request allows one more than we count.
     if (this.#left > 0 && --this.#left === 0) this.#request();
-    const id = message.headers?.get("Nats-Msg-Id") || undefined;
+    // Headers are parsed only when they are read.
+    const id = (!this.#options.isOutline && message.headers?.get("Nats-Msg-Id")) || undefined;
     this.#options.message({ subject: message.subject, sequence, timeMs, id, data: message.data });
   }
 
@@ -192,13 +199,9 @@ export class Puller {
   }
 }
 
-/**
- * NATS 2.9 has only one filter for a consumer, and several later versions have skipped messages if
- * there were more.
- */
-function filtering({ connection }: Nats, filters: readonly string[]): Partial<ConsumerConfig> {
+function filtering(filters: readonly string[]): Partial<ConsumerConfig> {
   if (filters.length === 1) return { filter_subject: filters[0] as string };
-  return hasVersion(connection.info, 15) ? { filter_subjects: [...filters] } : {};
+  return filters.length === 0 ? {} : { filter_subjects: [...filters] };
 }
 
 /**

@@ -2,15 +2,15 @@
  * Reads a stream in order, from a sequence on, as long as it is open. Lost connections, servers and
  * consumers only delay it, and it never skips a message silently.
  *
- * A consumer passes over removed messages just as over those that its filter keeps out. So after a
- * jump in the sequences, the reader of a log holds messages back until it knows that the log still
- * had everything in between.
+ * The reader of a log gets every message, so a jump in the sequences is a gap. It never relies on
+ * what a server says of the log, which may be out of date.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { LogRewoundError, LogTrimmedError } from "./errors.js";
-import { Puller, type StreamMessage } from "./puller.js";
+import { Puller, type Source, type StreamMessage } from "./puller.js";
+import { SharePuller } from "./share-puller.js";
 
 export interface ReaderOptions {
   readonly nats: Nats;
@@ -24,11 +24,8 @@ export interface ReaderOptions {
    * @returns the sequence after which it begins: none later was given to `take`
    */
   readonly resume?: () => Promise<number>;
-  /**
-   * For a log, with `resume`: the filter that lets everything in, and whether it is a copy, which
-   * may be appended to after a gap.
-   */
-  readonly log?: { readonly subjects: string; readonly isCopy: boolean };
+  /** If so, messages that the filters keep out come too, perhaps without their data. */
+  readonly isLog?: boolean;
   /** Takes each message, in order. */
   readonly take: (message: StreamMessage) => void;
   /** The reader has ended, because the stream no longer has the next messages. */
@@ -40,36 +37,27 @@ interface Goal {
   readonly resolve: () => void;
 }
 
-/** For how long an entry is certainly in its log. */
-export const ENTRY_STAYS_MS = 2_000;
 /** How long to wait at first for a reader that gets nothing. */
 export const STALL_MS = 2_000;
 const RETRY_MS = 100;
-const HELD_MAX = 1_024;
 
 export class Reader {
   readonly #options: ReaderOptions;
   /** Everything up to here has arrived, or the filter keeps it out. */
   #received: number;
-  /** There is no gap up to here. */
-  #checked: number;
   #passed: number;
-  /** The log ended here a moment ago, so no later entry can be removed until that time. */
-  #young = { after: 0, untilMs: 0 };
-  #isChecking = false;
-  /** The log has gaps in its middle, and only a consumer without a filter shows where. */
-  #isUnfiltered = false;
-  /** What is paused or not checked yet: messages, and sequences up to which there are no others. */
+  /** Whether the consumer has continued where the reader was. */
+  #hasContinued = false;
+  /** What came during a pause: messages, and sequences up to which there are no others. */
   #held: (StreamMessage | number)[] = [];
   #goals: Goal[] = [];
-  #puller: Puller | undefined;
+  #puller: Source | undefined;
   #isPaused = false;
   #isClosed = false;
 
   private constructor(options: ReaderOptions) {
     this.#options = options;
     this.#received = options.after ?? 0;
-    this.#checked = this.#received;
     this.#passed = this.#received;
   }
 
@@ -126,31 +114,23 @@ export class Reader {
   }
 
   async #open(): Promise<void> {
-    const { nats, stream, filters, log } = this.#options;
-    const isUnfiltered = this.#isUnfiltered;
-    const receive = (item: StreamMessage | number): void => {
-      if (isUnfiltered === this.#isUnfiltered) this.#receive(item);
-    };
-    const options = {
-      nats,
-      stream,
-      filters: isUnfiltered && log ? [log.subjects] : filters,
-      message: receive,
-      reached: receive,
-      probed: () => this.#seek(),
-    };
+    const { nats, stream, filters, isLog } = this.#options;
+    const receive = (item: StreamMessage | number): void => this.#receive(item);
+    const probed = (): void => this.#seek();
+    const options = { nats, stream, filters, message: receive, reached: receive, probed };
     const puller = await repeat(async () => {
       await this.#resume();
-      return Puller.open({ ...options, after: this.#received });
+      return (isLog ? SharePuller : Puller).open({ ...options, after: this.#received });
     });
-    if (this.#isClosed || isUnfiltered !== this.#isUnfiltered) return puller.close();
+    if (this.#isClosed) return puller.close();
     if (this.#options.after === undefined && this.#received === 0)
-      this.#passed = this.#checked = this.#received = puller.began;
+      this.#passed = this.#received = puller.began;
     if (puller.began > this.#received) {
       puller.close();
       throw new LogTrimmedError(stream, this.#received + 1, puller.began + 1);
     }
     this.#puller = puller;
+    this.#hasContinued = false;
     this.#drain();
     this.#seek();
   }
@@ -159,7 +139,7 @@ export class Reader {
     const { resume } = this.#options;
     if (resume === undefined) return;
     this.#held = [];
-    this.#passed = this.#checked = this.#received = await resume();
+    this.#passed = this.#received = await resume();
   }
 
   #receive(item: StreamMessage | number): void {
@@ -167,42 +147,19 @@ export class Reader {
     // A consumer on a server that lags behind begins earlier than it should.
     if (sequence > this.#received) {
       const next = typeof item === "number" ? item + 1 : sequence;
-      const isJump = next > this.#received + 1;
-      if (isJump && this.#isUnfiltered)
-        return this.#fail(new LogTrimmedError(this.#options.stream, this.#received + 1, next));
-      if (!isJump && this.#checked === this.#received) this.#checked = sequence;
+      if (this.#options.isLog && next > this.#received + 1) return this.#jumped(next);
+      this.#hasContinued = true;
       this.#received = sequence;
       this.#held.push(item);
-      void this.#check();
       this.#drain();
     }
     this.#seek();
   }
 
-  /** Makes sure that the jumps in what has arrived are no gaps. */
-  async #check(): Promise<void> {
-    const { nats, stream, log } = this.#options;
-    const { after, untilMs } = this.#young;
-    const askedMs = performance.now();
-    if (!log || (this.#checked >= after && askedMs < untilMs)) this.#checked = this.#received;
-    if (this.#checked === this.#received || this.#isChecking || this.#isClosed) return;
-    const [received, held] = [this.#received, this.#held];
-    this.#isChecking = true;
-    const info = await nats.manager.streams.info(stream).catch(() => delay(RETRY_MS));
-    this.#isChecking = false;
-    // The reader may have resumed meanwhile, further back.
-    if (info && held === this.#held && this.#checked < received) {
-      const { first_seq: first, last_seq: last, num_deleted: deleted } = info.state;
-      if (first > this.#checked + 1)
-        return this.#fail(new LogTrimmedError(stream, this.#checked + 1, first));
-      this.#isUnfiltered = deleted > 0;
-      if (this.#isUnfiltered) return this.restart();
-      this.#checked = received;
-      if (!log?.isCopy && askedMs >= untilMs)
-        this.#young = { after: last, untilMs: askedMs + ENTRY_STAYS_MS / 2 };
-    }
-    void this.#check();
-    this.#drain();
+  /** The reader ends only if a new consumer jumps at the same place: its server may be another. */
+  #jumped(next: number): void {
+    if (this.#hasContinued) this.restart();
+    else this.#fail(new LogTrimmedError(this.#options.stream, this.#received + 1, next));
   }
 
   #fail(error: LogTrimmedError | LogRewoundError): void {
@@ -212,12 +169,12 @@ export class Reader {
   }
 
   #drain(): void {
-    while (!this.#isPaused && sequenceOf(this.#held[0] ?? Infinity) <= this.#checked) {
+    while (!this.#isPaused && this.#held.length > 0) {
       const item = this.#held.shift() as StreamMessage | number;
       if (typeof item !== "number") this.#options.take(item);
       this.#passed = sequenceOf(item);
     }
-    if (!this.#isClosed) this.#puller?.flow(this.#isPaused || this.#held.length > HELD_MAX);
+    if (!this.#isClosed) this.#puller?.flow(this.#isPaused);
     this.#settle();
   }
 

@@ -8,11 +8,10 @@ import { hasPart } from "@vclock/protocol/internal";
 import { setTimeout as delay } from "node:timers/promises";
 import { DiscardPolicy, type JetStreamManager, type StreamInfo } from "@nats-io/jetstream";
 import { removable } from "@vclock/replica/internal";
-import { hasLeader, repeat } from "./attempts.js";
+import { repeat } from "./attempts.js";
 import type { Nats } from "./connection.js";
 import { copiersOf, enrol } from "./copies.js";
 import { describe, keepingAll, KEPT_MS, parseDescription } from "./names.js";
-import { ENTRY_STAYS_MS } from "./reader.js";
 import type { Log } from "./log-options.js";
 import { PLACES, type Snapshot } from "./snapshots.js";
 
@@ -28,8 +27,8 @@ export interface Retention {
 }
 
 const OVERDUE_MS = 3.5 * 24 * 60 * 60 * 1000;
-/** Entries that may be appended between reading a log's length and limiting it. */
-const APPENDED_MAX = 10_000;
+/** Workers of release 403efd15 rely on an entry staying in its log for so long. */
+const ENTRY_STAYS_MS = 2_000;
 
 /** @param logs the site's own first */
 export async function guardLogs(
@@ -69,6 +68,14 @@ export function isLimited({ config }: StreamInfo): boolean {
   return config.max_age !== 0 || config.discard !== DiscardPolicy.New || keptMs !== KEPT_MS;
 }
 
+/**
+ * Whether a new entry can push an old one out of the log. Workers of release 403efd15 trim in this
+ * way, and leave the limit behind if they are killed.
+ */
+export function dropsEntries({ config }: StreamInfo): boolean {
+  return config.discard !== DiscardPolicy.New;
+}
+
 export async function unlimit(
   { streams }: JetStreamManager,
   { config }: StreamInfo,
@@ -78,26 +85,18 @@ export async function unlimit(
     await streams.update(config.name, { ...keepingAll(config), description: describe(found) });
 }
 
-/** Removes the entries before one. */
+/**
+ * Removes the entries before one. Only a purge names them exactly: a limit on the log's length or
+ * age would also remove later ones, if it came late or stayed. So a log that cannot be purged, as
+ * those of the first release, keeps all entries.
+ */
 async function trim(manager: JetStreamManager, { site, stream }: Log, seq: number): Promise<void> {
   const { streams } = manager;
   await delay(ENTRY_STAYS_MS);
-  const info = await repeat(() => streams.info(stream));
-  const { config, state, mirror } = info;
+  const { config, state } = await repeat(() => streams.info(stream));
   // The log was created again, or has lost its end.
   if (parseDescription(config.description)?.site !== site || seq > state.last_seq) return;
-  if (!config.deny_purge) return void (await streams.purge(stream, { seq }));
-  // Logs of the first release can never be purged, but a limit that is set for a moment drops the
-  // oldest entries, too.
-  const max_msgs = state.last_seq - seq + 1 + APPENDED_MAX;
-  // A follower may not know the length, and a copy that catches up outgrows it.
-  const isKnown = hasLeader(info) && (mirror?.lag ?? 0) < APPENDED_MAX / 2;
-  if (state.messages <= max_msgs || !isKnown) return;
-  try {
-    await streams.update(stream, { max_msgs, discard: DiscardPolicy.Old });
-  } finally {
-    await repeat(() => streams.update(stream, keepingAll(config)));
-  }
+  if (!config.deny_purge) await streams.purge(stream, { seq });
 }
 
 function newestOf(part: number, snapshots: readonly Snapshot[]): number {

@@ -7,7 +7,7 @@ import { History } from "./history.js";
 import type { Log, LogSetup } from "./log-options.js";
 import { LogWriter } from "./log-writer.js";
 import { Looker } from "./looker.js";
-import { batchSubject, entrySubject, filtersOf, logSubjects, rangeOfSubject } from "./names.js";
+import { batchSubject, entrySubject, filtersOf, rangeOfSubject } from "./names.js";
 import type { StreamMessage } from "./puller.js";
 import { Reader } from "./reader.js";
 
@@ -100,7 +100,7 @@ export class SiteLog {
         history.pass(message.sequence, message.timeMs);
         this.#take(log, message);
       },
-      log: { subjects: logSubjects(log.name), isCopy },
+      isLog: true,
       failed: (error) =>
         stalled && error instanceof LogTrimmedError ? stalled(error) : failed(error),
     }).catch((error: unknown) => {

@@ -9,7 +9,7 @@ export interface Warning {
    * Stable across releases. From `disconnected` on, they need a running site, so only `health` has
    * them:
    *
-   * - `old-server`: a server does not sync each update to its disk.
+   * - `old-server`: a server does not sync each update to its disk, or is too old for stamps.
    * - `disconnected`: NATS does not answer.
    * - `log-unavailable`: a log has no leader. If it is the site's own, updates fail; otherwise,
    *   those of another site are missing.
@@ -17,7 +17,8 @@ export interface Warning {
    * - `copy-behind`: nothing comes from another site, or it has stopped copying the log of this
    *   one.
    * - `copy-incomplete`: the other site removed entries before they were copied.
-   * - `old-snapshots`: only workers of the first release report it. See `Retention`.
+   * - `old-snapshots`: a log is not trimmed, because it cannot be purged. Workers of the first
+   *   release also report it in place of `Retention`.
    * - `storage-full`: 80 % of the storage of the account, a server or a stream are used.
    */
   readonly code:
@@ -73,6 +74,11 @@ export function checkServers(
       code: "old-server",
       message: `NATS ${version} syncs its files only every two minutes, so a power failure can lose confirmed updates`,
       hint: "use NATS 2.15, with sync_interval: always",
+    });
+    warnings.push({
+      code: "old-server",
+      message: `a site on NATS ${version} has no stamps, so its values show no time and no user`,
+      hint: "use NATS 2.15, and run vc site init with --stamps",
     });
   } else if (unsynced.length > 0) {
     warnings.push({

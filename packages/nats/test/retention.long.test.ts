@@ -77,7 +77,7 @@ describe.skipIf(natsVersion === undefined)(`trimming${skipped}`, () => {
     expect((await site.trimmed()).get(site.id)).toBe(counterAfter(4));
   }, 120_000);
 
-  it("takes over a log of the first release, which cannot be purged", async () => {
+  it("sets no limit on a log of the first release, which cannot be purged, and says so", async () => {
     await initSite(optionsOf("b"));
     const { site: id } = JSON.parse((await streams.info("VC_b")).config.description!);
     const description = JSON.stringify({ vclock: 1, site: id, parts: 2 });
@@ -89,7 +89,10 @@ describe.skipIf(natsVersion === undefined)(`trimming${skipped}`, () => {
     onTestFinished(() => site.close());
     await mark(site, 10_100);
     await save(site, 0, 1, 10_050);
-    await trimsTo(site, 50);
+    await site.guardLogs();
+    expect(await firstOf("VC_b")).toBe(1);
+    const { warnings } = await site.health();
+    expect(warnings.find(({ code }) => code === "old-snapshots")?.message).toContain("VC_b");
     const { config } = await streams.info("VC_b");
     expect(config).toMatchObject({ max_age: 0, max_msgs: 50_000, discard: "new" });
     // Its workers set max_age again if a snapshot is younger than half of this, even one from the
