@@ -88,6 +88,59 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 3
     expect(await setAside(site)).toEqual([]);
   });
 
+  describe("a worker that is told to skip them", () => {
+    const skip = { skipsLostEntries: true };
+
+    /** Snapshots of these shares have "saved", each with another clock. "lost" is gone. */
+    async function afterLoss(...shares: string[]): Promise<TestSite> {
+      const site = await TestSite.on(await NatsCluster.start());
+      const writer = await site.worker("writer");
+      await write(writer, "saved");
+      await writer.stop();
+      for (const [at, share] of shares.entries()) {
+        const saver = await site.worker(`saver${at}`, share, { snapshotMs: 100 });
+        for (const _ of [1, 2]) await site.snapshotSince(Date.now());
+        await saver.stop();
+      }
+      const last = await site.worker("writer");
+      await write(last, "lost");
+      await last.stop();
+      await site.trim();
+      return site;
+    }
+
+    it.each([
+      ["an empty folder", false],
+      ["the folder of a start that failed", true],
+    ])("continues from the snapshot, with %s", async (_, hasFailed) => {
+      const site = await afterLoss("1/1");
+      if (hasFailed) await (await startMember("w1", await site.options("w1"))).closed;
+      const skipping = await site.worker("w1", undefined, skip);
+      await shows(skipping, "saved");
+      await shows(await site.worker("w2"), "saved");
+      await expect(site.worker("writer")).rejects.toThrow("went on without them");
+    });
+
+    it("takes another share from its own data and snapshots, and starts again", async () => {
+      const site = await afterLoss("1/2", "2/2");
+      const skipping = await site.worker("saver0", undefined, skip);
+      await shows(skipping, "saved");
+      await write(skipping, "later");
+      await skipping.stop();
+      await shows(await site.worker("saver0"), "later");
+      await shows(await site.worker("w2"), "later");
+    });
+
+    it("starts with what is left of the log if there is no snapshot", async () => {
+      const site = await afterLoss();
+      await (await streamsOf(site.nats)).purge("OBJ_vc-parts");
+      const skipping = await site.worker("w1", undefined, skip);
+      await shows(skipping, "");
+      await write(skipping, "later");
+      await shows(await site.worker("w2"), "later");
+    });
+  });
+
   it("a site that was dropped says so, and recovers from the snapshots of the other", async () => {
     const here = await NatsCluster.start({ domain: "eu" });
     const eu = await TestSite.on(here);

@@ -6,6 +6,7 @@ import {
   encodeHello,
   type ReadReply,
 } from "@vclock/protocol";
+import { isNatsFrom } from "@vclock/toolkit/nats";
 import { describe, expect, it } from "vitest";
 import { TestAccess } from "./support/access.js";
 import { TestClient } from "./support/client.js";
@@ -71,7 +72,7 @@ it("tells HTTP clients and those that list the capability, but no older ones", a
 });
 
 describe.skipIf(!hasNats)(`a site${skipped}`, () => {
-  it("keeps the user of a request that another worker carries out", async () => {
+  it("keeps the user of a request that another worker carries out, if NATS allows stamps", async () => {
     const [site, access] = [await TestSite.start(), await TestAccess.of(USERS)];
     const start = async (name: string, parts: string) => {
       const worker = await startMember(name, {
@@ -88,7 +89,9 @@ describe.skipIf(!hasNats)(`a site${skipped}`, () => {
       for (const key of [near, far]) {
         expect(await client.update(key, key)).toMatchObject({ type: "writeReply" });
         const versions = await read(port, access.token("ann"), key);
-        expect(versions).toMatchObject([{ user, writtenAtMs: expect.any(Number) }]);
+        expect(versions.map((each) => [each.user, typeof each.writtenAtMs])).toEqual([
+          isNatsFrom(10) ? [user, "number"] : [undefined, "undefined"],
+        ]);
       }
     }
   });

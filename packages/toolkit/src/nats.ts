@@ -19,6 +19,16 @@ import { TcpLink } from "./tcp-link.js";
 /** The version of the installed `nats-server`; `undefined` if it is missing. */
 export const natsVersion: string | undefined = programVersion("nats-server");
 
+/** Whether the installed `nats-server` has at least version 2.`minor`. */
+export function isNatsFrom(minor: number): boolean {
+  return isFrom(natsVersion ?? "", minor);
+}
+
+function isFrom(version: string, minorMin: number): boolean {
+  const [major = 0, minor = 0] = version.split(".").map(Number);
+  return major > 2 || (major === 2 && minor >= minorMin);
+}
+
 /** For names of tests: says why they are skipped. */
 export const skipped: string =
   natsVersion === undefined ? ", SKIPPED: no nats-server is installed here" : "";
@@ -39,8 +49,7 @@ const READY_MS = 30_000;
  * every two minutes.
  */
 export function canSyncEachWrite(version: string): boolean {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  return major > 2 || (major === 2 && minor >= 10);
+  return isFrom(version, 10);
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import { hasPart } from "@vclock/protocol/internal";
 import { rename, rm } from "node:fs/promises";
+import type { VersionVector } from "@vclock/clock";
 import { SnapshotGoneError } from "@vclock/nats";
 import type { Batch } from "@vclock/replica";
 import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
@@ -18,8 +19,10 @@ import {
   setAside,
 } from "../incarnation/data-dir.js";
 import {
+  bestSourcesOf,
   checkSkips,
   type DataParts,
+  isNewest,
   partsOf,
   skipLost,
   type Source,
@@ -85,8 +88,14 @@ async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData
     needed,
   );
   if (copies === undefined) {
+    if (parts.skipsLostEntries) {
+      const usable = isOurs ? stored : undefined;
+      return { store: await salvage(parts, store, usable, needed), isBehind: false };
+    }
     if (stored && !isSameShare) throw tooOld("the logs have lost entries of its new share");
-    return { store, isBehind: !(clock && (await skipLost(parts, store, clock, needed))) };
+    const isBehind = !(clock && (await isNewest(parts, clock, needed)));
+    if (!isBehind) await skipLost(parts, store, needed);
+    return { store, isBehind };
   }
   // Without either, the logs have all entries from the first on.
   if (!stored && copies.size === 0) return { store, isBehind: false };
@@ -96,13 +105,43 @@ async function prepare(parts: DataParts, store: OpenedStore): Promise<WorkerData
 }
 
 /**
+ * Continues after lost entries with the newest data that there is of each part. A part that has
+ * none starts empty.
+ *
+ * @param stored the parts that the store has of this site
+ */
+async function salvage(
+  parts: DataParts,
+  store: OpenedStore,
+  stored: PartRange | undefined,
+  needed: VersionVector,
+): Promise<OpenedStore> {
+  const { site, config } = parts;
+  const wanted = partsOf(config.parts);
+  const own = new Set(wanted.filter((part) => stored && hasPart(stored, part)));
+  const clock = inspectCut(store)?.clock;
+  const clockOfOwn = (part: number) => (own.has(part) ? clock : undefined);
+  const copies = await bestSourcesOf(site, wanted, needed, clockOfOwn);
+  if (copies.size === 0 && isSame(stored, config.parts)) {
+    await skipLost(parts, store, needed);
+    return store;
+  }
+  for (const copied of copies.values()) for (const part of copied) own.delete(part);
+  const sources = new Map<Source | typeof OWN, Set<number>>(copies);
+  if (own.size > 0) sources.set(OWN, own);
+  return fill(parts, store, sources, (filled) => skipLost(parts, filled, needed));
+}
+
+/**
  * Sets the present data aside only when the new store is complete.
  * @param sources with the parts that come from each
+ * @param complete the last change to the new store
  */
 async function fill(
   { config, dataDir, output }: DataParts,
   present: OpenedStore,
   sources: ReadonlyMap<Source | typeof OWN, Set<number>>,
+  complete?: (filled: OpenedStore) => Promise<void>,
 ): Promise<OpenedStore> {
   const { first, last } = config.parts;
   const isEmpty = storedParts(present) === undefined;
@@ -127,6 +166,7 @@ async function fill(
       for await (const record of records) await write(filling.add(record));
     }
     await write(filling.finish());
+    await complete?.(filled);
   } catch (error) {
     await filled.close();
     throw error;

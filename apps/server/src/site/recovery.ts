@@ -6,7 +6,7 @@
  */
 import { stat } from "node:fs/promises";
 import type { VersionVector } from "@vclock/clock";
-import { type Range, type Site, type Snapshot, WorkerUnavailableError } from "@vclock/nats";
+import { type Log, type Range, type Site, type Snapshot, WorkerUnavailableError } from "@vclock/nats";
 import { encodeWorkerRequest } from "@vclock/protocol";
 import { hasPart } from "@vclock/protocol/internal";
 import type { Batch } from "@vclock/replica";
@@ -51,14 +51,7 @@ export async function sourcesOf(
   const found = new Map<Source, Set<number>>();
   let left = parts;
   for (const log of site.logs) {
-    const sources =
-      log.site === site.id
-        ? await listed(site.snapshots)
-        : await site
-            .snapshotsOf(log)
-            .then(listed)
-            .catch(() => []);
-    for (const source of sources) {
+    for (const source of await listedFor(site, log)) {
       if (!left.some((part) => hasPart(source, part)) || (isQuick && !source.clock)) continue;
       if (needed.size > 0 && !(await clockOf(source))?.dominates(needed)) continue;
       found.set(source, new Set(left.filter((part) => hasPart(source, part))));
@@ -69,30 +62,52 @@ export async function sourcesOf(
   return undefined;
 }
 
+/**
+ * For each part, the snapshot with which it loses the fewest entries. A part is left out if the
+ * worker's own store is as good.
+ *
+ * @param clockOfOwn the clock of a part in that store, if it has the part
+ */
+export async function bestSourcesOf(
+  site: Site,
+  parts: readonly number[],
+  needed: VersionVector,
+  clockOfOwn: (part: number) => VersionVector | undefined,
+): Promise<Map<Source, Set<number>>> {
+  const best = new Map<number, { readonly source: Source; readonly clock: VersionVector }>();
+  const isBetter = (clock: VersionVector, part: number): boolean => {
+    const present = best.get(part)?.clock ?? clockOfOwn(part);
+    if (present === undefined) return true;
+    if (present.dominates(needed)) return false;
+    return clock.dominates(needed) || clock.compare(present) === "after";
+  };
+  for (const log of site.logs) {
+    for (const source of await listedFor(site, log)) {
+      const having = parts.filter((part) => hasPart(source, part));
+      const clock = having.length > 0 ? await clockOf(source) : undefined;
+      for (const part of having) if (clock && isBetter(clock, part)) best.set(part, { source, clock });
+    }
+  }
+  const found = new Map<Source, Set<number>>();
+  for (const [part, { source }] of best) found.set(source, (found.get(source) ?? new Set()).add(part));
+  return found;
+}
+
 export function partsOf({ first, last }: Range): number[] {
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
 
-/**
- * Lets a store that no snapshot can replace continue after the lost entries, if that is allowed.
- * @returns whether it is
- */
+/** Lets a store that no snapshot can replace continue after the lost entries. */
 export async function skipLost(
-  parts: DataParts,
+  { site, config, output }: DataParts,
   store: OpenedStore,
-  from: VersionVector,
   needed: VersionVector,
-): Promise<boolean> {
-  const { site, config, output } = parts;
-  if (!parts.skipsLostEntries && !(await isNewest(parts, from, needed))) return false;
-  const clock = from.merge(needed);
-  const fields = { from: from.toString(), to: clock.toString() };
+): Promise<void> {
+  const { clock, skippedFrom } = await skipEntries(store, config, needed);
+  const fields = { from: skippedFrom.toString(), to: clock.toString() };
   output.note({ level: "warn", event: "skipping entries that the log has lost", fields });
-  await skipEntries(store, config, clock);
   // Other workers of these parts must continue from the same data.
-  if (store.copy)
-    await site.snapshots.save({ ...config.parts, clock, skippedFrom: from }, store.copy());
-  return true;
+  if (store.copy) await site.snapshots.save({ ...config.parts, clock, skippedFrom }, store.copy());
 }
 
 /** @throws SiteFailedError if the site went on without updates that this store has */
@@ -113,7 +128,7 @@ export async function checkSkips({ site, config }: DataParts, store: OpenedStore
  * worker has more of these parts. An update is on its worker's disk before it is acknowledged, so
  * the only worker of a part lacks just marks and entries of other parts.
  */
-async function isNewest(
+export async function isNewest(
   { site, config, dataDir, gap }: DataParts,
   clock: VersionVector,
   needed: VersionVector,
@@ -137,6 +152,15 @@ async function isNewest(
   const asked = parts.map((part) => site.requests.ask(part, status, { timeoutMs: ASK_MS }));
   const answers = await Promise.all(asked.map((each) => each.catch((error: unknown) => error)));
   return answers.every((each) => each instanceof WorkerUnavailableError && each.applied === "no");
+}
+
+/** The snapshots of the site that writes a log. Another site has none while it is cut off. */
+function listedFor(site: Site, log: Log): Promise<Source[]> {
+  if (log.site === site.id) return listed(site.snapshots);
+  return site
+    .snapshotsOf(log)
+    .then(listed)
+    .catch(() => []);
 }
 
 async function listed(snapshots: Pick<Site["snapshots"], "list" | "load">): Promise<Source[]> {

@@ -8,20 +8,28 @@ import type { Batch, Store } from "../../store.js";
 import { clusterOfOne } from "../config.js";
 import type { PartRange, SiteConfig } from "../io.js";
 import { partOf } from "../part-of.js";
+import { readParts } from "../parts-record.js";
 
 /**
  * Advances the clock of a worker's store over entries that it will never get.
+ *
+ * @returns its new clock, and one that covers all the changes that it has: parts from a snapshot
+ *   can be ahead of its clock
  * @throws StoreError
  */
 export async function skipEntries(
   store: Store,
   config: SiteConfig,
   to: VersionVector,
-): Promise<void> {
+): Promise<{ readonly clock: VersionVector; readonly skippedFrom: VersionVector }> {
   const { state } = openCore(clusterOfOne(config), store);
-  state.updateCut({ clock: state.open.clock.merge(to) });
+  const ahead = readParts(store)?.ahead ?? [];
+  const skippedFrom = ahead.reduce((all, { clock }) => all.merge(clock), state.open.clock);
+  const clock = state.open.clock.merge(to);
+  state.updateCut({ clock });
   const batch = state.seal();
   if (batch !== undefined) await store.write(batch);
+  return { clock, skippedFrom };
 }
 
 /**
