@@ -23,8 +23,10 @@ import Resolve from "./commands/resolve.js";
 import Restore from "./commands/restore.js";
 import Serve from "./commands/serve.js";
 import Shell from "./commands/shell.js";
+import SiteBackup from "./commands/site/backup.js";
 import SiteInit from "./commands/site/init.js";
 import SiteMigrate from "./commands/site/migrate.js";
+import SiteRestore from "./commands/site/restore.js";
 import Status from "./commands/status.js";
 import Trace from "./commands/trace.js";
 import Update from "./commands/update.js";
@@ -58,6 +60,8 @@ export const COMMANDS: Readonly<Record<string, Command.Class>> = {
   "certs init": CertsInit,
   "site init": SiteInit,
   "site migrate": SiteMigrate,
+  "site backup": SiteBackup,
+  "site restore": SiteRestore,
   shell: Shell,
   ask: Ask,
 };

@@ -64,6 +64,7 @@ describe.skipIf(natsVersion === undefined)(`commands at a worker${skipped}`, () 
     const { code, stderr } = await one.vc("backup", join(dir, "saved"));
     expect(code).toBe(1);
     expect(stderr).toContain("s1 is a worker of site eu");
+    expect(stderr).toContain("vc site backup");
     expect(stderr).toContain("vc export > keys.jsonl");
   });
 

@@ -11,7 +11,7 @@ it("counts only the time in which a leader answers that the log is short", async
   const site = nodeId("eu~1");
   const info = vi.fn<() => Promise<object>>().mockResolvedValue({
     state: { first_seq: 1, last_seq: 8 },
-    config: { description: describe({ site, parts: 1 }), num_replicas: 3 },
+    config: { description: describe({ site, parts: 1 }), num_replicas: 3, discard: "new" },
     cluster: { leader: "n1", replicas: [{ active: 1 }, { active: 1 }] },
   });
   const clock = VersionVector.of([[site, counterAfter(9)]]);

@@ -131,6 +131,11 @@ export async function initSite(options: InitOptions): Promise<InitReport> {
   }
 }
 
+/** Creates the object store for snapshots, unless it exists. */
+export async function createBucket({ client }: Nats, replicas: number): Promise<void> {
+  await new Objm(client).create(BUCKET, { replicas, storage: StorageType.File });
+}
+
 class Plan {
   readonly steps: InitStep[] = [];
   /** The sites that the copied ones copy, each with the site that does. */
@@ -260,10 +265,9 @@ class Plan {
 
   async bucket(): Promise<void> {
     const info = await this.#info(this.#nats.manager, `OBJ_${BUCKET}`);
-    await this.#ensure("object store for snapshots", info, BUCKET, async (num_replicas) => {
-      const options = { replicas: num_replicas, storage: StorageType.File };
-      await new Objm(this.#nats.client).create(BUCKET, options);
-    });
+    await this.#ensure("object store for snapshots", info, BUCKET, (replicas) =>
+      createBucket(this.#nats, replicas),
+    );
   }
 
   /** @returns what the description of a stream says, and `undefined` if there is no such stream */

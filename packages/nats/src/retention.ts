@@ -52,7 +52,8 @@ export async function guardLogs(
   for (const [at, log] of logs.entries()) {
     const copied = log === own ? positions : [];
     const last = removable(log.site, { parts, snapshots, snapshotsMin: PLACES, copied });
-    if (last > (infos[at] as StreamInfo).state.first_seq) await trim(manager, log, last);
+    const { config, state } = infos[at] as StreamInfo;
+    if (last > state.first_seq && !config.deny_purge) await trim(manager, log, last);
   }
   const oldestMs = Math.min(
     ...Array.from({ length: parts }, (_, part) => newestOf(part, snapshots)),
@@ -96,7 +97,7 @@ async function trim(manager: JetStreamManager, { site, stream }: Log, seq: numbe
   const { config, state } = await repeat(() => streams.info(stream));
   // The log was created again, or has lost its end.
   if (parseDescription(config.description)?.site !== site || seq > state.last_seq) return;
-  if (!config.deny_purge) await streams.purge(stream, { seq });
+  await streams.purge(stream, { seq });
 }
 
 function newestOf(part: number, snapshots: readonly Snapshot[]): number {

@@ -122,7 +122,7 @@ async function refusalOf(response: IncomingMessage, name: string): Promise<CliEr
   if (code === "worker") {
     return new BackupError(
       message,
-      advice`To save all keys of the site:  ${vc("export")} > keys.jsonl`,
+      advice`To back up the site, use vc site backup. To save only its keys:  ${vc("export")} > keys.jsonl`,
     );
   }
   if (status === 401 || status === 403) {

@@ -177,7 +177,7 @@ interface SiteError extends Error {
   readonly hint: string | undefined;
 }
 
-function isSiteError(error: unknown): error is SiteError {
+export function isSiteError(error: unknown): error is SiteError {
   return error instanceof Error && "code" in error && /^VC_(?:NATS|SITE)_/.test(String(error.code));
 }
 

@@ -75,8 +75,10 @@ const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["doctor", [...CLIENT, ...SERVER]],
   ["restore", [...CLUSTER, "data"]],
   ["serve", [...CLUSTER, ...TLS, ...SERVER, ...SITE, "only", "merge"]],
+  ["site backup", [...SITE, "config"]],
   ["site init", [...SITE, "config"]],
   ["site migrate", []],
+  ["site restore", [...SITE.filter((flag) => flag !== "site"), "config"]],
   ["status", CLIENT],
   ["trace", CLIENT],
 ]);

@@ -6,7 +6,13 @@
  */
 import { stat } from "node:fs/promises";
 import type { VersionVector } from "@vclock/clock";
-import { type Log, type Range, type Site, type Snapshot, WorkerUnavailableError } from "@vclock/nats";
+import {
+  type Log,
+  type Range,
+  type Site,
+  type Snapshot,
+  WorkerUnavailableError,
+} from "@vclock/nats";
 import { encodeWorkerRequest } from "@vclock/protocol";
 import { hasPart } from "@vclock/protocol/internal";
 import type { Batch } from "@vclock/replica";
@@ -85,11 +91,13 @@ export async function bestSourcesOf(
     for (const source of await listedFor(site, log)) {
       const having = parts.filter((part) => hasPart(source, part));
       const clock = having.length > 0 ? await clockOf(source) : undefined;
-      for (const part of having) if (clock && isBetter(clock, part)) best.set(part, { source, clock });
+      for (const part of having)
+        if (clock && isBetter(clock, part)) best.set(part, { source, clock });
     }
   }
   const found = new Map<Source, Set<number>>();
-  for (const [part, { source }] of best) found.set(source, (found.get(source) ?? new Set()).add(part));
+  for (const [part, { source }] of best)
+    found.set(source, (found.get(source) ?? new Set()).add(part));
   return found;
 }
 

@@ -3,10 +3,9 @@ import type { InitOptions, InitReport, InitStep } from "@vclock/nats";
 
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../cli/command.js";
-import { clusterFlags, jsonFlag, listOption, natsFlags, toggle } from "../../cli/flags.js";
+import { jsonFlag, listOption, toggle } from "../../cli/flags.js";
 import { withProgress } from "../../cli/progress.js";
-import { natsFilesOf } from "../../settings/security.js";
-import { NATS, natsServers, SITE } from "../../site/flags.js";
+import { connectionFlags, connectionOf, NATS_EXITS, siteFlag } from "../../site/connection.js";
 import { initReport, planText } from "../../site/init-report.js";
 
 /** `vc site init` */
@@ -22,20 +21,15 @@ export default class SiteInit extends VcCommand {
     "Replicate the site us to the site eu":
       "vc site init --nats nats://localhost:4222 --site eu --copy us",
   });
-  static override exits = [
-    { code: 5, when: "NATS does not answer" },
-    { code: 6, when: "NATS refused a request" },
-  ];
+  static override exits = NATS_EXITS;
   static override documents = {
     "--json":
       '{"site", "id", "parts", "steps": [{"name", "what", "state", "replicas"}], "warnings": [{"code", "message", "hint"}], "unchecked"?: {"message", "hint"}, "next"}; next is the command that starts a worker. state is "exists", "created" or "changed", and with --dry-run "missing" or "outdated"',
   };
   static override related = ["serve", "doctor", "site migrate"];
   static override flags = {
-    nats: Flags.string({ ...NATS, required: true }),
-    site: Flags.string({ ...SITE, required: true }),
-    ...natsFlags,
-    config: clusterFlags.config,
+    ...connectionFlags,
+    ...siteFlag,
     parts: Flags.integer({
       helpValue: "N",
       description:
@@ -69,12 +63,8 @@ export default class SiteInit extends VcCommand {
       const [name = "", domain] = text.split("@", 2);
       return { site: name, domain };
     });
-    const servers = natsServers(flags.nats);
-    const { credentialsFile, tls: tlsFiles } = natsFilesOf(this.settings(flags).security);
     const options = {
-      servers,
-      credentialsFile,
-      tlsFiles,
+      ...connectionOf(flags.nats, this.settings(flags)),
       site,
       parts,
       replicas,

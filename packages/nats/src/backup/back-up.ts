@@ -1,0 +1,76 @@
+/**
+ * Copies a running site into a folder: the newest snapshot of each part, and then the logs, which
+ * continue them.
+ *
+ * @see SPEC.md S-14
+ */
+import { VersionVector } from "@vclock/clock";
+import { hasPart } from "@vclock/protocol/internal";
+import { attemptsWithin } from "../attempts.js";
+import { type Nats, type NatsOptions, openNats } from "../connection.js";
+import { SiteMismatchError } from "../errors.js";
+import { checkName } from "../names.js";
+import { Site } from "../site.js";
+import type { Snapshot } from "../snapshots.js";
+import { archive } from "./archive.js";
+import {
+  type BackupSummary,
+  type Contents,
+  Folder,
+  type SavedLog,
+  type SavedSnapshot,
+  summaryOf,
+} from "./folder.js";
+
+/**
+ * @param path of a new or empty folder
+ * @throws {SiteError}, or an error of the file system
+ */
+export async function backUpSite(
+  options: NatsOptions & { readonly site: string },
+  path: string,
+): Promise<BackupSummary> {
+  const name = checkName(options.site);
+  const nats = await openNats(options, `vclock backup ${name}`);
+  try {
+    const site = await Site.find(nats, name, attemptsWithin());
+    const folder = new Folder(path);
+    await folder.create();
+    const contents = await copy(nats, site, folder);
+    await folder.complete(contents);
+    return summaryOf(contents);
+  } finally {
+    await nats.connection.close();
+  }
+}
+
+async function copy(nats: Nats, site: Site, folder: Folder): Promise<Contents> {
+  const all = await site.snapshots.list();
+  const newest = Array.from({ length: site.parts }, (_, part) =>
+    all.find((snapshot) => hasPart(snapshot, part)),
+  );
+  const snapshots: SavedSnapshot[] = [];
+  for (const snapshot of all.filter((each) => newest.includes(each)).toReversed()) {
+    const { id, first, last, clock, skippedFrom, skippedTo } = snapshot;
+    const clocks = [clock, skippedFrom, skippedTo].map((each) => (each ? Array.from(each) : null));
+    const saved = await folder.write(`parts-${first}-${last}`, site.snapshots.load(id));
+    snapshots.push({ ...saved, first, last, clocks });
+  }
+  const logs: SavedLog[] = [];
+  for (const log of site.logs) {
+    const { chunks, ...archived } = await archive(nats, log.stream);
+    logs.push({ ...log, ...archived, ...(await folder.write(log.stream, chunks)) });
+  }
+  // NATS may trim a log while it is archived.
+  checkContinued(newest, await site.trimmed());
+  return { logs: logs as [SavedLog, ...SavedLog[]], snapshots };
+}
+
+/** @param newest the snapshot of each part */
+function checkContinued(newest: readonly (Snapshot | undefined)[], trimmed: VersionVector): void {
+  const part = newest.findIndex((each) => !(each?.clock ?? VersionVector.empty).dominates(trimmed));
+  if (part === -1) return;
+  const message = `the backup is incomplete: the logs have lost entries that the snapshot of part ${part} lacks`;
+  const hint = "check that a worker of this release serves the part, and try again in a new folder";
+  throw new SiteMismatchError(message, { hint });
+}

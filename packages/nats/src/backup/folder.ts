@@ -1,0 +1,120 @@
+/**
+ * The folder with the backup of a site: a file for each log and each snapshot, and `site.json`,
+ * which describes them. That file is written last, so a backup without it is incomplete.
+ */
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { mkdir, open, readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { NodeId } from "@vclock/clock";
+import { SiteOptionError } from "../errors.js";
+import type { Log } from "../log-options.js";
+import type { Range } from "../names.js";
+import type { Archived } from "./archive.js";
+
+export interface SavedFile {
+  readonly file: string;
+  readonly bytes: number;
+  readonly sha256: string;
+}
+
+export type SavedLog = SavedFile & Log & Archived;
+
+export interface SavedSnapshot extends SavedFile, Range {
+  /** `clock`, `skippedFrom` and `skippedTo` of the snapshot. */
+  readonly clocks: readonly (readonly (readonly [NodeId, number])[] | null)[];
+}
+
+export interface Contents {
+  /** The site's own log first. */
+  readonly logs: readonly [SavedLog, ...SavedLog[]];
+  /** The oldest first. */
+  readonly snapshots: readonly SavedSnapshot[];
+}
+
+/** What was saved or restored. */
+export interface BackupSummary {
+  /** The name of the site. */
+  readonly site: string;
+  readonly id: NodeId;
+  readonly bytes: number;
+}
+
+const FORMAT = 1;
+const CONTENTS = "site.json";
+const PRIVATE = { mode: 0o600, flush: true } as const;
+
+export class Folder {
+  constructor(readonly path: string) {}
+
+  /** @throws {SiteOptionError} unless it is new or empty */
+  async create(): Promise<void> {
+    await mkdir(this.path, { recursive: true, mode: 0o700 });
+    if ((await readdir(this.path)).length === 0) return;
+    throw new SiteOptionError(`${this.path} is not empty`, { hint: "choose a new folder" });
+  }
+
+  async write(file: string, chunks: AsyncIterable<Uint8Array>): Promise<SavedFile> {
+    const path = join(this.path, file);
+    await writeFile(path, chunks, PRIVATE);
+    return { file, ...(await measure(this.read(file))) };
+  }
+
+  async *read(file: string): AsyncGenerator<Uint8Array, void> {
+    yield* createReadStream(join(this.path, file));
+  }
+
+  async complete(contents: Contents): Promise<void> {
+    const text = JSON.stringify({ format: FORMAT, ...contents }, undefined, 2);
+    await writeFile(join(this.path, CONTENTS), text, PRIVATE);
+    // Windows cannot sync a folder.
+    if (process.platform === "win32") return;
+    const handle = await open(this.path, "r");
+    try {
+      await handle.sync();
+    } finally {
+      await handle.close();
+    }
+  }
+
+  /** @throws {SiteOptionError} if the backup is incomplete or damaged */
+  async verify(): Promise<Contents> {
+    const contents = await this.#contents();
+    for (const { file, sha256 } of [...contents.logs, ...contents.snapshots]) {
+      if ((await measure(this.read(file))).sha256 === sha256) continue;
+      const hint = "use another backup";
+      throw new SiteOptionError(`${join(this.path, file)} is damaged`, { hint });
+    }
+    return contents;
+  }
+
+  async #contents(): Promise<Contents> {
+    let contents: Contents & { readonly format: unknown };
+    try {
+      contents = JSON.parse(await readFile(join(this.path, CONTENTS), "utf8")) as typeof contents;
+    } catch (cause) {
+      const reason = (cause as Error).message;
+      const hint = "name a folder that vc site backup has completed";
+      throw new SiteOptionError(`${this.path} has no backup of a site: ${reason}`, { cause, hint });
+    }
+    if (contents?.format === FORMAT) return contents;
+    const hint = "restore it with the release that made it";
+    throw new SiteOptionError(`the backup in ${this.path} has an unknown format`, { hint });
+  }
+}
+
+export function summaryOf({ logs, snapshots }: Contents): BackupSummary {
+  const [{ name, site }] = logs;
+  const bytes = [...logs, ...snapshots].reduce((sum, each) => sum + each.bytes, 0);
+  return { site: name, id: site, bytes };
+}
+
+async function measure(chunks: AsyncIterable<Uint8Array>): Promise<Omit<SavedFile, "file">> {
+  const hash = createHash("sha256");
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    hash.update(chunk);
+    bytes += chunk.length;
+  }
+  return { bytes, sha256: hash.digest("hex") };
+}

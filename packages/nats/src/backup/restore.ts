@@ -1,0 +1,131 @@
+/**
+ * Creates a site from a backup. It replaces nothing, except what an interrupted restore has left.
+ *
+ * @see SPEC.md S-14
+ */
+import { type NodeId, VersionVector } from "@vclock/clock";
+import { sequenceOf } from "@vclock/replica/site";
+import type { StreamInfo } from "@nats-io/jetstream";
+import { type Attempts, attemptsWithin, isNoStream } from "../attempts.js";
+import { type Nats, natsAt, type NatsOptions, openNats } from "../connection.js";
+import { SiteMismatchError } from "../errors.js";
+import { createBucket } from "../init.js";
+import { describe, keepingAll, parseDescription, streamOf } from "../names.js";
+import { Snapshots } from "../snapshots.js";
+import { unarchive } from "./archive.js";
+import { type BackupSummary, type Contents, Folder, type SavedLog, summaryOf } from "./folder.js";
+
+export interface RestoreOptions extends NatsOptions {
+  /** On how many servers each entry is stored. By default, as before. */
+  readonly replicas?: number | undefined;
+}
+
+/** The description of a log until the whole site is restored. No worker accepts such a stream. */
+const UNFINISHED = "vclock is restoring this stream";
+const USE_EMPTY_NATS =
+  "stop the workers, and restore into NATS servers that were started with empty folders";
+
+/** Each request has its own time, because a restore can take hours. */
+const attempt: Attempts = (request) => attemptsWithin()(request);
+
+/** @throws {SiteError}, or an error of the file system */
+export async function restoreSite(options: RestoreOptions, path: string): Promise<BackupSummary> {
+  const folder = new Folder(path);
+  const contents = await folder.verify();
+  const nats = await openNats(options, `vclock restore ${contents.logs[0].name}`);
+  try {
+    await restore(nats, folder, contents, options.replicas);
+    return summaryOf(contents);
+  } finally {
+    await nats.connection.close();
+  }
+}
+
+async function restore(
+  nats: Nats,
+  folder: Folder,
+  { logs, snapshots }: Contents,
+  replicas = logs[0].config.num_replicas,
+): Promise<void> {
+  const { streams } = nats.manager;
+  const [own] = logs;
+  const unfinished = await findUnfinished(nats, logs);
+  await checkOtherSites(nats, logs);
+  await attempt(() => createBucket(nats, replicas));
+  const store = new Snapshots(nats, own.site, attempt);
+  await checkSnapshots(store, own);
+  for (const stream of unfinished) await attempt(() => streams.delete(stream));
+  for (const log of logs) {
+    const changes = { description: UNFINISHED, num_replicas: replicas, deny_purge: false };
+    const config = { ...log.config, ...keepingAll(log.config), ...changes };
+    await unarchive(nats, config, log, folder.read(log.file));
+  }
+  for (const { first, last, clocks, file } of snapshots) {
+    const [clock, skippedFrom, skippedTo] = clocks.map((each) =>
+      each ? VersionVector.of(each) : undefined,
+    );
+    await store.save({ first, last, clock, skippedFrom, skippedTo }, folder.read(file));
+  }
+  // Workers start when the site's own log is there, so that comes last.
+  for (const { stream, config } of logs.toReversed()) {
+    const found = parseDescription(config.description);
+    if (found) await attempt(() => streams.update(stream, { description: describe(found) }));
+  }
+}
+
+/** @throws {SiteMismatchError} if NATS has one of the logs */
+async function findUnfinished({ manager }: Nats, logs: readonly SavedLog[]): Promise<string[]> {
+  const find = (stream: string): Promise<StreamInfo | undefined> =>
+    manager.streams.info(stream).catch((error: unknown) => {
+      if (isNoStream(error)) return undefined;
+      throw error;
+    });
+  const found: string[] = [];
+  let isInterrupted = false;
+  for (const { stream } of logs) {
+    const info = await attempt(() => find(stream));
+    if (info === undefined) continue;
+    // While the site's own log is unfinished, no worker has used the copies after it.
+    isInterrupted ||= info.config.description === UNFINISHED;
+    if (!isInterrupted)
+      throw new SiteMismatchError(`NATS has the log ${stream} already`, { hint: USE_EMPTY_NATS });
+    found.push(stream);
+  }
+  return found;
+}
+
+async function checkSnapshots(store: Snapshots, { site, name, state }: SavedLog): Promise<void> {
+  for (const { clock } of await store.list()) {
+    if (sequenceOf(clock?.get(site) ?? 0) <= state.last_seq) continue;
+    const message = `NATS has snapshots of site ${name} that are newer than the backup`;
+    throw new SiteMismatchError(message, { hint: USE_EMPTY_NATS });
+  }
+}
+
+/**
+ * A log gives the numbers after its end to new entries, which a copy that is ahead of it would
+ * never get. Sites that do not answer cannot be checked.
+ */
+async function checkOtherSites(nats: Nats, [own, ...copies]: Contents["logs"]): Promise<void> {
+  const lastOf = async (api: string | undefined, stream: string, site: NodeId) => {
+    const { streams } = (await natsAt(nats, api)).manager;
+    const info = await streams.info(stream).catch(() => undefined);
+    const isSame = parseDescription(info?.config.description)?.site === site;
+    return isSame ? info?.state.last_seq : undefined;
+  };
+  const refuse = (reader: string, writer: string): never => {
+    const message = `site ${reader} would have updates of site ${writer} that ${writer} has lost`;
+    const hint =
+      "to reset several sites, use backups that were made while all their workers were stopped: https://github.com/vclock/vclock/blob/main/docs/guides/sites.md#back-up-and-restore";
+    throw new SiteMismatchError(message, { hint });
+  };
+  const { copiers = {} } = parseDescription(own.config.description) ?? {};
+  for (const [name, api] of Object.entries(copiers)) {
+    const last = await lastOf(api ?? undefined, streamOf(own.name, name), own.site);
+    if (last !== undefined && last > own.state.last_seq) refuse(name, own.name);
+  }
+  for (const { name, site, config, state } of copies) {
+    const last = await lastOf(config.mirror?.external?.api, streamOf(name), site);
+    if (last !== undefined && last < state.last_seq) refuse(own.name, name);
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * What other packages of vclock need. It is not part of the API, and can change in any release.
+ *
+ * @packageDocumentation
+ */
+export { backUpSite } from "./backup/back-up.js";
+export { restoreSite } from "./backup/restore.js";

@@ -1,0 +1,189 @@
+/** SPEC.md S-14: backups of a site. */
+import { randomBytes } from "node:crypto";
+import { appendFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { jetstreamManager, type StreamAPI } from "@nats-io/jetstream";
+import { connect } from "@nats-io/transport-node";
+import { VersionVector } from "@vclock/clock";
+import { counterAfter } from "@vclock/replica/site";
+import { NatsCluster, type NatsSetup, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { connectSite, initSite, type Site } from "../src/index.js";
+import { backUpSite, restoreSite } from "../src/internal.js";
+import { Snapshots } from "../src/snapshots.js";
+import { Worker } from "./support/worker.js";
+
+/** After a log was away, NATS may take a minute to copy it again. */
+const PATIENT = { timeout: 120_000, interval: 200 };
+
+interface Servers {
+  readonly servers: string[];
+  readonly nats: NatsCluster;
+  readonly streams: StreamAPI;
+}
+
+async function start(setup?: NatsSetup): Promise<Servers> {
+  const nats = await NatsCluster.start(setup);
+  const connection = await connect({ servers: nats.addresses });
+  onTestFinished(() => connection.close().then(() => nats.stop()));
+  const { streams } = await jetstreamManager(connection, { timeout: 30_000 });
+  return { servers: nats.addresses, nats, streams };
+}
+
+async function open({ servers }: Servers, name = "eu"): Promise<Site> {
+  const site = await connectSite({ servers, site: name });
+  onTestFinished(() => site.close());
+  return site;
+}
+
+async function backUp({ servers }: Servers, site = "eu"): Promise<string> {
+  const dir = await mkdtemp(join(tmpdir(), "vclock-backup-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  await backUpSite({ servers, site }, dir);
+  return dir;
+}
+
+function save(site: Site, sequence: number, bytes = Buffer.from("data")): Promise<void> {
+  const clock = VersionVector.of([[site.id, counterAfter(sequence)]]);
+  return site.snapshots.save({ first: 0, last: 1, clock }, Readable.from([bytes]));
+}
+
+/** A site with the entries "a" to "c", and a snapshot of the first two. */
+async function startSite(setup?: NatsSetup): Promise<Servers & { site: Site; worker: Worker }> {
+  const servers = await start(setup);
+  await initSite({ ...servers, site: "eu", parts: 2 });
+  const site = await open(servers);
+  const worker = await Worker.start(site);
+  for (const key of ["a", "b", "c"]) await worker.write(key);
+  await save(site, 2);
+  return { ...servers, site, worker };
+}
+
+describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_000 }, () => {
+  it("keeps the newest snapshot, and the numbers and times of the entries", async () => {
+    const old = await startSite();
+    const bytes = randomBytes(1_000_000);
+    await save(old.site, 2, bytes);
+    // More than NATS sends without an acknowledgement.
+    const connection = await connect({ servers: old.servers });
+    for (let at = 0; at < 40; at++) await connection.request("vc.op.eu.0.m", bytes);
+    await connection.close();
+    await old.worker.write("d");
+    await old.streams.purge("VC_eu", { seq: 3 });
+    const fresh = await start();
+    await restoreSite(fresh, await backUp(old));
+
+    const site = await open(fresh);
+    const [snapshot, ...others] = await site.snapshots.list();
+    expect([snapshot?.clock?.get(site.id), others]).toEqual([counterAfter(2), []]);
+    const loaded = await Readable.from(site.snapshots.load(snapshot!.id)).toArray();
+    expect(Buffer.concat(loaded).equals(bytes)).toBe(true);
+    const worker = await Worker.start(site, { after: 2 });
+    await worker.write("e");
+    expect(worker.all("entry").slice(0, 2)).toEqual(old.worker.all("entry").slice(2));
+  });
+
+  it("fails if the logs do not continue the snapshots", async () => {
+    const old = await startSite();
+    await old.streams.purge("VC_eu");
+    await expect(backUp(old)).rejects.toThrow("the snapshot of part 0 lacks");
+  });
+
+  it("replaces no folder, no log and no newer snapshot", async () => {
+    const old = await startSite();
+    const dir = await backUp(old);
+    await expect(backUpSite({ ...old, site: "eu" }, dir)).rejects.toThrow("is not empty");
+    await expect(restoreSite(old, dir)).rejects.toThrow("has the log VC_eu already");
+    await old.worker.write("d");
+    await save(old.site, 4);
+    await old.streams.delete("VC_eu");
+    await expect(restoreSite(old, dir)).rejects.toThrow("newer than the backup");
+  });
+
+  it("is not restored if it is damaged, incomplete or of a later format", async () => {
+    const [dir, fresh] = [await backUp(await startSite()), await start()];
+    await appendFile(join(dir, "VC_eu"), "x");
+    await expect(restoreSite(fresh, dir)).rejects.toThrow("VC_eu is damaged");
+    await writeFile(join(dir, "site.json"), '{"format": 2}');
+    await expect(restoreSite(fresh, dir)).rejects.toThrow("unknown format");
+    await rm(join(dir, "site.json"));
+    await expect(restoreSite(fresh, dir)).rejects.toThrow("has no backup");
+    expect(await fresh.streams.names().next()).toEqual([]);
+  });
+
+  it("gives workers no site until a restore is complete, which can be repeated", async () => {
+    const [dir, fresh] = [await backUp(await startSite()), await start()];
+    const saving = vi.spyOn(Snapshots.prototype, "save").mockRejectedValueOnce(new Error("killed"));
+    onTestFinished(() => saving.mockRestore());
+    await expect(restoreSite(fresh, dir)).rejects.toThrow("killed");
+    await expect(open(fresh)).rejects.toThrow("has no log yet");
+    await restoreSite(fresh, dir);
+    const worker = await Worker.start(await open(fresh));
+    await expect.poll(() => worker.keys).toEqual(["a", "b", "c"]);
+  });
+
+  it("needs only the permissions of the guide", async () => {
+    const guide = await readFile(
+      join(import.meta.dirname, "../../../docs/guides/sites.md"),
+      "utf8",
+    );
+    const lists = [/publish: (\[[^\]]*\])/, /also publish to `(\[[^\]]*\])/];
+    const publish = lists.flatMap((list) => JSON.parse(list.exec(guide)![1]!) as string[]);
+    const users = [{ user: "ann", password: "x", permissions: { publish } }];
+    const setup = { settings: { authorization: { users }, no_auth_user: "ann" } };
+    const old = await startSite(setup);
+    const fresh = await start(setup);
+    await restoreSite(fresh, await backUp(old));
+    expect((await open(fresh)).id).toBe(old.site.id);
+  });
+
+  describe("of a site that another one copies, and that copies it", () => {
+    async function startBoth() {
+      const eu = await startSite({ domain: "eu" });
+      const us = await start({ domain: "us", leafOf: eu.nats });
+      await initSite({ ...us, site: "us", parts: 2, copies: [{ site: "eu", domain: "eu" }] });
+      await initSite({ ...eu, site: "eu", copies: [{ site: "us", domain: "us" }] });
+      const far = await Worker.start(await open(us, "us"));
+      await expect.poll(() => far.keys, PATIENT).toContain("c");
+      const remove = async (): Promise<void> => {
+        await eu.site.close();
+        for (const stream of ["VC_eu", "VC_eu_us"]) await eu.streams.delete(stream);
+      };
+      return { eu, far, remove };
+    }
+
+    it("converts logs that cannot be purged, while the other site runs", async () => {
+      const { eu, far, remove } = await startBoth();
+      await far.write("far-1");
+      for (const stream of ["VC_eu", "VC_eu_us"])
+        await eu.streams.update(stream, { deny_purge: true });
+      const dir = await backUp(eu);
+      await remove();
+      await far.write("far-2");
+      await restoreSite(eu, dir);
+
+      const site = await open(eu);
+      const worker = await Worker.start(site);
+      await worker.write("d");
+      await expect.poll(() => far.keys, PATIENT).toEqual(["a", "b", "c", "far-1", "far-2", "d"]);
+      await expect
+        .poll(() => worker.keys.toSorted(), PATIENT)
+        .toEqual(["a", "b", "c", "d", "far-1", "far-2"]);
+      await site.guardLogs();
+      expect((await eu.streams.info("VC_eu")).state.first_seq).toBe(2);
+      expect((await eu.streams.info("VC_eu_us")).config.deny_purge).toBe(false);
+      expect([...far.errors, ...worker.errors]).toEqual([]);
+    });
+
+    it("is not restored if the other site has later entries", async () => {
+      const { eu, far, remove } = await startBoth();
+      const dir = await backUp(eu);
+      await eu.worker.write("d");
+      await expect.poll(() => far.keys, PATIENT).toContain("d");
+      await remove();
+      await expect(restoreSite(eu, dir)).rejects.toThrow("site us would have updates of site eu");
+    });
+  });
+});
