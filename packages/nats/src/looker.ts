@@ -55,6 +55,7 @@ export class Looker {
     for (let stallMs = STALL_MS, isRetry = false; !isClosed(); isRetry = true) {
       if (isRetry) await delay(RETRY_MS);
       const isClockDue = writer !== undefined && performance.now() >= this.#clockDueMs;
+      const askedMs = this.#setup.now();
       const info = isFresh && !isRetry && !isClockDue ? undefined : await this.#ask();
       const mark = isFresh || (isClockDue && hasLeader(info)) ? await this.#mark() : undefined;
       if (isFresh && mark?.isAppended === false && mark.detail !== undefined)
@@ -70,7 +71,8 @@ export class Looker {
       const { sequence, timeMs } = history.newest;
       if (isClockDue && mark?.isAppended) this.#clockDueMs = performance.now() + CLOCK_MS;
       // While the log takes no marks, the time of a server's answer has to do.
-      if (isClockDue) this.#setClock(mark?.isAppended ? timeMs : Date.parse(info?.ts ?? ""));
+      if (isClockDue)
+        this.#setClock(mark?.isAppended ? timeMs : Date.parse(info?.ts ?? ""), askedMs);
       return put({
         type: "looked",
         site,
@@ -108,12 +110,13 @@ export class Looker {
 
   /**
    * The log's time is never ahead of its leader's, because a message takes some time to come back.
-   * The fastest was the closest.
+   * The fastest was the closest, unless the leader's clock was set back since.
    */
-  #setClock(timeMs: number | undefined): void {
+  #setClock(timeMs: number | undefined, askedMs: number): void {
     const { now, put } = this.#setup;
     if (!timeMs) return;
-    this.#epochs = [...this.#epochs, timeMs - now()].slice(-CLOCK_SAMPLES);
+    const possible = this.#epochs.filter((epochMs) => epochMs <= timeMs - askedMs);
+    this.#epochs = [...possible, timeMs - now()].slice(-CLOCK_SAMPLES);
     put({ type: "epoch", epochMs: Math.floor(Math.max(...this.#epochs)) });
   }
 }

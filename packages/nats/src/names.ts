@@ -170,6 +170,11 @@ export function rollCallSubject(name: string): string {
   return `vc.all.${name}`;
 }
 
+/** Where a worker asks all others for their clocks. */
+export function clockSubject(name: string): string {
+  return `${rollCallSubject(name)}.clock`;
+}
+
 function commonBits({ first, last }: Range, parts: number): string[] {
   const [from, to] = [bitsOf(first, parts), bitsOf(last, parts)];
   const differ = from.findIndex((bit, at) => bit !== to[at]);

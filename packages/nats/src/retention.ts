@@ -13,7 +13,7 @@ import type { Nats } from "./connection.js";
 import { copiersOf, enrol } from "./copies.js";
 import { describe, keepingAll, KEPT_MS, parseDescription } from "./names.js";
 import type { Log } from "./log-options.js";
-import { PLACES, type Snapshot } from "./snapshots.js";
+import { PLACES, SKEW_MS, type Snapshot } from "./snapshots.js";
 
 /** Whether the snapshots of a site let its logs be trimmed. */
 export interface Retention {
@@ -59,7 +59,8 @@ export async function guardLogs(
     ...Array.from({ length: parts }, (_, part) => newestOf(part, snapshots)),
   );
   // A new site has no snapshots yet, and needs none.
-  const sinceMs = Math.max(oldestMs, Date.parse(ownInfo.created));
+  const createdMs = Date.parse(ownInfo.created);
+  const sinceMs = Math.max(oldestMs, createdMs > Date.now() + SKEW_MS ? 0 : createdMs);
   return { isTrimming: Date.now() - sinceMs < OVERDUE_MS, oldestMs };
 }
 
@@ -101,6 +102,5 @@ async function trim(manager: JetStreamManager, { site, stream }: Log, seq: numbe
 }
 
 function newestOf(part: number, snapshots: readonly Snapshot[]): number {
-  const having = snapshots.filter((range) => hasPart(range, part));
-  return Math.max(0, ...having.map(({ savedMs }) => savedMs));
+  return snapshots.find((range) => hasPart(range, part))?.savedMs ?? 0;
 }

@@ -3,6 +3,7 @@ import { type NodeId, VersionVector } from "@vclock/clock";
 import { counterAfter } from "@vclock/replica/site";
 import { createInbox } from "@nats-io/transport-node";
 import { type Attempts, attemptsWithin, isNoStream, repeat } from "./attempts.js";
+import { compareClocks } from "./compare-clocks.js";
 import { type Nats, natsAt, type NatsOptions, openNats } from "./connection.js";
 import { copiedBy, sitesIn } from "./copies.js";
 import { NatsRefusedError, type NatsUnavailableError, SiteMissingError } from "./errors.js";
@@ -187,6 +188,20 @@ export class Site {
     return () => {
       if (this.#isConnected) connection.publish(subject, "", { reply: inbox });
     };
+  }
+
+  /**
+   * Takes part in comparing the wall clocks of the site's workers, and that of its log.
+   *
+   * @param id of this worker; no other has it
+   * @returns what asks all clocks, and resolves when their replies are over. `hear` takes each
+   *   time, with the id of its worker, or without one for the log. NATS 2.9 gives no time
+   */
+  compareClocks(
+    id: string,
+  ): (hear: (timeMs: number, worker: string | undefined) => void) => Promise<void> {
+    const ask = compareClocks(this.#nats, this.name, id);
+    return (hear) => (this.#isConnected ? ask(hear) : Promise.resolve());
   }
 
   async close(): Promise<void> {

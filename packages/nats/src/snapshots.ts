@@ -16,7 +16,10 @@ import { reaches, Reader, STALL_MS } from "./reader.js";
 /** A copy of a worker's store. */
 export interface Snapshot extends Range {
   readonly id: string;
-  /** When it was complete, in milliseconds since 1970. */
+  /**
+   * When it was complete, in milliseconds since 1970 by this machine's clock. 0 if wrong clocks
+   * have dated it in the future.
+   */
   readonly savedMs: number;
   readonly bytes: number;
   /** The store had at least this clock. Logs are not trimmed while a snapshot has none. */
@@ -27,9 +30,14 @@ export interface Snapshot extends Range {
   readonly skippedTo?: VersionVector | undefined;
 }
 
+/** The description of a copy, and when NATS stored it, by this machine's clock. */
+type Stored = ObjectInfo & { readonly storedMs: number };
+
 const STREAM = `OBJ_${BUCKET}`;
 /** Pieces of a copy that were never completed are deleted after this time. */
 const ABANDONED_MS = 24 * 60 * 60 * 1000;
+/** Clocks that differ by less count as equal. */
+export const SKEW_MS = 60_000;
 export const PLACES = 2;
 /** Pieces of 128 KiB that wait in memory. */
 const PIECES_MAX = 64;
@@ -69,13 +77,13 @@ export class Snapshots {
     await this.#clean(store);
   }
 
-  /** The copies that there are, the newest first. */
+  /** The copies that there are, the newest first: by the order in NATS, not by any clock. */
   async list(): Promise<Snapshot[]> {
     const { infos, subjects } = await this.#attempt(() => this.#contents());
     // The client deletes the pieces if it misses the acknowledgement of the description, which NATS
     // may have stored.
     const whole = infos.filter((info) => info.chunks === 0 || subjects.has(piecesOf(info)));
-    return whole.flatMap((info) => this.#parse(info)).toSorted((a, b) => b.savedMs - a.savedMs);
+    return whole.flatMap((info) => this.#parse(info)).toReversed();
   }
 
   /**
@@ -126,28 +134,35 @@ export class Snapshots {
   }
 
   /**
-   * The objects, and the subjects of pieces. The client's list may be that of a lagging server, and
-   * fails if full ones elect no leader.
+   * The objects, the oldest first, and the subjects of pieces. The client's list may be that of a
+   * lagging server, and fails if full ones elect no leader.
    */
-  async #contents(): Promise<{ infos: ObjectInfo[]; subjects: Set<string> }> {
+  async #contents(): Promise<{ infos: Stored[]; subjects: Set<string>; lastMs: number }> {
     const subjects_filter = piecesOf({ nuid: ">" });
-    const { state } = await this.#nats.manager.streams.info(STREAM, { subjects_filter });
-    const infos = new Map<string, ObjectInfo>();
+    const { state, ts } = await this.#nats.manager.streams.info(STREAM, { subjects_filter });
+    const skewMs = ts ? Date.parse(ts) - Date.now() : 0;
+    const infos = new Map<string, Stored>();
     const reader = await Reader.open({
       nats: this.#nats,
       stream: STREAM,
       filters: [`$O.${BUCKET}.M.>`],
-      take: ({ subject, data }) => infos.set(subject, JSON.parse(Buffer.from(data).toString())),
+      take: ({ subject, data, timeMs }) => {
+        const info = JSON.parse(Buffer.from(data).toString()) as ObjectInfo;
+        infos.delete(subject);
+        infos.set(subject, { ...info, storedMs: timeMs - skewMs });
+      },
       failed: () => undefined,
     });
     const isComplete = await reaches(reader, state.last_seq, STALL_MS);
     reader.close();
     if (!isComplete) throw new Error(`a server of ${STREAM} lags behind`);
     const subjects = new Set(Object.keys(state.subjects ?? {}));
-    return { infos: [...infos.values()].filter(({ deleted }) => !deleted), subjects };
+    const live = [...infos.values()].filter(({ deleted }) => !deleted);
+    return { infos: live, subjects, lastMs: Date.parse(state.last_ts) };
   }
 
-  #parse({ name, mtime, size, description }: ObjectInfo): Snapshot[] {
+  #parse(info: Stored): Snapshot[] {
+    const { name, size, description } = info;
     const [site, range = ""] = name.split("/");
     if (site !== this.#site) return [];
     const [first = 0, last = 0] = range.split("-").map(Number);
@@ -155,7 +170,7 @@ export class Snapshots {
     const [clock, skippedFrom, skippedTo] = clocks.map((each) =>
       each ? VersionVector.of(each) : undefined,
     );
-    const savedMs = Date.parse(mtime);
+    const savedMs = savedMsOf(info);
     return [{ id: name, first, last, savedMs, bytes: size, clock, skippedFrom, skippedTo }];
   }
 
@@ -171,14 +186,23 @@ export class Snapshots {
       for (const part of parts) newer.set(part, (newer.get(part) ?? 0) + 1);
     }
     const { streams } = this.#nats.manager;
-    const { infos, subjects } = await this.#attempt(() => this.#contents());
+    const { infos, subjects, lastMs } = await this.#attempt(() => this.#contents());
+    // One fast clock must not delete the pieces of a copy that another worker is saving.
+    const nowMs = Math.min(Date.now(), lastMs);
     for (const info of infos) subjects.delete(piecesOf(info));
     for (const subject of subjects) {
       const last = await streams.getMessage(STREAM, { last_by_subj: subject });
-      const isOld = last !== null && Date.now() - last.time.getTime() > ABANDONED_MS;
+      const isOld = last !== null && nowMs - last.time.getTime() > ABANDONED_MS;
       if (isOld) await streams.purge(STREAM, { filter: subject });
     }
   }
+}
+
+/** `mtime` is by the clock of the worker that saved the copy, so NATS must confirm it. */
+function savedMsOf({ mtime, storedMs }: Stored): number {
+  const claimedMs = Date.parse(mtime);
+  const savedMs = Math.abs(claimedMs - storedMs) < SKEW_MS ? claimedMs : storedMs;
+  return [savedMs, claimedMs].find((ms) => ms <= Date.now() + SKEW_MS) ?? 0;
 }
 
 function piecesOf({ nuid }: Pick<ObjectInfo, "nuid">): string {

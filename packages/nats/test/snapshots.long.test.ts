@@ -1,13 +1,17 @@
 import { jetstreamManager, type StreamAPI } from "@nats-io/jetstream";
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
+import { NatsClock } from "@vclock/toolkit/nats-clock";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { connectSite, initSite, type Site, SnapshotGoneError } from "../src/index.js";
 
 const MIB = 2 ** 20;
+const HOUR_MS = 3_600_000;
+const YEAR_MS = 365 * 24 * HOUR_MS;
 
 describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
   let nats: NatsCluster;
+  let clock: NatsClock;
   let site: Site;
   let connection: NatsConnection;
   let streams: StreamAPI;
@@ -17,13 +21,15 @@ describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
     const to = { servers: nats.addresses };
     await initSite({ ...to, site: "us", parts: 8 });
     await initSite({ ...to, site: "eu", parts: 8, copies: [{ site: "us" }] });
-    site = await connectSite({ ...to, site: "eu" });
+    clock = await NatsClock.before(nats);
+    site = await connectSite({ servers: [clock.address], site: "eu" });
     connection = await connect(to);
     ({ streams } = await jetstreamManager(connection));
   });
   afterAll(async () => {
     await connection?.close();
     await site?.close();
+    await clock?.close();
     await nats?.stop();
   });
 
@@ -39,6 +45,12 @@ describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
 
   const ranges = async () =>
     (await site.snapshots.list()).map(({ first, last }) => `${first}-${last}`);
+
+  /** Runs a call on a machine whose clock is ahead. */
+  function ahead<T>(ms: number, call: () => Promise<T>): Promise<T> {
+    vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + ms });
+    return call().finally(() => vi.useRealTimers());
+  }
 
   it("gives back what was saved", async () => {
     await site.snapshots.save({ first: 0, last: 3 }, bytes("a", 20));
@@ -101,10 +113,31 @@ describe.skipIf(natsVersion === undefined)(`snapshots${skipped}`, () => {
     await connection.request(subject, "piece");
     const save = () => site.snapshots.save({ first: 0, last: 0 }, bytes("f"));
     await save();
+    // Both clocks must say that the day is over.
+    await ahead(25 * HOUR_MS, save);
     expect(await hasPieces()).toBe(true);
-    vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 25 * 60 * 60 * 1000 });
-    await save().finally(() => vi.useRealTimers());
+    clock.set(25 * HOUR_MS);
+    await save();
+    expect(await hasPieces()).toBe(true);
+    await ahead(25 * HOUR_MS, save).finally(() => clock.set(0));
     expect(await hasPieces()).toBe(false);
+  });
+
+  it.each(["the worker", "NATS"])("replaces one that %s has dated a year ahead", async (who) => {
+    const save = (pieces: number) => site.snapshots.save({ first: 0, last: 7 }, bytes("j", pieces));
+    if (who === "NATS") clock.set(YEAR_MS);
+    await ahead(who === "NATS" ? 0 : YEAR_MS, () => save(1)).finally(() => clock.set(0));
+    const { oldestMs } = await site.guardLogs();
+    expect(Math.abs(Date.now() - oldestMs)).toBeLessThan(HOUR_MS);
+    for (const pieces of [2, 3]) await save(pieces);
+    expect((await site.snapshots.list()).map((each) => each.bytes / MIB)).toEqual([3, 2]);
+  });
+
+  it("counts one as old that both have dated a year ahead", async () => {
+    clock.set(YEAR_MS);
+    const save = () => site.snapshots.save({ first: 0, last: 7 }, bytes("k"));
+    await ahead(YEAR_MS, save).finally(() => clock.set(0));
+    expect((await site.snapshots.list())[0]).toMatchObject({ bytes: MIB, savedMs: 0 });
   });
 
   it("lists none after their stream was purged", async () => {

@@ -7,5 +7,7 @@ export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-ent
 export { removable } from "./site/trimming/removable.js";
 export { lowestLimit } from "./state/format-limit.js";
 export { FORMATS } from "./state/layout/format.js";
+export { type ClockReply, Clocks, LOG_CLOCK } from "./time/clocks.js";
+export type { Question, Reading, WallTime } from "./time/clocks.js";
 export { ALL_RULES } from "./values/merge-rules.js";
 export { bare, timeOf } from "./values/stamp.js";

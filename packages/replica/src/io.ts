@@ -55,6 +55,8 @@ export type Input =
        * 0 if it is left out.
        */
       readonly leadMs?: number | undefined;
+      /** How far the wall clock is ahead of the time for stamps. `leadMs` if it is left out. */
+      readonly stampLeadMs?: number | undefined;
     }
   /** Time has passed. */
   | { readonly type: "tick" };

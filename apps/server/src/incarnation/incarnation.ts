@@ -5,6 +5,7 @@
 import type { NodeId, VersionVector } from "@vclock/clock";
 import type { KeyParts } from "@vclock/protocol";
 import { type End, InvalidConfigError, Replica } from "@vclock/replica";
+import type { WallTime } from "@vclock/replica/internal";
 import type { Admission } from "../clients/admission.js";
 import { replicaTuning } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
@@ -27,7 +28,7 @@ import {
   type OpenedStore,
 } from "./data-dir.js";
 import { freshNode, randomName } from "./identity.js";
-import { type Front, Loop, type LoopOutput, type WallTime } from "./loop.js";
+import { type Front, Loop, type LoopOutput } from "./loop.js";
 
 /** One incarnation of a server: its store, the replica on it, and the loop that drives them. */
 export interface Incarnation {
@@ -57,7 +58,7 @@ export interface Incarnation {
 /** What an incarnation uses, and where its effects go. */
 export interface Edge {
   readonly now: () => number;
-  readonly wall: () => WallTime;
+  readonly wall: () => WallTime | undefined;
   readonly metrics: Metrics;
   readonly admission: Admission;
   readonly output: LoopOutput;

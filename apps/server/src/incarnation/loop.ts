@@ -17,6 +17,7 @@ import {
   type Reply,
   type Store,
 } from "@vclock/replica";
+import type { WallTime } from "@vclock/replica/internal";
 import type { NodeId } from "@vclock/clock";
 import { formatNote } from "./formats.js";
 import type { BatchOutcome, Metrics } from "../telemetry/metrics/metrics.js";
@@ -32,13 +33,6 @@ export interface Front {
 
 /** What a loop tells its replica. */
 type LoopInput = Extract<Input, { readonly type: "tick" | "durable" | "storeFull" | "epoch" }>;
-
-/** A reading of the clock that values expire by. */
-export interface WallTime {
-  readonly timeMs: number;
-  /** How far it is ahead of the slowest member's. */
-  readonly leadMs: number;
-}
 
 /** What the loop needs of a replica that takes the inputs `I`. */
 export interface Steppable<I = Input> {
@@ -108,9 +102,8 @@ export class Loop<I extends { readonly type: string } = Input> {
   #requests = 0;
   /** Whether the last batch was a lone update. Under load, some are, but seldom two in a row. */
   #wasLone = true;
-  #epochMs = Number.NEGATIVE_INFINITY;
-  #leadMs = 0;
-  /** Whether the replica does not know these two yet. */
+  #wall = { epochMs: Number.NEGATIVE_INFINITY, leadMs: 0, stampLeadMs: 0 };
+  /** Whether the replica does not know it yet. */
   #isWallNew = false;
 
   constructor(parts: LoopParts<I>) {
@@ -184,8 +177,7 @@ export class Loop<I extends { readonly type: string } = Input> {
     this.#inputs = [];
     try {
       const nowMs = this.#readClocks();
-      if (this.#isWallNew)
-        inputs.unshift({ type: "epoch", epochMs: this.#epochMs, leadMs: this.#leadMs });
+      if (this.#isWallNew) inputs.unshift({ type: "epoch", ...this.#wall });
       this.#isWallNew = false;
       this.#carryOut(this.#parts.replica.step(nowMs, inputs));
       this.#parts.metrics.step(inputs.length);
@@ -202,10 +194,12 @@ export class Loop<I extends { readonly type: string } = Input> {
     const nowMs = this.#parts.now();
     const wall = this.#parts.wall?.();
     if (wall === undefined) return nowMs;
-    const hasJumped = Math.abs(wall.timeMs - nowMs - this.#epochMs) > WALL_GRAIN_MS;
-    if (!hasJumped && Math.abs(wall.leadMs - this.#leadMs) <= WALL_GRAIN_MS) return nowMs;
-    if (hasJumped) this.#epochMs = wall.timeMs - nowMs;
-    this.#leadMs = wall.leadMs;
+    const { timeMs, leadMs, stampLeadMs } = wall;
+    const told = this.#wall;
+    const hasJumped = differ(timeMs - nowMs, told.epochMs);
+    if (!hasJumped && !differ(leadMs, told.leadMs) && !differ(stampLeadMs, told.stampLeadMs))
+      return nowMs;
+    this.#wall = { epochMs: hasJumped ? timeMs - nowMs : told.epochMs, leadMs, stampLeadMs };
     this.#isWallNew = true;
     return nowMs;
   }
@@ -302,4 +296,8 @@ export class Loop<I extends { readonly type: string } = Input> {
     if (this.#parts.now() >= this.#wakeAtMs) this.put({ type: "tick" });
     else this.#wakeAt(this.#wakeAtMs);
   }
+}
+
+function differ(aMs: number, bMs: number): boolean {
+  return Math.abs(aMs - bMs) > WALL_GRAIN_MS;
 }

@@ -18,7 +18,7 @@ async function measured() {
   );
   const members = [1, 2, 3].map((n) => ({ name: `s${n}`, host: "", port: n, adminPort: 10 + n }));
   const settings = { name: "s1", members, admin: { port: 11 } } as unknown as Settings;
-  const clocks = new WallClocks(settings, {} as Trust, {} as Log);
+  const clocks = new WallClocks(settings, {} as Trust, { warn: vi.fn() } as unknown as Log);
   await clocks.start(() => []);
   onTestFinished(() => clocks.stop());
   return clocks;
@@ -43,7 +43,7 @@ describe.each([
 ])("a clock that jumps from %i to %i years ahead while it is read", (from, to) => {
   it("gives no time in the past, and expires no value early", async () => {
     const clocks = await measured();
-    const { timeMs, leadMs } = duringJump(from, to, () => clocks.read());
+    const { timeMs, leadMs } = duringJump(from, to, () => clocks.read()!);
     expect(yearsOff(timeMs)).toBeGreaterThanOrEqual(0);
     expect(yearsOff(timeMs - leadMs)).toBe(0);
   });

@@ -18,7 +18,7 @@ import {
 import { checkFolder, type OpenedStore } from "../incarnation/data-dir.js";
 import { askingOnce, type AskOnce } from "../clients/local-client.js";
 import type { Edge, Incarnation } from "../incarnation/incarnation.js";
-import { Loop, type WallTime } from "../incarnation/loop.js";
+import { Loop } from "../incarnation/loop.js";
 import { pageAddress, type Settings } from "../config/options.js";
 import { siteFailure } from "./connect.js";
 import { tooOld, type WorkerData } from "./data.js";
@@ -27,6 +27,7 @@ import { backNote, NatsHealth, withoutPassword } from "./nats-health.js";
 import { partsOf, sourcesOf } from "./recovery.js";
 import { RollCall, type SiteWorkers, type WorkerDocument } from "./roll-call.js";
 import { Router } from "./router.js";
+import { SiteClocks } from "./site-clocks.js";
 import { SnapshotSaver } from "./snapshot-saver.js";
 import { type SiteDocument, siteDocument } from "./status.js";
 import { watchFormats } from "./worker-formats.js";
@@ -60,11 +61,7 @@ export class Worker implements Incarnation {
   #isOver = false;
   /** Why copies of other sites' logs cannot be read any further. */
   readonly #gaps: string[] = [];
-  /**
-   * The clock of the site's log, less the monotonic one, which continues while the process is
-   * paused.
-   */
-  #logOffsetMs: number | undefined;
+  readonly #clocks = new SiteClocks();
 
   /** @throws InvalidConfigError, StoreError if the store will not do */
   constructor(parts: WorkerParts) {
@@ -81,7 +78,7 @@ export class Worker implements Incarnation {
     );
     const loop = new Loop<SiteInput>({
       ...edge,
-      wall: () => this.#logTime(),
+      wall: () => this.#clocks.read(),
       replica: this.#replica,
       store,
       checkFolder: () => checkFolder(settings.dataDir),
@@ -123,23 +120,19 @@ export class Worker implements Incarnation {
       now: edge.now,
       put: (input: SiteInput) => {
         if (input.type !== "epoch") this.loop.put(input);
-        else this.#logOffsetMs = input.epochMs + edge.now() - performance.now();
+        else this.#clocks.sawEntryAt(input.epochMs + edge.now());
       },
       failed: (error: unknown) => this.#failed(error),
       stalled: (error: LogTrimmedError) => void this.#stalled(error),
     };
-    site.open(options).then((log) => this.#replica.attach(log), options.failed);
-  }
-
-  /** Values expire by the clock of the site's log, not by that of this machine. */
-  #logTime(): WallTime | undefined {
-    if (this.#logOffsetMs === undefined) return undefined;
-    return { timeMs: Math.floor(this.#logOffsetMs + performance.now()), leadMs: 0 };
+    Promise.all([site.open(options), this.#clocks.start(site, this.run)]).then(
+      ([log]) => this.#replica.attach(log),
+      options.failed,
+    );
   }
 
   skewsMs(): Record<string, number> {
-    const log = this.#logTime();
-    return log === undefined ? {} : { nats: log.timeMs - Date.now() };
+    return this.#clocks.skewsMs();
   }
 
   async #noteBack(): Promise<void> {
@@ -181,6 +174,7 @@ export class Worker implements Incarnation {
     this.#isOver = true;
     this.front.close();
     this.#health.stop();
+    this.#clocks.stop();
     await this.loop.halt();
     await this.#parts.site.close();
     await this.#saver.stop();

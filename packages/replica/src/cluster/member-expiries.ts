@@ -34,6 +34,10 @@ export class MemberExpiries implements ExpiryRules {
     return this.#confirmation.isDone;
   }
 
+  get steadyMs(): number {
+    return this.#core.nowMs - this.#core.epochSinceMs;
+  }
+
   awayMs(node: NodeId, sinceMs: number): number | undefined {
     const { config, nowMs } = this.#core;
     const name = nameOfNode(node);

@@ -214,7 +214,7 @@ export class Replica {
       }
       this.#batchDone();
     },
-    epoch: ({ epochMs, leadMs }) => setWallClock(this.#core, epochMs, leadMs),
+    epoch: (input) => setWallClock(this.#core, input),
     tick: () => {},
   };
 

@@ -10,6 +10,7 @@ import { type Core, slowestWallMs, wallMs } from "../state/core.js";
 import { expiryRange, fromUtf8, expiryOfKey } from "../state/layout/keyspace.js";
 import { expiryOfParts, partsOf } from "../values/counter.js";
 import { expiryOf } from "../values/stored-value.js";
+import { Arrivals } from "./arrivals.js";
 import { Pace } from "./pace.js";
 
 /** How often to look for the values of servers that are away. */
@@ -26,6 +27,10 @@ const LOOKED_MAX = 1_024;
 export interface ExpiryRules {
   /** Whether this server may issue deletes now. */
   readonly isReady: boolean;
+  /**
+   * For how long the values of this server's node have all got their times from its present clock.
+   */
+  readonly steadyMs: number;
   /**
    * For how long a node has been away, without limit for this server's own. `undefined` if its
    * values are another server's task.
@@ -67,8 +72,7 @@ export class Expiries {
   #restUntilMs = Number.NEGATIVE_INFINITY;
   /** When to look next, by the clock that values expire by. */
   #nextMs = Number.NEGATIVE_INFINITY;
-  /** For each node, the newest counter that is here, and since when there was none newer. */
-  readonly #newest = new Map<NodeId, { readonly counter: number; readonly sinceMs: number }>();
+  readonly #arrivals = new Map<NodeId, Arrivals>();
   #waits = false;
 
   constructor(core: Core, rules: ExpiryRules, hasFollowers: () => boolean) {
@@ -111,7 +115,7 @@ export class Expiries {
     }
     const most = this.#pace.begin();
     for (const [node, counter] of state.durable.clock) {
-      const sinceMs = this.#newestSince(node, counter);
+      const sinceMs = this.#arrivalsOf(node).note(counter, nowMs);
       const awayMs = this.#rules.awayMs(node, sinceMs);
       if (awayMs !== undefined) this.#expireAll(node, awayMs, most);
       const isSilent = awayMs !== Number.POSITIVE_INFINITY && nowMs - sinceMs >= NOTICE_MS;
@@ -170,7 +174,7 @@ export class Expiries {
 
   /** @returns whether the value is deleted */
   #expire({ key, dot, atMs }: Due, awayMs: number): boolean {
-    const { state, nowMs, epochSinceMs } = this.#core;
+    const { state } = this.#core;
     const container = state.container(key);
     const version = container.find((each) => dotsEqual(each.dot, dot));
     // A damaged value is being fetched.
@@ -182,8 +186,7 @@ export class Expiries {
       return false;
     }
     if (expiry.ttlMs > awayMs) return false;
-    // This clock is ahead of another, and may have been right when it gave the value its time.
-    if (atMs > slowestWallMs(this.#core) && expiry.ttlMs > nowMs - epochSinceMs) return false;
+    if (atMs > slowestWallMs(this.#core) && !this.#hasLasted(dot, expiry.ttlMs)) return false;
     const parts = partsOf(container);
     const isCounter = parts.some((part) => part.version === version);
     if (isCounter && expiryOfParts(parts) === undefined) {
@@ -195,6 +198,15 @@ export class Expiries {
     }
     // The parts of a counter go together.
     return this.#rules.delete(key, isCounter ? parts.map((part) => part.version.dot) : [dot]);
+  }
+
+  /**
+   * Whether the TTL of a value is over, although only some clocks say so. They may have been right
+   * when the value got its time, and be fast now.
+   */
+  #hasLasted({ node, counter }: Dot, ttlMs: number): boolean {
+    const ageMs = this.#arrivalsOf(node).ageMs(counter, this.#core.nowMs);
+    return ttlMs <= Math.max(ageMs, this.#rules.steadyMs);
   }
 
   /** A round is on disk, and more may be due. */
@@ -209,11 +221,9 @@ export class Expiries {
     this.#noticed.clear();
   };
 
-  #newestSince(node: NodeId, counter: number): number {
-    const known = this.#newest.get(node);
-    if (known?.counter === counter) return known.sinceMs;
-    const sinceMs = this.#core.nowMs;
-    this.#newest.set(node, { counter, sinceMs });
-    return sinceMs;
+  #arrivalsOf(node: NodeId): Arrivals {
+    const arrivals = this.#arrivals.get(node) ?? new Arrivals();
+    this.#arrivals.set(node, arrivals);
+    return arrivals;
   }
 }

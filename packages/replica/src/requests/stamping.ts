@@ -9,7 +9,7 @@ import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { WriteRequest } from "@vclock/protocol/internal";
 import { type Container, includesDot } from "../state/container.js";
-import { type Core, slowestWallMs } from "../state/core.js";
+import { type Core, wallMs } from "../state/core.js";
 import { allows } from "../state/format-limit.js";
 import { stamped, timeOf } from "../values/stamp.js";
 import type { WaitingRequest } from "./waiting-request.js";
@@ -42,7 +42,7 @@ export function withStamp(
   supersedes: readonly Dot[],
   author: Author,
 ): Value {
-  const nowMs = Math.floor(slowestWallMs(core));
+  const nowMs = Math.floor(wallMs(core) - core.stampLeadMs);
   let atMs = Math.max(0, nowMs - Math.min(author.ageMs ?? 0, AGE_MS_MAX));
   let mayStamp = core.isStamping && allows(core.formatLimit, "stamps");
   for (const { dot, value: earlier } of before) {

@@ -96,6 +96,30 @@ describe("a value that expires", () => {
   });
 });
 
+describe("workers that cannot tell whether a clock is a year ahead", () => {
+  const YEAR_MS = 365 * 24 * 3_600_000;
+  const AHEAD = { type: "epoch", epochMs: YEAR_MS, leadMs: YEAR_MS } as const;
+
+  it("delete a value when they have had it for its TTL", () => {
+    const sites = started();
+    for (const name of ["e1", "e2"]) sites.step(name, AHEAD);
+    sites.ask("e1", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");
+    live(sites, TTL_MS - 1_000);
+    expect(sites.values("e2", "k")).toEqual(["a"]);
+    live(sites, 4_000);
+    expect(sites.values("e2", "k")).toEqual([]);
+  });
+
+  it("keep a new value of a worker that goes by the right time", () => {
+    const sites = started();
+    sites.step("e1", AHEAD);
+    live(sites, 2 * TTL_MS);
+    sites.ask("e2", updateOf("k", "a", { ttlMs: TTL_MS }), "writeReply");
+    live(sites, TTL_MS - 1_000);
+    expect(sites.values("e1", "k")).toEqual(["a"]);
+  });
+});
+
 describe("a counter that expires", () => {
   it("goes with all its versions", () => {
     const sites = started();

@@ -20,6 +20,8 @@ const HEAD_START_MS = 10_000;
 
 export class SiteExpiries implements ExpiryRules {
   readonly isReady = true;
+  /** Other workers write under the same node id, by their own clocks. */
+  readonly steadyMs = 0;
   #waiting: (() => void) | undefined;
   /** How many deletes and notices are not in the log yet. */
   #pending = 0;

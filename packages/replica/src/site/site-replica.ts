@@ -201,7 +201,7 @@ export class SiteReplica {
       this.#logs.rolledBack();
       this.#writes.rolledBack();
     },
-    epoch: ({ epochMs, leadMs }) => setWallClock(this.#core, epochMs, leadMs),
+    epoch: (input) => setWallClock(this.#core, input),
     tick: () => {},
   };
 

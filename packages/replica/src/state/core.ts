@@ -2,6 +2,7 @@ import type { Phase } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { completeTuning, type ReplicaConfig, type Tuning } from "../config.js";
 import { DamagedValueError, StoreDamagedError } from "../errors.js";
+import type { Input } from "../io.js";
 import type { Store } from "../store.js";
 import { bytesOfValues } from "./container.js";
 import { type FormatLimit, lowestLimit } from "./format-limit.js";
@@ -24,6 +25,8 @@ export interface Core {
   epochSinceMs: number;
   /** How far the wall clock is ahead of the slowest member's. */
   leadMs: number;
+  /** How far it is ahead of the time for stamps. */
+  stampLeadMs: number;
   /** Whether new values get stamps, if the format limit allows them (SPEC.md R-18). */
   isStamping: boolean;
   formatLimit: FormatLimit;
@@ -58,6 +61,7 @@ export function openCore(config: ReplicaConfig, store: Store): Core {
     epochMs,
     epochSinceMs: 0,
     leadMs: 0,
+    stampLeadMs: 0,
     isStamping: false,
     formatLimit: lowestLimit(config),
     phase: "catching-up",
@@ -93,10 +97,12 @@ export function setFormatLimit(core: Core, others: readonly FormatLimit[]): void
   if (to !== from) core.outbox.note("info", "format limit", { from, to, by });
 }
 
-export function setWallClock(core: Core, epochMs: number, leadMs = 0): void {
+export function setWallClock(core: Core, input: Extract<Input, { readonly type: "epoch" }>): void {
+  const { epochMs, leadMs = 0, stampLeadMs = leadMs } = input;
   if (epochMs !== core.epochMs) core.epochSinceMs = core.nowMs;
   core.epochMs = epochMs;
   core.leadMs = leadMs;
+  core.stampLeadMs = stampLeadMs;
 }
 
 /** The time by this server's wall clock, from which a TTL counts. */

@@ -119,6 +119,12 @@ function addSite(add: Add, site: () => SiteDocument | undefined): void {
       if (copy !== undefined) gauge.set({ site: name }, (copy.silentMs ?? Number.NaN) / 1_000);
     }
   });
+  const ageHelp = "Age of the newest snapshot of the part that has waited the longest for another.";
+  add("snapshot_age_seconds", ageHelp, [], (gauge) => {
+    const oldestMs = site()?.retention?.oldestMs;
+    if (oldestMs === undefined) return;
+    gauge.set(oldestMs === 0 ? Number.POSITIVE_INFINITY : (Date.now() - oldestMs) / 1_000);
+  });
   const help = "1 if the logs keep all entries, because a part has no recent snapshot.";
   add("snapshots_overdue", help, [], (gauge) => {
     gauge.set(Number(site()?.retention?.isTrimming === false));
