@@ -5,6 +5,7 @@ import type { Benchmark } from "./benchmark.js";
 import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { largeStore } from "./benchmarks/large-store.js";
+import { restart } from "./benchmarks/restart.js";
 import { scaling } from "./benchmarks/scaling.js";
 import { sites } from "./benchmarks/sites.js";
 import { slowDisk } from "./benchmarks/slow-disk.js";
@@ -16,6 +17,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   slowDisk,
   scaling,
   catchUp,
+  restart,
   sites,
   browser,
 ];

@@ -18,15 +18,16 @@ it("measures what it is asked to, prints tables and writes them as JSON", async 
   const output = { print: (text: string) => void (printed += text), progress: () => undefined };
   const json = join(directory, "results.json");
   const flags = ["--quick", "--systems", "vclock", "--dir", directory, "--json", json];
-  await run(["systems", "catch-up", ...flags], output, signal);
+  await run(["systems", "catch-up", "restart", ...flags], output, signal);
   expect(printed).toContain("vclock update, quorum");
   expect(printed).toContain("Do not compare them.");
-  const [systems, catchUp] = JSON.parse(await readFile(json, "utf8")) as {
+  const [systems, catchUp, restart] = JSON.parse(await readFile(json, "utf8")) as {
     name: string;
     rows: (string | number)[][];
     notes?: string[];
   }[];
   expect([systems?.name, catchUp?.name]).toEqual(["systems", "catch-up"]);
+  expect(restart?.rows.map(([, , seconds]) => typeof seconds)).toEqual(["number", "number"]);
   expect(systems?.rows.map(([operation]) => operation)).toEqual([
     "vclock update, one",
     "vclock update, quorum",

@@ -180,6 +180,7 @@ export class Server {
         workers: () => this.#incarnations.current?.askWorkers?.(),
         writingMs: () =>
           this.#over ? undefined : (this.#incarnations.current?.loop.writingMs ?? 0),
+        hasCaughtUp: () => this.#incarnations.current?.hasCaughtUp?.() ?? true,
         isStopping: () => this.#stopping !== undefined,
         upgrade: (request, head) => this.#listener.upgrade(request, head),
         store: () => this.#incarnations.current?.store,

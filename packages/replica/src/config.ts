@@ -81,9 +81,19 @@ export interface Tuning {
   readonly pullEntriesMax: number;
   /** Staged keys that are installed in one batch. */
   readonly applyKeysMax: number;
-  /** Operations that wait for others that they depend on. */
+  /**
+   * Operations that wait for others that they depend on. Four times as many may wait for the end of
+   * an install.
+   */
   readonly waitingOperationsMax: number;
   readonly waitingOperationBytesMax: number;
+  /**
+   * While a peer works through a large transfer, this server's limit of writes falls from 16 times
+   * this number to this number. A higher one disturbs clients less, but the peer may not catch up.
+   */
+  readonly pacedWritesPerSecondMin?: number;
+  /** How long writes may wait for one peer, within ten times as long. 0 turns pacing off. */
+  readonly pacingMsMax?: number;
   /** Requests that wait for peers, for the disk or for a transfer. Further ones are rejected. */
   readonly waitingRequestsMax: number;
   /**
@@ -123,6 +133,8 @@ const defaults: Required<Tuning> = {
   applyKeysMax: 4_096,
   waitingOperationsMax: 8_192,
   waitingOperationBytesMax: 64 << 20,
+  pacedWritesPerSecondMin: 250,
+  pacingMsMax: 30_000,
   waitingRequestsMax: 32_768,
   rememberedDeletesMax: 100_000,
   newAdditionsMax: 256,

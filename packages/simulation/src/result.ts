@@ -22,6 +22,11 @@ export interface SimulationOptions {
    */
   readonly smallDisk?: boolean;
   /**
+   * Whether the run ends with a restart under a load that outruns a transfer. Default: for the real
+   * replica with every tenth seed, unless `actions` is given.
+   */
+  readonly sustainedLoad?: boolean;
+  /**
    * Whether to simulate sites, whose workers have logs between them, instead of a cluster of
    * servers.
    */

@@ -9,6 +9,7 @@
 import { checkAgreement, checkQuiescence } from "./checks/quiescence.js";
 import { Safety } from "./checks/safety.js";
 import { checkSmallDisks } from "./checks/small-disk.js";
+import { checkSustainedLoad } from "./checks/sustained-load.js";
 import { SimulatedCluster } from "./cluster/cluster.js";
 import { heal, outlast, settle } from "./cluster/heal.js";
 import { perform } from "./cluster/perform.js";
@@ -20,6 +21,7 @@ import type { Schedule } from "./schedule/action.js";
 import { Generator } from "./schedule/generator.js";
 import { keysOf } from "./schedule/names.js";
 import { smallDiskActions, smallDiskSetup } from "./schedule/small-disk.js";
+import { sustainedLoadSetup } from "./schedule/sustained-load.js";
 import { drawSwarm } from "./schedule/swarm.js";
 import { hasDataTypes, REPLICA } from "./system.js";
 import { replaySites, simulateSites } from "./sites/run.js";
@@ -52,8 +54,10 @@ export function simulate(seed: bigint, options: SimulationOptions = {}): Simulat
       return (index) => (index < plain + mixedActions ? next(index, index >= plain) : undefined);
     });
   }
-  return run({ seed, setup: swarm.setup }, options, (cluster) => {
-    const generator = new Generator(random, swarm, cluster);
+  const isLoaded = options.sustainedLoad ?? (isUsual && seed % 10n === 8n);
+  const setup = isLoaded ? sustainedLoadSetup(swarm.setup) : swarm.setup;
+  return run({ seed, setup }, options, (cluster) => {
+    const generator = new Generator(random, { ...swarm, setup }, cluster);
     return (index) => (index < plain + mixedActions ? generator.next(index >= plain) : undefined);
   });
 }
@@ -87,6 +91,7 @@ function run(
     },
     finish: () => {
       outlast(cluster, LEASE);
+      checkSustainedLoad(cluster);
       readFinally(cluster);
       followFinally(cluster);
       checkAgreement(cluster);

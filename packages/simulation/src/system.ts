@@ -8,6 +8,8 @@ import type { SiteSystem } from "./sites/system.js";
 /** A running replica. */
 export interface Process {
   readonly node: NodeId;
+  /** Whether it has caught up with its peers since it started, if it can tell. */
+  readonly hasCaughtUp?: boolean;
   step(nowMs: number, inputs: readonly Input[]): Effects;
   status(nowMs: number): ServerStatus;
   /**

@@ -61,10 +61,12 @@ function health({ services }: Call): Reply {
 function readiness({ services }: Call): Reply {
   const { phase, storeFull, transfer, peers } = services.status();
   const stopping = services.isStopping();
-  const ready = phase === "serving" && !stopping;
+  const caughtUp = phase !== "catching-up" && services.hasCaughtUp();
+  const ready = phase === "serving" && caughtUp && !stopping;
   return json(ready ? 200 : 503, {
     ready,
     phase: stopping ? "stopping" : phase,
+    caughtUp,
     storeFull,
     transfer,
     peers: peers.map(({ name, up, phase, lag, lead }) => ({ name, up, phase, lag, lead })),

@@ -45,6 +45,8 @@ export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
    * How long the disk has been writing the current batch. `undefined` once the server has stopped.
    */
   readonly writingMs: () => number | undefined;
+  /** Whether the server has caught up with the peers that it can reach, since its start. */
+  readonly hasCaughtUp: () => boolean;
   readonly isStopping: () => boolean;
   /** Takes over a request for a WebSocket. */
   readonly upgrade: (request: IncomingMessage, head: Buffer) => Promise<void>;

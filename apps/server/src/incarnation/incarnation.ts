@@ -43,6 +43,8 @@ export interface Incarnation {
   readonly front: Front;
   /** Takes the first step. */
   start(): void;
+  /** Whether it has caught up with its peers since the start. A worker's phase says that. */
+  readonly hasCaughtUp?: () => boolean;
   /** What a worker says of its site. */
   describeSite?(): SiteDocument;
   /** How far the clock of a worker's log is ahead of this machine's. */
@@ -122,11 +124,13 @@ export class Incarnations {
    */
   renew({ reason, requests = [] }: End): void {
     const { settings, edge, log, tracer, disconnectPeers, onStarted } = this.#parts;
-    const { node: former, freshNode: fresh, store } = this.opened;
+    const { node: former, freshNode: fresh, store, hasCaughtUp } = this.opened;
     const what = "continues under a new id";
     log.warn({ event: "new-id", node: former, reason }, `${what}: ${reason}`);
     this.#countRestart(reason);
-    const next = (this.current = incarnationOn(store, settings, edge, fresh));
+    const next = incarnationOn(store, settings, edge, fresh);
+    // The data stays, so a server that was ready stays ready.
+    this.current = hasCaughtUp?.() === true ? { ...next, hasCaughtUp: () => true } : next;
     tracer?.record({ kind: "new-id", node: next.node, former, reason });
     disconnectPeers(`this server ${what}`, requests);
     next.start();
@@ -242,6 +246,7 @@ function incarnationOn(
     loop,
     front: loop,
     start: () => loop.start(),
+    hasCaughtUp: () => replica.hasCaughtUp,
     close: async () => {
       await loop.halt();
       await store.close();

@@ -79,6 +79,8 @@ export interface ClockMessage {
   readonly known: KnownOfYou;
   /** The round that this answers; `undefined` if it answers none. */
   readonly round: number | undefined;
+  /** The sender works through a large transfer, and asks the receiver to pace its writers. */
+  readonly fetching?: boolean | undefined;
 }
 
 /** Asks for the receiver's durable clock at the time of arrival, or a newer one. */

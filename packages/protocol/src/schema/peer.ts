@@ -10,6 +10,7 @@ import type {
   CarriedContainer,
   CarriedDelete,
   CarriedVersion,
+  ClockMessage,
   Forward,
   KnownOfYou,
   Operation,
@@ -99,7 +100,10 @@ export const CONTAINERS: Kind<readonly CarriedContainer[]> = list(CONTAINER);
 const carriedDelete = record<CarriedDelete>("carried delete", { dot, key });
 
 /** Without the optional fields. */
-type PlainMessage = Exclude<PeerMessage, Forward> | Omit<Forward, "user">;
+type PlainMessage =
+  | Exclude<PeerMessage, Forward | ClockMessage>
+  | Omit<Forward, "user">
+  | Omit<ClockMessage, "fetching">;
 
 const messages: MessageTable<PlainMessage> = {
   greet: {
@@ -129,22 +133,7 @@ const messages: MessageTable<PlainMessage> = {
   clock: {
     code: 66,
     fields: { clock: versionVector, phase, known, round },
-    direct: {
-      encode: (sent, code) => [
-        code,
-        versionVector.encode(sent.clock),
-        phase.encode(sent.phase),
-        known.encode(sent.known),
-        round.encode(sent.round),
-      ],
-      decode: (items) => ({
-        type: "clock",
-        clock: versionVector.decode(items[1]),
-        phase: phase.decode(items[2]),
-        known: known.decode(items[3]),
-        round: round.decode(items[4]),
-      }),
-    },
+    optional: { fetching: boolean },
   },
   askClock: { code: 67, fields: { round: count } },
   pull: {

@@ -22,6 +22,7 @@ import type { Member } from "../members/member.js";
 import { Members } from "../members/members.js";
 import { RetiredIds } from "./members/retired-ids.js";
 import { MemberFormats } from "./members/member-formats.js";
+import { Readiness } from "./readiness.js";
 import { Requests } from "./requests.js";
 import { describeStatus } from "../requests/replies/status.js";
 import { addBoot } from "../state/boot-ids.js";
@@ -59,6 +60,7 @@ export class Replica {
   readonly #transfer: Transfer;
   readonly #pullAnswers: PullAnswers;
   readonly #requests: Requests;
+  readonly #readiness: Readiness;
   #heartbeatAtMs = Number.NEGATIVE_INFINITY;
 
   /**
@@ -84,7 +86,9 @@ export class Replica {
     this.#retiredIds = retiredIds;
     this.#finalisedIds = new FinalisedIds(core);
     const { visible } = this.#finalisedIds;
-    this.#announcements = new Announcements({ core, members, retiredIds, visible });
+    // Pacing does not help a server that has no room.
+    const isFetching = (): boolean => this.#transfer.isAdvancing && !this.#fullDisk.isFull;
+    this.#announcements = new Announcements({ core, members, retiredIds, visible, isFetching });
     const confirmation = new Confirmation(core, members);
     this.#confirmation = confirmation;
     this.#deleteCollector = new DeleteCollector(core, members);
@@ -100,6 +104,7 @@ export class Replica {
     const status = (): ServerStatus => this.status(core.nowMs);
     const parts = { core, members, retiredIds, confirmation, fullDisk, operations };
     this.#requests = new Requests({ ...parts, visible, status });
+    this.#readiness = new Readiness(core, members);
     const own = state.open.clock.get(state.identity.node);
     state.updateIdentity({ ownRuns: addBoot(state.identity.ownRuns, own + 1, config.run) });
   }
@@ -107,6 +112,14 @@ export class Replica {
   /** The id of this incarnation, as it is on disk: peers may know it. */
   get node(): NodeId {
     return this.#core.state.nodeOnDisk;
+  }
+
+  /**
+   * Whether this replica has caught up with the peers that it can reach, at any time since it was
+   * opened. Until then it may serve, but with old data, and it hardly helps to form a quorum.
+   */
+  get hasCaughtUp(): boolean {
+    return this.#readiness.hasCaughtUp;
   }
 
   status(nowMs: number): ServerStatus {
@@ -181,6 +194,7 @@ export class Replica {
     this.#confirmation.tick(() => this.#requests.wantsConfirmation);
     this.#requests.rounds.begin();
     const batch = core.state.batchIsOut ? undefined : this.#onStoreIdle();
+    this.#readiness.tick();
     this.#announcements.send();
     this.#damage.report();
     return core.outbox.take(batch, this.#wakeAtMs());
@@ -227,6 +241,7 @@ export class Replica {
     clock: (member, message) => {
       if (!this.#announcements.checkStorage(member, message.known)) return;
       this.#announcements.clockReceived(member, message);
+      this.#requests.pacing.heard(member, message.fetching === true);
       this.#progressed(member);
       if (message.round !== undefined) {
         this.#requests.rounds.answered(member, message.round, message.clock);
@@ -295,6 +310,7 @@ export class Replica {
     core.outbox.note("info", "phase", { from: core.phase, to: phase });
     core.phase = phase;
     this.#members.announceToAll();
+    this.#operations.clockAdvanced();
   }
 
   #heartbeat(): void {
@@ -341,6 +357,7 @@ export class Replica {
       this.#confirmation.wakeAtMs(),
       wantsStore && !state.batchIsOut ? nowMs : Number.POSITIVE_INFINITY,
       this.#requests.rounds.wakeAtMs(),
+      this.#requests.pacing.wakeAtMs(),
       this.#requests.wakeAtMs(this.#requests.expiries, this.#fullDisk),
     );
   }

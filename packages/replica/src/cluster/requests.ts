@@ -15,6 +15,7 @@ import { Expiries } from "../requests/expiries.js";
 import { lost, stuck } from "../requests/replies/failures.js";
 import { Forwards } from "./forwards.js";
 import { MemberExpiries } from "./member-expiries.js";
+import { Pacing } from "./pacing.js";
 import { readReply } from "../requests/replies/read-reply.js";
 import { RequestFlow } from "../requests/request-flow.js";
 import { RequestTable } from "../requests/request-table.js";
@@ -42,6 +43,7 @@ export interface RequestsDeps {
 export class Requests extends RequestFlow {
   readonly rounds: Rounds;
   readonly expiries: Expiries;
+  readonly pacing: Pacing;
   readonly #deps: RequestsDeps;
   readonly #writes: Writes;
   readonly #forwards: Forwards;
@@ -53,6 +55,7 @@ export class Requests extends RequestFlow {
     const table = new RequestTable(core, members);
     super(core, table, status);
     this.#deps = deps;
+    this.pacing = new Pacing(core);
     this.#forwards = new Forwards(core, members);
     const coordinator = new Coordinator(core, members, operations, visible);
     this.#writes = new Writes({ ...deps, table, coordinator });
@@ -63,6 +66,11 @@ export class Requests extends RequestFlow {
       this.#fresh.add(waiting);
       table.park(waiting, { type: "start" });
     });
+  }
+
+  override retry(): void {
+    super.retry();
+    for (const waiting of this.pacing.release()) this.advance(waiting);
   }
 
   /** A peer answered a request that was forwarded to it. */
@@ -116,6 +124,7 @@ export class Requests extends RequestFlow {
 
   protected serve(waiting: WaitingRequest, request: DataRequest): void {
     const { core, members } = this.#deps;
+    if (isWrite(request) && waiting.wait.type === "start" && this.pacing.holds(waiting)) return;
     // A write goes into the open batch; a read shows the durable cut only.
     const clock = isWrite(request) ? core.state.open.clock : core.state.durable.clock;
     if (!this.covers(waiting, request, clock)) return;

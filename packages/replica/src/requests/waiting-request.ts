@@ -23,6 +23,8 @@ export type Origin = { readonly user?: string | undefined } & (
 export type Wait =
   /** Its turn: nothing was done yet. */
   | { readonly type: "start" }
+  /** The limit of writes, while a peer catches up. */
+  | { readonly type: "pacing" }
   /** This server to serve. */
   | { readonly type: "serving" }
   /** The clock to cover what the context or session names. */

@@ -8,6 +8,7 @@ import type { Asked } from "../cluster/requests.js";
 import { textOf } from "../cluster/describe.js";
 import type { Instance } from "../cluster/instance.js";
 import { changesOf } from "../cluster/requests.js";
+import { hasSustainedLoad } from "../schedule/sustained-load.js";
 import { Violation } from "../violation.js";
 import type { Knowledge } from "./knowledge.js";
 
@@ -36,6 +37,8 @@ export class Duties {
     if (request.type === "read") {
       throw new Violation("P-7", `${instance.label} serves, but does not answer a read at one`);
     }
+    // Only these runs have enough writes for pacing to delay one (R-19).
+    if (hasSustainedLoad(cluster.setup)) return;
     // A delete of nothing waits for the disk. An id may have to be confirmed or replaced.
     if (request.type !== "update" || request.add || dots.has(textOf(request.value))) return;
     const isConfirming = cluster.nowMs - instance.startedAtMs <= cluster.tuning.confirmMs;

@@ -68,21 +68,25 @@ export function healOnce(cluster: SimulatedCluster): void {
 /** Delivers all messages and commits all batches, until there are none. */
 export function settle(cluster: SimulatedCluster): void {
   for (let events = 0; events < EVENTS_A_ROUND_MAX;) {
-    const busy = cluster.network.busy();
-    const writing = cluster.running().filter(({ batch }) => batch !== undefined);
-    if (busy.length === 0 && writing.length === 0) return;
-    for (const { from, to, waiting } of busy) {
-      for (let count = 0; count < waiting; count++, events++) {
-        const flight = cluster.network.take(from, to, 0, false);
-        if (flight !== undefined) cluster.deliver(flight);
-      }
-    }
-    for (const { label } of writing) {
-      cluster.commit(label);
-      events++;
-    }
+    const stepped = stepAll(cluster);
+    if (stepped === 0) return;
+    events += stepped;
   }
   throw new Violation("I-8", "the servers do not stop talking");
+}
+
+/** Delivers the messages and commits the batches that wait now. @returns how many there were */
+export function stepAll(cluster: SimulatedCluster): number {
+  const busy = cluster.network.busy();
+  const writing = cluster.running().filter(({ batch }) => batch !== undefined);
+  for (const { from, to, waiting } of busy) {
+    for (let count = 0; count < waiting; count++) {
+      const flight = cluster.network.take(from, to, 0, false);
+      if (flight !== undefined) cluster.deliver(flight);
+    }
+  }
+  for (const { label } of writing) cluster.commit(label);
+  return busy.reduce((sum, { waiting }) => sum + waiting, writing.length);
 }
 
 function connectAll(cluster: SimulatedCluster): void {

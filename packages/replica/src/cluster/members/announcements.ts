@@ -22,6 +22,8 @@ export interface AnnouncementsDeps {
   readonly retiredIds: RetiredIds;
   /** A clock without the finalised ids that need not be named. */
   readonly visible: (clock: VersionVector) => VersionVector;
+  /** Whether this server asks its peers to pace their writers. */
+  readonly isFetching: () => boolean;
 }
 
 export class Announcements {
@@ -135,13 +137,16 @@ export class Announcements {
   }
 
   /** @param round the round that asked for it */
-  sendClock({ name, node }: Member, round: number | undefined): void {
-    const { core, visible } = this.#deps;
+  sendClock({ name, node, connection }: Member, round: number | undefined): void {
+    const { core, visible, isFetching } = this.#deps;
     if (node === undefined) return;
     const { durable } = core.state;
     const known = this.#known(node, durable);
     const { phase } = core;
-    core.outbox.send(name, { type: "clock", clock: visible(durable.clock), phase, known, round });
+    const message = { type: "clock", clock: visible(durable.clock), phase, known, round } as const;
+    // A peer that lists no capabilities rejects optional fields.
+    const asks = isFetching() && connection !== undefined && connection.capabilities.length > 0;
+    core.outbox.send(name, asks ? { ...message, fetching: true } : message);
   }
 
   /** What is announced must be on disk. */

@@ -79,6 +79,17 @@ describe("a large transfer to a server that has nothing (R-4)", () => {
     expect(world.events.get("large transfer begins")).toBe(1);
   });
 
+  it("keeps operations that arrive meanwhile, and applies none before it serves", () => {
+    const cluster = lost();
+    untilHalf(cluster);
+    cluster.askUpdate("s1", "new", "v");
+    for (let i = 0; i < 100 && cluster.status("s3").waitingOperations === 0; i++) moveOn(cluster);
+    expect(cluster.status("s3")).toMatchObject({ phase: "catching-up", waitingOperations: 1 });
+    expect(held(cluster).cut.clock.size).toBe(0);
+    cluster.world.heal();
+    expectEqual(cluster);
+  });
+
   it.each([2, 3, 4])(
     "is staged by a server that is about to serve: neither it nor any other had anything when they met; its disk stops after %d batches",
     (batches) => {

@@ -17,6 +17,12 @@ import type { Core } from "../../state/core.js";
 import type { PendingBatch } from "../../state/pending-batch.js";
 import { WaitingRoom, weight } from "./waiting-room.js";
 
+/**
+ * So many times more operations may wait while this server does not serve. If one of them finds no
+ * room, another transfer has to follow.
+ */
+const ROOM_FACTOR = 4;
+
 export class Operations {
   readonly #core: Core;
   readonly #members: Members;
@@ -45,9 +51,11 @@ export class Operations {
     batch.onDurable(this.#send);
   }
 
-  /** Takes operations from the server that coordinated them. */
+  /**
+   * Takes operations from the server that coordinated them. While this server does not serve, they
+   * wait: they continue from the cut at which its transfer ends.
+   */
   receive(member: Member, message: OperationsMessage): void {
-    if (this.#core.phase !== "serving") return;
     let deps: VersionVector | undefined;
     let before: Dot | undefined;
     for (const operation of message.operations) {
@@ -67,10 +75,18 @@ export class Operations {
     this.#applyReady();
   }
 
-  /** The clock advanced by a pull: operations that waited may be ready, or already covered. */
+  /**
+   * The clock advanced by a pull, or this server serves again: operations that waited may be ready,
+   * or already covered.
+   */
   clockAdvanced(): void {
-    this.#room.dropCovered(this.#core.state.open.clock);
+    this.dropCovered(this.#core.state.open.clock);
     this.#applyReady();
+  }
+
+  /** Drops what a transfer brings, and so makes room for what follows it. */
+  dropCovered(clock: VersionVector): void {
+    this.#room.dropCovered(clock);
   }
 
   /**
@@ -107,15 +123,16 @@ export class Operations {
   };
 
   #take(member: Member, operation: CausalOperation): void {
-    const { state, outbox, nowMs, tuning } = this.#core;
+    const { state, outbox, nowMs, tuning, phase } = this.#core;
     const { dot, deps } = operation;
+    const isServing = phase === "serving";
     if (state.open.clock.covers(dot)) {
       if (state.durable.clock.covers(dot)) member.acknowledge();
       // It is in one of the batches that are not durable yet.
       else for (const batch of state.pending) batch.onDurable(member.acknowledge);
-    } else if (isNext(operation, state.open.clock)) {
+    } else if (isServing && isNext(operation, state.open.clock)) {
       this.#apply(operation, member);
-    } else if (this.#room.hold(operation)) {
+    } else if (this.#room.hold(operation, isServing ? 1 : ROOM_FACTOR)) {
       outbox.event(heldBack(operation, state.open.clock));
     } else {
       // The sender has all that is missing: pull it now. A part of the message must not wait here,
@@ -126,6 +143,7 @@ export class Operations {
   }
 
   #applyReady(): void {
+    if (this.#core.phase !== "serving") return;
     for (;;) {
       const operation = this.#room.takeReady(this.#core.state.open.clock);
       if (operation === undefined) return;

@@ -364,7 +364,7 @@ describe("while a transfer is put in place the containers are no cut (R-4, I-7)"
     expect(cluster.answered(902, "keysReply").keys).toHaveLength(5);
   });
 
-  it("no pull is answered from them, and no operation applied", () => {
+  it("no pull is answered from them, and operations wait for the end", () => {
     const cluster = given();
     const { world } = cluster;
     world.deliver(lastReply(cluster));
@@ -386,11 +386,12 @@ describe("while a transfer is put in place the containers are no cut (R-4, I-7)"
     cluster.askUpdate("s2", "x", "v");
     world.commit("s2");
     for (const flight of world.flights.splice(0)) world.deliver(flight);
-    expect(cluster.status("s3")).toMatchObject({ phase: "applying", waitingOperations: 0 });
+    expect(cluster.status("s3")).toMatchObject({ phase: "applying", waitingOperations: 1 });
     expect(world.observed.map(({ event }) => event)).not.toContainEqual(
       expect.objectContaining({ type: "applied", key: "x" }),
     );
-    world.heal();
+    // No message arrives any more, so no further pull can bring it.
+    while (world.hasBatch("s3")) world.commit("s3");
     expect(cluster.values("s3", "x")).toEqual(["v"]);
   });
 });

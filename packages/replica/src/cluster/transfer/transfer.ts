@@ -51,6 +51,11 @@ interface Comparing {
   readonly comparison?: Comparison;
 }
 
+/** A transfer counts as stuck if it has not advanced for so long. */
+const STUCK_MS = 2_000;
+/** After a transfer, the operations that waited for it need a moment. */
+const AFTERMATH_MS = 500;
+
 export interface TransferDeps {
   readonly core: Core;
   readonly members: Members;
@@ -66,6 +71,7 @@ export class Transfer {
   readonly #size: BatchSize;
   #state: State;
   #lastRequest = 0;
+  #advancedAtMs = Number.NEGATIVE_INFINITY;
 
   /** Goes on from what the disk has. */
   constructor(deps: TransferDeps) {
@@ -86,6 +92,12 @@ export class Transfer {
    */
   get isInstalling(): boolean {
     return this.#state.type === "installing" || this.#deps.core.state.open.awaited !== undefined;
+  }
+
+  /** Whether a large transfer advances, and ends sooner if the peers pace their writers. */
+  get isAdvancing(): boolean {
+    const restMs = this.#deps.core.nowMs - this.#advancedAtMs;
+    return restMs <= (this.#state.type === "idle" ? AFTERMATH_MS : STUCK_MS);
   }
 
   get isSurveying(): boolean {
@@ -281,6 +293,8 @@ export class Transfer {
     const { core } = this.#deps;
     if (this.#state.type === "pulling")
       core.outbox.note("info", "large transfer begins", { source: pull.source.name });
+    // A walk of every key can take very long, whatever the writers do. Pacing is for what follows.
+    if (!reply.everyKey) this.#advancedAtMs = core.nowMs;
     const bootstrap = this.#bootstrapFor(reply);
     if (bootstrap === undefined) {
       this.#enter("part", { type: "staging", pull });
@@ -309,11 +323,11 @@ export class Transfer {
     const { clock, runs } = reply;
     const state = this.#state;
     sources.consulted(source);
+    operations.dropCovered(clock);
     if (state.type === "bootstrapping") {
       state.bootstrap.put(reply, pull.isFirstPass);
       state.bootstrap.complete({ clock, floor, runs });
       this.#enter("whole", { type: "idle" });
-      operations.clockAdvanced();
     } else if (state.type === "comparing") {
       const whole = { clock, floor: floor.merge(clock), runs, everyKey: false };
       this.#staging.setMark({ source: whole, doneUntil: undefined });
@@ -355,8 +369,9 @@ export class Transfer {
   }
 
   #install(): void {
-    const { core, operations } = this.#deps;
+    const { core } = this.#deps;
     const { keysMax, isExhausted } = this.#size;
+    this.#advancedAtMs = core.nowMs;
     const source = isExhausted ? this.#staging.mark()?.source : undefined;
     if (source !== undefined && this.#room.giveUpInstall(source.clock)) {
       // A full store prefers batches that delete.
@@ -369,7 +384,6 @@ export class Transfer {
     core.state.batch.onDurable(() => {
       this.#enter("installed", { type: "idle" });
       this.#room.caughtUp();
-      operations.clockAdvanced();
     });
   }
 

@@ -31,14 +31,17 @@ export class WaitingRoom {
     return [...this.#byNode.keys()];
   }
 
-  /** @returns whether there was room. An operation that is here already needs none. */
-  hold(operation: CausalOperation): boolean {
+  /**
+   * @param factor how many times the usual number may wait; the limit of bytes stays
+   * @returns whether there was room. An operation that is here already needs none.
+   */
+  hold(operation: CausalOperation, factor = 1): boolean {
     const { node, counter } = operation.dot;
     let held = this.#byNode.get(node);
     if (held?.has(counter) === true) return true;
     const bytes = weight(operation);
     if (
-      this.#count >= this.#tuning.waitingOperationsMax ||
+      this.#count >= factor * this.#tuning.waitingOperationsMax ||
       this.#bytes + bytes > this.#tuning.waitingOperationBytesMax
     ) {
       return false;

@@ -41,6 +41,7 @@ export function timedOut(waiting: WaitingRequest, server: string, members: Membe
     `${level} needs ${needed} of ${members.count} servers, but only ${list([server, ...answered])} ${verb}`;
   switch (wait.type) {
     case "start":
+    case "pacing":
     case "change":
     case "idleStore":
       return unapplied("unavailable", `${server} could not process the request in time`);

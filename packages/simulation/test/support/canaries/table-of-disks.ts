@@ -66,7 +66,7 @@ export const DISKS: readonly Canary[] = [
     breaks: "R-5",
     what: "Loses its delete horizon in a restart.",
     system: disks.HORIZON_NOT_WRITTEN,
-    outside: { rare: 357 },
+    outside: { rare: 416 },
   },
   {
     name: "retired ids not written",
@@ -157,8 +157,8 @@ export const DISKS: readonly Canary[] = [
     breaks: "R-7",
     what: "Leaves a finalised id out of answers, even if an old disk brings back more of its operations.",
     system: members.FINALISED_FOR_GOOD,
-    simulator: { rare: 848 },
-    outside: { rare: 848 },
+    simulator: { rare: 1138 },
+    outside: { rare: 1138 },
   },
   {
     name: "lost updates not reported",

@@ -120,7 +120,7 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "I-7",
     what: "Sends its containers with a clock that covers what other servers have.",
     system: pulls.SOURCE_CLOCK_AHEAD,
-    outside: 28,
+    outside: 29,
   },
   {
     name: "pulls that request too little",
@@ -193,7 +193,7 @@ export const TRANSFERS: readonly Canary[] = [
     breaks: "trap: remembered deletes left out of the pull",
     what: "Leaves the remembered deletes out of its answers to pulls.",
     system: deletes.DELETES_UNTOLD,
-    simulator: 28,
+    simulator: 33,
     outside: 204,
   },
   {
@@ -210,7 +210,7 @@ export const TRANSFERS: readonly Canary[] = [
     what: "Forgets a delete as soon as one other server has it.",
     system: deletes.FORGOTTEN_EARLY,
     simulator: 3,
-    outside: 59,
+    outside: 76,
   },
   {
     name: "watermarks inflated",
