@@ -81,7 +81,7 @@ export async function openLocal<T = Data>(options: LocalOptions<T>): Promise<Loc
   try {
     await engine.database.run((draft) => {
       if (!isSame(draft.meta.prefixes, prefixes)) draft.setMeta({ prefixes });
-    });
+    }, "free");
   } catch (error) {
     await engine.close().catch(() => {});
     throw error;
@@ -228,7 +228,7 @@ class LocalCopy implements Local {
       draft.setRow(key, {
         rejected: draft.row(key).rejected.filter(({ serial }) => serial !== id),
       });
-    });
+    }, "free");
   }
 
   async synced(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
@@ -280,7 +280,10 @@ class LocalCopy implements Local {
     // A change that fails early still waits for its turn, so that it can pass on what the one
     // before it has seen.
     const turn = Promise.allSettled([encoding, this.#queued]).then(() => encoding);
-    const queued = turn.then(() => [database.run(step)] as const);
+    const isDelete = ({ edit: own }: Begun): boolean => (own.value ?? own.amount) === undefined;
+    const queued = turn.then(
+      () => [database.run(step, all.every(isDelete) ? "free" : "edit")] as const,
+    );
     this.#queued = queued.catch(() => undefined);
     try {
       const [stored] = await queued;

@@ -1,20 +1,22 @@
 /**
  * Keeps the state in memory, and each change of it as an entry in the storage. A step runs again if
- * another tab has added an entry first.
+ * another tab has added an entry first. The storage always has a state that once was in memory,
+ * except that it may lack versions while `meta.copied` is empty.
  *
  * @see SPEC.md D-8
  */
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
 import { adopt, restored } from "../device/edit.js";
-import { Draft, firstMeta, State } from "../device/state.js";
-import { decodeEntry, encodeEntry, type Entry } from "./entry.js";
-import type { DeviceStorage } from "./storage.js";
+import { Draft, firstMeta, type Row, State } from "../device/state.js";
+import { decodeEntry } from "./entry.js";
+import { Log, type Outcome } from "./log.js";
+import { type DeviceStorage, isQuotaError } from "./storage.js";
 
-/** One entry replaces the others when they have outgrown the first, and this size. */
-const COMPACT_BYTES = 64 * 1024;
+/** A full storage is tried again after 1, 2, 4, ... steps, and at least after this many. */
+const RETRY_STEPS_MAX = 64;
 
 export interface DatabaseEvents {
-  /** @param isOwn whether this tab wrote the entry */
+  /** @param isOwn whether this tab made the change */
   changed(keys: readonly string[], isOwn: boolean): void;
   evicted(): void;
   /** The state in memory was replaced by one that may be older. */
@@ -31,6 +33,16 @@ interface Task {
   /** Changes nothing if it throws. @returns settles the caller's promise */
   readonly step: (draft: Draft) => () => void;
   readonly fail: (error: unknown) => void;
+  readonly kind: StepKind;
+}
+
+/** What the state in memory has, and a full storage lacks. */
+interface Backlog {
+  readonly rows: Map<string, Row>;
+  /** Whether the storage has pending changes, which a reload would send again. */
+  hasOutbox: boolean;
+  purges: boolean;
+  steps: number;
 }
 
 export function randomId(): string {
@@ -40,24 +52,30 @@ export function randomId(): string {
 
 export class Database {
   state: State = new State(firstMeta(randomId()));
-  /** Whether some steps are only in memory. */
-  isFull = false;
   readonly #storage: DeviceStorage;
+  readonly #log: Log;
   readonly #events: DatabaseEvents;
   readonly #tasks: Task[] = [];
   #working: Promise<void> = Promise.resolve();
-  #origin = 0;
-  #position = 0;
-  /** Of the first entry, and of all others. */
-  #bytes = { first: 0, later: 0 };
+  #backlog: Backlog | undefined;
+  /** Why the next entry must have the whole state. */
+  #loss: "empty" | "damaged" | undefined;
   /** The states of an evicted storage whose changes are not stored again yet. */
   #orphans: readonly State[] = [];
+  /** Whether an edit was refused, and nothing has changed since. */
+  #hasRefused = false;
   #isStale = true;
   #isClosed = false;
 
   constructor(storage: DeviceStorage, events: DatabaseEvents) {
     this.#storage = storage;
+    this.#log = new Log(storage, this.state.meta);
     this.#events = events;
+  }
+
+  /** Whether some steps are only in memory. */
+  get isFull(): boolean {
+    return this.#backlog !== undefined;
   }
 
   /** Resolves when the steps so far are done. */
@@ -69,7 +87,7 @@ export class Database {
    * Runs a step of the state machine, and resolves when its changes are stored. Steps that wait
    * together share an entry.
    */
-  run<R>(step: (draft: Draft) => R, _kind: StepKind = "edit"): Promise<R> {
+  run<R>(step: (draft: Draft) => R, kind: StepKind = "edit"): Promise<R> {
     return new Promise((resolve, fail) => {
       if (this.#isClosed) throw new ClosedError("The local copy is closed");
       const task = (draft: Draft): (() => void) => {
@@ -80,7 +98,7 @@ export class Database {
           return () => fail(error);
         }
       };
-      if (this.#tasks.push({ step: task, fail }) === 1)
+      if (this.#tasks.push({ step: task, fail, kind }) === 1)
         this.#working = this.#working.then(() => this.#work(this.#tasks.splice(0)));
     });
   }
@@ -88,92 +106,161 @@ export class Database {
   /** Reads what other tabs have stored. */
   refresh(): Promise<void> {
     this.#isStale = true;
-    return this.run(() => {});
+    return this.run(() => {}, "sync");
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#working;
+    // If this fails, the next opening repeats the steps that were only in memory.
+    if (this.isFull) await this.#store(new Draft(this.state), "sync").catch(() => {});
     await this.#storage.close();
   }
 
   async #work(tasks: readonly Task[]): Promise<void> {
+    const has = (kind: StepKind): boolean => tasks.some((task) => task.kind === kind);
+    const kind = (["edit", "free"] as const).find(has) ?? "sync";
     try {
       for (;;) {
-        const isEmpty = this.#isStale && (await this.#load());
-        const draft = new Draft(this.state);
-        if (isEmpty && this.#origin !== 0) restored(draft);
-        for (const orphan of this.#orphans) adopt(draft, orphan);
-        const outcomes = tasks.map(({ step }) => step(draft));
-        if ((isEmpty || draft.isChanged) && !(await this.#store(draft, isEmpty))) continue;
-        for (const settle of outcomes) settle();
-        return;
+        if (this.#isStale || this.isFull) await this.#load();
+        const draft = this.#draft();
+        const settlers = tasks.map(({ step }) => step(draft));
+        const outcome = await this.#commit(draft, kind);
+        if (outcome === "added") {
+          for (const settle of settlers) settle();
+          return;
+        }
+        this.#isStale = true;
+        if (outcome === "stale") continue;
+        if (tasks.length > 1) break;
+        if (kind !== "free" || !this.isFull || this.#loss) throw this.#log.refusal;
+        // Without the backlog, the step may fit. This makes the next load drop it.
+        this.#log.position = 0;
       }
+      for (const task of tasks) await this.#work([task]);
     } catch (cause) {
       this.#isStale = true;
       for (const { fail } of tasks) fail(storageError(cause));
     }
   }
 
-  /** @returns whether the storage is empty */
-  async #load(): Promise<boolean> {
+  get #isEvicted(): boolean {
+    return this.#loss === "damaged" || (this.#loss === "empty" && this.#log.origin !== 0);
+  }
+
+  #draft(): Draft {
+    const draft = new Draft(this.state);
+    if (this.#loss === "damaged") draft.setMeta({ copied: [] });
+    if (this.#isEvicted) restored(draft);
+    for (const orphan of this.#orphans) adopt(draft, orphan);
+    return draft;
+  }
+
+  async #load(): Promise<void> {
+    const log = this.#log;
     this.#isStale = false;
     const last = await this.#storage.last();
-    if (last === 0 || last === this.#position) return last === 0;
-    for (const bytes of await this.#storage.read(last > this.#position ? this.#position : 0)) {
-      const entry = decodeEntry(bytes, this.state.meta);
-      if (entry.origin === this.#origin && entry.position === this.#position + 1) {
-        this.#apply(entry, bytes, [...entry.rows.keys()], false);
-        continue;
-      }
-      if (entry.others === undefined) throw new Error("an entry is missing");
-      const former = this.state;
-      const isEvicted = this.#origin !== 0 && entry.origin !== this.#origin;
-      if (isEvicted) this.#orphans = [...this.#orphans, former];
-      this.state = new State(entry.meta);
-      this.state.apply({ meta: entry.meta, rows: entry.others });
-      const keys = new Set([...former.rows.keys(), ...entry.others.keys(), ...entry.rows.keys()]);
-      this.#apply(entry, bytes, [...keys], false);
+    if (last === 0) [log.position, this.#loss] = [0, this.#loss ?? "empty"];
+    if (last === log.position) return;
+    // Another tab's entry does not follow the steps that are only in memory.
+    if (this.isFull || last < log.position) log.position = 0;
+    const entries = await this.#storage.read(log.position);
+    const [wasFull, orphans, keys] = [this.isFull, this.#orphans, new Set<string>()];
+    try {
+      for (const bytes of entries) this.#take(bytes, keys);
+      if (this.#loss === "damaged") log.position = Math.max(log.position, last);
+      // The storage was evicted between the two calls.
+      else if (log.position === 0) this.#loss = "empty";
+    } finally {
+      const isEvicted = this.#orphans !== orphans;
+      if (isEvicted || wasFull !== this.isFull) this.#events.rewound?.();
+      this.#events.changed([...keys], false);
       if (isEvicted) this.#events.evicted();
     }
-    return false;
   }
 
-  /** @returns whether the entry was added */
-  async #store({ meta, rows, purges }: Draft, isEmpty: boolean): Promise<boolean> {
-    const isEvicted = isEmpty && this.#origin !== 0;
-    const origin = isEmpty ? 1 + Number.parseInt(randomId().slice(0, 10), 32) : this.#origin;
-    const [after, position] = isEmpty ? [0, origin] : [this.#position, this.#position + 1];
-    const { first, later } = this.#bytes;
-    const isLarge = rows.size > this.state.rows.size;
-    const replaces = isEmpty || purges || isLarge || later > Math.max(first, COMPACT_BYTES);
-    const others = replaces ? new Map(this.state.rows) : undefined;
-    for (const key of rows.keys()) others?.delete(key);
-    const entry = { origin, position, meta, rows, others };
-    const bytes = encodeEntry(entry, this.state.meta);
-    if (!(await this.#storage.append({ after, position, bytes, replaces }))) {
-      this.#isStale = true;
-      return false;
-    }
-    this.#orphans = [];
-    this.#apply(entry, bytes, [...rows.keys()], true);
-    if (isEvicted) this.#events.evicted();
-    return true;
-  }
-
-  #apply(entry: Entry, { length }: Uint8Array, keys: readonly string[], isOwn: boolean): void {
-    const { first, later } = this.#bytes;
-    this.#bytes = entry.others ? { first: length, later: 0 } : { first, later: later + length };
-    this.#origin = entry.origin;
-    this.#position = entry.position;
+  /** @param keys gets the keys that the entry changes */
+  #take(bytes: Uint8Array, keys: Set<string>): void {
+    if (bytes.length === 0) return void (this.#loss = "damaged");
+    const log = this.#log;
+    const entry = decodeEntry(bytes, log.meta);
+    const follows = entry.origin === log.origin && entry.position === log.position + 1;
+    if (entry.others && (this.#loss || !follows)) {
+      const former = this.state;
+      if (log.origin !== 0 && entry.origin !== log.origin)
+        this.#orphans = [...this.#orphans, former];
+      this.state = new State(entry.meta);
+      this.state.apply({ meta: entry.meta, rows: entry.others });
+      for (const key of [...former.rows.keys(), ...entry.others.keys()]) keys.add(key);
+      this.#loss = this.#backlog = undefined;
+    } else if (!follows && this.#loss !== "damaged") throw new Error("an entry is missing");
+    for (const key of entry.rows.keys()) keys.add(key);
     this.state.apply(entry);
-    this.#events.changed(keys, isOwn);
+    log.advance(entry, bytes);
+    this.#hasRefused = false;
+  }
+
+  /** Stores a draft. If it is only bookkeeping and does not fit, adds it to the backlog. */
+  async #commit(draft: Draft, kind: StepKind): Promise<Outcome> {
+    // A backlog can be dropped, so it must not have the last copy of a change.
+    if (this.#loss || this.#orphans.length > 0)
+      return this.#store(draft, kind === "edit" ? kind : "free");
+    if (!draft.isChanged && !draft.purges) return "added";
+    if (kind !== "sync") return this.#store(draft, kind);
+    // Each attempt encodes the whole backlog.
+    const steps = this.#backlog?.steps ?? 0;
+    const isDue = (steps & (steps - 1)) === 0 || steps % RETRY_STEPS_MAX === 0;
+    const outcome = isDue ? await this.#store(draft, kind) : "full";
+    if (outcome !== "full") return outcome;
+
+    const hasOutbox = this.state.pendingCount > 0;
+    const backlog = (this.#backlog ??= { rows: new Map(), hasOutbox, purges: false, steps });
+    for (const [key, row] of draft.rows) backlog.rows.set(key, row);
+    backlog.purges ||= draft.purges;
+    backlog.steps++;
+    this.#apply(draft);
+    // With an empty outbox, a rewrite needs almost no room.
+    if (hasOutbox && this.state.pendingCount === 0)
+      await this.#store(new Draft(this.state), kind).catch(() => {});
+    return "added";
+  }
+
+  async #store(draft: Draft, kind: StepKind): Promise<Outcome> {
+    const [log, backlog, isEvicted] = [this.#log, this.#backlog, this.#isEvicted];
+    const isDrained = backlog?.hasOutbox === true && this.state.pendingCount === 0;
+    const isRepeated = kind === "edit" && this.#hasRefused;
+    const outcome = await log.write({
+      meta: draft.meta,
+      rows: backlog ? new Map([...backlog.rows, ...draft.rows]) : draft.rows,
+      base: this.state.rows,
+      newOrigin: this.#loss && 1 + Number.parseInt(randomId().slice(0, 10), 32),
+      purges: draft.purges || backlog?.purges === true || this.#loss !== undefined,
+      usesReserve: kind === "free",
+      rewrites: isRepeated ? "never" : kind === "free" || isDrained ? "always" : undefined,
+    });
+    this.#hasRefused ||= kind === "edit" && outcome === "full";
+    if (outcome !== "added") return outcome;
+    const rest = { rows: new Map(log.missing), hasOutbox: false, purges: false, steps: 1 };
+    this.#backlog = rest.rows.size > 0 ? rest : undefined;
+    [this.#loss, this.#orphans] = [undefined, []];
+    this.#apply(draft, isEvicted);
+    rest.hasOutbox = this.state.pendingCount > 0;
+    return outcome;
+  }
+
+  #apply(draft: Draft, isEvicted = false): void {
+    this.#hasRefused = false;
+    this.state.apply(draft);
+    if (isEvicted) this.#events.rewound?.();
+    this.#events.changed([...draft.rows.keys()], true);
+    if (isEvicted) this.#events.evicted();
   }
 }
 
 function storageError(cause: unknown): Error {
-  const { name, message } = Object(cause) as Partial<Error>;
-  if (name !== "QuotaExceededError")
+  if (cause instanceof StoreFailedError) return cause;
+  const { message } = Object(cause) as Partial<Error>;
+  if (!isQuotaError(cause))
     return new StoreFailedError(`The storage of this device failed: ${message}`, { cause });
   const hint = "Free some space on the device. Reads still work.";
   return new StoreFullError("The storage of this device is full", {

@@ -28,6 +28,25 @@ export interface StorageEntry {
   readonly replaces: boolean;
 }
 
+/**
+ * The storages of this package keep some room in reserve. They add an entry only if the reserve
+ * fits too, unless the entry may use it.
+ */
+export interface OwnEntry extends StorageEntry {
+  readonly usesReserve?: boolean;
+}
+
+export const RESERVE_BYTES: number = 128 * 1024;
+
+/** Random, because storages compress. */
+export function reserveBytes(): Uint8Array {
+  return new Uint8Array(RESERVE_BYTES).map(() => 256 * Math.random());
+}
+
+export function isQuotaError(error: unknown): boolean {
+  return (Object(error) as Partial<Error>).name === "QuotaExceededError";
+}
+
 /** A storage that lasts as long as the object does. You can open it again after `close`. */
 export function memoryStorage(): DeviceStorage {
   const entries: StorageEntry[] = [];

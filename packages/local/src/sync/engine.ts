@@ -21,6 +21,7 @@ export class Engine {
   readonly #syncer: Syncer;
   readonly #closed = new AbortController();
   #tabs: Tabs | undefined;
+  #isStarted = false;
 
   /** @param storage or the name of a database in IndexedDB, which tabs share */
   constructor(storage: DeviceStorage | string, settings: Settings) {
@@ -34,7 +35,12 @@ export class Engine {
         this.monitor.update(this.database.state);
         for (const watcher of this.watchers) watcher(keys);
       },
-      evicted: () => this.monitor.emit({ type: "evicted" }),
+      evicted: () => {
+        const emit = (): void => this.monitor.emit({ type: "evicted" });
+        // While the copy opens, the app cannot listen yet.
+        if (this.#isStarted) emit();
+        else setTimeout(emit);
+      },
     });
     this.#syncer = new Syncer(this.database, settings, (link) => {
       this.#tabs?.post(link);
@@ -43,6 +49,7 @@ export class Engine {
   }
 
   start(): void {
+    this.#isStarted = true;
     const { signal } = this.#closed;
     if (this.#name === undefined) return void this.#syncer.run(signal);
     addEventListener("online", () => this.#syncer.retryNow(), { signal });

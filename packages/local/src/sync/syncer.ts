@@ -155,7 +155,7 @@ export class Syncer {
       if (isLost && after !== "lost") return this.#pull(0, signal, "lost");
       throw error;
     }
-    const isCurrent = await this.#database.run((draft) => pull.install(draft, Date.now()));
+    const isCurrent = await this.#database.run((draft) => pull.install(draft, Date.now()), "sync");
     if (!isCurrent) await this.#pull(0, signal, after === "lost" ? undefined : after);
   }
 
@@ -193,6 +193,7 @@ export class Syncer {
     const parts = connection.hello.parts?.count ?? 1;
     const [push, sent] = await database.run(
       (draft) => [nextPush(draft, parts, Date.now()), draft.meta] as const,
+      "sync",
     );
     if (push === undefined) return;
     const plan: Plan<WriteReply> = {
@@ -205,12 +206,13 @@ export class Syncer {
     try {
       const { receipt, server } = await this.#route.call(plan, budget);
       if (receipt === undefined) throw new ProtocolViolationError(`${server} sent no receipt`);
-      await database.run((draft) => acknowledged(draft, sent, receipt));
+      await database.run((draft) => acknowledged(draft, sent, receipt), "sync");
     } catch (error) {
       const failure = failureOf(error);
       if (failure.detail === "id-reused")
-        await database.run((draft) => reused(draft, sent, randomId()));
-      else if (isFinal(failure)) await database.run((draft) => refused(draft, sent, failure));
+        await database.run((draft) => reused(draft, sent, randomId()), "sync");
+      else if (isFinal(failure))
+        await database.run((draft) => refused(draft, sent, failure), "sync");
       else if (error instanceof LostError) await this.#pull(0, signal, "lost");
       else throw error;
     }

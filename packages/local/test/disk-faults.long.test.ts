@@ -1,0 +1,52 @@
+/** A storage on disk whose file is truncated. */
+import { cp, readFile, stat, truncate, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { diskStorage } from "../src/node.js";
+import { all, open, temporaryFolder } from "./support/world.js";
+
+const DAMAGED = { code: "VC_STORE_FAILED", message: expect.stringContaining("truncated") };
+const COUNT = 60;
+
+async function filled() {
+  const folder = await temporaryFolder();
+  const local = await open({ storage: diskStorage(folder) });
+  for (let at = 0; at < COUNT; at++)
+    await local.update(`a/${at}`, "x".repeat(at % 9 ? 900 : 9_000));
+  return { folder, local, file: join(folder, "data.mdb") };
+}
+
+it("a file that is cut anywhere opens with all its data, or gives a typed error", async () => {
+  const { folder, local, file } = await filled();
+  await local.close();
+  const { size } = await stat(file);
+  const outcomes = new Set<unknown>();
+  for (let bytes = 100; bytes < size + 4_000; bytes += 4_000) {
+    const copy = await temporaryFolder();
+    await cp(folder, copy, { recursive: true });
+    await truncate(join(copy, "data.mdb"), Math.min(bytes, size));
+    const outcome = await open({ storage: diskStorage(copy) }).then(
+      async (opened) => (await all(opened.entries())).length,
+      ({ code }) => code,
+    );
+    outcomes.add(outcome);
+  }
+  expect([...outcomes]).toEqual([DAMAGED.code, COUNT]);
+}, 120_000);
+
+it("a file opens if only unused pages are missing at its end", async () => {
+  const { folder, local, file } = await filled();
+  await local.close();
+  // LMDB counts pages that it has taken and freed in one transaction, but does not write them.
+  const bytes = await readFile(file);
+  for (const lastPageAt of [144, 144 + bytes.readUInt32LE(48)])
+    bytes.writeUInt32LE(bytes.readUInt32LE(lastPageAt) + 3, lastPageAt);
+  await writeFile(file, bytes);
+  expect(await all((await open({ storage: diskStorage(folder) })).entries())).toHaveLength(COUNT);
+});
+
+it("a file that is truncated while it is open fails the next change", async () => {
+  const { local, file } = await filled();
+  await truncate(file, 10_000);
+  await expect(local.update("a/1", 1)).rejects.toMatchObject(DAMAGED);
+});
