@@ -119,3 +119,15 @@ it("rejects a key that is invalid, or that a batch cannot respect", async () => 
   const reads = { operations: [{ method: "GET", key: "k" }] };
   expect((await batch(server, reads, "id")).status).toBe(200);
 });
+
+it.each(["sixsix", "an-increment", "k".repeat(64)])(
+  "a counter takes the key %s for the same with and without quotes",
+  async (id) => {
+    const server = await alone();
+    const forms = id.length < 8 ? [`"${id}"`, `"${id}"`] : [id, `"${id}"`];
+    for (const form of forms) {
+      const { body } = await ask(server, "/v1/counters/n", once(form), "POST");
+      expect(body).toMatchObject({ value: 1 });
+    }
+  },
+);

@@ -7,6 +7,8 @@ const BURST_MS = 1_000;
 
 interface Usage {
   connections: number;
+  /** HTTP requests that wait for their responses. */
+  waiting: number;
   /**
    * When the user would have made its latest request, if it had made all of them at its permitted
    * rate.
@@ -18,7 +20,7 @@ export class UserLimits {
   readonly #now: () => number;
   /** By name: a user keeps its usage when the access file changes. */
   readonly #usages = new ByUser<Usage>(
-    (each) => each.connections === 0 && each.paidMs <= this.#now(),
+    (each) => each.connections === 0 && each.waiting === 0 && each.paidMs <= this.#now(),
   );
 
   /** @param now in milliseconds */
@@ -39,6 +41,22 @@ export class UserLimits {
     this.#usageOf(name).connections -= 1;
   }
 
+  /**
+   * Counts an HTTP request until {@link answered}, unless the user has `max` of them already.
+   *
+   * @returns whether it was counted
+   */
+  waits({ name }: User, max: number): boolean {
+    const usage = this.#usageOf(name);
+    if (usage.waiting >= max) return false;
+    usage.waiting += 1;
+    return true;
+  }
+
+  answered({ name }: User): void {
+    this.#usageOf(name).waiting -= 1;
+  }
+
   /** Counts requests. The next one may have to wait for them. */
   requested({ name, requestsPerSecond }: User, count = 1): void {
     if (requestsPerSecond === undefined) return;
@@ -56,7 +74,8 @@ export class UserLimits {
 
   #usageOf(name: string): Usage {
     let usage = this.#usages.get(name);
-    if (usage === undefined) this.#usages.set(name, (usage = { connections: 0, paidMs: 0 }));
+    if (usage === undefined)
+      this.#usages.set(name, (usage = { connections: 0, waiting: 0, paidMs: 0 }));
     return usage;
   }
 }

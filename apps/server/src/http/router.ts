@@ -8,6 +8,7 @@ import { once } from "node:events";
 import { type IncomingMessage, ServerResponse } from "node:http";
 import type { Asker } from "../access/access.js";
 import type { Guarded } from "../access/rules.js";
+import type { User } from "../access/user.js";
 import { messageOf } from "../errors.js";
 import { decode } from "./fields.js";
 import { HttpClient } from "./http-client.js";
@@ -31,6 +32,10 @@ export type Outcome = Reply | void | Promise<Reply | void>;
  */
 export class Response<R extends IncomingMessage = IncomingMessage> extends ServerResponse<R> {
   defaults: Headers = {};
+  /** The name of the user, once the request has passed the gate. */
+  user = "";
+  /** Whether it is a stream of changes. These have a limit of their own. */
+  isFollowing = false;
 
   override writeHead(status: number, given: unknown = {}): this {
     const headers = given as Headers;
@@ -46,7 +51,7 @@ export class Response<R extends IncomingMessage = IncomingMessage> extends Serve
 export interface Exchange {
   readonly services: Services;
   readonly request: IncomingMessage;
-  readonly response: ServerResponse;
+  readonly response: Response;
   readonly method: string;
   readonly path: string;
 }
@@ -135,6 +140,7 @@ function dispatch(family: Family, exchange: Exchange): Outcome {
   }
   const run = (asker: Asker): Outcome => {
     if (key !== "") services.gate.checkKey(asker, found, key);
+    countWaiting(exchange, asker.user);
     const client = new HttpClient(services.admission, asker, response);
     return found.run({ services, request, response, method, path, asker, client, key });
   };
@@ -142,6 +148,24 @@ function dispatch(family: Family, exchange: Exchange): Outcome {
   if (!(entered instanceof Promise)) return run(entered);
   // The client may have left while its token was verified. A route would wait for that in vain.
   return entered.then((asker) => (response.closed ? undefined : run(asker)));
+}
+
+/**
+ * A user with a limit of connections may have as many HTTP requests in flight as those connections
+ * could carry.
+ *
+ * @throws HttpError beyond that
+ */
+function countWaiting({ services, response }: Exchange, user: User): void {
+  response.user = user.name;
+  if (user.connections === undefined || response.closed) return;
+  const { limits } = services.access;
+  const max = user.connections * services.settings.limits.requestsPerClientMax;
+  if (!limits.waits(user, max)) {
+    const message = `${user.name} has reached its limit of requests in flight: ${max}`;
+    throw new HttpError(429, "busy", message, { retryAfterS: 1 });
+  }
+  response.once("close", () => limits.answered(user));
 }
 
 /** @throws HttpError for a key that is not percent-encoded UTF-8 */

@@ -115,17 +115,15 @@ export class HttpServer {
     this.#server.closeAllConnections();
   }
 
-  /**
-   * At the limit, closes the oldest idle connection, or else the oldest: a new one may ask for this
-   * server's health.
-   */
+  /** At the limit, closes another connection: the new one may ask for this server's health. */
   #accept(socket: Socket): void {
+    if (this.#connections.size >= CONNECTIONS_MAX + this.#services.changes.open.size) {
+      const expendable = mostExpendable(this.#connections);
+      // Its event `close` comes later, perhaps after further connections.
+      if (expendable !== undefined) this.#connections.delete(expendable.destroy());
+    }
     this.#connections.set(socket, []);
     socket.once("close", () => this.#connections.delete(socket));
-    if (this.#connections.size <= CONNECTIONS_MAX + this.#services.changes.open.size) return;
-    const others = [...this.#connections].filter(([other]) => other !== socket);
-    const [oldest] = others.find(([, waiting]) => waiting.length === 0) ?? others[0] ?? [];
-    oldest?.destroy();
   }
 
   #receive(request: IncomingMessage, response: Response): void {
@@ -173,6 +171,23 @@ export class HttpServer {
     if (isAnswering || !socket.writable) socket.destroy();
     else socket.end(rawResponse(...(UNREADABLE[code] ?? NOT_HTTP)), () => socket.destroy());
   }
+}
+
+/**
+ * The oldest idle connection, or else the oldest of the user who has the most. Never a stream of
+ * changes.
+ */
+function mostExpendable(connections: ReadonlyMap<Socket, readonly Response[]>): Socket | undefined {
+  const byUser = new Map<string, Socket[]>();
+  let most: Socket[] = [];
+  for (const [socket, [response]] of connections) {
+    if (response === undefined) return socket;
+    if (response.isFollowing) continue;
+    const sockets = byUser.get(response.user) ?? [];
+    byUser.set(response.user, sockets);
+    if (sockets.push(socket) > most.length) most = sockets;
+  }
+  return most[0];
 }
 
 function rawResponse(status: string, message: string): string {

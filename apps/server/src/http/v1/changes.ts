@@ -111,6 +111,7 @@ function openStream({ services, asker, response }: Call): Stream {
     throw new HttpError(429, "busy", message, { retryAfterS: 1 });
   }
   const stream = services.changes.add(new Stream(asker, response));
+  response.isFollowing = true;
   limits.connected(user);
   response.once("close", () => limits.disconnected(user));
   return stream;

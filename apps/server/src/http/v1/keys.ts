@@ -7,7 +7,7 @@ import { HttpError } from "../http-error.js";
 import type { Call } from "../router.js";
 import { acceptedContentOf, BYTES, JSON_TYPE, MSGPACK, TEXT, parseValue } from "./content.js";
 import { additionDocument, readProblem, sessionToken, writeDocument } from "./documents.js";
-import { flag, TERMS, UNMERGED, WRITER } from "./parameters.js";
+import { flag, TERMS, UNMERGED, unquoted, WRITER } from "./parameters.js";
 import { isProblem, NOT_A_VALUE, PROBLEM_TYPE } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import * as is from "./schemas.js";
@@ -37,7 +37,10 @@ const IDEMPOTENCY_KEY: Field<string | undefined> = {
     "A random text of 8 to 64 characters. Requests with the same one count once, whichever servers they go to, as long as it is among the last 256 for this counter.",
   ),
   parse(id, name) {
-    if (id === undefined || (typeof id === "string" && /^[ -~]{8,64}$/.test(id))) return id;
+    if (typeof id !== "string") return undefined;
+    // A key that is too short without its quotes keeps them, because earlier releases accepted it.
+    const valid = [unquoted(id), id].find((form) => /^[ -~]{8,64}$/.test(form));
+    if (valid !== undefined) return valid;
     throw HttpError.badRequest(`${name}: send 8 to 64 ASCII characters`);
   },
 };

@@ -25,6 +25,10 @@ export const TERMS: { readonly [Name in keyof Terms]: Field<Terms[Name]> } = {
 /**
  * @see draft-ietf-httpapi-idempotency-key-header, which puts the key in quotes. Many clients do not
  */
+export function unquoted(idempotencyKey: string): string {
+  return idempotencyKey.replace(/^"(.*)"$/, "$1");
+}
+
 export const WRITER: Field<Writer | undefined> = {
   header: "Idempotency-Key",
   schema: {
@@ -34,7 +38,7 @@ export const WRITER: Field<Writer | undefined> = {
   },
   parse(given, name) {
     if (typeof given !== "string") return undefined;
-    const writer = singleWriter(given.replace(/^"(.*)"$/, "$1"));
+    const writer = singleWriter(unquoted(given));
     if (writer !== undefined) return writer;
     throw HttpError.badRequest(`${name}: send 1 to 255 ASCII characters`);
   },
