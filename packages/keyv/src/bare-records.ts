@@ -4,19 +4,13 @@
  */
 import type { Client, Entry, Version } from "@vclock/sdk";
 import { hasCode } from "@vclock/sdk/internal";
+import { isRecord } from "./records.js";
 
-/**
- * Reads a key. Returns `undefined` unless it holds only records of Keyv.
- * @param isAny whether every value counts as one
- */
-export async function readBareRecord(
-  client: Client,
-  key: string,
-  isAny: boolean,
-): Promise<Entry<unknown> | undefined> {
+/** Reads a key. Returns `undefined` if it is absent, or the user may not read it. */
+export async function readBare(client: Client, key: string): Promise<Entry<unknown> | undefined> {
   try {
     const read = await client.read<unknown>(key);
-    return read.type !== "absent" && (isAny || read.versions.every(isRecord)) ? read : undefined;
+    return read.type === "absent" ? undefined : read;
   } catch (error) {
     // The user's permissions may end at the namespace.
     if (hasCode(error, "VC_NOT_ALLOWED")) return undefined;
@@ -24,14 +18,24 @@ export async function readBareRecord(
   }
 }
 
-/** Keyv's default serialisation is JSON with a `value`, and perhaps `expires`. */
-function isRecord(version: Version<unknown>): boolean {
-  const text = version.type === "value" ? version.value : undefined;
-  if (typeof text !== "string" || !text.startsWith('{"value":')) return false;
+/** Whether a key holds only records of Keyv: as JSON, or without a serialiser. */
+export function hasOnlyRecords({ versions }: Entry<unknown>): boolean {
+  return versions.every(holdsRecord);
+}
+
+export function warnOfSkipped(key: string): void {
+  const text =
+    `Keyv found no value for ${JSON.stringify(key)}, but the cluster has a key with this name, which may belong to another namespace or program. ` +
+    "If the first release of @vclock/keyv stored it, pass allBareKeys: true. To turn this warning off, pass allBareKeys: false.";
+  process.emitWarning(text, { type: "VclockWarning", code: "VC_KEYV_BARE_KEY" });
+}
+
+/** Without a serialiser, the first release could store a record only if it had a TTL. */
+function holdsRecord(version: Version<unknown>): boolean {
+  const value = version.type === "value" ? version.value : undefined;
+  if (typeof value !== "string") return isRecord(value) && typeof value.expires === "number";
   try {
-    return Object.keys(JSON.parse(text) as object).every((name) =>
-      /^(?:value|expires)$/.test(name),
-    );
+    return isRecord(JSON.parse(value));
   } catch {
     return false;
   }

@@ -6,8 +6,9 @@
 import { EventEmitter } from "node:events";
 import { type Client, type ClientOptions, type Entry, type Storable } from "@vclock/sdk";
 import { Cache } from "@vclock/sdk/internal";
-import { readBareRecord } from "./bare-records.js";
+import { hasOnlyRecords, readBare, warnOfSkipped } from "./bare-records.js";
 import { Namespaces } from "./namespaces.js";
+import { withoutUndefined } from "./records.js";
 
 // Keyv 5 and 6 declare these differently, and the adapter's types must compile with both.
 type StoredData<Value> = Value | { value?: Value; expires?: number | undefined } | undefined;
@@ -25,7 +26,8 @@ export interface KeyvVclockOptions extends ClientOptions {
   /**
    * Takes every bare key for one that the adapter's first release stored, even if it has a colon or
    * is not in Keyv's default format. Such a key may belong to another namespace or program, so use
-   * this only if nothing else uses the cluster.
+   * this only if nothing else uses the cluster. By default, the first read that skips such a key
+   * emits a warning; `false` turns that off.
    */
   readonly allBareKeys?: boolean | undefined;
 }
@@ -44,6 +46,8 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
   declare namespace?: string | undefined;
   readonly #namespaces = new Namespaces();
   readonly #cache = new Cache(() => this.opts);
+  /** Whether to warn of the next bare key that a read leaves unused. */
+  #mayWarn: boolean;
 
   constructor(options: KeyvVclockOptions = {}) {
     super();
@@ -54,6 +58,7 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
       dialect: { value: "etcd" },
       allBareKeys: { value: allBareKeys },
     });
+    this.#mayWarn = allBareKeys === undefined;
     let namespace: string | undefined;
     Object.defineProperty(this, "namespace", {
       get: () => namespace,
@@ -66,7 +71,11 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
 
   async get<Value>(key: string): Promise<StoredData<Value> | undefined> {
     try {
-      const [bare, value] = await this.#withBare(key, (stored) => this.#cache.get(stored));
+      const [bare, value] = await this.#withBare(
+        key,
+        (stored) => this.#cache.get(stored),
+        (found) => found === undefined,
+      );
       return (value ?? (bare && (await this.#resolveValue(bare)))) as StoredData<Value>;
     } catch (error) {
       // Keyv 5 forwards this event, and reports the errors of all other methods itself.
@@ -82,12 +91,17 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
     // Keyv takes any number. It also puts the expiry inside the value, and hides the value then if
     // the servers do not.
     const ttlMs = ttl === undefined ? undefined : Math.max(1, ttl);
-    const [bare] = await this.#withBare(key, (stored) => this.#cache.set(stored, value, ttlMs));
+    const record = withoutUndefined(value);
+    const [bare] = await this.#withBare(key, (stored) => this.#cache.set(stored, record, ttlMs));
     await this.#deleteBare(bare);
   }
 
   async has(key: string): Promise<boolean> {
-    const [bare, read] = await this.#withBare(key, (stored, client) => client.read(stored));
+    const [bare, read] = await this.#withBare(
+      key,
+      (stored, client) => client.read(stored),
+      ({ type }) => type === "absent",
+    );
     return read.type !== "absent" || bare !== undefined;
   }
 
@@ -122,17 +136,31 @@ export class KeyvVclock extends EventEmitter implements KeyvStoreAdapter {
   /**
    * Runs `request` for the key's name in the cluster. If that has a prefix which Keyv did not pass,
    * also looks under the bare key.
+   *
+   * @param isMiss of a read: whether it has found nothing. The user then learns of a bare key that
+   *   was not used
    */
   async #withBare<Result>(
     key: string,
     request: (stored: string, client: Client) => Promise<Result>,
+    isMiss?: (result: Result) => boolean,
   ): Promise<[Entry<unknown> | undefined, Result]> {
     const stored = this.#namespaces.storedKey(key);
     const client = await this.#cache.open();
     const { allBareKeys = false } = this.opts;
     const isOurs = allBareKeys || !this.#namespaces.mayBeForeign(key);
-    const bare = stored !== key && isOurs ? readBareRecord(client, key, allBareKeys) : undefined;
-    return Promise.all([bare, request(stored, client)]);
+    const looks = stored !== key && (isOurs || (isMiss !== undefined && this.#mayWarn));
+    const [bare, result] = await Promise.all([
+      looks ? readBare(client, key) : undefined,
+      request(stored, client),
+    ]);
+    if (bare === undefined || allBareKeys || (isOurs && hasOnlyRecords(bare)))
+      return [bare, result];
+    if (this.#mayWarn && isMiss?.(result) === true) {
+      this.#mayWarn = false;
+      warnOfSkipped(key);
+    }
+    return [undefined, result];
   }
 
   /** A bare record must not come back when the value that hides it is gone. */

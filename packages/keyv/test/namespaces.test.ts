@@ -31,7 +31,7 @@ interface Cache {
   iterator?(unused: undefined): AsyncIterable<unknown>;
 }
 
-const adapter = (): KeyvVclock => new KeyvVclock({ client });
+const adapter = (): KeyvVclock => new KeyvVclock({ client, allBareKeys: false });
 const five = (namespace?: string, store = adapter()): Keyv5 =>
   new Keyv5(store, { namespace, throwOnErrors: true } as object);
 const unprefixed = (namespace?: string, store = adapter()): Keyv5 =>
@@ -64,6 +64,7 @@ describe.each(kinds)("%s", (_, open, firstPrefix) => {
       user: 1,
       "user/k": 2,
       keyvs: 3,
+      object: { value: 1 },
       json: '{"value":1,"unit":"m"}',
     };
     await client.updateMany(Object.entries(foreign));
@@ -71,7 +72,7 @@ describe.each(kinds)("%s", (_, open, firstPrefix) => {
     await other.set("k", "other");
     const before = await storedKeys();
     expect([await cache.get("k"), await cache.has("k")]).toEqual([undefined, false]);
-    expect(await cache.delete("json")).toBe(false);
+    expect([await cache.delete("json"), await cache.delete("object")]).toEqual([false, false]);
 
     const own = { k: 1, "a:b": 2, ":k": 3, "keyv:k": 4 };
     for (const [key, value] of Object.entries(own)) await cache.set(key, value);
@@ -127,6 +128,47 @@ it("leaves a bare key that may be another namespace's alone, unless it is told o
   await client.update("custom", "not JSON");
   expect(await bare().has("custom")).toBe(false);
   expect(await new KeyvVclock({ client, allBareKeys: true }).get("custom")).toBe("not JSON");
+});
+
+it.each([
+  ["has a colon", "sess:1", '{"value":1}'],
+  ["is in an unknown format", "k", "value=1"],
+])("warns once that it skips a bare key that %s", async (_, key, value) => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const cache = unprefixed("user", new KeyvVclock({ client }));
+  await cache.get(key);
+  await client.update(key, value);
+  await unprefixed("user").get(key);
+  expect(warn).not.toHaveBeenCalled();
+  expect([await cache.get(key), await cache.has(key)]).toEqual([undefined, false]);
+  expect(warn.mock.calls).toMatchObject([
+    [expect.stringContaining("allBareKeys: true"), { code: "VC_KEYV_BARE_KEY" }],
+  ]);
+});
+
+describe.each([
+  ["Keyv 5", () => Object.assign(unprefixed(), { serialize: undefined, deserialize: undefined })],
+  ["Keyv 6", () => new Keyv6(adapter(), { serialization: false })],
+])("%s without a serialiser", (_, open: () => Cache) => {
+  it("stores values with and without a TTL", async () => {
+    const cache = open();
+    await cache.set("stays", { n: 1 });
+    await cache.set("expires", new Date(5), 600_000);
+    expect([await cache.get("stays"), await cache.get("expires")]).toEqual([{ n: 1 }, new Date(5)]);
+  });
+
+  it("finds what the first release stored", async () => {
+    await client.update("k", { value: "old", expires: Date.now() + 600_000 });
+    expect(await open().get("k")).toBe("old");
+    expect(await open().delete("k")).toBe(true);
+    expect(await storedKeys()).toEqual([]);
+  });
+});
+
+it("finds a bare record in any layout of JSON", async () => {
+  await client.update("k", JSON.stringify({ expires: null, value: "old" }, undefined, 2));
+  expect(await unprefixed().get("k")).toBe("old");
 });
 
 it("prefers the resolver of a client to the default", async () => {
