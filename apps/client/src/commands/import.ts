@@ -24,7 +24,7 @@ const AGAIN_FROM_PIPE =
 export default class Import extends VcCommand {
   static override summary = "Write the keys and values of a file.";
   static override description =
-    'Reads a file of vc export, CSV with a key and a value in each row, JSON such as {"key": "color", "value": "blue"} per line, or the JSON of tools for Redis, etcd (etcdctl get --write-out=json), Consul (consul kv export) and Workers KV (wrangler kv bulk put). Fields that are not imported are named. A key that exists with other values stays as it is, unless --existing says otherwise. Values that have expired since the export are left out. No update that is made during the import is lost: if it changes an imported key, both values are kept as a conflict. If the import stops, run the same command again: it writes only what is missing.';
+    'Reads a file of vc export, CSV with a key and a value in each row, JSON such as {"key": "color", "value": "blue"} per line, or the JSON of tools for Redis, CouchDB and PouchDB (_all_docs with include_docs=true), etcd (etcdctl get --write-out=json), Consul (consul kv export) and Workers KV (wrangler kv bulk put). Fields that are not imported are named. A key that exists with other values stays as it is, unless --existing says otherwise. Values that have expired since the export are left out. No update that is made during the import is lost: if it changes an imported key, both values are kept as a conflict. If the import stops, run the same command again: it writes only what is missing.';
   static override examples = examples({
     "Import an export": "vc import keys.jsonl",
     "Set the keys back to what an export has": "vc import keys.jsonl --existing replace",

@@ -2,6 +2,8 @@
  * Reads a CSV file with a column for the key and one for the value, as spreadsheets of all
  * countries save it.
  */
+import { escapeInLine, shorten } from "@vclock/toolkit/text";
+
 import { UsageError } from "../../cli/errors.js";
 import { RowReader, type Row, type Separator } from "./csv-rows.js";
 import { parseDate, parseExpires } from "./dates.js";
@@ -23,6 +25,12 @@ const ENV_HINT = `To import a .env file, convert it to JSON:  node -p 'JSON.stri
 const ENV_LINE = /^\s*(?:export )?[a-z_][\w.-]* ?=(?![=,;\t])/i;
 const JSON_AFTER_COMMENT = /^(?:```|\/\/|#).*[\r\n]\s*[{[]\s*["{]/;
 
+/** What other programs call the columns of keys and values. */
+const COLUMN_NAME =
+  /^_?(?:key|value|val|id|uuid|guid|pk|name|code|sku|slug|field|setting|property|parameter|variable|data|doc|json|content)s?$/i;
+/** `user_id`, `Order ID`, `userId` */
+const ID_COLUMN = /(?:[_ ](?:id|ID|Id)|[a-z]I[dD])$/;
+
 /** Which columns have the key, the value, and the time when it expires. */
 interface Columns {
   readonly key: number;
@@ -43,6 +51,8 @@ export async function* csvRecords(
   let columns: Columns | undefined;
   /** Rows with one column, which may be a title above the header. */
   const titles: Row[] = [];
+  /** The first row of a file without a header, until the second is read. */
+  let first: Row | undefined;
   for await (const [text, isEnd] of inParts(texts)) {
     reader ??= readerFor(text, isEnd);
     const { separator } = reader;
@@ -66,7 +76,10 @@ export async function* csvRecords(
       } else if (columns === undefined && isTitle(row) && titles.length < TITLES_MAX) {
         titles.push(row);
       } else {
-        if (columns === undefined) noteFirst(titles[0] ?? row, notes);
+        if (first !== undefined && isAboveNumbers(first, row)) noteFirst(first, notes);
+        first = columns === undefined ? row : undefined;
+        if (first !== undefined && titles[0] !== undefined) noteFirst(titles[0], notes);
+        if (first !== undefined && mayBeHeader(first)) noteFirst(first, notes);
         columns ??= WITHOUT_HEADER;
         const record = recordOf(row, columns, separator, notes);
         for (const title of titles.splice(0)) yield recordOf(title, columns, separator, notes);
@@ -80,12 +93,22 @@ export async function* csvRecords(
 /**
  * Without a header, the first row is a key, even if it may be a title or a header with other names.
  */
-function noteFirst(row: Row, notes: Notes): void {
-  if (!isTitle(row) && !row.content.some((field) => /^(?:key|value)s?$/i.test(field.trim())))
-    return;
+function noteFirst({ line, content: [key = ""] }: Row, notes: Notes): void {
+  const shown = escapeInLine(JSON.stringify(shorten(key, 40)));
   notes.add(
-    `Line ${row.line} was read as a key and a value. A header must call its columns "key" and "value".`,
+    `Line ${line} was read as a key and a value. A header must call its columns "key" and "value". If the line is a header or a title, delete the key ${shown}.`,
   );
+}
+
+function mayBeHeader(row: Row): boolean {
+  const fields = row.content.map((field) => field.trim());
+  const isName = (field: string): boolean => COLUMN_NAME.test(field) || ID_COLUMN.test(field);
+  return isTitle(row) || fields.some(isName);
+}
+
+/** Whether a row has only words, and the next one has a number for its key. */
+function isAboveNumbers({ content }: Row, next: Row): boolean {
+  return !content.some((field) => /\d/.test(field)) && /^\s*\d/.test(next.content[0] ?? "");
 }
 
 function recordOf(

@@ -15,6 +15,8 @@ const MARK = /["{}[\]\n]/g;
 /** The rest of a string. */
 const STRING_END = /["\\\n]/g;
 
+const CSV_HINT = "If the file is CSV, add a first line that names the columns:  key,value";
+
 export interface JsonDocument extends Located<unknown> {
   readonly text: string;
   readonly isInList: boolean;
@@ -111,7 +113,8 @@ class Splitter {
   }
 
   #notJson(): UsageError {
-    return invalidLine(this.#line, "this is not a JSON object");
+    const hint = this.#line === 1 ? CSV_HINT : undefined;
+    return invalidLine(this.#line, "this is not a JSON object", hint);
   }
 }
 

@@ -6,6 +6,7 @@ import type { Storable } from "@vclock/sdk";
 
 import { UsageError } from "../../cli/errors.js";
 import { checkLossless } from "../../values/value.js";
+import { couchEntries } from "./couchdb.js";
 import { parseExpires } from "./dates.js";
 import { fromFileValue } from "../../values/json-value.js";
 import { type JsonDocument, jsonDocuments } from "./json-documents.js";
@@ -60,7 +61,12 @@ export async function* jsonRecords(
     const { content, line } = document;
     if (!isObject(content)) throw invalidLine(line, "this is not a JSON object");
     if (map !== undefined) throw notRecords(map);
-    if (content["vclock"] === "export" && "version" in content) {
+    const ofCouch = atLine(line, () => couchEntries(content, notes));
+    if (ofCouch !== undefined) {
+      atLine(line, () => checkLossless(document.text));
+      records += ofCouch.length;
+      for (const entry of ofCouch) yield { ...entry, line };
+    } else if (content["vclock"] === "export" && "version" in content) {
       checkComplete(part, records);
       part = { line, keys: keysOf(content, line), before: records };
     } else if (typeof content["key"] === "string") {
@@ -73,6 +79,7 @@ export async function* jsonRecords(
       }
     } else {
       checkNoReport(content, line);
+      checkNotOfDexie(content, line);
       if (records > 0) throw notRecords(document);
       map = document;
     }
@@ -126,6 +133,16 @@ function checkNoReport({ error, servers }: Fields, line: number): void {
   if (Array.isArray(servers) && servers.some((server) => isObject(server) && "up" in server)) {
     throw invalidLine(line, "this is the output of vc status, not a key");
   }
+}
+
+/** Only the user knows which keys the rows of its tables should get. */
+function checkNotOfDexie({ formatName, data }: Fields, line: number): void {
+  if (formatName !== "dexie" || !isObject(data)) return;
+  throw invalidLine(
+    line,
+    "this is an export of Dexie, which has tables instead of keys",
+    `To import each row as TABLE:ID, convert the file. Replace .id if your primary key has another name:  jq -c '.data.data[] | .tableName as $table | .rows[] | {key: "\\($table):\\(.id // error("a row has no id"))", value: .}'`,
+  );
 }
 
 function notRecords(document: JsonDocument): UsageError {

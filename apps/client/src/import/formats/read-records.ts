@@ -11,10 +11,10 @@ import type { FileRecord } from "./record.js";
 
 const REDIS_GUIDE = "https://github.com/vclock/vclock/blob/main/docs/guides/data.md#from-redis";
 const START_CHARACTERS_MAX = 1 << 20;
-/** A key such as `{user1}:name`, which starts a row of CSV although it has a bracket. */
-const BRACKETED_KEY = /^[{[][^\s"'{}[\],]{1,1024}[}\]]\S/;
+/** A key such as `{user1}:name` or `[north] fee`, which starts a row of CSV despite its bracket. */
+const BRACKETED_KEY = /^[{[][^\s"'{}[\],][^\r\n"'{}[\],]{0,1024}[}\]][^\S\r\n]{0,64}\S/;
 /** Too little to tell JSON from such a key. */
-const UNDECIDED = /^(?:[{[][^\s"'{}[\],]{0,1024}[}\]]?)?$/;
+const UNDECIDED = /^(?:[{[][^\r\n"'{}[\],]{0,1025}(?:[}\]][^\S\r\n]{0,64})?)?$/;
 
 /** O(length). @throws UsageError naming the line that cannot be read */
 export async function* readRecords(
