@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-import { rmSync, statSync, writeFileSync } from "node:fs";
+import { statfsSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 import { StoreFailedError } from "@vclock/sdk";
@@ -12,9 +12,15 @@ import { isWhole } from "./storage/lmdb-file.js";
 import {
   type DeviceStorage,
   type OwnEntry,
-  RESERVE_BYTES,
+  HALF_RESERVE_BYTES,
+  halvesKept,
   reserveBytes,
 } from "./storage/storage.js";
+
+type PageCounts = Record<
+  "pageSize" | "treeBranchPageCount" | "treeLeafPageCount" | "overflowPages",
+  number
+>;
 
 /** Keeps the data in a folder, which it creates. Several processes can use one folder. */
 export function diskStorage(path: string): DeviceStorage {
@@ -50,24 +56,36 @@ export function diskStorage(path: string): DeviceStorage {
     dataBytes = sizeOf(data) ?? dataBytes;
     return isWritten;
   };
-  const append = async (entry: OwnEntry): Promise<boolean> => {
+  /** The file never shrinks, so its free pages count as a reserve too. */
+  const keepReserve = (entry: OwnEntry, lacking: number): void => {
+    const stats = checked().getStats() as PageCounts;
+    const pages = stats.treeBranchPageCount + stats.treeLeafPageCount + stats.overflowPages;
+    if (dataBytes - pages * stats.pageSize < lacking + entry.bytes.length)
+      writeFileSync(reserve, reserveBytes(halvesKept(entry)));
+  };
+  const append = async (entry: OwnEntry, isRetry = false): Promise<boolean> => {
     try {
-      if (opened && !entry.usesReserve && sizeOf(reserve) !== RESERVE_BYTES)
-        writeFileSync(reserve, reserveBytes());
+      const kept = halvesKept(entry) * HALF_RESERVE_BYTES;
+      const lacking = kept - (sizeOf(reserve) ?? 0);
+      if (isRetry) {
+        if (lacking < 0) truncateSync(reserve, kept);
+        // LMDB reuses the pages that a commit has freed only two commits later.
+        checked().putSync(0, new Uint8Array());
+        checked().removeSync(0);
+      }
+      if (lacking > 0) keepReserve(entry, lacking);
       return write(entry);
     } catch (error) {
-      if (!isDiskFull(error)) throw error;
-      if (!entry.usesReserve || sizeOf(reserve) === undefined)
-        throw new DOMException((error as Error).message, "QuotaExceededError");
-      rmSync(reserve, { force: true });
-      return append(entry);
+      if (!isDiskFull(error, path)) throw error;
+      if (isRetry) throw new DOMException((error as Error).message, "QuotaExceededError");
+      return append(entry, true);
     }
   };
   return {
     last: async () => lastOf(checked()),
     read: async (after) =>
       Array.from(checked().getRange({ start: after + 1 }), ({ value }) => value),
-    append,
+    append: (entry) => append(entry),
     close: async () => opened?.close(),
   };
 }
@@ -77,8 +95,13 @@ function sizeOf(file: string): number | undefined {
 }
 
 /** lmdb has the number in `code`, and Node has it, negated, in `errno`. */
-function isDiskFull(error: unknown): boolean {
+function isDiskFull(error: unknown, path: string): boolean {
   const { code, errno } = error as { readonly code: unknown; readonly errno?: number };
-  const { ENOSPC, EDQUOT } = constants.errno;
+  const { ENOSPC, EDQUOT, EIO } = constants.errno;
+  // LMDB reports a write that only partly fits as an I/O error.
+  if (code === EIO) {
+    const { bavail, bsize } = statfsSync(path);
+    return bavail * bsize < HALF_RESERVE_BYTES;
+  }
   return [ENOSPC, EDQUOT].some((each) => code === each || errno === -each);
 }

@@ -1,9 +1,11 @@
-/** A storage on disk whose file is truncated. */
+/** A storage on disk whose file is truncated, or whose disk is full. */
+import { execFile, spawnSync } from "node:child_process";
 import { cp, readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { expect, it } from "vitest";
 import { diskStorage } from "../src/node.js";
-import { all, open, temporaryFolder } from "./support/world.js";
+import { all, deadAddress, open, temporaryFolder } from "./support/world.js";
 
 const DAMAGED = { code: "VC_STORE_FAILED", message: expect.stringContaining("truncated") };
 const COUNT = 60;
@@ -50,3 +52,31 @@ it("a file that is truncated while it is open fails the next change", async () =
   await truncate(file, 10_000);
   await expect(local.update("a/1", 1)).rejects.toMatchObject(DAMAGED);
 });
+
+/** Runs a program for which a folder is a disk of 1 MB. */
+const SMALL_DISK = ["-rm", "sh", "-c", 'mount -t tmpfs -o size=1m tmpfs "$0" && exec "$@"'];
+const canMount = spawnSync("unshare", [...SMALL_DISK, "/mnt", "true"]).status === 0;
+
+it.skipIf(!canMount)(
+  "a full disk refuses edits, and accepts deletes",
+  async () => {
+    const folder = await temporaryFolder();
+    const built = (file: string): string =>
+      JSON.stringify(new URL(`../dist/${file}`, import.meta.url));
+    const program = `import { openLocal } from ${built("index.js")};
+    import { diskStorage } from ${built("node.js")};
+    const storage = diskStorage(${JSON.stringify(folder)});
+    const local = await openLocal({ storage, prefixes: ["a/"], servers: "${await deadAddress()}" });
+    try {
+      for (let at = 0; ; at++) await local.update("a/" + at, "x".repeat(3000));
+    } catch ({ code }) {
+      console.log(code);
+    }
+    for (let at = 0; at < 10; at++) await local.delete("a/" + at);
+    await local.close();`;
+    const node = [process.execPath, "--input-type=module", "--eval", program];
+    const { stdout } = await promisify(execFile)("unshare", [...SMALL_DISK, folder, ...node]);
+    expect(stdout).toBe("VC_STORE_FULL\n");
+  },
+  120_000,
+);

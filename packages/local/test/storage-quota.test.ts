@@ -3,10 +3,15 @@ import { expect, it } from "vitest";
 import { edit } from "../src/device/edit.js";
 import type { Copied, Draft } from "../src/device/state.js";
 import { Database } from "../src/storage/database.js";
-import { type DeviceStorage, memoryStorage, type OwnEntry } from "../src/storage/storage.js";
+import {
+  type DeviceStorage,
+  halvesKept,
+  memoryStorage,
+  type OwnEntry,
+} from "../src/storage/storage.js";
 
 const FULL = { code: "VC_STORE_FULL" };
-const RESERVE = 2_000;
+const HALF_RESERVE = 1_500;
 const value = (bytes: number) => ({ tag: 0, bytes: new Uint8Array(bytes).fill(120) }) as const;
 
 /** Like a browser, it needs room for an entry before it frees the ones that this replaces. */
@@ -18,7 +23,7 @@ function device(quota: number) {
     ...inner,
     async append(entry: OwnEntry) {
       if (limits.appends <= 0) throw new Error("crashed");
-      const room = limits.quota - (await stored()).length - (entry.usesReserve ? 0 : RESERVE);
+      const room = limits.quota - (await stored()).length - halvesKept(entry) * HALF_RESERVE;
       if (entry.after === (await inner.last()) && entry.bytes.length > room)
         throw new DOMException("no room", "QuotaExceededError");
       limits.appends--;
@@ -76,6 +81,17 @@ it("a full storage keeps the sync in memory, and stores it when the outbox is em
   expect((await tab()).state).toEqual(database.state);
 });
 
+it("a storage recovers even if deletes have used up their reserve", async () => {
+  const { tab } = device(50_000);
+  const database = await tab();
+  const keys = await fill(database);
+  await expect(async () => {
+    for (const key of keys) await database.run(update(key), "free");
+  }).rejects.toMatchObject(FULL);
+  await database.run(confirm(keys, 10), "sync");
+  expect([database.isFull, (await tab()).state.pendingCount]).toEqual([false, 0]);
+});
+
 it("steps in memory are stored with the next entry that fits", async () => {
   const { tab, limits } = device(20_000);
   const database = await tab();
@@ -102,7 +118,7 @@ it.each(["this", "another"])("a delete in %s tab drops the steps in memory", asy
 it("a crash during a rewrite loses no change, and leaves no cut that lacks versions", async () => {
   const outcomes = new Set<string>();
   for (let appends = 0; appends < 12; appends++) {
-    const { tab, limits } = device(50_000);
+    const { tab, limits } = device(51_000);
     const database = await tab();
     const keys = Array.from({ length: 9 }, (_, at) => `a/${at}`);
     await database.run(confirm(keys, 5_000), "sync");

@@ -4,13 +4,19 @@
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from "idb";
 import { pause } from "@vclock/sdk/internal";
-import { type DeviceStorage, isQuotaError, type OwnEntry, reserveBytes } from "./storage.js";
+import {
+  type DeviceStorage,
+  halvesKept,
+  isQuotaError,
+  type OwnEntry,
+  reserveBytes,
+} from "./storage.js";
 
 const ENTRIES = "entries";
 /** Chromium keeps a value above 64 KiB in a file of its own, and sometimes loses that file. */
 const CHUNK_BYTES = 60_000;
-/** The key of the reserve. */
-const RESERVE = -1;
+/** The keys of the reserve's halves. */
+const RESERVE = [-1, -3];
 /** Has the position of an entry that replaces the earlier ones, until they are deleted. */
 const FIRST = -2;
 const VACUUM = { everyMs: 5_000, pauseMs: 100, reads: 500 };
@@ -75,7 +81,8 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
       if (!isQuotaError(error)) throw error;
       if (!entry.usesReserve && performance.now() < vacuumedAtMs + VACUUM.everyMs) throw error;
       // A transaction that only deletes needs no room.
-      if (entry.usesReserve) await transact((store) => store.delete(RESERVE));
+      for (const key of RESERVE.slice(halvesKept(entry)))
+        await transact((store) => store.delete(key));
       await vacuum().catch(() => {});
       return attempt();
     }
@@ -117,8 +124,12 @@ async function lastOf(store: Store): Promise<number> {
 }
 
 async function write(store: Store, entry: OwnEntry): Promise<boolean> {
-  const { after, position, bytes, replaces, usesReserve } = entry;
-  const [last, reserves] = await Promise.all([lastOf(store), store.count(RESERVE)]);
+  const { after, position, bytes, replaces } = entry;
+  const kept = RESERVE.slice(0, halvesKept(entry));
+  const [last, ...counts] = await Promise.all([
+    lastOf(store),
+    ...kept.map((key) => store.count(key)),
+  ]);
   if (last !== after) return false;
   const written: Promise<unknown>[] = [];
   const put = (key: IDBValidKey, value: unknown): unknown => written.push(store.put(value, key));
@@ -128,7 +139,7 @@ async function write(store: Store, entry: OwnEntry): Promise<boolean> {
   put(position, count > 1 ? count : chunk(0));
   if (count > 1) for (let at = 0; at < count; at++) put([position, at], chunk(at * CHUNK_BYTES));
   if (replaces) put(FIRST, position);
-  if (reserves === 0 && !usesReserve) put(RESERVE, reserveBytes());
+  for (const [at, key] of kept.entries()) if (counts[at] === 0) put(key, reserveBytes(1));
   store.transaction.commit();
   await Promise.all(written);
   return true;

@@ -55,7 +55,7 @@ export class Log {
   async write(write: Write): Promise<Outcome> {
     const { meta, rows, base, newOrigin, purges, usesReserve, rewrites } = write;
     const append = async (): Promise<Outcome> =>
-      newOrigin ? "full" : this.#add(this.#next(meta, rows), usesReserve);
+      newOrigin ? "full" : this.#add(this.#next(meta, rows), { usesReserve });
     const isDue = purges || rows.size > base.size || this.#bytes > this.#bytesMax;
     this.missing = new Map();
     let outcome = isDue ? "full" : await append();
@@ -69,7 +69,7 @@ export class Log {
         ? this.#first(meta, stateAfter(write).rows, newOrigin)
         : { ...this.#next(meta, rows), others };
     const bytes = encodeEntry(whole, this.meta);
-    outcome = await this.#add(whole, usesReserve, bytes);
+    outcome = await this.#add(whole, { usesReserve }, bytes);
     if (outcome !== "full") return outcome;
     this.#bytesMax = 2 * this.#bytes;
     if (isDue) outcome = await append();
@@ -89,7 +89,7 @@ export class Log {
     const changes = new Map<string, Row>();
     for (const key of state.edited) changes.set(key, { ...state.row(key), versions: [] });
     const first = this.#first(meta(missing.size === 0), changes, write.newOrigin);
-    const outcome = await this.#add(first, true);
+    const outcome = await this.#add(first, { usesReserve: true, usesAllReserve: true });
     if (outcome !== "added") return outcome;
 
     const rest = [...missing];
@@ -97,7 +97,7 @@ export class Log {
     while (rest.length > 0) {
       const part = new Map(rest.splice(0, count));
       // The write has succeeded already. The next one meets the same error, and reports it.
-      const added = await this.#add(this.#next(meta(rest.length === 0), part), false).catch(String);
+      const added = await this.#add(this.#next(meta(rest.length === 0), part), {}).catch(String);
       if (added !== "added") break;
       for (const key of part.keys()) missing.delete(key);
     }
@@ -118,11 +118,11 @@ export class Log {
 
   async #add(
     entry: Entry,
-    usesReserve: boolean,
+    reserve: Pick<OwnEntry, "usesReserve" | "usesAllReserve">,
     bytes = encodeEntry(entry, this.meta),
   ): Promise<Outcome> {
     const [after, replaces] = [this.position, entry.others !== undefined];
-    const own: OwnEntry = { after, position: entry.position, bytes, replaces, usesReserve };
+    const own: OwnEntry = { after, position: entry.position, bytes, replaces, ...reserve };
     try {
       if (!(await this.#storage.append(own))) return "stale";
     } catch (error) {

@@ -34,13 +34,21 @@ export interface StorageEntry {
  */
 export interface OwnEntry extends StorageEntry {
   readonly usesReserve?: boolean;
+  /** Only the entry that starts a rewrite may use the second half, so deletes cannot use it up. */
+  readonly usesAllReserve?: boolean;
 }
 
-export const RESERVE_BYTES: number = 128 * 1024;
+/** How many halves of the reserve must be left after an entry. */
+export function halvesKept({ usesReserve, usesAllReserve }: OwnEntry): number {
+  if (usesAllReserve) return 0;
+  return usesReserve ? 1 : 2;
+}
+
+export const HALF_RESERVE_BYTES: number = 96 * 1024;
 
 /** Random, because storages compress. */
-export function reserveBytes(): Uint8Array {
-  return new Uint8Array(RESERVE_BYTES).map(() => 256 * Math.random());
+export function reserveBytes(halves: number): Uint8Array {
+  return new Uint8Array(halves * HALF_RESERVE_BYTES).map(() => 256 * Math.random());
 }
 
 export function isQuotaError(error: unknown): boolean {
