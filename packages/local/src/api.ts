@@ -12,6 +12,8 @@ import type {
   StoredMap,
   StoredSet,
 } from "@vclock/sdk";
+import type { Progress } from "./device/machine/io.js";
+import type { PrefixState } from "./device/prefixes.js";
 import type { Failure } from "./device/state.js";
 import type { DeviceStorage } from "./storage/storage.js";
 
@@ -28,14 +30,28 @@ export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> 
   readonly storage?: DeviceStorage | undefined;
   /** In a browser, `"wss://host"` or `"ws://host:port"` of the servers' HTTP ports. */
   readonly servers: string | readonly string[];
-  /** The keys to copy: 1 to 16 prefixes. The user must be allowed to read all of each. */
+  /** The keys to copy: 1 to 256 prefixes. The user must be allowed to read all of each. */
   readonly prefixes: readonly string[];
   /**
-   * The user's token. A function is called for each new connection, and again before a JWT expires.
+   * The user's token. A function is called for each new connection, before a JWT expires, after a
+   * denial, and from time to time while it returns no token.
    */
-  readonly token?: string | (() => string | undefined | Promise<string | undefined>) | undefined;
-  /** The timeout of each request to a server; default 10,000 ms. */
+  readonly token?: string | (() => Token | Promise<Token>) | undefined;
+  /** How long a server may be silent while it owes a reply; default 10,000 ms. */
   readonly timeoutMs?: number | undefined;
+  /** What to do with the user's versions that the servers have lost; default `"keep"`. */
+  readonly afterReset?: "keep" | "resend" | undefined;
+}
+
+/** `undefined` or `null` while the user is signed out. */
+export type Token = string | null | undefined;
+
+/** Selects a page of a listing. */
+export interface EntriesOptions {
+  /** Start after this key, in the direction of the listing. */
+  readonly after?: string | undefined;
+  readonly limit?: number | undefined;
+  readonly reverse?: boolean | undefined;
 }
 
 export interface LocalWriteOptions {
@@ -68,6 +84,19 @@ export interface LocalStatus {
   readonly syncedAt: Date | undefined;
   /** Why the last attempt to sync failed. The device keeps trying. */
   readonly error: Failure | undefined;
+  /** Only during a long download, such as the first sync. Reads show it when it is complete. */
+  readonly progress?: Progress | undefined;
+}
+
+/** A version that this copy had, and that the servers have lost. Reads do not show it. */
+export interface LostVersion {
+  readonly id: number;
+  readonly key: string;
+  readonly value: unknown;
+  readonly writtenAt: Date | undefined;
+  readonly user: string | undefined;
+  /** Whether the user of this copy wrote it, so that `resend` writes it again. */
+  readonly isOwn: boolean;
 }
 
 /** A change that the servers will not accept. Reads do not show it. */
@@ -91,13 +120,18 @@ export interface RejectedChange {
  * - `evicted`: the storage was cleared while the copy was open. The copy has stored its changes
  *   again.
  * - `reset`: the servers lost updates that this device had seen, as when a backup is restored. The
- *   copy now shows what they have.
+ *   copy now shows what they have, and `lost()` has so many more versions.
+ * - `revoked`: the user may no longer read a prefix. Its data is removed, and its pending changes
+ *   are rejected.
+ * - `destroyed`: a tab has called `destroy`. This copy is closed.
  */
 export type LocalEvent =
   | { readonly type: "status"; readonly status: LocalStatus }
   | { readonly type: "rejected"; readonly change: RejectedChange }
   | { readonly type: "signed-out" | "storage-full"; readonly error: Failure }
-  | { readonly type: "evicted" | "reset" };
+  | { readonly type: "reset"; readonly lost: number }
+  | { readonly type: "revoked"; readonly prefix: string }
+  | { readonly type: "evicted" | "destroyed" };
 
 /** A counter that devices can increment while they are offline. Each increment counts once. */
 export interface LocalCounter {
@@ -118,6 +152,8 @@ export interface LocalCounter {
 export interface Local {
   /** A new object after each change. */
   readonly status: LocalStatus;
+  /** The state of each prefix. The event `status` also reports a change of these. */
+  readonly prefixes: ReadonlyMap<string, PrefixState>;
   /** As in the SDK. A version that the servers have not confirmed yet has `pending: true`. */
   read<T = Data>(key: string): Promise<ReadResult<T>>;
   /**
@@ -132,12 +168,12 @@ export interface Local {
    * The keys that start with `prefix`, in the order of their UTF-8 bytes, as they were at one
    * moment.
    */
-  entries<T = Data>(prefix?: string): AsyncIterableIterator<Entry<T>>;
+  entries<T = Data>(prefix?: string, options?: EntriesOptions): AsyncIterableIterator<Entry<T>>;
   update(key: string, value: Storable, options?: LocalWriteOptions): Promise<LocalWritten>;
   delete(key: string, options?: Pick<LocalWriteOptions, "context">): Promise<LocalWritten>;
   /**
-   * Changes up to 999 keys atomically. `remove` deletes a key. In a site, the keys must be in one
-   * part.
+   * Changes up to 999 keys and about 1 MiB atomically. `remove` deletes a key. In a site, the keys
+   * must be in one part.
    */
   updateMany(
     updates: Iterable<readonly [string, Storable | typeof remove, LocalWriteOptions?]>,
@@ -161,14 +197,41 @@ export interface Local {
   onEvent(listener: (event: LocalEvent) => void): () => void;
   /** The changes that the servers have rejected, oldest first. To try one again, make it again. */
   rejected(): Promise<readonly RejectedChange[]>;
-  /** Forgets a rejected change. */
+  /**
+   * The versions that the servers have lost. One leaves the list when they have its value again.
+   */
+  lost(): Promise<readonly LostVersion[]>;
+  /**
+   * Writes the user's lost versions again, with their times. While `status.error` has the detail
+   * `other-cluster`, it first moves the copy to that cluster.
+   *
+   * @returns how many
+   */
+  resend(): Promise<number>;
+  /** Forgets a rejected change, or a lost version. */
   discard(id: number): Promise<void>;
+  /**
+   * Copies one more prefix, in all tabs and after a reload too. It resolves without waiting for a
+   * server; `prefixes` tells when the data is there.
+   */
+  follow(prefix: string): Promise<void>;
+  /**
+   * Removes the data of a prefix, unless another tab has opened it. Pending changes are still sent.
+   */
+  unfollow(prefix: string): Promise<void>;
   /**
    * Resolves when no change is pending, and the copy has everything that servers acknowledged at
    * `quorum` before the call. It makes the device try at once, and then waits for as long as it is
-   * offline.
+   * offline. It rejects if a prefix of `openLocal` is denied or too large.
    */
   synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
   /** Pending changes stay in the storage. */
   close(): Promise<void>;
+  /**
+   * Removes the copy from the device, and closes it in all tabs, as for a sign-out.
+   *
+   * @throws {BadRequestError} with the detail `changes-pending`, if that would lose changes or lost
+   *   versions of the user, unless `force` is set
+   */
+  destroy(options?: { readonly force?: boolean | undefined }): Promise<void>;
 }

@@ -1,12 +1,12 @@
 /** Checks the app's calls, and passes them to the reader and the state machine. */
-import type { CausalContext } from "@vclock/clock";
-import { DEVICE_PREFIXES_MAX } from "@vclock/protocol/internal";
+import { VALUE_BYTES_MAX } from "@vclock/protocol";
 import {
   BadRequestError,
   type Data,
   type Entry,
   InvalidKeyError,
   InvalidOptionError,
+  NotAllowedError,
   type ReadResult,
   remove,
   type Resolver,
@@ -14,10 +14,9 @@ import {
   type StoredMap,
   type StoredSet,
   StoreFullError,
-  TooLargeError,
 } from "@vclock/sdk";
 import {
-  checkChanges,
+  checkCount,
   contextOf,
   KeyMap,
   keyOf,
@@ -31,6 +30,7 @@ import {
   ttlOf,
 } from "@vclock/sdk/internal";
 import type {
+  EntriesOptions,
   Local,
   LocalCounter,
   LocalEvent,
@@ -38,26 +38,31 @@ import type {
   LocalStatus,
   LocalWriteOptions,
   LocalWritten,
+  LostVersion,
   RejectedChange,
 } from "./api.js";
-import { edit } from "./device/edit.js";
-import { isSame } from "./device/pull.js";
-import { PUSH_CHANGES_MAX } from "./device/push.js";
-import { type Draft, type Edit, hasKey } from "./device/state.js";
-import { contextOf as shownContext, integerOf, versionsOf } from "./device/view.js";
-import { Reader } from "./reader.js";
+import { resend, startOver } from "./device/cut/lost.js";
+import { failureOf } from "./device/failure.js";
+import { countUnsaved, destroy, discard } from "./device/lifecycle.js";
+import { hasKey, timeOf } from "./device/meta.js";
+import { type Asked, type Call, Calls } from "./device/outbox/calls.js";
+import { checkEdits, notCounter } from "./device/outbox/check.js";
+import { lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
+import type { Draft, Edit } from "./device/state.js";
+import { Reader } from "./query/reader.js";
+import { lostVersions, rejectedChange } from "./query/set-aside.js";
+import { randomId, type StepKind } from "./storage/database.js";
 import { Engine } from "./sync/engine.js";
-import { rejectedChange } from "./sync/monitor.js";
-import { failureOf } from "./sync/syncer.js";
+import { platformOf } from "./sync/platform.js";
 
-/** Pending and rejected changes together. */
-const OUTBOX_MAX = 100_000;
+/** The copy is held in memory. */
+const PULL_BYTES_MAX = 128 * 1024 * 1024;
 /**
  * After many failures, as on a device that was offline, Chromium delays each new WebSocket by up to
  * 5 seconds.
  */
 const CONNECTING = { connectTimeoutMs: 8_000, agent: "@vclock/local" };
-const OF_CONNECTIONS = ["servers", "cluster", "token", "tls", "timeoutMs"];
+const OF_CONNECTIONS = ["servers", "cluster", "token", "tls", "timeoutMs", "afterReset"];
 const OF_VALUES = ["resolver", "schema", "omitUndefined", "valueBytesMax"];
 
 /**
@@ -67,39 +72,39 @@ const OF_VALUES = ["resolver", "schema", "omitUndefined", "valueBytesMax"];
  */
 export async function openLocal<T = Data>(options: LocalOptions<T>): Promise<Local> {
   only(options, "name", "storage", "prefixes", ...OF_CONNECTIONS, ...OF_VALUES);
-  const { name, storage, prefixes: given, timeoutMs = 10_000 } = options;
+  const { name, storage, prefixes: given, timeoutMs = 10_000, afterReset = "keep" } = options;
   if (storage === undefined ? !name || typeof indexedDB === "undefined" : name !== undefined) {
     throw new InvalidOptionError("Pass `name` in a browser, or else `storage`, but not both", {
       hint: 'In Node, use diskStorage of "@vclock/local/node", or memoryStorage.',
     });
   }
-  if (!Array.isArray(given) || given.length === 0 || given.length > DEVICE_PREFIXES_MAX + 1)
-    throw new InvalidOptionError(`prefixes must list 1 to ${DEVICE_PREFIXES_MAX + 1} prefixes`);
-  const prefixes = [...new Set(given.map(prefixOf))].sort();
-  const settings = await settingsOf({ ...options, timeoutMs, ...CONNECTING });
-  const engine = new Engine(storage ?? `vclock:${name}`, settings);
+  if (!Array.isArray(given) || given.length === 0 || given.length > PREFIXES_MAX)
+    throw new InvalidOptionError(`prefixes must list 1 to ${PREFIXES_MAX} prefixes`);
+  if (afterReset !== "keep" && afterReset !== "resend")
+    throw new InvalidOptionError('afterReset must be "keep" or "resend"');
+  // The SDK takes `null` for no token, too.
+  const token = options.token as string | undefined;
+  const settings = await settingsOf({ ...options, token, timeoutMs, ...CONNECTING });
+  const { valueBytesMax = VALUE_BYTES_MAX } = options;
+  const config = {
+    storage: storage ?? `vclock:${name}`,
+    prefixes: [...new Set(given.map(prefixOf))],
+    servers: settings.addresses.length,
+    timeoutMs,
+    valueBytesMax,
+    pullBytesMax: PULL_BYTES_MAX,
+    canSignIn: typeof options.token === "function",
+    resends: afterReset === "resend",
+    random: () => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32,
+  };
+  const engine = new Engine(config, platformOf(settings));
   try {
-    await engine.database.run((draft) => {
-      if (!isSame(draft.meta.prefixes, prefixes)) draft.setMeta({ prefixes });
-    }, "free");
+    if (!(await engine.open())) throw tooManyPrefixes();
   } catch (error) {
     await engine.close().catch(() => {});
     throw error;
   }
-  engine.start();
-  return new LocalCopy(engine, settings);
-}
-
-/** A change on its way to the storage. */
-interface Begun {
-  readonly edit: Edit & { readonly context: CausalContext };
-  /**
-   * The app's previous change of this key, if this one replaces it although the state does not have
-   * it yet.
-   */
-  follows: Begun | undefined;
-  /** The context after it, once its step has run. */
-  seen?: CausalContext | undefined;
+  return new LocalCopy(engine, settings, valueBytesMax);
 }
 
 class LocalCopy implements Local {
@@ -107,14 +112,17 @@ class LocalCopy implements Local {
   readonly #settings: Settings;
   readonly #reader: Reader;
   readonly #members: MemberStore;
-  readonly #unstored = new Map<string, Begun>();
+  readonly #calls = new Calls(randomId());
+  readonly #checkEdits: (draft: Draft, edits: readonly Edit[]) => void;
   /** Keeps the changes in the order of their calls, although a schema may be asynchronous. */
   #queued: Promise<unknown> = Promise.resolve();
 
-  constructor(engine: Engine, settings: Settings) {
+  constructor(engine: Engine, settings: Settings, valueBytesMax: number) {
     this.#engine = engine;
     this.#settings = settings;
     this.#reader = new Reader(engine, settings.codec);
+    this.#checkEdits = (draft, edits) => checkEdits(draft, edits, valueBytesMax);
+    engine.onChange = (keys) => this.#reader.changed(keys);
     const list = <T>(prefix: string): AsyncIterable<Entry<T>> => this.entries<T>(prefix);
     const remove = async (key: string) => {
       const deleted = (await this.read(key)).type !== "absent";
@@ -122,6 +130,10 @@ class LocalCopy implements Local {
       return { deleted };
     };
     this.#members = { keys: this, settings, list, delete: remove };
+  }
+
+  get prefixes(): ReadonlyMap<string, PrefixState> {
+    return this.#engine.monitor.prefixes;
   }
 
   get status(): LocalStatus {
@@ -143,10 +155,17 @@ class LocalCopy implements Local {
     return resolveValue(await this.read<T>(key), resolverOf(options, this.#settings));
   }
 
-  async *entries<T>(prefix: string = ""): AsyncGenerator<Entry<T>, void, undefined> {
+  async *entries<T>(
+    prefix: string = "",
+    options: EntriesOptions = {},
+  ): AsyncGenerator<Entry<T>, void, undefined> {
+    only(options, "after", "limit", "reverse");
     this.#checkPrefix(prefix);
+    const { after, limit, reverse } = options;
+    const range = { prefix, after: after === undefined ? after : prefixOf(after), reverse };
+    if (limit !== undefined) checkCount(limit, "limit");
     await this.#stored();
-    yield* await this.#reader.list<T>(prefix);
+    yield* await this.#reader.list<T>(range, limit);
   }
 
   async update(key: string, value: Storable, options?: LocalWriteOptions): Promise<LocalWritten> {
@@ -165,18 +184,21 @@ class LocalCopy implements Local {
   ): Promise<readonly LocalWritten[]> {
     only(options);
     const given = [...updates];
-    const all = given.map(([key, value, own]) => {
-      only(own, "context", ...(value === remove ? [] : ["ttlMs"]));
-      return this.#begin(key, own);
-    });
+    const all = this.#begin(
+      given.map(([key, value, own]) => {
+        only(own, "context", ...(value === remove ? [] : ["ttlMs"]));
+        return this.#asked(key, own);
+      }),
+    );
     const encodings = given.map(async ([key, value], at) => {
       if (value === remove) return;
       const encoding = this.#settings.codec.encode(key, value);
       // Copied at once, because the caller may change an array of bytes that it passed.
       const { tag, bytes } = encoding instanceof Promise ? await encoding : encoding;
-      Object.assign((all[at] as Begun).edit, { value: { tag, bytes: new Uint8Array(bytes) } });
+      (all[at] as Call).value = { tag, bytes: new Uint8Array(bytes) };
     });
-    return this.#write(all, Promise.all(encodings));
+    const frees = given.every(([, value]) => value === remove);
+    return this.#write(all, Promise.all(encodings), frees ? "free" : "edit");
   }
 
   counter(key: string): LocalCounter {
@@ -185,8 +207,8 @@ class LocalCopy implements Local {
         only(options, "ttlMs");
         if (!Number.isSafeInteger(amount))
           throw new InvalidOptionError(`The amount must be an integer, not ${String(amount)}`);
-        const begun = this.#begin(key, options);
-        await this.#write([{ ...begun, edit: { ...begun.edit, amount } }], Promise.resolve());
+        const calls = this.#begin([{ ...this.#asked(key, options), amount }]);
+        await this.#write(calls, Promise.resolve(), "edit");
       },
       value: async () => {
         const value = await this.get(key, { resolver: false });
@@ -216,19 +238,44 @@ class LocalCopy implements Local {
   }
 
   rejected(): Promise<readonly RejectedChange[]> {
-    return this.#engine.database.run((draft) =>
-      draft.list("rejected").map((change) => rejectedChange(draft.base, change)),
-    );
+    const list = (draft: Draft): RejectedChange[] =>
+      draft.list("rejected").map((change) => rejectedChange(draft.meta, change));
+    return this.#engine.run(list, "sync");
+  }
+
+  lost(): Promise<readonly LostVersion[]> {
+    return this.#engine.run(lostVersions, "sync");
+  }
+
+  async resend(): Promise<number> {
+    const isOther = this.status.error?.detail === "other-cluster";
+    const count = await this.#inTurn(Promise.resolve(), "edit", (draft) => {
+      const nowMs = timeOf(draft.meta, Date.now());
+      if (isOther) startOver(draft, nowMs);
+      return resend(draft, nowMs);
+    });
+    this.#engine.retry();
+    return count;
   }
 
   discard(id: number): Promise<void> {
-    return this.#engine.database.run((draft) => {
-      const key = draft.list("rejected").find(({ serial }) => serial === id)?.key;
-      if (key === undefined) return;
-      draft.setRow(key, {
-        rejected: draft.row(key).rejected.filter(({ serial }) => serial !== id),
-      });
-    }, "free");
+    return this.#engine.run((draft) => discard(draft, id), "free");
+  }
+
+  async follow(prefix: string): Promise<void> {
+    const more = { followed: [prefixOf(prefix)], mayEvict: true };
+    const step = (draft: Draft): boolean => lease(draft, this.#engine.own, Date.now(), more);
+    if (!(await this.#inTurn(Promise.resolve(), "edit", step))) throw tooManyPrefixes();
+    if (this.prefixes.get(prefix) === "denied") this.#engine.retry();
+  }
+
+  async unfollow(prefix: string): Promise<void> {
+    const engine = this.#engine;
+    prefixOf(prefix);
+    await this.#inTurn(Promise.resolve(), "free", (draft) => {
+      engine.own = engine.own.filter((each) => each !== prefix);
+      unfollow(draft, prefix);
+    });
   }
 
   async synced(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
@@ -242,75 +289,75 @@ class LocalCopy implements Local {
     await this.#engine.close();
   }
 
+  async destroy(options: { readonly force?: boolean | undefined } = {}): Promise<void> {
+    only(options, "force");
+    await this.#inTurn(Promise.resolve(), "free", (draft) => {
+      const count = options.force === true ? 0 : countUnsaved(draft);
+      if (count === 0) return destroy(draft, randomId());
+      const hint =
+        "Wait for synced(), and resend() what the servers have lost. Or pass { force: true }.";
+      throw new BadRequestError(`No server has ${count} of this copy's changes`, {
+        detail: "changes-pending",
+        hint,
+      });
+    });
+    await this.#engine.close();
+  }
+
   /** Waits for the changes that were made before. */
   async #stored(): Promise<void> {
     await this.#queued;
     await this.#engine.database.idle;
   }
 
-  /**
-   * Takes the context at the call: when the change is stored, the state may have versions that the
-   * app could not see yet.
-   */
-  #begin(key: string, options: LocalWriteOptions = {}): Begun {
+  #asked(key: string, { context, ttlMs }: LocalWriteOptions = {}): Asked {
     this.#check(keyOf(key));
-    const { state } = this.#engine.database;
-    const [atMs, ttlMs, given] = [Date.now(), ttlOf(options.ttlMs), contextOf(options.context)];
-    const context = given ?? shownContext(state.meta, key, state.row(key));
-    const own = { key, context, expiresAtMs: ttlMs && atMs + ttlMs, atMs };
-    return { edit: own, follows: given ? undefined : this.#unstored.get(key) };
+    return { key, ttlMs: ttlOf(ttlMs), context: contextOf(context) };
+  }
+
+  #begin(group: readonly Asked[]): Call[] {
+    const { detail, message = "" } = this.status.error ?? {};
+    const hint = "Give each user a copy with its own name, or destroy this one.";
+    if (detail === "other-user") throw new NotAllowedError(message, { detail, hint });
+    return this.#calls.begin(this.#engine.state, group, Date.now());
   }
 
   async #write(
-    all: readonly Begun[],
+    calls: readonly Call[],
     encoding: Promise<unknown>,
+    kind: StepKind,
   ): Promise<readonly LocalWritten[]> {
     const { database, monitor } = this.#engine;
-    for (const begun of all) this.#unstored.set(begun.edit.key, begun);
-    const step = (draft: Draft): readonly LocalWritten[] => {
-      const edits = all.map(({ edit: own, follows }) =>
-        follows?.seen ? { ...own, context: own.context.merge(follows.seen) } : own,
-      );
-      checkEdits(draft, edits);
-      return edit(draft, edits).map((context, at) => {
-        const begun = Object.assign(all[at] as Begun, { seen: context });
-        return { key: begun.edit.key, context };
-      });
-    };
-    // A change that fails early still waits for its turn, so that it can pass on what the one
-    // before it has seen.
-    const turn = Promise.allSettled([encoding, this.#queued]).then(() => encoding);
-    const isDelete = ({ edit: own }: Begun): boolean => (own.value ?? own.amount) === undefined;
-    const queued = turn.then(
-      () => [database.run(step, all.every(isDelete) ? "free" : "edit")] as const,
-    );
-    this.#queued = queued.catch(() => undefined);
     try {
-      const [stored] = await queued;
-      return await stored;
+      const step = (draft: Draft) => this.#calls.apply(draft, calls, this.#checkEdits);
+      const contexts = await this.#inTurn(encoding, kind, step);
+      this.#calls.end(calls, true);
+      return contexts.map((context, at) => ({ key: (calls[at] as Call).edit.key, context }));
     } catch (error) {
       await database.idle;
-      for (const begun of all) begun.seen = begun.follows?.seen;
+      this.#calls.end(calls, false);
       if (error instanceof StoreFullError)
         monitor.emit({ type: "storage-full", error: failureOf(error) });
       throw error;
-    } finally {
-      for (const begun of all) {
-        begun.follows = undefined;
-        if (this.#unstored.get(begun.edit.key) === begun) this.#unstored.delete(begun.edit.key);
-      }
     }
+  }
+
+  /** Runs a step after those of earlier calls. One that fails early still waits for its turn. */
+  async #inTurn<R>(ready: Promise<unknown>, kind: StepKind, step: (draft: Draft) => R): Promise<R> {
+    const turn = Promise.allSettled([ready, this.#queued]).then(() => ready);
+    const queued = turn.then(() => [this.#engine.run(step, kind)] as const);
+    this.#queued = queued.catch(() => undefined);
+    const [stored] = await queued;
+    return stored;
   }
 
   #checkPrefix(prefix: string): void {
     prefixOf(prefix);
-    const { prefixes } = this.#engine.database.state.meta;
-    if (!prefixes.some((own) => own.startsWith(prefix))) this.#check(prefix);
+    if (!this.#engine.prefixes.some((own) => own.startsWith(prefix))) this.#check(prefix);
   }
 
   #check(key: string): void {
-    // Another tab may have opened the storage with other prefixes since.
-    const { prefixes } = this.#engine.database.state.meta;
+    const { prefixes } = this.#engine;
     if (hasKey(prefixes, key)) return;
     throw new InvalidKeyError(`${JSON.stringify(key)} is outside the prefixes of this copy`, {
       hint: `They are ${JSON.stringify(prefixes)}.`,
@@ -318,24 +365,9 @@ class LocalCopy implements Local {
   }
 }
 
-function checkEdits(draft: Draft, edits: readonly Edit[]): void {
-  if (edits.length > PUSH_CHANGES_MAX)
-    throw new TooLargeError(`${edits.length} keys in one call; at most ${PUSH_CHANGES_MAX}`);
-  checkChanges(edits);
-  if (draft.base.pendingCount + draft.base.rejectedCount >= OUTBOX_MAX) {
-    const hint = "Wait until they are synced, or discard the rejected ones.";
-    throw new StoreFullError(`${OUTBOX_MAX} changes are waiting`, { detail: "device-full", hint });
-  }
-  for (const { key, amount, atMs } of edits) {
-    const versions = amount === undefined ? [] : versionsOf(draft.meta, draft.row(key), atMs);
-    if (versions.length > 0 && versions.every(({ value }) => integerOf(value) === undefined))
-      throw notCounter(key);
-  }
-}
-
-function notCounter(key: string): BadRequestError {
-  const message = `${JSON.stringify(key)} has a value that is not an integer`;
-  return new BadRequestError(message, { detail: "not-a-counter" });
+function tooManyPrefixes(): InvalidOptionError {
+  const hint = "Unfollow those that the user no longer needs.";
+  return new InvalidOptionError(`A copy can have at most ${PREFIXES_MAX} prefixes`, { hint });
 }
 
 /** An option that was ignored could make a change replace what its author has not seen. */

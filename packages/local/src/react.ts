@@ -6,7 +6,7 @@
 import type { Data, Entry, ReadResult } from "@vclock/sdk";
 import { useCallback, useEffect, useState, useSyncExternalStore } from "react";
 import type { Local, LocalStatus } from "./api.js";
-import { compareKeys } from "./reader.js";
+import { compareKeys } from "./query/sorted-keys.js";
 
 /**
  * A key's value or conflict, with its context. `undefined` until the first read, which does not

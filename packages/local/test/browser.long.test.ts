@@ -268,7 +268,7 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
       const holds = `const name = String(Math.random());
         const { held } = await navigator.locks.request(name, () => navigator.locks.query());
         const idOf = (lock) => held.find((each) => each.name === lock)?.clientId;
-        return idOf(name) === idOf("vclock:app");`;
+        return idOf(name) === idOf("vclock:app#2");`;
       for (;;) for (const tab of tabs) if (await tab.run(holds)) return tab;
     };
     let count = 0;

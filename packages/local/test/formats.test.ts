@@ -59,7 +59,7 @@ it("format 1 opens with all its values and changes", async () => {
 
 it("the outbox of format 1 reaches a new server", async () => {
   const [storage, world] = [await storageOf("format-1"), await startWorld()];
-  await (await world.device({ storage, timeoutMs: 1_000 })).sync();
+  await (await world.device({ storage, timeoutMs: 100 })).sync();
   expect(await all((await world.client()).entries("a/"))).toMatchObject([
     { key: "a/m/acknowledged", value: "twice sent" },
     { key: "a/m/n", value: 3 },

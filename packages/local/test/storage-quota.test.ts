@@ -1,6 +1,6 @@
 /** The database over a storage with a quota. */
 import { expect, it } from "vitest";
-import { edit } from "../src/device/edit.js";
+import { edit } from "../src/device/outbox/edit.js";
 import type { Copied, Draft } from "../src/device/state.js";
 import { Database } from "../src/storage/database.js";
 import {
@@ -118,7 +118,7 @@ it.each(["this", "another"])("a delete in %s tab drops the steps in memory", asy
 it("a crash during a rewrite loses no change, and leaves no cut that lacks versions", async () => {
   const outcomes = new Set<string>();
   for (let appends = 0; appends < 12; appends++) {
-    const { tab, limits } = device(51_000);
+    const { tab, limits } = device(53_500);
     const database = await tab();
     const keys = Array.from({ length: 9 }, (_, at) => `a/${at}`);
     await database.run(confirm(keys, 5_000), "sync");

@@ -97,7 +97,7 @@ it.each(["nobody", "a new copy"])(
 
 it.each([
   ["damaged", Uint8Array.of(0x85, 1), "failed"],
-  ["of a later release", packValue({ format: 2 }), "format 2"],
+  ["of a later release", packValue({ format: 3 }), "format 3"],
 ])("data that is %s is refused, and left as it is", async (_, bytes, text) => {
   const storage = memoryStorage();
   await storage.append({ after: 0, position: 1, bytes, replaces: true });
@@ -117,10 +117,13 @@ it("a change without a context does not replace what another copy has stored uns
   expect(await valuesOf(other, "a/1")).toEqual(["second", "unseen"]);
 });
 
-it("a copy rejects the keys that a later one has stopped following", async () => {
+it("two copies on one storage each show their own prefixes, and both show a followed one", async () => {
   const storage = memoryStorage();
   const first = await open({ storage });
-  await open({ storage, prefixes: ["b/"] });
+  const second = await open({ storage, prefixes: ["b/"] });
+  await second.follow("c/");
+  for (const key of ["b/1", "c/1"]) await second.update(key, 1);
   await first.update("a/1", 1);
-  await expect(first.read("a/1")).rejects.toMatchObject({ code: "VC_INVALID_KEY" });
+  expect(await all(first.entries())).toMatchObject([{ key: "a/1" }, { key: "c/1" }]);
+  await expect(first.read("b/1")).rejects.toMatchObject({ code: "VC_INVALID_KEY" });
 });

@@ -151,7 +151,7 @@ it("waits with its changes while the token is bad", async () => {
 
 it("sends its changes to a server that has lost its data, and says so", async () => {
   const world = await startWorld();
-  const { local, events, sync, goOffline } = await world.device({ timeoutMs: 1_000 });
+  const { local, events, sync, goOffline } = await world.device({ timeoutMs: 100 });
   await local.update("a/gone", 1);
   await local.update("a/edited", 1);
   await sync();
@@ -159,7 +159,8 @@ it("sends its changes to a server that has lost its data, and says so", async ()
   await local.update("a/edited", 2);
   await world.loseData();
   await sync();
-  expect(events).toEqual([{ type: "reset" }]);
+  expect(events).toEqual([{ type: "reset", lost: 1 }]);
+  expect(await local.lost()).toMatchObject([{ key: "a/gone", value: 1, isOwn: true }]);
   expect(await all(local.entries())).toMatchObject([{ key: "a/edited", value: 2 }]);
 });
 

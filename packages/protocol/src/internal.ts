@@ -17,5 +17,14 @@ export * from "./messages/capabilities.js";
 export * from "./websocket.js";
 export * from "./jwt.js";
 export { hasPart } from "./part-of.js";
-export { DEVICE_PREFIXES_MAX, JWT_BYTES_MAX, WRITER_ID_BYTES_MAX } from "./limits.js";
+export {
+  DEVICE_PREFIXES_MAX,
+  FEW_PREFIXES_MAX,
+  JWT_BYTES_MAX,
+  WRITER_ID_BYTES_MAX,
+} from "./limits.js";
 export { writeAny } from "./msgpack/write-any.js";
+export * from "./devices/abridge.js";
+export * from "./devices/pieces.js";
+export * from "./devices/print.js";
+export * from "./devices/uploads.js";

@@ -51,7 +51,10 @@ export const ADDITION_ID_BYTES_MAX = 64;
 export const WRITER_ID_BYTES_MAX = 255;
 
 /** The most prefixes that a device follows beside the first. */
-export const DEVICE_PREFIXES_MAX = 15;
+export const DEVICE_PREFIXES_MAX = 255;
+
+/** The same, at servers without the capability `devices`. */
+export const FEW_PREFIXES_MAX = 15;
 
 /** The longest text for people: a refusal, an error, an agent. Encoding shortens longer ones. */
 export const PROSE_BYTES_MAX: number = 4 * KIB;

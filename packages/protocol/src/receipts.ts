@@ -6,7 +6,7 @@
  */
 import { StructureError } from "./errors.js";
 import type { ClientRequest, Receipt, Writer } from "./messages/client-messages.js";
-import { WRITER_ID_BYTES_MAX } from "./limits.js";
+import { FEW_PREFIXES_MAX, WRITER_ID_BYTES_MAX } from "./limits.js";
 import { pack, unpack } from "./msgpack/msgpack.js";
 import { partOf } from "./part-of.js";
 import { arrayOf, integer, list, Mismatch } from "./schema/kind.js";
@@ -90,4 +90,9 @@ export function singleWriter(id: unknown): Writer | undefined {
 export function needsReceipts(request: ClientRequest): boolean {
   if (request.type === "changes") return request.device !== undefined;
   return (request.type === "update" || request.type === "delete") && request.writer !== undefined;
+}
+
+/** Whether only servers with the capability `devices` understand a request. */
+export function needsDevices(request: ClientRequest): boolean {
+  return request.type === "changes" && (request.device?.prefixes.length ?? 0) > FEW_PREFIXES_MAX;
 }

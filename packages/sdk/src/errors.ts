@@ -13,6 +13,8 @@ import type { ConflictRead } from "./keys/read-result.js";
  * - `connection-refused`: nothing listens at the address.
  * - `no-answer`: the server did not complete the connection in time.
  * - `device-full`: a local copy has no room on its device.
+ * - `changes-pending`: a local copy has changes that no server has yet.
+ * - `other-user`: a local copy has pending changes of another user than that of the token.
  * - `not-signed-in`: the server requires a token, or another one.
  * - `token-failed`: a server answers, but the `token` function failed. Its error is the `cause`.
  * - `no-permission`: the user may not make this request.
@@ -26,6 +28,8 @@ export type ErrorDetailCode =
   | "connection-refused"
   | "no-answer"
   | "device-full"
+  | "changes-pending"
+  | "other-user"
   | "not-signed-in"
   | "no-permission"
   | "no-tls"

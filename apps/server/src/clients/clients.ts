@@ -10,7 +10,14 @@ import {
   encodeClientReply,
   requestFrameBytesMax,
 } from "@vclock/protocol";
-import { replyFor, supports } from "@vclock/protocol/internal";
+import {
+  decodePiece,
+  encodePiece,
+  type Piece,
+  replyFor,
+  supports,
+  Uploads,
+} from "@vclock/protocol/internal";
 import { type Access, TOKEN_EXPIRED } from "../access/access.js";
 import { type Guest, USER_GONE } from "../access/session.js";
 import type { User } from "../access/user.js";
@@ -72,11 +79,13 @@ export class Clients {
   readonly #all = new Set<Connected>();
   readonly #pool: Pool;
   readonly #frameBytesMax: number;
+  readonly #uploads: Uploads;
 
   constructor(parts: ClientsParts) {
     this.#parts = parts;
     this.#pool = new Pool(parts.limits.clientsMax);
     this.#frameBytesMax = requestFrameBytesMax(parts.valueBytesMax);
+    this.#uploads = new Uploads(parts.limits.clientBytesMax / 4);
   }
 
   get count(): number {
@@ -168,13 +177,35 @@ export class Clients {
   }
 
   #receive(connected: Connected, body: Uint8Array): void {
+    connected.isSending = false;
+    connected.quiet.heard();
+    const piece = decodePiece("piece", body);
+    if (piece === undefined) this.#submit(connected, body);
+    else this.#collect(connected, piece);
+  }
+
+  #collect(connected: Connected, piece: Piece): void {
+    const { client, connection } = connected;
+    const { id, size } = piece;
+    if (size > this.#frameBytesMax) {
+      const message = `the request has ${size} bytes; at most ${this.#frameBytesMax}`;
+      connection.send(
+        encodeClientReply(failure(this.#parts.server, { id, code: "too-large", message })),
+      );
+    } else {
+      const taken = this.#uploads.take(client.session.account, piece, performance.now());
+      if (taken instanceof Uint8Array) this.#submit(connected, taken);
+      else connection.send(encodePiece({ type: "pieceReply", id, offset: taken }));
+    }
+    this.#balance(connected);
+  }
+
+  #submit(connected: Connected, body: Uint8Array): void {
     const { client } = connected;
     const request = decodeClientRequest(body);
     const { id } = request;
     // The replies to two requests with one id could not be told apart.
     if (client.waiting.get(id) !== undefined) throw new Error(`request id ${id} is already in use`);
-    connected.isSending = false;
-    connected.quiet.heard();
     this.#parts.admission.submit(client, request, body.length);
   }
 

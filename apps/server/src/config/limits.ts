@@ -43,7 +43,10 @@ export interface Limits {
    * pulling. One message always fits.
    */
   readonly peerBufferBytesMax: number;
-  /** How long bytes may wait for a reader that takes none of them, and an HTTP body for memory. */
+  /**
+   * How long bytes may wait for a reader that takes none of them, and an HTTP body for memory. A
+   * WebSocket is pinged after 2.5 times as much silence, and closed after 5 times.
+   */
   readonly stallMs: number;
   /**
    * The wait before a peer is dialled again: doubles from `backoffMinMs` to `backoffMaxMs`, less a

@@ -10,11 +10,15 @@ import { TLSSocket } from "node:tls";
 import { FrameDecoder } from "@vclock/protocol";
 import { messageOf } from "../errors.js";
 import { GatheringWriter } from "./gathering-writer.js";
+import { Heartbeat } from "./heartbeat.js";
 import { PacedWriter } from "./paced-writer.js";
 import type { Tunnel } from "./websocket.js";
 
 /** A frame of which more has arrived, and not all, is long: a socket gives so much at once. */
 const PART_BYTES = 65_536;
+
+/** A WebSocket is pinged after this many times `stallMs` of silence: 25 s by default. */
+const HEARTBEAT_STALLS = 2.5;
 
 /** Stands for the address of a socket that has forgotten it. */
 export const UNKNOWN = "an unknown address";
@@ -75,6 +79,7 @@ export class Connection {
   /** Has the bytes of the frames: the socket itself, or its tunnel. */
   readonly #stream: Duplex;
   readonly #writer: GatheringWriter | PacedWriter;
+  readonly #heartbeat: Heartbeat | undefined;
   #remote: string | undefined;
   readonly #decoder = new FrameDecoder();
   #onFrame: (body: Uint8Array) => void;
@@ -118,9 +123,13 @@ export class Connection {
     socket.setKeepAlive(true, 60_000);
     socket.on("timeout", () => {
       if (this.bufferedBytes > 0) this.destroy("does not read", "slow-reader");
-      // Proxies close idle connections.
-      else tunnel?.ping();
     });
+    this.#heartbeat =
+      tunnel &&
+      new Heartbeat(tunnel, HEARTBEAT_STALLS * stallMs, {
+        isBusy: () => this.#held || this.bufferedBytes > 0,
+        dead: () => this.destroy("did not answer a ping"),
+      });
     stream.on("data", (chunk: Uint8Array) => this.#receive(chunk));
     this.#takeDirectly();
     stream.on("error", (error: NodeJS.ErrnoException) =>
@@ -236,11 +245,13 @@ export class Connection {
   #close(closed: Closed): void {
     if (this.#closed !== undefined) return;
     this.#closed = closed;
+    this.#heartbeat?.stop();
     this.#onClosed(closed);
   }
 
   #receive(chunk: Uint8Array): void {
     if (this.#closed !== undefined) return;
+    this.#heartbeat?.heard();
     this.#traffic.bytesIn += chunk.byteLength;
     this.#decoder.push(chunk);
     if (!this.#held) this.#deliver();

@@ -9,7 +9,7 @@ import { capabilitiesOf, refusalFor, supports } from "@vclock/protocol/internal"
 import type { Access, Caller } from "../access/access.js";
 import type { Jwt } from "../access/issuers.js";
 import type { Guest } from "../access/session.js";
-import type { User } from "../access/user.js";
+import { UNRESTRICTED, type User } from "../access/user.js";
 import type { Complaints } from "../telemetry/complaints.js";
 import { Connection } from "./connection.js";
 import { explain, helloOf, judgeCaller, type PeerIdentity, type Self } from "./handshake.js";
@@ -159,7 +159,11 @@ export class Listener {
     }
     const capabilities = capabilitiesOf(hello, client?.version);
     const parts = supports(capabilities, "parts") ? own.parts : undefined;
-    connection.send(encodeHello({ ...helloOf(own, hello.capabilities !== undefined), parts }));
+    const lists = hello.capabilities !== undefined;
+    const rate = user.requestsPerSecond;
+    const ofUser = lists &&
+      user !== UNRESTRICTED && { user: user.name, requestsPerSecond: rate && Math.ceil(rate) };
+    connection.send(encodeHello({ ...helloOf(own, lists), parts, ...ofUser }));
     onClient(connection, { agent, caller, user, capabilities });
   }
 

@@ -10,6 +10,7 @@ import { WEBSOCKET_MESSAGE_BYTES_MAX } from "@vclock/protocol/internal";
 export interface Tunnel {
   readonly stream: Duplex;
   readonly ping: () => void;
+  readonly onPong: (listener: () => void) => void;
   /**
    * Whether a web page has opened it. A browser shows its certificate for any page, so that names
    * no user.
@@ -39,6 +40,11 @@ export async function openTunnel(
   const { WebSocketServer, createWebSocketStream } = await import("ws");
   const isOfPage = request.headers.origin !== undefined;
   new WebSocketServer(OPTIONS).handleUpgrade(request, request.socket, head, (webSocket) =>
-    onOpen({ stream: createWebSocketStream(webSocket), ping: () => webSocket.ping(), isOfPage }),
+    onOpen({
+      stream: createWebSocketStream(webSocket),
+      ping: () => webSocket.ping(),
+      onPong: (listener) => webSocket.on("pong", listener),
+      isOfPage,
+    }),
   );
 }

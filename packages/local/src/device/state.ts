@@ -2,16 +2,21 @@
  * All that a device stores: a causally closed cut of its prefixes, and an outbox of changes.
  *
  * The files of this folder are a pure state machine. Each step takes a {@link Draft} and changes
- * it. The caller stores the draft before it shows or sends anything that depends on it.
+ * it. The caller stores the draft before it shows or sends anything that depends on it. `machine/`
+ * decides when to run the steps of the sync.
  *
- * @see SPEC.md D-1 to D-8
+ * @see SPEC.md D-1 to D-15
  */
-import { type CausalContext, type Dot, type NodeId, VersionVector } from "@vclock/clock";
-import type { Receipt, Value, Version } from "@vclock/protocol";
+import type { CausalContext, Dot } from "@vclock/clock";
+import type { Value, Version } from "@vclock/protocol";
+import { assert } from "./assert.js";
+import type { Meta } from "./meta.js";
 
-/** A version in the cut. Its TTL is counted by the device's clock. */
+/** A version in the cut. */
 export interface Copied extends Omit<Version, "ttlMs"> {
   readonly expiresAtMs?: number | undefined;
+  /** Of a counter or a merged value: the dots of all that it is made of. */
+  readonly parts?: readonly Dot[] | undefined;
 }
 
 /** What the user did to one key. With neither `value` nor `amount`, a delete. */
@@ -20,6 +25,12 @@ export interface Edit {
   readonly value?: Value | undefined;
   /** Of an increment. */
   readonly amount?: number | undefined;
+  /** Of an increment, for life: the random id of the opening that made it, a dot and a number. */
+  readonly id?: string | undefined;
+  /** Whether the servers may have counted this increment, although it has no receipt. */
+  readonly isRetry?: boolean | undefined;
+  /** Whether the device made it, to delete a duplicate. */
+  readonly isCleanup?: boolean | undefined;
   /** What the user saw. By default, what the device shows. */
   readonly context?: CausalContext | undefined;
   readonly expiresAtMs?: number | undefined;
@@ -28,18 +39,15 @@ export interface Edit {
 
 /** An edit in the outbox. */
 export interface Change extends Edit {
-  /**
-   * Counts the changes of this device. Contexts name a change by its {@link localDot} until it has
-   * a real one.
-   */
+  /** Counts the changes of this device. Contexts name a change by it until it has a real dot. */
   readonly serial: number;
   readonly context: CausalContext;
   /** The first serial, and the size, of the changes that must be applied together. */
   readonly group: readonly [first: number, size: number];
-  /** Whether the device made it, to delete a duplicate. */
-  readonly isCleanup?: boolean | undefined;
   /** The number of its push. */
   readonly push?: number | undefined;
+  /** Whether it is to be sent again, after a push that may have arrived. */
+  readonly wasSent?: boolean | undefined;
   /** The dot of the first receipt for that push, and the dot that this receipt gives the change. */
   readonly receipt?: Dot | undefined;
   readonly dot?: Dot | undefined;
@@ -60,12 +68,21 @@ export interface Rejected extends Change {
   readonly error: Failure;
 }
 
+/** A version that the servers no longer have. */
+export interface Lost {
+  readonly serial: number;
+  readonly version: Copied;
+  /** The versions that came back in its place, which it had replaced. */
+  readonly context: CausalContext;
+}
+
 /** Everything about one key. */
 export interface Row {
   readonly versions: readonly Copied[];
   /** In order of their serials. */
   readonly changes: readonly Change[];
   readonly rejected: readonly Rejected[];
+  readonly lost: readonly Lost[];
   /**
    * The dots of changes that have left the outbox. The app may still hold a context that names them
    * by their serials.
@@ -73,44 +90,7 @@ export interface Row {
   readonly aliases: readonly { readonly serial: number; readonly dot: Dot }[];
 }
 
-export const NO_ROW: Row = { versions: [], changes: [], rejected: [], aliases: [] };
-
-export interface Meta {
-  /** The node of local dots. It never reaches a server. */
-  readonly node: NodeId;
-  /** The last serial. */
-  readonly serial: number;
-  /** The prefixes to follow, and those that the cut has. */
-  readonly prefixes: readonly string[];
-  readonly copied: readonly string[];
-  /** Names the cut. */
-  readonly clock: VersionVector;
-  /** How often the servers have lost dots that this device had seen. */
-  readonly resets: number;
-  readonly syncedAtMs?: number | undefined;
-  readonly writer: string;
-  /** The number of the last push, and whether it still lacks a reply. */
-  readonly push: number;
-  readonly flight?: "first" | "repeat" | undefined;
-  /** How many groups the next push may have. It shrinks to find the one that the server rejects. */
-  readonly groupsMax?: number | undefined;
-  /** The receipts that count for the latest pushes that were sent more than once. */
-  readonly repeats: readonly Omit<Receipt, "dots">[];
-}
-
-/** @param id random, and different for each device */
-export function firstMeta(id: string): Meta {
-  const cut = { prefixes: [], copied: [], clock: VersionVector.empty, resets: 0 };
-  return { node: `local~${id}` as NodeId, serial: 0, ...cut, writer: id, push: 0, repeats: [] };
-}
-
-export function localDot({ node }: Meta, { serial }: { readonly serial: number }): Dot {
-  return { node, counter: serial };
-}
-
-export function hasKey(prefixes: readonly string[], key: string): boolean {
-  return prefixes.some((prefix) => key.startsWith(prefix));
-}
+export const NO_ROW: Row = { versions: [], changes: [], rejected: [], lost: [], aliases: [] };
 
 /** What a step changes. A row without content is removed. */
 export interface Patch {
@@ -118,15 +98,29 @@ export interface Patch {
   readonly rows: ReadonlyMap<string, Row>;
 }
 
-/** The state that is stored. */
+/** The state that is stored, with an index of its outbox. */
 export class State {
   readonly rows: Map<string, Row> = new Map();
-  /** The keys with changes, rejected or not. */
+  /** The keys with pending or rejected changes, or with lost versions. */
   readonly edited: Set<string> = new Set();
-  pendingCount = 0;
+  /** The changes of the outbox that are in no push, and the others, by their serials. */
+  readonly unsent: Map<number, Change> = new Map();
+  readonly sent: Map<number, Change> = new Map();
   rejectedCount = 0;
+  #firstUnsent = Number.POSITIVE_INFINITY;
 
   constructor(public meta: Meta) {}
+
+  get pendingCount(): number {
+    return this.unsent.size + this.sent.size;
+  }
+
+  /** The lowest serial of an unsent change; infinite if there is none. Amortised O(1). */
+  get firstUnsent(): number {
+    if (this.unsent.size === 0) this.#firstUnsent = Number.POSITIVE_INFINITY;
+    else while (!this.unsent.has(this.#firstUnsent)) this.#firstUnsent++;
+    return this.#firstUnsent;
+  }
 
   row(key: string): Row {
     return this.rows.get(key) ?? NO_ROW;
@@ -134,17 +128,31 @@ export class State {
 
   apply({ meta, rows }: Patch): void {
     this.meta = meta;
+    for (const key of rows.keys())
+      for (const { serial, push } of this.row(key).changes) this.#indexOf(push).delete(serial);
     for (const [key, row] of rows) {
-      const before = this.row(key);
-      this.pendingCount += row.changes.length - before.changes.length;
-      this.rejectedCount += row.rejected.length - before.rejected.length;
-      const isEdited = row.changes.length + row.rejected.length > 0;
+      for (const change of row.changes) {
+        this.#indexOf(change.push).set(change.serial, change);
+        if (change.push === undefined)
+          this.#firstUnsent = Math.min(this.#firstUnsent, change.serial);
+      }
+      this.rejectedCount += row.rejected.length - this.row(key).rejected.length;
+      const isEdited = row.changes.length + row.rejected.length + row.lost.length > 0;
       if (isEdited) this.edited.add(key);
       else this.edited.delete(key);
       if (isEdited || row.versions.length > 0) this.rows.set(key, row);
       else this.rows.delete(key);
     }
   }
+
+  #indexOf(push: number | undefined): Map<number, Change> {
+    return push === undefined ? this.unsent : this.sent;
+  }
+}
+
+/** Has the state that is stored now. */
+export interface Source {
+  readonly state: State;
 }
 
 /** A state with changes that are not stored yet. */
@@ -160,6 +168,15 @@ export class Draft implements Patch {
 
   get isChanged(): boolean {
     return this.meta !== this.base.meta || this.rows.size > 0;
+  }
+
+  keys(): Set<string> {
+    return new Set([...this.base.rows.keys(), ...this.rows.keys()]);
+  }
+
+  /** Includes all keys with pending or rejected changes, or with lost versions. */
+  editedKeys(): Set<string> {
+    return new Set([...this.base.edited, ...this.rows.keys()]);
   }
 
   row(key: string): Row {
@@ -178,14 +195,55 @@ export class Draft implements Patch {
   setChange({ key, serial }: Change, fields: Partial<Change> | undefined): void {
     const changes = [...this.row(key).changes];
     const at = changes.findIndex((change) => change.serial === serial);
+    assert(at >= 0, "a change has left the outbox twice");
     changes.splice(at, 1, ...(fields ? [{ ...(changes[at] as Change), ...fields }] : []));
     this.setRow(key, { changes });
   }
 
-  /** The outbox, or the rejected changes, oldest first. */
+  /** The whole outbox, or all rejected changes, oldest first. O(n log n). */
   list<Which extends "changes" | "rejected">(which: Which): Row[Which][number][] {
-    return [...new Set([...this.base.edited, ...this.rows.keys()])]
+    return [...this.editedKeys()]
       .flatMap((key): readonly Row[Which][number][] => this.row(key)[which])
-      .sort((a, b) => a.serial - b.serial);
+      .sort(bySerial);
   }
+
+  /** The changes that are in a push, oldest first. */
+  sent(): Change[] {
+    const kept = [...this.base.sent.values()].filter(({ key }) => !this.rows.has(key));
+    return [...kept, ...this.#own().filter(({ push }) => push !== undefined)].sort(bySerial);
+  }
+
+  /** The changes that are in no push, oldest first. It costs only as many as are taken. */
+  *unsent(): Generator<Change, void, undefined> {
+    const own = new Map(this.#own().map((change) => [change.serial, change]));
+    let serial = this.base.firstUnsent;
+    for (const each of own.values())
+      if (each.push === undefined) serial = Math.min(serial, each.serial);
+    for (; serial <= this.meta.serial; serial++) {
+      const stored = this.base.unsent.get(serial);
+      const change = stored && !this.rows.has(stored.key) ? stored : own.get(serial);
+      if (change !== undefined && change.push === undefined) yield change;
+    }
+  }
+
+  #own(): Change[] {
+    return [...this.rows.values()].flatMap(({ changes }) => changes);
+  }
+}
+
+export function bySerial(a: { readonly serial: number }, b: { readonly serial: number }): number {
+  return a.serial - b.serial;
+}
+
+/** Divides changes that are in the order of their serials into their atomic groups. */
+export function* groupsOf(changes: Iterable<Change>): Generator<[Change, ...Change[]]> {
+  let group: [Change, ...Change[]] | undefined;
+  for (const change of changes) {
+    if (group?.[0].group[0] === change.group[0]) group.push(change);
+    else {
+      if (group !== undefined) yield group;
+      group = [change];
+    }
+  }
+  if (group !== undefined) yield group;
 }

@@ -1,11 +1,12 @@
 /** What reads show: the cut, with the outbox on top. @see SPEC.md D-6 */
-import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import { CausalContext, type Dot, dotsEqual, VersionVector } from "@vclock/clock";
 import { packValue, unpackValue, type Value, ValueTag } from "@vclock/protocol";
-import { type Change, type Copied, hasKey, localDot, type Meta, type Row } from "./state.js";
+import { hasKey, localDot, type Meta } from "./meta.js";
+import type { Change, Copied, Row } from "./state.js";
 
 /** The versions of a key. Those of the outbox have local dots, and come last. */
 export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly Copied[] {
-  const isLive = ({ expiresAtMs = Infinity }: Copied): boolean => expiresAtMs > nowMs;
+  const isLive = (version: Copied): boolean => !hasExpired(version, nowMs);
   let versions = row.versions.filter(isLive);
   for (const change of row.changes) {
     if (change.isCopied === true) continue;
@@ -28,12 +29,48 @@ export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly Copied
   return versions;
 }
 
-/** Covers all that the device has of a key, and nothing else of it. */
-export function contextOf(meta: Meta, key: string, row: Row): CausalContext {
-  const clock = hasKey(meta.copied, key) ? meta.clock : VersionVector.empty;
+export function hasExpired({ expiresAtMs = Infinity }: Copied, nowMs: number): boolean {
+  return expiresAtMs <= nowMs;
+}
+
+/** The dots of the stored versions that a version stands for. */
+export function dotsOf({ dot, parts = [dot] }: Copied): readonly Dot[] {
+  return parts;
+}
+
+export function isSameValue(a: Value, b: Value): boolean {
+  const isAlike = a.tag === b.tag && a.bytes.length === b.bytes.length;
+  return isAlike && (a.bytes === b.bytes || a.bytes.every((byte, at) => byte === b.bytes[at]));
+}
+
+/** Covers all that the device shows of a key, and nothing that it has not shown. */
+export function contextOf(meta: Meta, key: string, row: Row, nowMs: number): CausalContext {
+  const shown = row.versions.filter((version) => !hasExpired(version, nowMs));
+  // After a jump of the device's clock, a version that it hides may be alive.
+  const isWhole = hasKey(meta.copied, key) && shown.length === row.versions.length;
+  const clock = isWhole ? meta.clock : VersionVector.empty;
   // The workers of a site can show a key newer than the clock that all of them have.
-  const dots = row.versions.map(({ dot }) => dot);
-  return CausalContext.of(meta.serial > 0 ? clock.with(meta.node, meta.serial) : clock, dots);
+  return CausalContext.of(clock.with(meta.node, meta.serial), shown.flatMap(dotsOf));
+}
+
+/** A context without the dots that may stand for other versions since it was taken. */
+export function afterForks(meta: Meta, context: CausalContext): CausalContext {
+  const serial = context.cut.get(meta.node);
+  const later = meta.forks.filter((fork) => serial > 0 && serial < fork.serial);
+  return later.reduce((left, { safe }) => within(meta, left, safe), context);
+}
+
+/** The local dots of a context, and those that a clock covers. */
+export function within(
+  meta: Meta,
+  { cut, dots }: CausalContext,
+  clock: VersionVector,
+): CausalContext {
+  const bound = clock.with(meta.node, meta.serial);
+  return CausalContext.of(
+    cut.meet(bound),
+    dots.filter((dot) => bound.covers(dot)),
+  );
 }
 
 /** The context of a change, with the dots that servers gave to the changes that it covers. */

@@ -6,8 +6,9 @@
  * @see SPEC.md D-8
  */
 import { ClosedError, StoreFailedError, StoreFullError } from "@vclock/sdk";
-import { adopt, restored } from "../device/edit.js";
-import { Draft, firstMeta, type Row, State } from "../device/state.js";
+import { adopt, restored } from "../device/outbox/copies.js";
+import { firstMeta } from "../device/meta.js";
+import { Draft, type Row, State } from "../device/state.js";
 import { decodeEntry } from "./entry.js";
 import { Log, type Outcome } from "./log.js";
 import { type DeviceStorage, isQuotaError } from "./storage.js";

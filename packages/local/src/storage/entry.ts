@@ -1,13 +1,14 @@
 /**
- * The entries of a storage: msgpack, with the fields of `device/state.ts`. A change of those fields
- * needs a new format.
+ * The entries of a storage: msgpack, with the fields of `device/meta.ts` and `device/state.ts`. A
+ * change of those fields needs a new format.
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
 import { packValue, unpackValue } from "@vclock/protocol";
 import { omitUndefined } from "@vclock/sdk/internal";
-import type { Meta, Patch, Row } from "../device/state.js";
+import { firstMeta, type Meta } from "../device/meta.js";
+import { NO_ROW, type Patch, type Row } from "../device/state.js";
 
-const FORMAT = 1;
+const FORMAT = 2;
 
 export interface Entry extends Patch {
   /**
@@ -20,9 +21,16 @@ export interface Entry extends Patch {
   readonly others: ReadonlyMap<string, Row> | undefined;
 }
 
-/** @param _before the meta that is stored before the entry */
-export function encodeEntry(entry: Entry, _before: Meta): Uint8Array {
-  const meta = { ...entry.meta, clock: entry.meta.clock.toBytes() };
+/** @param before the meta that is stored before the entry. Arrays that it has are left out. */
+export function encodeEntry(entry: Entry, before: Meta): Uint8Array {
+  const isNew = ([name]: [string, unknown]): boolean => {
+    const field = entry.meta[name as keyof Meta];
+    return (
+      entry.others !== undefined || !Array.isArray(field) || field !== before[name as keyof Meta]
+    );
+  };
+  const fields = Object.entries(withClocks(entry.meta, (clock) => clock.toBytes()));
+  const meta = Object.fromEntries(fields.filter(isNew));
   const list = (rows: ReadonlyMap<string, Row>): unknown[] =>
     Array.from(rows, ([key, row]) => [key, withContexts(row, (context) => context.toBytes())]);
   const rows = { rows: list(entry.rows), others: entry.others && list(entry.others) };
@@ -30,22 +38,45 @@ export function encodeEntry(entry: Entry, _before: Meta): Uint8Array {
 }
 
 /** @throws if the bytes are damaged, or of a later release */
-export function decodeEntry(bytes: Uint8Array, _before: Meta): Entry {
+export function decodeEntry(bytes: Uint8Array, before: Meta): Entry {
   const entry = unpackValue(bytes) as Entry & { readonly format: unknown };
-  if (entry.format !== FORMAT)
+  if (entry.format !== FORMAT && entry.format !== 1)
     throw new Error(`its data has format ${String(entry.format)}, which needs a later release`);
-  const clock = VersionVector.fromBytes(entry.meta.clock as never);
   const read = (context: unknown): CausalContext => CausalContext.fromBytes(context as Uint8Array);
   const map = (rows: Iterable<[string, Row]>): Map<string, Row> =>
     new Map(Array.from(rows, ([key, row]) => [key, withContexts(row, read)]));
-  const meta: Meta = { ...entry.meta, clock };
+  const own = withClocks(entry.meta, (clock) => VersionVector.fromBytes(clock as never));
+  const arrays = Object.entries(before).filter(([, field]) => Array.isArray(field));
+  const kept = Object.fromEntries(arrays) as Partial<Meta>;
+  const meta = entry.format === 1 ? fromFormat1(own) : { ...kept, ...own };
   return { ...entry, meta, rows: map(entry.rows), others: entry.others && map(entry.others) };
 }
 
+/** `open` of `device/lifecycle.ts` completes what depends on the rows. */
+function fromFormat1({
+  prefixes = [],
+  ...meta
+}: Meta & { readonly prefixes?: readonly string[] }): Meta {
+  const opened = prefixes.map((prefix) => ({ prefix, atMs: 0 }));
+  return { ...firstMeta(""), ...meta, serial: Math.max(meta.serial, 1), seen: meta.clock, opened };
+}
+
+/** Converts the clocks that a meta has. */
+function withClocks(meta: Meta, convert: (clock: VersionVector) => unknown): Meta {
+  const converted: Record<string, unknown> = { ...meta };
+  for (const name of ["clock", "seen", "confirmed", "adopted"] as const)
+    if (name in meta) converted[name] = convert(meta[name]);
+  if ("forks" in meta)
+    converted["forks"] = meta.forks.map((each) => ({ ...each, safe: convert(each.safe) }));
+  return converted as never;
+}
+
 function withContexts(row: Row, convert: (context: CausalContext) => unknown): Row {
-  const each = <C extends Row["changes"][number]>(change: C): C => ({
-    ...change,
-    context: convert(change.context),
+  const each = <Item extends { readonly context: CausalContext }>(item: Item): Item => ({
+    ...item,
+    context: convert(item.context),
   });
-  return { ...row, changes: row.changes.map(each), rejected: row.rejected.map(each) };
+  // Format 1 has no lost versions.
+  const { changes, rejected, lost } = { ...NO_ROW, ...row };
+  return { ...row, changes: changes.map(each), rejected: rejected.map(each), lost: lost.map(each) };
 }

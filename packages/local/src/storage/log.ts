@@ -1,5 +1,6 @@
 /** The end of a storage as one tab knows it, and the ways to add an entry there. */
-import { type Meta, type Patch, type Row, State } from "../device/state.js";
+import type { Meta } from "../device/meta.js";
+import { type Patch, type Row, State } from "../device/state.js";
 import { encodeEntry, type Entry } from "./entry.js";
 import { type DeviceStorage, isQuotaError, type OwnEntry } from "./storage.js";
 

@@ -1,115 +1,257 @@
-/** Connects the storage, the tabs and the sync. */
-import { AbortedError, ClosedError, ConnectionLostError } from "@vclock/sdk";
-import { onAbort, pause, type Settings } from "@vclock/sdk/internal";
-import { Database } from "../storage/database.js";
+/** Connects the storage, the tabs and the machine that syncs. */
+import {
+  AbortedError,
+  ClosedError,
+  NotAllowedError,
+  OutdatedServerError,
+  StoreFullError,
+} from "@vclock/sdk";
+import { onAbort, pause } from "@vclock/sdk/internal";
+import { failureOf } from "../device/failure.js";
+import { open } from "../device/lifecycle.js";
+import type { Link, MachineConfig } from "../device/machine/io.js";
+import { isLeaseDue, lease } from "../device/prefixes.js";
+import type { Draft, Failure, State } from "../device/state.js";
+import { Database, type StepKind } from "../storage/database.js";
 import { indexedDbStorage } from "../storage/indexed-db.js";
 import type { DeviceStorage } from "../storage/storage.js";
-import { Monitor } from "./monitor.js";
-import { failureOf, Syncer } from "./syncer.js";
+import { Monitor, OFFLINE } from "./monitor.js";
+import { type Platform, Runner } from "./runner.js";
 import { Tabs } from "./tabs.js";
 
-/** How long `synced` waits after an attempt that failed. */
-const RETRY_MS = 1_000;
 const REFRESH_MS = { first: 20, max: 60_000 };
+/** A tab that syncs within this time of its opening has not changed its user. */
+const JUST_OPENED_MS = 2_000;
+const NO_NETWORK: Failure = { code: "VC_CONNECTION_LOST", message: "The browser is offline" };
+
+export interface EngineOptions extends Omit<MachineConfig, "inherited" | "isJustOpened"> {
+  /** Or the name of a database in IndexedDB, which tabs share. */
+  readonly storage: DeviceStorage | string;
+  readonly prefixes: readonly string[];
+}
+
+interface Waiter {
+  readonly end: (failure: Failure | undefined) => void;
+  /** The runner that knows of it. */
+  runner?: Runner;
+  hasTakenOver?: boolean;
+}
 
 export class Engine {
   readonly database: Database;
   readonly monitor: Monitor = new Monitor();
-  /** Called with the keys of each stored change. */
-  readonly watchers: Set<(keys: readonly string[]) => void> = new Set();
-  readonly #name: string | undefined;
-  readonly #syncer: Syncer;
+  /** Called after each stored change, with its keys. */
+  onChange: (keys: readonly string[]) => void = () => {};
+  /** The prefixes that this tab has opened. */
+  own: readonly string[];
+  readonly #options: EngineOptions;
+  readonly #platform: Platform;
   readonly #closed = new AbortController();
+  readonly #waiters = new Map<number, Waiter>();
+  #lastWaiter = 0;
   #tabs: Tabs | undefined;
-  #isStarted = false;
+  #runner: Runner | undefined;
+  #stopping: Promise<unknown> = Promise.resolve();
+  #closing: Promise<unknown> | undefined;
+  #isLeading = false;
+  #link: Link = OFFLINE;
+  /** Set once the copy is open. */
+  #opened: { node: State["meta"]["node"]; serial: number; readonly atMs: number } | undefined;
+  #isLeasing = false;
 
-  /** @param storage or the name of a database in IndexedDB, which tabs share */
-  constructor(storage: DeviceStorage | string, settings: Settings) {
-    const isShared = typeof storage === "string";
-    this.#name = isShared ? storage : undefined;
-    const opened = isShared ? indexedDbStorage(storage, () => void this.#refresh()) : storage;
+  constructor(options: EngineOptions, platform: Platform) {
+    const { storage } = options;
+    [this.#options, this.#platform, this.own] = [options, platform, options.prefixes];
+    const opened =
+      typeof storage === "string" ? indexedDbStorage(storage, () => void this.#refresh()) : storage;
     this.database = new Database(opened, {
-      changed: (keys, isOwn) => {
-        if (isOwn) this.#tabs?.post("stored");
-        this.#syncer.wake();
-        this.monitor.update(this.database.state);
-        for (const watcher of this.watchers) watcher(keys);
-      },
+      changed: (keys, isOwn) => this.#changed(keys, isOwn),
       evicted: () => {
         const emit = (): void => this.monitor.emit({ type: "evicted" });
         // While the copy opens, the app cannot listen yet.
-        if (this.#isStarted) emit();
-        else setTimeout(emit);
+        if (this.#opened) emit();
+        else platform.after(0, emit);
       },
-    });
-    this.#syncer = new Syncer(this.database, settings, (link) => {
-      this.#tabs?.post(link);
-      this.monitor.update(this.database.state, link);
+      rewound: () => {
+        if (this.#opened) this.#opened.serial = this.state.meta.serial;
+        this.#runner?.input({ type: "rewound" });
+      },
     });
   }
 
-  start(): void {
-    this.#isStarted = true;
+  get state(): State {
+    return this.database.state;
+  }
+
+  /** The prefixes that this tab shows. */
+  get prefixes(): readonly string[] {
+    return [...new Set([...this.own, ...this.state.meta.followed])];
+  }
+
+  /** @returns `false` if the copy would have too many prefixes */
+  async open(): Promise<boolean> {
+    const { nowMs, wallMs } = this.#platform.now();
+    const step = (draft: Draft): boolean => {
+      open(draft, this.#options.valueBytesMax);
+      return lease(draft, this.own, wallMs, { mayEvict: true });
+    };
+    // A full device still opens: it has no other way to send its changes.
+    if (!(await this.database.run(step, "sync"))) return false;
+    const { node, serial } = this.state.meta;
+    this.#opened = { node, serial, atMs: nowMs };
+    this.monitor.update(this.state, this.prefixes);
+    const { storage } = this.#options;
+    if (typeof storage === "string") this.#joinTabs(storage);
+    else this.lead(true);
+    return true;
+  }
+
+  /** Runs a step, unless the copy was destroyed. */
+  run<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+    return this.database.run((draft) => {
+      if (this.#isDestroyed(draft)) throw new ClosedError("The local copy was destroyed");
+      return step(draft);
+    }, kind);
+  }
+
+  /** Sets whether this is the tab that syncs. */
+  lead(isLeading: boolean): void {
+    this.#isLeading = isLeading;
+    if (isLeading) this.#report(this.#runner ? this.#link : OFFLINE);
+    this.#reconcile();
+  }
+
+  retry(): void {
+    this.#runner?.input({ type: "retry" });
+  }
+
+  async synced(given: AbortSignal | undefined): Promise<void> {
+    await this.database.idle;
+    const id = ++this.#lastWaiter;
+    const forgets: (() => void)[] = [];
+    const signals = [this.#closed.signal, ...(given ? [given] : [])];
+    const failure = await new Promise<Failure | undefined | "aborted">((end) => {
+      if (signals.some(({ aborted }) => aborted)) return end("aborted");
+      forgets.push(...signals.map((signal) => onAbort(signal, () => end("aborted"))));
+      this.#waiters.set(id, { end });
+      this.#reconcile();
+    });
+    for (const forget of forgets) forget();
+    this.#waiters.delete(id);
+    this.#runner?.input({ type: "cancel", id });
+    this.#reconcile();
+    if (failure === undefined) return;
+    if (failure !== "aborted") throw errorOf(failure);
+    if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
+    throw new AbortedError("The caller aborted the wait", { cause: given?.reason });
+  }
+
+  async close(): Promise<void> {
+    this.#closed.abort();
+    this.#reconcile();
+    // The other tabs must learn of the last changes.
+    const store = (): Promise<void> => this.database.close().finally(() => this.#tabs?.close());
+    await (this.#closing ??= Promise.all([store(), this.#stopping]));
+  }
+
+  #joinTabs(name: string): void {
     const { signal } = this.#closed;
-    if (this.#name === undefined) return void this.#syncer.run(signal);
-    addEventListener("online", () => this.#syncer.retryNow(), { signal });
+    addEventListener("online", () => this.retry(), { signal });
     // The connection would only be silent, until the pull times out.
-    const lost = new ConnectionLostError("The browser is offline");
-    addEventListener("offline", () => this.#syncer.interrupt(lost), { signal });
+    addEventListener(
+      "offline",
+      () => this.#runner?.input({ type: "closed", failure: NO_NETWORK }),
+      { signal },
+    );
     // A page in the back/forward cache misses messages.
     addEventListener("pageshow", () => void this.#refresh(), { signal });
-    this.#tabs = new Tabs(this.#name, {
-      // The turn outlasts the connections, until the last change is stored.
-      lead: (turn) => this.#syncer.run(AbortSignal.any([turn, signal])),
+    this.#tabs = new Tabs(name, {
+      lead: (isLeading) => this.lead(isLeading),
       stored: () => void this.#refresh(),
-      link: (link) => this.monitor.update(this.database.state, link),
+      link: (link) => {
+        this.monitor.update(this.state, this.prefixes, link);
+        this.#reconcile();
+      },
     });
     // Another tab may have stored something before this one listened.
     void this.#refresh();
   }
 
-  async synced(given: AbortSignal | undefined): Promise<void> {
-    const signal = AbortSignal.any([this.#closed.signal, ...(given ? [given] : [])]);
-    this.#syncer.retryNow();
-    await this.database.idle;
-    const isSettled = (): boolean =>
-      this.monitor.status.online && this.monitor.status.pending === 0;
-    for (let hasFailed = false; !signal.aborted;) {
-      if (!hasFailed && this.monitor.status.error !== undefined) {
-        hasFailed = true;
-        // This tab may have a token that the syncing one lacks.
-        this.#tabs?.takeOver();
-      }
-      // A denial may be over by now, so it is tried once more.
-      const isDenied = this.monitor.status.error?.detail === "no-permission";
-      if (!isSettled() && !isDenied) await this.#nextEvent(signal);
-      else if (await this.#syncer.catchUp(signal).catch(unlessDenied))
-        await pause(RETRY_MS, signal);
-      else if (isDenied) await pause(RETRY_MS, signal);
-      else return;
-    }
-    if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
-    throw new AbortedError("The caller aborted the wait", { cause: signal.reason });
+  #isDestroyed({ meta }: Pick<State, "meta">): boolean {
+    return this.#opened !== undefined && meta.destroyed.includes(this.#opened.node);
   }
 
-  async close(): Promise<void> {
+  #changed(keys: readonly string[], isOwn: boolean): void {
+    if (isOwn) this.#tabs?.post("stored");
+    this.onChange(keys);
+    this.monitor.reportRejected(this.state, keys);
+    if (this.#opened === undefined) return;
+    this.monitor.update(this.state, this.prefixes);
     if (this.#closed.signal.aborted) return;
-    this.#closed.abort();
-    // The other tabs must learn of the last changes.
-    const stored = this.database.close().finally(() => this.#tabs?.close());
-    await Promise.all([stored, this.#syncer.close()]);
+    if (this.#isDestroyed(this.state)) {
+      this.monitor.emit({ type: "destroyed" });
+      return void this.close().catch(failureOf);
+    }
+    this.#opened.node = this.state.meta.node;
+    this.#keepLeases();
+    this.#runner?.input({ type: "tick" });
+    this.#reconcile();
   }
 
-  #nextEvent(signal: AbortSignal): Promise<void> {
-    return new Promise((resolve) => {
-      const end = (): void => {
-        this.monitor.listeners.delete(end);
-        forget();
-        resolve();
-      };
-      const forget = onAbort(signal, end);
-      this.monitor.listeners.add(end);
+  #keepLeases(): void {
+    const { wallMs } = this.#platform.now();
+    if (this.#isLeasing || !isLeaseDue(this.state.meta, this.own, wallMs)) return;
+    this.#isLeasing = true;
+    void this.run((draft) => lease(draft, this.own, wallMs, { mayEvict: false }), "sync")
+      .catch(failureOf)
+      .then(() => (this.#isLeasing = false));
+  }
+
+  /** One tab syncs. Another does so too for its `synced`, once the first has done what it can. */
+  #reconcile(): void {
+    const { online, pending, error } = this.monitor.status;
+    const isTurn = this.#runner !== undefined || error !== undefined || (online && pending === 0);
+    const runs =
+      !this.#closed.signal.aborted && (this.#isLeading || (this.#waiters.size > 0 && isTurn));
+    if (!runs) {
+      const stopped = this.#runner?.stop();
+      if (stopped) this.#stopping = this.#stopping.then(() => stopped);
+      this.#runner = undefined;
+      return;
+    }
+    const runner = this.#runner ?? this.#startRunner();
+    for (const [id, waiter] of this.#waiters) {
+      // This tab may have a token that the syncing one lacks.
+      if (error !== undefined && !waiter.hasTakenOver) this.#tabs?.takeOver();
+      waiter.hasTakenOver ||= error !== undefined;
+      if (waiter.runner === runner) continue;
+      waiter.runner = runner;
+      runner.input({ type: "wait", id, prefixes: this.own });
+    }
+  }
+
+  #startRunner(): Runner {
+    const { serial: inherited = 0, atMs = 0 } = this.#opened ?? {};
+    const isJustOpened = this.#platform.now().nowMs < atMs + JUST_OPENED_MS;
+    const { database } = this;
+    const runner = new Runner({ ...this.#options, inherited, isJustOpened }, this.#platform, {
+      get state() {
+        return database.state;
+      },
+      store: (step) => this.run(step, "sync"),
+      link: (link) => {
+        this.#link = link;
+        if (this.#isLeading) this.#report(link);
+      },
+      synced: (id, failure) => this.#waiters.get(id)?.end(failure),
     });
+    (this.#runner = runner).input({ type: "tick" });
+    return runner;
+  }
+
+  #report(link: Link): void {
+    this.#tabs?.report(link);
+    this.monitor.update(this.state, this.prefixes, link);
   }
 
   /**
@@ -125,8 +267,10 @@ export class Engine {
   }
 }
 
-/** Without a permission, the wait would never end. */
-function unlessDenied(error: unknown): true {
-  if (failureOf(error).detail === "no-permission") throw error;
-  return true;
+/** Why a wait for the sync would never end. */
+function errorOf({ detail, message }: Failure): Error {
+  if (detail === "no-permission") return new NotAllowedError(message, { detail });
+  return detail === "device-full"
+    ? new StoreFullError(message, { detail })
+    : new OutdatedServerError(message);
 }

@@ -2,58 +2,85 @@
  * Derives the status and the events from the state, so that every tab has them, whichever tab
  * syncs.
  */
-import { decodeVersion } from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
-import type { LocalEvent, LocalStatus, RejectedChange } from "../api.js";
-import { localDot, type Rejected, type State } from "../device/state.js";
-import type { Link } from "./syncer.js";
+import type { LocalEvent, LocalStatus } from "../api.js";
+import type { Link } from "../device/machine/io.js";
+import type { Meta } from "../device/meta.js";
+import { faultOf, type PrefixState, stateOf } from "../device/prefixes.js";
+import type { Failure, State } from "../device/state.js";
+import { rejectedChange } from "../query/set-aside.js";
+
+export const OFFLINE: Link = { online: false, error: undefined, progress: undefined };
 
 export class Monitor {
   readonly listeners: Set<(event: LocalEvent) => void> = new Set();
-  #link: Link = { online: false, error: undefined };
-  status: LocalStatus = { ...this.#link, pending: 0, rejected: 0, syncedAt: undefined };
-  #resets = 0;
+  status: LocalStatus = {
+    online: false,
+    error: undefined,
+    pending: 0,
+    rejected: 0,
+    syncedAt: undefined,
+  };
+  prefixes: ReadonlyMap<string, PrefixState> = new Map();
+  #link = OFFLINE;
+  #meta: Meta | undefined;
   /** The serials of the rejected changes that listeners know of. */
-  #rejected: ReadonlySet<number> = new Set();
+  readonly #rejected = new Set<number>();
 
   /** A listener that throws must not stop the sync. */
   emit(event: LocalEvent): void {
     for (const listener of this.listeners) queueMicrotask(() => listener(event));
   }
 
-  update(state: State, link: Link = this.#link): void {
+  /** @param prefixes those that this tab shows */
+  update(state: State, prefixes: readonly string[], link: Link = this.#link): void {
     const { meta, pendingCount: pending, rejectedCount: rejected } = state;
-    const { error } = link;
-    if (error !== undefined && error.code !== this.#link.error?.code) {
-      if (error.code === "VC_NOT_ALLOWED" && error.detail !== "no-permission")
-        this.emit({ type: "signed-out", error });
-      if (error.detail === "device-full") this.emit({ type: "storage-full", error });
-    }
-    if (meta.resets > this.#resets) this.emit({ type: "reset" });
-    if (rejected !== this.status.rejected) {
-      const all = [...state.edited].flatMap((key) => state.row(key).rejected);
-      for (const change of all.filter(({ serial }) => !this.#rejected.has(serial)))
-        this.emit({ type: "rejected", change: rejectedChange(state, change) });
-      this.#rejected = new Set(all.map(({ serial }) => serial));
-    }
-    [this.#link, this.#resets] = [link, meta.resets];
+    const { online, progress } = link;
+    this.#reportError(link.error);
+    this.#reportLosses(meta, prefixes);
+    [this.#link, this.#meta] = [link, meta];
+    const states = new Map(prefixes.map((prefix) => [prefix, stateOf(meta, prefix)]));
+    const isSame = isEqual([...states], [...this.prefixes]);
+    if (!isSame) this.prefixes = states;
     const syncedAt = meta.syncedAtMs === undefined ? undefined : new Date(meta.syncedAtMs);
-    const status = { ...link, pending, rejected, syncedAt };
-    if (isEqual(status, this.status)) return;
+    const error =
+      link.error ??
+      faultOf(
+        meta,
+        prefixes.filter((each) => !meta.followed.includes(each)),
+      );
+    const status = { online, error, pending, rejected, syncedAt, ...(progress && { progress }) };
+    if (isSame && isEqual(status, this.status)) return;
     this.status = status;
     this.emit({ type: "status", status });
   }
-}
 
-export function rejectedChange({ meta }: State, change: Rejected): RejectedChange {
-  const { serial: id, key, amount, atMs, error } = change;
-  const common = { id, key, writtenAt: new Date(atMs), error };
-  if (amount !== undefined) return { type: "increment", value: amount, ...common };
-  if (change.value === undefined) return { type: "delete", value: undefined, ...common };
-  const version = decodeVersion({ dot: localDot(meta, change), value: change.value });
-  return {
-    type: "update",
-    value: version.type === "value" ? version.value : version.raw,
-    ...common,
-  };
+  /** Reports the changes of these keys that were rejected since the last call. */
+  reportRejected(state: State, keys: readonly string[]): void {
+    if (state.rejectedCount === 0) return this.#rejected.clear();
+    for (const change of keys.flatMap((key) => state.row(key).rejected)) {
+      if (this.#rejected.has(change.serial)) continue;
+      this.#rejected.add(change.serial);
+      this.emit({ type: "rejected", change: rejectedChange(state.meta, change) });
+    }
+  }
+
+  #reportError(error: Failure | undefined): void {
+    const { code, detail } = this.#link.error ?? {};
+    if (error === undefined || (error.code === code && error.detail === detail)) return;
+    if (error.code === "VC_NOT_ALLOWED" && error.detail !== "no-permission")
+      this.emit({ type: "signed-out", error });
+    if (error.detail === "device-full") this.emit({ type: "storage-full", error });
+  }
+
+  #reportLosses({ resets, lostCount, refused }: Meta, prefixes: readonly string[]): void {
+    const before = this.#meta;
+    if (before === undefined) return;
+    if (resets > before.resets) this.emit({ type: "reset", lost: lostCount });
+    for (const { prefix, isRevoked } of refused === before.refused ? [] : refused) {
+      const wasRevoked = before.refused.some((each) => each.prefix === prefix && each.isRevoked);
+      if (isRevoked && !wasRevoked && prefixes.includes(prefix))
+        this.emit({ type: "revoked", prefix });
+    }
+  }
 }

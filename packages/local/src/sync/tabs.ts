@@ -4,7 +4,9 @@
  *
  * @see SPEC.md D-8
  */
-import type { Link } from "./syncer.js";
+import { isEqual } from "@vclock/sdk/internal";
+import type { Link } from "../device/machine/io.js";
+import { OFFLINE } from "./monitor.js";
 
 /** A tab takes over if the syncing one has not answered for this long, because it is frozen. */
 const ASK_EVERY_MS = 3_000;
@@ -12,8 +14,8 @@ const ASK_EVERY_MS = 3_000;
 type Message = "stored" | "ask" | Link;
 
 export interface TabEvents {
-  /** This tab syncs until the signal fires. */
-  lead(signal: AbortSignal): Promise<void>;
+  /** Whether this tab syncs from now on. */
+  lead(isLeading: boolean): void;
   /** Another tab has added an entry to the storage. */
   stored(): void;
   link(link: Link): void;
@@ -28,9 +30,12 @@ export class Tabs {
   #turn = new AbortController();
   #isLeading = false;
   #isAnswered = true;
-  #link: Link = { online: false, error: undefined };
+  #link: Link = OFFLINE;
 
-  constructor(name: string, events: TabEvents) {
+  constructor(database: string, events: TabEvents) {
+    // A tab of release 403efd15 cannot read this storage any more, so it must not be the one to
+    // sync.
+    const name = `${database}#2`;
     this.#name = name;
     this.#events = events;
     this.#channel = new BroadcastChannel(name);
@@ -40,8 +45,11 @@ export class Tabs {
     this.#ask();
   }
 
+  report(link: Link): void {
+    if (!isEqual(link, this.#link)) this.post((this.#link = link));
+  }
+
   post(message: Message): void {
-    if (typeof message === "object") this.#link = message;
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
     this.#channel.postMessage(message);
   }
@@ -79,15 +87,17 @@ export class Tabs {
     const lead = async (): Promise<void> => {
       if (signal.aborted) return;
       this.#isLeading = true;
-      await this.#events.lead(signal);
+      this.#events.lead(true);
+      await new Promise((resolve) => signal.addEventListener("abort", resolve));
     };
     // A page that is not served securely has no locks.
-    if (navigator.locks === undefined) return void lead();
+    if (navigator.locks === undefined) return void Promise.resolve().then(lead);
     navigator.locks.request(this.#name, steal ? { steal } : { signal }, lead).catch((error) => {
       if ((error as Error).name !== "AbortError") throw error;
       if (signal.aborted) return;
       // Another tab took the lock.
       [this.#isLeading, this.#isAnswered] = [false, true];
+      this.#events.lead(false);
       this.#queue(false);
     });
   }

@@ -21,7 +21,10 @@ export const LISTING_CREDENTIALS_VERSION = 4;
  */
 export const CAPABILITIES = ["denials", "details", "full", "parts", "receipts", "stamps"] as const;
 
-export type Capability = (typeof CAPABILITIES)[number];
+/** Only servers list it: pieces, and devices with more than 16 prefixes (SPEC.md R-21). */
+export const DEVICES = "devices";
+
+export type Capability = (typeof CAPABILITIES)[number] | typeof DEVICES;
 
 /** Whether the other side understands a feature. @param listed may have names of later releases */
 export function supports(listed: readonly string[] | undefined, capability: Capability): boolean {

@@ -32,6 +32,16 @@ export interface ReadRequest {
    * `others`.
    */
   readonly page?: KeyPage | undefined;
+  /** Asks for a part of one value of `key`, in place of all its versions. */
+  readonly slice?: Slice | undefined;
+}
+
+/** Bytes of a value that a reply to a device has left out (SPEC.md R-21). */
+export interface Slice {
+  /** A hash of the whole value. */
+  readonly print: number;
+  readonly offset: number;
+  readonly length: number;
 }
 
 /** Part of a listing, in the order of the keys' UTF-8 bytes. */
@@ -183,13 +193,24 @@ export interface ChangesRequest {
   readonly unmerged?: boolean | undefined;
   /** Only for servers with the capability `receipts`. */
   readonly device?: Device | undefined;
+  /**
+   * For a device, like the fields below (SPEC.md R-21): about how long the reply may be. It has
+   * stubs for longer values.
+   */
+  readonly bytesMax?: number | undefined;
+  /** The reply has stubs for the values whose dots this clock covers. */
+  readonly known?: VersionVector | undefined;
+  /** Whether the reply has a `digest` in place of its changes. */
+  readonly wantsDigest?: boolean | undefined;
+  /** Whether the reply has all receipts of the device, changed or not. */
+  readonly wantsReceipts?: boolean | undefined;
 }
 
 /** A writer that follows several prefixes, and its own receipts, at one clock. */
 export interface Device {
   /** The `id` of its {@link Writer}. */
   readonly writer: string;
-  /** At most 15, beside the request's `prefix`. */
+  /** At most 255 beside the request's `prefix`, or 15 without the capability `devices`. */
   readonly prefixes: readonly string[];
 }
 
@@ -384,6 +405,15 @@ export interface ChangesReply {
   readonly unmerged?: boolean | undefined;
   /** For a device: all live receipts under each of its receipt keys that has changed. */
   readonly receipts?: readonly Receipt[] | undefined;
+  /**
+   * For a device, like the fields below (SPEC.md R-21): the server's time, in milliseconds since
+   * 1970. A reply without it has ignored the optional fields of the request.
+   */
+  readonly timeMs?: number | undefined;
+  /** A hash of the versions whose dots `next` covers, and `since` does not. */
+  readonly digest?: number | undefined;
+  /** The keys with a counter or a merged value, and the dots of all that it is made of. */
+  readonly merged?: readonly (readonly [key: string, dots: readonly Dot[]])[] | undefined;
 }
 
 export interface TraceReply {

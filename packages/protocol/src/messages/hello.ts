@@ -26,6 +26,10 @@ export interface ServerHello {
   readonly run: string;
   /** What a worker of a site tells clients with the capability `parts`. */
   readonly parts?: KeyParts | undefined;
+  /** For a client that lists capabilities: the name of its user, if there is an access file. */
+  readonly user?: string | undefined;
+  /** The rate limit of that user, rounded up, if there is one. */
+  readonly requestsPerSecond?: number | undefined;
   /** The names of the features that the sender understands. Only after credentials of version 4. */
   readonly capabilities?: readonly string[] | undefined;
 }

@@ -29,12 +29,14 @@ const clientHello: MessageSpec<Omit<ClientHello, "type" | "role" | "capabilities
   optional: { capabilities },
 };
 
-type PlainHello = Omit<ServerHello, "type" | "role" | "parts" | "capabilities">;
+const ofServers = { capabilities, user: name, requestsPerSecond: count };
+
+type PlainHello = Omit<ServerHello, "type" | "role" | "parts" | keyof typeof ofServers>;
 
 const serverHello: MessageSpec<PlainHello> = {
   code: 2,
   fields: { version, cluster: name, name, node, run: text(1, RUN_BYTES_MAX) },
-  optional: { capabilities },
+  optional: ofServers,
 };
 
 /** Only for clients with the capability `parts`. */
@@ -44,7 +46,7 @@ const workerHello: MessageSpec<PlainHello & { readonly parts: KeyParts }> = {
     ...serverHello.fields,
     parts: record<KeyParts>("parts", { count, first: count, last: count }),
   },
-  optional: { capabilities },
+  optional: ofServers,
 };
 
 const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {

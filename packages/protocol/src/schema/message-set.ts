@@ -113,10 +113,15 @@ function converterOf<M extends object>(entry: MessageEntry): Converter<M> {
     }
   };
   const direct = entry.direct as Direct<M> | undefined;
+  if (direct === undefined) return { encode, decode };
   // A direct conversion would drop the optional fields.
-  if (direct === undefined || optional.length > 0) return { encode, decode };
+  const isPlain = (message: M): boolean =>
+    optional.every((field) => message[field.name as keyof M] === undefined);
   return {
-    encode: orElse((message) => direct.encode(message, code), encode),
+    encode: orElse(
+      (message) => (isPlain(message) ? direct.encode(message, code) : encode(message)),
+      encode,
+    ),
     decode: orElse(
       (items) => (items.length === length ? direct.decode(items) : decode(items)),
       decode,

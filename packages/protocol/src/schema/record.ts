@@ -32,7 +32,7 @@ export interface MessageSpec<T, M = T> {
   readonly fields: Fields<T>;
   /**
    * Fields that follow by name if they have a value, and that a reader skips if it does not know
-   * them. Scalars only.
+   * them. Scalars only: `packed` makes one of any other kind.
    */
   readonly optional?: object;
   readonly direct?: Direct<M>;

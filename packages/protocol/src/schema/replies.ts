@@ -18,8 +18,9 @@ import {
 import { boolean, integer, key, list, oneOf, optional, pair, prose, text } from "./kind.js";
 import { causalContext, dot, node, vectorClock, versionVector } from "./kind-causal.js";
 import { DENIAL, type Denial } from "../legacy/denial.js";
-import { PROSE_BYTES_MAX } from "../limits.js";
+import { PROSE_BYTES_MAX, SERVER_SCAN } from "../limits.js";
 import { entriesOf, MessageSet } from "./message-set.js";
+import { packed } from "./packed.js";
 import { record, type MessageTable } from "./record.js";
 import {
   count,
@@ -88,10 +89,16 @@ const event = record<TracedEvent>("event", {
 
 const changedKey = record<ChangedKey>("changed key", { key, versions: list(version) });
 
+const forDevices = {
+  timeMs: count,
+  digest: count,
+  merged: packed(list(pair(key, list(dot))), SERVER_SCAN),
+};
+
 type PlainReply =
   | Exclude<ClientReply, ErrorReply | ReadReply | WriteReply | ChangesReply | StatusReply>
   | Omit<StatusReply, "site" | "release" | "format">
-  | Omit<ChangesReply, "unmerged" | "receipts">
+  | Omit<ChangesReply, "unmerged" | "receipts" | keyof typeof forDevices>
   | Omit<ErrorReply, "reason" | "detail">
   | Omit<ReadReply, "others" | "after">
   | Omit<WriteReply, "others" | "receipt">;
@@ -218,7 +225,7 @@ const keyOutcome = record<KeyOutcome>("key outcome", {
 const fullReplies: {
   readonly readFullReply: FullSpec<ReadReply>;
   readonly writeFullReply: FullSpec<Omit<WriteReply, "receipt">>;
-  readonly changesFullReply: FullSpec<Omit<ChangesReply, "receipts">>;
+  readonly changesFullReply: FullSpec<Omit<ChangesReply, "receipts" | keyof typeof forDevices>>;
 } = {
   readFullReply: {
     code: 40,
@@ -284,6 +291,7 @@ const receiptReplies = {
   changesWithReceiptsReply: {
     code: 44,
     fields: { ...fullReplies.changesFullReply.fields, receipts: list(receipt) },
+    optional: forDevices,
   },
 };
 

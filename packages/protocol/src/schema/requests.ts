@@ -12,6 +12,7 @@ import {
   type KeyChange,
   type KeyPage,
   type ReadRequest,
+  type Slice,
   type UpdateRequest,
   type Writer,
 } from "../messages/client-messages.js";
@@ -40,6 +41,7 @@ import {
 import { needsReceipts } from "../receipts.js";
 import { valueKeepingTtl } from "../values/marked-values.js";
 import { entriesOf, MessageSet } from "./message-set.js";
+import { packed } from "./packed.js";
 import { record, type MessageTable } from "./record.js";
 import { count, value, type FullSpec, shortName } from "./shared.js";
 
@@ -57,12 +59,19 @@ const write = {
   returnVersions: boolean,
 };
 
+const ofDevices = {
+  bytesMax: count,
+  known: packed(versionVector),
+  wantsDigest: boolean,
+  wantsReceipts: boolean,
+};
+
 /** Requests with only the fields of the first release, which every server knows. */
 type PlainRequest =
   | Exclude<ClientRequest, ReadRequest | UpdateRequest | DeleteRequest | ChangesRequest>
-  | Omit<ChangesRequest, "unmerged" | "device">
+  | Omit<ChangesRequest, "unmerged" | "device" | keyof typeof ofDevices>
   | Omit<DeleteRequest, "others" | "writer">
-  | Omit<ReadRequest, "others" | "unmerged" | "page">
+  | Omit<ReadRequest, "others" | "unmerged" | "page" | "slice">
   | Omit<UpdateRequest, "ttlMs" | "add" | "others" | "writer">;
 
 const requests: MessageTable<PlainRequest> = {
@@ -159,10 +168,10 @@ const keyChange = record<KeyChange>("key change", {
  * {@link FULL_CREDENTIALS_VERSION}.
  */
 const fullRequests: {
-  readonly readFull: FullSpec<ReadRequest>;
+  readonly readFull: FullSpec<Omit<ReadRequest, "slice">>;
   readonly updateFull: FullSpec<Omit<UpdateRequest, "writer">>;
   readonly deleteFull: FullSpec<Omit<DeleteRequest, "writer">>;
-  readonly changesFull: FullSpec<Omit<ChangesRequest, "device">>;
+  readonly changesFull: FullSpec<Omit<ChangesRequest, "device" | keyof typeof ofDevices>>;
 } = {
   updateFull: {
     code: 23,
@@ -180,6 +189,9 @@ const fullRequests: {
       others: keys,
       unmerged: maybeBoolean,
       page: maybePage,
+    },
+    optional: {
+      slice: packed(record<Slice>("slice", { print: count, offset: count, length: count })),
     },
     direct: {
       encode: (sent, code) => [
@@ -235,7 +247,11 @@ const device = record<Device>("device", {
 const receiptRequests = {
   updateWithReceipts: { code: 27, fields: { ...fullRequests.updateFull.fields, writer } },
   deleteWithReceipts: { code: 28, fields: { ...fullRequests.deleteFull.fields, writer } },
-  changesWithReceipts: { code: 29, fields: { ...fullRequests.changesFull.fields, device } },
+  changesWithReceipts: {
+    code: 29,
+    fields: { ...fullRequests.changesFull.fields, device },
+    optional: ofDevices,
+  },
 };
 
 /**
@@ -266,7 +282,8 @@ function requestName(request: ClientRequest): string {
 export function needsFullRequest(request: ClientRequest): boolean {
   if (needsReceipts(request)) return true;
   if ("others" in request && request.others !== undefined) return true;
-  if (request.type === "read") return (request.unmerged ?? request.page) !== undefined;
+  if (request.type === "read")
+    return (request.unmerged ?? request.page ?? request.slice) !== undefined;
   if (request.type === "changes") return request.unmerged !== undefined;
   if (request.type !== "update") return false;
   return (

@@ -58,6 +58,6 @@ export function valueKeepingTtl(value: Value): Value | undefined {
 }
 
 /** The encoder asks before it has checked the request, so the value may be missing. */
-function startsWith(value: Value | undefined, start: readonly number[]): boolean {
+export function startsWith(value: Value | undefined, start: readonly number[]): boolean {
   return value?.tag === RESERVED_TAG && start.every((byte, at) => byte === value.bytes?.[at]);
 }

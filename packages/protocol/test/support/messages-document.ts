@@ -10,6 +10,7 @@ import { CLIENT_REQUESTS } from "../../src/schema/requests.js";
 import { REPLIES_AND_DENIALS } from "../../src/schema/replies.js";
 import { CREDENTIALS, PROOFS } from "../../src/schema/credentials.js";
 import { GREETINGS } from "../../src/schema/hello.js";
+import { PIECES } from "../../src/devices/pieces.js";
 import { PEER_FRAMES } from "../../src/schema/peer.js";
 import { WORKER_REPLIES, WORKER_REQUESTS } from "../../src/messages/worker-messages.js";
 
@@ -40,6 +41,7 @@ export function messagesDocument(): string {
     ["Proofs between servers", PROOFS as unknown as MessageSet<never>],
     ["Client requests", CLIENT_REQUESTS as unknown as MessageSet<never>],
     ["Client replies", REPLIES_AND_DENIALS as unknown as MessageSet<never>],
+    ["Pieces of a long request", PIECES as unknown as MessageSet<never>],
     ["Messages between servers", PEER_FRAMES as unknown as MessageSet<never>],
     ["Entries of a site's log", LOG_ENTRIES as unknown as MessageSet<never>],
     ["Requests between the workers of a site", WORKER_REQUESTS as unknown as MessageSet<never>],

@@ -4,7 +4,14 @@
  * @see SPEC.md R-6
  */
 import { needsFullRequest } from "@vclock/protocol";
-import { needsReceipts, supports, withoutTtls, withTimeLeft } from "@vclock/protocol/internal";
+import {
+  DEVICES,
+  needsDevices,
+  needsReceipts,
+  supports,
+  withoutTtls,
+  withTimeLeft,
+} from "@vclock/protocol/internal";
 import type { Members } from "../members/members.js";
 import type { Core } from "../state/core.js";
 import { type WaitingRequest, whenDone } from "../requests/waiting-request.js";
@@ -32,7 +39,7 @@ export class Forwards {
     const returnMs = Math.min(RETURN_MS, (waiting.deadlineMs - nowMs) / 4);
     const asked = withTimeLeft(waiting.request, waiting.deadlineMs - (nowMs + returnMs));
     const plain = withoutTtls(asked);
-    const needed = needsReceipts(asked) ? "receipts" : "full";
+    const needed = needsDevices(asked) ? DEVICES : needsReceipts(asked) ? "receipts" : "full";
     // A request that was forwarded once stays here, or it might go round in a circle. So does one
     // that older servers do not know.
     if (waiting.origin.type !== "client" || (needed === "full" && needsFullRequest(plain)))

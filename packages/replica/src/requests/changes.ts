@@ -10,13 +10,14 @@
  */
 import { type NodeId, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesRequest } from "@vclock/protocol";
-import { isReceiptKey, prefixesOf, receiptPrefix, receiptsOf } from "@vclock/protocol/internal";
+import { bytesSent, isReceiptKey, prefixesOf, receiptPrefix } from "@vclock/protocol/internal";
 import { StoreError } from "../errors.js";
 import { bytesOfValues } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { indexEntries } from "../state/layout/index-entries.js";
 import { isWithin, PrefixDots } from "./prefix-dots.js";
 import type { RequestTable } from "./request-table.js";
+import { deviceReply } from "./replies/device-reply.js";
 import { pageBytes, shown } from "./replies/shown.js";
 import { type WaitingRequest, whenDone } from "./waiting-request.js";
 
@@ -145,7 +146,7 @@ export class Changes {
     const { changes, next } = walk(core, this.#prefixDots, request, since);
     for (const { versions } of changes) this.#answerBytes += bytesOfValues(versions);
     const isIdle = changes.length === 0 && next.dominates(clock);
-    const untilMs = waiting.arrivedMs + request.waitMs;
+    const untilMs = waiting.arrivedMs + (request.wantsReceipts === true ? 0 : request.waitMs);
     if (!isIdle || untilMs <= core.nowMs) {
       this.#reply(waiting, changes, next, clock);
       return;
@@ -167,20 +168,21 @@ export class Changes {
     clock: VersionVector,
   ): void {
     const { state, config } = this.#core;
-    const { id, unmerged, device } = waiting.request as ChangesRequest;
-    this.#table.finish(waiting, {
+    const request = waiting.request as ChangesRequest;
+    const { id, unmerged, device } = request;
+    const floor = state.forgotten.horizon;
+    const server = config.name;
+    const reply = {
       type: "changesReply",
       id,
-      changes: changes.filter(({ key }) => !isReceiptKey(key)),
+      changes,
       next,
       clock,
-      floor: state.forgotten.horizon,
-      server: config.name,
+      floor,
+      server,
       unmerged,
-      receipts:
-        device &&
-        changes.flatMap(({ key, versions }) => (isReceiptKey(key) ? receiptsOf(versions) : [])),
-    });
+    } as const;
+    this.#table.finish(waiting, device ? deviceReply(this.#core, request, device, reply) : reply);
   }
 }
 
@@ -199,7 +201,7 @@ function walk(
 ): { readonly changes: readonly ChangedKey[]; readonly next: VersionVector } {
   const { state, tuning } = core;
   const { clock } = state.durable;
-  const { limit, unmerged, device } = request;
+  const { limit, unmerged, device, bytesMax = Number.POSITIVE_INFINITY } = request;
   const prefixes = followed(request);
   // Short prefixes also match the receipts of other writers.
   const ofReceipts = device === undefined ? [] : [receiptPrefix(device.writer)];
@@ -207,11 +209,13 @@ function walk(
   const take = Math.max(1, Math.min(limit, tuning.pullEntriesMax, STRETCH_MAX));
   let looked = 0;
   let bytes = 0;
+  let sent = 0;
   let next = since;
   const isFull = (): boolean =>
     changes.size >= Math.min(limit, tuning.keysPageMax) ||
     looked >= tuning.pullEntriesMax ||
-    bytes >= tuning.pullBytesMax;
+    bytes >= tuning.pullBytesMax ||
+    sent > bytesMax;
   for (const [node, until] of clock) {
     let after = since.get(node);
     while (after < until) {
@@ -226,6 +230,7 @@ function walk(
         if (!isWithin(isReceipt ? ofReceipts : prefixes, key)) continue;
         const versions = shown(core, key, state.durableContainer(key), isReceipt || unmerged);
         bytes += KEY_OVERHEAD_BYTES + key.length + pageBytes(core, key, versions);
+        if (device !== undefined) sent += bytesSent(request, key, versions);
         changes.set(key, { key, versions });
       }
       after = reach;

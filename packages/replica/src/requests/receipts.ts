@@ -6,6 +6,7 @@
 import { CausalContext, type Dot, dotsEqual, type VersionVector } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type Receipt, type Value, type Writer } from "@vclock/protocol";
 import {
+  Print,
   receiptsOf,
   receiptValue,
   valueKeepingTtl,
@@ -112,27 +113,16 @@ export function repeated({ state }: Core, request: WriteRequest, receipt: Receip
   return { ...first, group: { first: first.dot, others }, receipt };
 }
 
-/**
- * A hash of what a request writes, in 53 bits: two lanes of a multiplicative hash. Stored in
- * receipts, so it never changes.
- */
+/** A hash of what a request writes. Stored in receipts, so it never changes. */
 export function printOf(request: WriteRequest): number {
   const { value: own, add } = request.type === "update" ? request : DELETION;
-  let [high, low] = [0x811c9dc5, 0x1b873593];
-  const mix = (unit: number): void => {
-    high = Math.imul(high ^ unit, 0x85ebca6b);
-    high ^= high >>> 15;
-    low = Math.imul(low ^ unit, 0xc2b2ae35);
-    low ^= low >>> 13;
-  };
+  const print = new Print();
   const changes = [{ key: request.key, value: add ? undefined : own }, ...(request.others ?? [])];
   for (const { key, value: sent } of changes) {
     const value = sent && (valueKeepingTtl(sent) ?? sent);
-    const head = JSON.stringify([key, add?.amount, value?.tag, value?.bytes.length]);
-    for (let at = 0; at < head.length; at++) mix(head.charCodeAt(at));
-    for (const byte of value?.bytes ?? []) mix(byte);
+    print.add([key, add?.amount, value?.tag, value?.bytes.length], value?.bytes);
   }
-  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+  return print.value;
 }
 
 function faultOfWriter({ others = [] }: WriteRequest, { agesMs }: Writer): string | undefined {

@@ -31,9 +31,9 @@ export async function tokenFrom(
   });
 }
 
-/** Its errors do not quote the token. */
-export function checkToken(token: string | undefined): string | undefined {
-  if (token === undefined) return undefined;
+/** Its errors do not quote the token. Libraries for signing in return `null` for no token. */
+export function checkToken(token: string | null | undefined): string | undefined {
+  if (token === undefined || token === null) return undefined;
   if (typeof token === "string" && /^[!-~]+$/.test(token) && token.length <= JWT_BYTES_MAX) {
     return token;
   }
@@ -47,14 +47,19 @@ export function checkToken(token: string | undefined): string | undefined {
  * too late.
  */
 export function renewalMs(token: string | undefined): number | undefined {
+  const { exp, iat = 0 } = claimsOf(token) as { exp: number; iat?: number };
+  // The clock of a device may be behind.
+  const leftMs = exp * 1_000 - Math.max(Date.now(), iat * 1_000);
+  const waitMs = Math.min(Math.max(leftMs - MARGIN_MS, leftMs / 2), TIMEOUT_MS_MAX);
+  return waitMs >= PAUSE_MS_MIN ? waitMs : undefined;
+}
+
+/** What a JWT says, unverified. Any other token says nothing. */
+export function claimsOf(token: string | undefined): Readonly<Record<string, unknown>> {
   try {
-    const claims = atob((token?.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
-    const { exp, iat = 0 } = JSON.parse(claims) as { exp: number; iat?: number };
-    // The clock of a device may be behind.
-    const leftMs = exp * 1_000 - Math.max(Date.now(), iat * 1_000);
-    const waitMs = Math.min(Math.max(leftMs - MARGIN_MS, leftMs / 2), TIMEOUT_MS_MAX);
-    return waitMs >= PAUSE_MS_MIN ? waitMs : undefined;
+    const text = atob((token?.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
+    return { ...(JSON.parse(text) as object) };
   } catch {
-    return undefined;
+    return {};
   }
 }

@@ -7,6 +7,7 @@
  */
 import { formatDot, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
+import { abridged } from "@vclock/protocol/internal";
 import type { Asked, Told, Workers } from "../workers.js";
 
 /**
@@ -20,6 +21,14 @@ type Part = Told<ChangesRequest>;
 
 /** @throws FailedRequest */
 export async function changesTogether(workers: Workers, asked: Following): Promise<ChangesReply> {
+  const { request } = asked;
+  if (request.wantsDigest !== true) return gather(workers, asked);
+  // The pages of the workers end at different dots, so their digests could not be added up.
+  const whole = { ...request, wantsDigest: undefined, known: undefined, bytesMax: undefined };
+  return abridged(request, await gather(workers, { ...asked, request: whole }));
+}
+
+async function gather(workers: Workers, asked: Following): Promise<ChangesReply> {
   const { request } = asked;
   const { since, waitMs } = request;
   const waitUntilMs = performance.now() + waitMs;
@@ -76,11 +85,36 @@ function join(
     replies.flatMap(({ changes }) => changes.map((each) => [each.key, each])),
   );
   const changes = [...changed.values()].filter((each) => isAll || !isLater(each, since, next));
+  const joined = {
+    type: "changesReply",
+    id,
+    changes,
+    next,
+    clock,
+    floor,
+    server,
+    unmerged,
+  } as const;
+  return device === undefined ? joined : { ...joined, ...forDevice(replies, changes) };
+}
+
+function forDevice(
+  replies: readonly ChangesReply[],
+  changes: readonly ChangedKey[],
+): Pick<ChangesReply, "receipts" | "timeMs" | "merged"> {
   const found = replies.flatMap((reply) => reply.receipts ?? []);
-  const receipts = device && [
-    ...new Map(found.map((each) => [formatDot(each.dot), each])).values(),
-  ];
-  return { type: "changesReply", id, changes, next, clock, floor, server, unmerged, receipts };
+  const receipts = [...new Map(found.map((each) => [formatDot(each.dot), each])).values()];
+  const times = replies.flatMap(({ timeMs }) => timeMs ?? []);
+  const kept = new Set(changes);
+  const merged = replies.flatMap((reply) => {
+    const keys = new Set(reply.changes.filter((each) => kept.has(each)).map(({ key }) => key));
+    return reply.merged?.filter(([key]) => keys.has(key)) ?? [];
+  });
+  return {
+    receipts,
+    timeMs: times.length === replies.length ? Math.min(...times) : undefined,
+    merged: merged.length > 0 ? merged : undefined,
+  };
 }
 
 /** Whether a later reply tells of this change, because another worker has not come so far. */

@@ -7,7 +7,7 @@ import {
   type ReadRequest,
   type Version,
 } from "@vclock/protocol";
-import { replyTooLarge } from "@vclock/protocol/internal";
+import { replyTooLarge, sliced } from "@vclock/protocol/internal";
 import { assert } from "../../assert.js";
 import { bytesOfValues } from "../../state/container.js";
 import type { Core } from "../../state/core.js";
@@ -30,10 +30,11 @@ export function readReply(
   { server, answered, unreachable }: Participation,
 ): ReadReply {
   const type = "readReply";
-  const { key, id, others = [], unmerged, page } = request;
+  const { key, id, others = [], unmerged, page, slice } = request;
   const versionsOf = (name: string): readonly Version[] =>
     shown(core, name, core.state.durableContainer(name), unmerged);
-  const versions = page === undefined ? versionsOf(key) : [];
+  const whole = page === undefined ? versionsOf(key) : [];
+  const versions = slice === undefined ? whole : sliced(whole, slice);
   for (const { dot } of versions)
     assert(
       clock.covers(dot),

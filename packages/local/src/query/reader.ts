@@ -2,31 +2,70 @@
 import { TIMEOUT_MS_MAX, ValueTag, type Version as WireVersion } from "@vclock/protocol";
 import type { Entry, ReadResult, Version } from "@vclock/sdk";
 import { readResult, type Settings, unref } from "@vclock/sdk/internal";
-import type { Copied } from "./device/state.js";
-import { contextOf, versionsOf } from "./device/view.js";
-import type { Engine } from "./sync/engine.js";
+import { hasKey, timeOf } from "../device/meta.js";
+import { type Copied, NO_ROW, type Row, type Source } from "../device/state.js";
+import { contextOf, isSameValue, versionsOf } from "../device/view.js";
+import { type Range, SortedKeys } from "./sorted-keys.js";
 
 const HERE = { type: "readReply", id: 0, server: "local", answered: [], unreachable: [] } as const;
 
-export class Reader {
-  readonly #engine: Engine;
-  readonly #codec: Settings["codec"];
+/** The state, and the prefixes that this tab shows of it. */
+interface Shown extends Source {
+  readonly prefixes: readonly string[];
+}
 
-  constructor(engine: Engine, codec: Settings["codec"]) {
-    this.#engine = engine;
+export class Reader {
+  readonly #shown: Shown;
+  readonly #codec: Settings["codec"];
+  readonly #keys = new SortedKeys(() => this.#shown.state.rows);
+  readonly #watchers = new Set<(keys: readonly string[]) => void>();
+  #prefixes: readonly string[];
+  #offsetMs: number;
+
+  constructor(shown: Shown, codec: Settings["codec"]) {
+    this.#shown = shown;
     this.#codec = codec;
+    this.#prefixes = shown.prefixes;
+    this.#offsetMs = timeOf(shown.state.meta, 0);
+  }
+
+  /** The rows of these keys have changed, and perhaps the prefixes or the time. */
+  changed(stored: readonly string[]): void {
+    const { state, prefixes } = this.#shown;
+    const [before, offsetMs] = [this.#prefixes, timeOf(state.meta, 0)];
+    const hasJumped = offsetMs !== this.#offsetMs;
+    [this.#prefixes, this.#offsetMs] = [prefixes, offsetMs];
+    this.#keys.changed(stored);
+    const keys = new Set(stored.filter((key) => hasKey(prefixes, key) || hasKey(before, key)));
+    for (const [key, { versions, changes }] of hasJumped || prefixes.join() !== before.join()
+      ? state.rows
+      : []) {
+      const expires = [...versions, ...changes].some(({ expiresAtMs }) => expiresAtMs);
+      const isShown = hasKey(prefixes, key);
+      if (isShown !== hasKey(before, key) || (isShown && hasJumped && expires)) keys.add(key);
+    }
+    const all = [...keys];
+    for (const watcher of this.#watchers) watcher(all);
+  }
+
+  #row(key: string): Row {
+    return hasKey(this.#prefixes, key) ? this.#shown.state.row(key) : NO_ROW;
   }
 
   /** Takes the state as it is at the call. Only a schema makes it wait. */
   async read<T>(key: string): Promise<ReadResult<T>> {
-    const { state } = this.#engine.database;
-    const [{ meta }, row, nowMs] = [state, state.row(key), Date.now()];
-    const versions = versionsOf(meta, row, nowMs).map((version) => asReplied(version, nowMs));
+    const { meta } = this.#shown.state;
+    const [row, nowMs] = [this.#row(key), timeOf(meta, Date.now())];
+    const shown = versionsOf(meta, row, nowMs);
+    // Copies of one value, as two devices resend them, are no conflict. The context covers all.
+    const isLast = ({ value }: Copied, at: number): boolean =>
+      !shown.slice(at + 1).some((later) => isSameValue(later.value, value));
+    const versions = shown.filter(isLast).map((version) => asReplied(version, nowMs));
     const mark = (version: Version<T>): Version<T> =>
       version.dot.node === meta.node ? Object.assign(version, { pending: true }) : version;
     const decoded = (await this.#decode<T>(key, versions)).map(mark);
     const result = readResult(key, { ...HERE, versions, clock: meta.clock }, decoded);
-    return { ...result, context: contextOf(meta, key, row) };
+    return { ...result, context: contextOf(meta, key, row, nowMs) };
   }
 
   /** A schema that throws for another user's value must not end listings and subscriptions. */
@@ -39,16 +78,19 @@ export class Reader {
     }
   }
 
-  async list<T>(prefix: string): Promise<Entry<T>[]> {
-    const keys = [...this.#engine.database.state.rows.keys()].filter((key) =>
-      key.startsWith(prefix),
-    );
-    const reads = await Promise.all(keys.sort(compareKeys).map((key) => this.read<T>(key)));
-    return reads.filter((read) => read.type !== "absent");
+  async list<T>(range: Range, limit: number = Infinity): Promise<Entry<T>[]> {
+    const { meta } = this.#shown.state;
+    const nowMs = timeOf(meta, Date.now());
+    const reads: Promise<ReadResult<T>>[] = [];
+    for (const key of this.#keys.range(range)) {
+      if (reads.length >= limit) break;
+      if (versionsOf(meta, this.#row(key), nowMs).length > 0) reads.push(this.read<T>(key));
+    }
+    return (await Promise.all(reads)).filter((read) => read.type !== "absent");
   }
 
   subscribe<T>(prefix: string, listener: (changed: readonly ReadResult<T>[]) => void): () => void {
-    const { watchers } = this.#engine;
+    const watchers = this.#watchers;
     const expiries = new Map<string, ReturnType<typeof setTimeout>>();
     let delivered: Promise<void> = Promise.resolve();
     const deliver = async (reading: Promise<readonly ReadResult<T>[]>): Promise<void> => {
@@ -71,7 +113,7 @@ export class Reader {
       if (own.length > 0) delivered = deliver(Promise.all(own.map((key) => this.read<T>(key))));
     };
     watchers.add(watcher);
-    delivered = deliver(this.list(prefix));
+    delivered = deliver(this.list({ prefix }));
     return () => {
       watchers.delete(watcher);
       for (const timer of expiries.values()) clearTimeout(timer);
@@ -79,7 +121,10 @@ export class Reader {
   }
 }
 
-function asReplied({ expiresAtMs, value, ...version }: Copied, nowMs: number): WireVersion {
+function asReplied(
+  { expiresAtMs, value, parts: _, ...version }: Copied,
+  nowMs: number,
+): WireVersion {
   // The app may change the bytes that it gets.
   const bytes = value.tag === ValueTag.msgpack ? value.bytes : new Uint8Array(value.bytes);
   return {
@@ -87,14 +132,4 @@ function asReplied({ expiresAtMs, value, ...version }: Copied, nowMs: number): W
     value: { tag: value.tag, bytes },
     ttlMs: expiresAtMs && expiresAtMs - nowMs,
   };
-}
-
-/**
- * The order of UTF-8 bytes, which is that of code points. JavaScript's own order differs after
- * U+D7FF.
- */
-export function compareKeys(a: string, b: string): number {
-  let at = 0;
-  while (at < a.length && a.charCodeAt(at) === b.charCodeAt(at)) at++;
-  return (a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1);
 }

@@ -1,21 +1,22 @@
 /** Puts the user's edits into the outbox. @see SPEC.md D-1, D-2 */
 import { CausalContext } from "@vclock/clock";
-import { type Change, type Draft, type Edit, localDot, type State } from "./state.js";
-import { contextOf } from "./view.js";
+import { localDot } from "../meta.js";
+import type { Change, Draft, Edit } from "../state.js";
+import { afterForks, contextOf } from "../view.js";
 
 /**
  * Adds edits of different keys as one atomic group. An increment must be alone.
  *
  * @returns for each edit, what its author has seen after it
  */
-export function edit(
-  draft: Draft,
-  edits: readonly (Edit & Pick<Change, "isCleanup">)[],
-): CausalContext[] {
+export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
   const { meta } = draft;
   const group = [meta.serial + 1, edits.length] as const;
   const changes = edits.map((each, at): Change => {
-    const context = each.context ?? contextOf(meta, each.key, draft.row(each.key));
+    const context = afterForks(
+      meta,
+      each.context ?? contextOf(meta, each.key, draft.row(each.key), each.atMs),
+    );
     return { ...each, serial: group[0] + at, group, context };
   });
   const replaced = changes.flatMap(({ key, context }) => {
@@ -48,44 +49,24 @@ function replace(draft: Draft, change: Change, dropped: ReadonlySet<Change>): Ca
   return context.add(localDot(meta, change));
 }
 
-/** Merges with the previous increment, if that has not been sent yet. */
+/**
+ * Merges with the previous increment, if that was never sent. It must be of the same opening, so
+ * that a backup of the storage has no increment whose id the servers never learn.
+ */
 function increment(draft: Draft, change: Change): CausalContext {
   const { changes } = draft.row(change.key);
   const last = changes.at(-1);
   const amount = (last?.amount ?? NaN) + (change.amount as number);
   const joins =
     last !== undefined &&
-    last.push === undefined &&
+    !(last.push ?? last.wasSent ?? last.isRetry ?? change.isRetry) &&
+    last.id?.split(".")[0] === change.id?.split(".")[0] &&
     Number.isSafeInteger(amount) &&
     (last.expiresAtMs ?? Infinity) > change.atMs;
   const own = { ...change, context: CausalContext.empty };
-  const joined = { ...own, amount, expiresAtMs: last?.expiresAtMs };
+  const joined = { ...own, amount, id: last?.id, expiresAtMs: last?.expiresAtMs };
   draft.setRow(change.key, {
     changes: joins ? [...changes.slice(0, -1), joined] : [...changes, own],
   });
   return change.context.add(localDot(draft.meta, change));
-}
-
-/** Prepares a state that is stored again after an eviction, and may be older than the lost one. */
-export function restored(_draft: Draft): void {}
-
-/**
- * Takes over the unconfirmed changes of a state whose storage was evicted, and that another tab has
- * recreated.
- */
-export function adopt(draft: Draft, former: State): void {
-  draft.setMeta({ serial: Math.max(draft.meta.serial, former.meta.serial) });
-  const groups = new Map<number, Edit[]>();
-  for (const key of former.edited) {
-    const [from, to] = [former.row(key), draft.row(key)];
-    const known = [...to.changes, ...to.rejected];
-    for (const change of [...from.changes, ...from.rejected]) {
-      const { serial, atMs, value, amount, context, expiresAtMs, group } = change;
-      const isKnown = known.some((each) => each.serial === serial && each.atMs === atMs);
-      if (isKnown || change.receipt !== undefined || change.isCleanup === true) continue;
-      const own = { key, value, amount, context, expiresAtMs, atMs };
-      groups.set(group[0], [...(groups.get(group[0]) ?? []), own]);
-    }
-  }
-  for (const [, edits] of [...groups].sort(([a], [b]) => a - b)) edit(draft, edits);
 }

@@ -1,0 +1,132 @@
+/** Makes a complete pull the device's cut, in one step. @see SPEC.md D-4, D-5, D-10 */
+import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import type { Receipt } from "@vclock/protocol";
+import { assert } from "../assert.js";
+import { activeOf, hasKey, timeOf } from "../meta.js";
+import { noticeCopy, type Stranger } from "../outbox/copies.js";
+import { edit } from "../outbox/edit.js";
+import { confirm, settle } from "../outbox/outcome.js";
+import { endLeases } from "../prefixes.js";
+import type { Copied, Draft } from "../state.js";
+import { correctTime, type Reading } from "../time.js";
+import { compare, isIn, isSameVersion, survived } from "./compare.js";
+import { forgetFound, fork, resend, reset } from "./lost.js";
+import type { Pull } from "./pull.js";
+
+const RUNS_MAX = 32;
+
+export interface InstallOptions extends Omit<Stranger, "number"> {
+  /** Whether to install a cut that goes back. */
+  readonly mayReset: boolean;
+  /** Whether no server has more of the old cut, so that it cannot come back. */
+  readonly isFinal: boolean;
+  /** Whether to send lost versions again at once. */
+  readonly resends: boolean;
+  /** Into how many parts the servers divide the keys. */
+  readonly parts: number;
+  readonly wallMs: number;
+  /** Of the last reply. */
+  readonly reading: Reading | undefined;
+}
+
+/**
+ * @returns `stale` if another step has changed the cut meanwhile; `unfit` if the new cut goes back.
+ *   Both change nothing.
+ */
+export function install(
+  draft: Draft,
+  pull: Pull,
+  options: InstallOptions,
+): "done" | "stale" | "unfit" {
+  assert(pull.isComplete, "a part of a cut was installed (SPEC.md D-5)");
+  const before = draft.meta;
+  if (pull.isStale(before)) return "stale";
+  const [clock, nowMs] = [pull.since, timeOf(before, options.wallMs)];
+  assert(
+    pull.isMoved || clock.dominates(before.clock),
+    "the cut went back unnoticed (SPEC.md D-10)",
+  );
+  const active = activeOf(before);
+  pull.narrow(active);
+  if (!pull.isComplete || pull.prefixes.length === 0) return "stale";
+  // The rows of prefixes that are set aside are out of date, but can be lost, too.
+  if (pull.isMoved)
+    pull.overlay.remove([""], (each, key) => !hasKey(pull.prefixes, key) && !isIn(clock, each));
+  const { goesBack, isReused } = compare(draft, pull, nowMs);
+  const isReset = goesBack || isReused;
+  // A push that was acknowledged meanwhile would look lost.
+  if (isReset && !before.confirmed.equals(pull.confirmed)) return "stale";
+  if (goesBack && !options.mayReset) return "unfit";
+
+  const safe = isReused ? survived(draft, pull) : clock.meet(before.seen.merge(before.confirmed));
+  if (isReset) reset(draft, pull.overlay.rows, safe, nowMs);
+  else if (!clock.dominates(before.clock)) fork(draft, safe);
+  draft.setMeta({
+    clock,
+    seen: isReset || options.isFinal ? clock : before.seen.merge(clock),
+    cuts: before.cuts + 1,
+    syncedAtMs: options.wallMs,
+  });
+  installRows(draft, pull);
+  takeReceipts(draft, pull, options, nowMs);
+  if (isReset && options.resends) resend(draft, nowMs);
+  if (options.reading !== undefined) correctTime(draft, options.reading);
+  endLeases(draft, before.syncedAtMs ?? 0);
+  return "done";
+}
+
+function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): void {
+  const { copied, runs, ahead, clock } = draft.meta;
+  // An entry stores only the fields that are new objects.
+  if (prefixes.length !== copied.length || prefixes.some((prefix) => !copied.includes(prefix)))
+    draft.setMeta({ copied: prefixes });
+  if (more.size > 0) draft.setMeta({ runs: [...runs, ...more].slice(-RUNS_MAX) });
+  if (ahead.length > 0) draft.setMeta({ ahead: ahead.filter(({ dot }) => !clock.covers(dot)) });
+  for (const [key, versions] of overlay.rows) {
+    const old = draft.row(key).versions;
+    const isKept = (version: Copied, at: number): boolean =>
+      isSameVersion(version, old[at] as Copied) &&
+      (version.expiresAtMs ?? version.parts) === undefined;
+    if (old.length !== versions.length || !versions.every(isKept)) draft.setRow(key, { versions });
+    forgetFound(draft, key);
+  }
+}
+
+function takeReceipts(draft: Draft, pull: Pull, options: InstallOptions, nowMs: number): void {
+  const receipts = [...pull.receipts.values()];
+  for (const receipt of receipts) {
+    confirm(draft, receipt, options.parts);
+    deleteDuplicates(draft, pull, receipt, nowMs);
+  }
+  const { clock, copied, push: last } = draft.meta;
+  const pulled = CausalContext.of(
+    clock,
+    receipts.map(({ dot }) => dot),
+  );
+  const numbers = new Set(receipts.map(({ number }) => number));
+  for (const change of draft.sent()) {
+    const { key, receipt, amount, push = 0 } = change;
+    if (receipt === undefined || change.isCopied || !hasKey(copied, key)) continue;
+    // The duplicate of an increment stands for it, since the counter has it once.
+    if (pulled.covers(receipt) || (amount !== undefined && numbers.has(push)))
+      draft.setChange(change, { isCopied: true });
+  }
+  settle(draft);
+  const number = Math.max(...numbers);
+  if (number > last) noticeCopy(draft, { ...options, number });
+}
+
+/** A second receipt for a push means that a server which was cut off applied it too. */
+function deleteDuplicates(draft: Draft, pull: Pull, receipt: Receipt, atMs: number): void {
+  const { number, print, dot, dots } = receipt;
+  const first = draft.meta.repeats.find((each) => each.number === number);
+  if (first === undefined || first.print !== print || dotsEqual(first.dot, dot)) return;
+  const written = dots.filter((each) => each !== undefined);
+  const duplicates = CausalContext.of(VersionVector.empty, written);
+  for (const [key, versions] of pull.overlay.rows) {
+    const duplicate = versions.find((each) => duplicates.covers(each.dot));
+    if (duplicate === undefined) continue;
+    const context = CausalContext.empty.add(duplicate.dot);
+    edit(draft, [{ key, context, atMs, isCleanup: true }]);
+  }
+}

@@ -1,0 +1,137 @@
+/** Keeps what the servers have lost, and writes it again. @see SPEC.md D-10 */
+import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import type { Meta } from "../meta.js";
+import { edit } from "../outbox/edit.js";
+import { UNSENT } from "../outbox/outcome.js";
+import { ANONYMOUS } from "../owner.js";
+import { bySerial, type Copied, type Draft, type Lost } from "../state.js";
+import { dotsOf, hasExpired, isSameValue, within, withRealDots } from "../view.js";
+import { isIn, isSameVersion, returned } from "./compare.js";
+
+/** Older ones are combined, which can only leave more siblings. */
+const FORKS_MAX = 8;
+
+/** From now on, contexts that were taken before cover only the safe dots. */
+export function fork(draft: Draft, safe: VersionVector): void {
+  const serial = draft.meta.serial + 1;
+  const forks = [...draft.meta.forks, { serial, safe }];
+  const [first, second] = forks;
+  if (first && second && forks.length > FORKS_MAX)
+    forks.splice(0, 2, { serial: second.serial, safe: first.safe.meet(second.safe) });
+  draft.setMeta({ serial, forks });
+  for (const change of draft.list("changes"))
+    draft.setChange(change, { context: within(draft.meta, change.context, safe) });
+}
+
+/**
+ * The servers have lost dots. Runs before the rows get their new versions.
+ *
+ * @param fresh the new versions of the keys that differ
+ * @param safe the dots that the servers still have, with the same meaning
+ */
+export function reset(
+  draft: Draft,
+  fresh: ReadonlyMap<string, readonly Copied[]>,
+  safe: VersionVector,
+  nowMs: number,
+): void {
+  const { resets, push, flight, confirmed, serial } = draft.meta;
+  for (const [key, versions] of fresh) keepLost(draft, key, versions, safe, nowMs);
+  draft.setMeta({
+    resets: resets + 1,
+    lostCount: draft.meta.serial - serial,
+    confirmed: confirmed.meet(safe),
+    ahead: draft.meta.ahead.filter(({ dot }) => safe.covers(dot)),
+    repeats: [],
+    witness: undefined,
+  });
+  fork(draft, safe);
+  for (const key of draft.keys()) {
+    const { aliases } = draft.row(key);
+    const kept = aliases.filter(({ dot }) => safe.covers(dot));
+    if (kept.length < aliases.length) draft.setRow(key, { aliases: kept });
+  }
+  for (const change of draft.list("changes")) {
+    // The duplicate may be all that is left.
+    if (change.isCleanup) draft.setChange(change, { context: CausalContext.empty });
+    if (change.receipt === undefined || safe.covers(change.receipt)) continue;
+    const isInFlight = flight !== undefined && change.push === push;
+    draft.setChange(change, isInFlight ? { ...UNSENT, push } : UNSENT);
+  }
+}
+
+function keepLost(
+  draft: Draft,
+  key: string,
+  fresh: readonly Copied[],
+  safe: VersionVector,
+  nowMs: number,
+): void {
+  const row = draft.row(key);
+  const back = returned(row.versions, fresh, safe).filter((version) => isIn(safe, version));
+  const context = CausalContext.of(VersionVector.empty, back.flatMap(dotsOf));
+  // The outbox sends its own versions again, and the user has replaced those that it covers.
+  const isInOutbox = ({ dot }: Copied): boolean =>
+    row.changes.some(
+      (change) =>
+        (change.dot !== undefined && dotsEqual(change.dot, dot)) ||
+        (!change.isCleanup && withRealDots(draft.meta, row, change).covers(dot)),
+    );
+  for (const version of row.versions) {
+    const stays = isIn(safe, version) || fresh.some((each) => isSameVersion(each, version));
+    const { lost } = draft.row(key);
+    const others = [...fresh, ...lost.map((each) => each.version)];
+    const isTwice = others.some(({ value }) => isSameValue(value, version.value));
+    if (stays || isTwice || hasExpired(version, nowMs) || isInOutbox(version)) continue;
+    draft.setMeta({ serial: draft.meta.serial + 1 });
+    draft.setRow(key, { lost: [...lost, { serial: draft.meta.serial, version, context }] });
+  }
+}
+
+/** A lost version leaves the list when the cut has its value again. Its dot proves nothing. */
+export function forgetFound(draft: Draft, key: string): void {
+  const { versions, lost: all } = draft.row(key);
+  const lost = all.filter(
+    ({ version }) => !versions.some(({ value }) => isSameValue(value, version.value)),
+  );
+  if (lost.length < all.length) draft.setRow(key, { lost });
+}
+
+/** All lost versions, in the order in which they were lost. */
+export function lostOf(draft: Draft): (Lost & { readonly key: string })[] {
+  return [...draft.editedKeys()]
+    .flatMap((key) => draft.row(key).lost.map((each) => Object.assign({ key }, each)))
+    .sort(bySerial);
+}
+
+export function isOwn({ owner }: Meta, { user = ANONYMOUS }: Copied): boolean {
+  return user === (owner.user ?? ANONYMOUS);
+}
+
+/** Puts the user's lost versions into the outbox, with their times. @returns how many */
+export function resend(draft: Draft, nowMs: number): number {
+  const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
+  const own = lostOf(draft).filter(({ version }) => isOwn(draft.meta, version));
+  let count = 0;
+  for (const lost of own.sort((a, b) => timeOf(a) - timeOf(b))) {
+    const { key, serial, version } = lost;
+    draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each.serial !== serial) });
+    if (hasExpired(version, nowMs)) continue;
+    // After another fork, its dots may stand for other versions.
+    const later = draft.meta.forks.filter((each) => each.serial > serial);
+    const context = later.reduce((left, { safe }) => within(draft.meta, left, safe), lost.context);
+    const { value, expiresAtMs } = version;
+    edit(draft, [{ key, value, context, expiresAtMs, atMs: timeOf(lost) }]);
+    count++;
+  }
+  return count;
+}
+
+/** Leaves a cluster for another one: everything in the cut counts as lost. */
+export function startOver(draft: Draft, nowMs: number): void {
+  const { empty } = VersionVector;
+  const keys = [...draft.keys()];
+  reset(draft, new Map(keys.map((key) => [key, []])), empty, nowMs);
+  for (const key of keys) draft.setRow(key, { versions: [] });
+  draft.setMeta({ clock: empty, seen: empty, copied: [], runs: [], cuts: draft.meta.cuts + 1 });
+}

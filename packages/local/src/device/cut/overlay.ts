@@ -1,0 +1,151 @@
+/** The versions that a pull has collected, on top of the device's cut. @see SPEC.md D-5 */
+import { type Dot, dotsEqual } from "@vclock/clock";
+import type { ChangesReply, Slice, Value, Version } from "@vclock/protocol";
+import { printOfValue, type Stub, stubOf } from "@vclock/protocol/internal";
+import { assert } from "../assert.js";
+import { hasKey } from "../meta.js";
+import type { Copied, Source } from "../state.js";
+
+/** A value that a reply has left out, and that the device fetches in slices. */
+interface Hole extends Stub {
+  readonly key: string;
+  readonly dot: Dot;
+  bytes?: Uint8Array;
+  offset: number;
+}
+
+export class Overlay {
+  readonly rows: Map<string, readonly Copied[]> = new Map();
+  /** The size of the keys and values that have arrived. */
+  received = 0;
+  readonly #source: Source;
+  #holes: Hole[] = [];
+
+  constructor(source: Source) {
+    this.#source = source;
+  }
+
+  get hasHoles(): boolean {
+    return this.#holes.length > 0;
+  }
+
+  versions(key: string): readonly Copied[] {
+    return this.rows.get(key) ?? this.#source.state.row(key).versions;
+  }
+
+  /** All keys of some prefixes. O(size of the copy). */
+  *within(prefixes: readonly string[]): Generator<{ key: string; versions: readonly Copied[] }> {
+    for (const key of new Set([...this.#source.state.rows.keys(), ...this.rows.keys()]))
+      if (hasKey(prefixes, key)) yield { key, versions: this.versions(key) };
+  }
+
+  /** Removes the versions that the servers do not have. */
+  remove(prefixes: readonly string[], isGone: (version: Copied, key: string) => boolean): void {
+    for (const { key, versions } of this.within(prefixes)) {
+      const left = versions.filter((version) => !isGone(version, key));
+      if (left.length < versions.length) this.rows.set(key, left);
+    }
+  }
+
+  /** Forgets the keys of all other prefixes. */
+  keep(prefixes: readonly string[]): void {
+    for (const key of this.rows.keys()) if (!hasKey(prefixes, key)) this.rows.delete(key);
+    this.#holes = this.#holes.filter(({ key }) => this.rows.has(key));
+  }
+
+  /**
+   * Takes the keys of a reply.
+   * @returns `false`, and takes nothing, if it would have to fetch more than `holesMax` values
+   */
+  put({ changes, merged }: ChangesReply, nowMs: number, holesMax: number = Infinity): boolean {
+    const parts = new Map(merged);
+    const holes: Hole[] = [];
+    const rows = changes.map(({ key, versions }) => {
+      const copy = ({ ttlMs, value: sent, ...version }: Version): Copied => {
+        const stub = stubOf(sent);
+        const known = stub && this.#find(key, stub);
+        const begun =
+          stub && this.#holes.find((each) => each.key === key && each.print === stub.print);
+        if (stub && !known) holes.push({ ...stub, offset: 0, ...begun, key, dot: version.dot });
+        this.received += key.length + sent.bytes.length;
+        // The bytes are a view of the whole reply.
+        const value = known ?? { tag: sent.tag, bytes: new Uint8Array(sent.bytes) };
+        const others = versions.filter(({ dot }) => dot !== version.dot);
+        const own = parts
+          .get(key)
+          ?.filter((dot) => !others.some((each) => dotsEqual(each.dot, dot)));
+        return {
+          ...version,
+          value,
+          parts: own,
+          expiresAtMs: ttlMs === undefined ? undefined : nowMs + ttlMs,
+        };
+      };
+      return [key, versions.map(copy)] as const;
+    });
+    if (holes.length > holesMax) return false;
+    for (const [key, versions] of rows) this.rows.set(key, versions);
+    const listed = new Set(changes.map(({ key }) => key));
+    this.#holes = [...this.#holes.filter(({ key }) => !listed.has(key)), ...holes];
+    return true;
+  }
+
+  /** The next slice to fetch, if a value is missing. */
+  slice(length: number): { readonly key: string; readonly slice: Slice } | undefined {
+    const [hole] = this.#holes;
+    return hole && { key: hole.key, slice: { print: hole.print, offset: hole.offset, length } };
+  }
+
+  /**
+   * Takes the versions of the reply to a slice.
+   * @returns `false` if the key has changed meanwhile, so that the pull must go on
+   */
+  fill(versions: readonly Version[]): boolean {
+    const [hole] = this.#holes;
+    assert(hole !== undefined, "a slice has arrived that was not asked for");
+    const { key } = hole;
+    const sent = versions.find(({ dot }) => dotsEqual(dot, hole.dot))?.value;
+    const bytes = (hole.bytes ??= new Uint8Array(hole.size));
+    // Older servers send the whole value.
+    const offset = sent?.bytes.length === hole.size ? 0 : hole.offset;
+    const fits =
+      sent !== undefined && sent.bytes.length > 0 && offset + sent.bytes.length <= hole.size;
+    if (fits) {
+      bytes.set(sent.bytes, offset);
+      hole.offset = offset + sent.bytes.length;
+      this.received += sent.bytes.length;
+      if (hole.offset < hole.size) return true;
+    }
+    this.#holes.shift();
+    const value = { tag: sent?.tag ?? 0, bytes };
+    const isWhole = fits && printOfValue(value) === hole.print;
+    const fill = (each: Copied): Copied[] =>
+      dotsEqual(each.dot, hole.dot) ? (isWhole ? [{ ...each, value }] : []) : [each];
+    this.rows.set(key, this.versions(key).flatMap(fill));
+    return isWhole;
+  }
+
+  /** The size of what the pull holds of a prefix, and the copy does not have. */
+  bytesOf(prefix: string): number {
+    let bytes = 0;
+    for (const [key, versions] of this.rows) {
+      const old = this.#source.state.row(key).versions;
+      for (const { value } of key.startsWith(prefix) ? versions : [])
+        if (!old.some((each) => each.value === value)) bytes += key.length + value.bytes.length;
+    }
+    return bytes;
+  }
+
+  /** The value of a stub, if the device has it, or has written it. */
+  #find(key: string, { size, print }: Stub): Value | undefined {
+    const { versions, changes, lost } = this.#source.state.row(key);
+    const all = [
+      ...this.versions(key),
+      ...versions,
+      ...changes,
+      ...lost.map((each) => each.version),
+    ];
+    return all.find(({ value }) => value?.bytes.length === size && printOfValue(value) === print)
+      ?.value;
+  }
+}

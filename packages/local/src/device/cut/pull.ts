@@ -1,0 +1,190 @@
+/**
+ * A pull from the device's cut to a newer one. It _follows_ the changes of the prefixes that the
+ * cut has, lists the others, and _compares_ everything if a change may have been missed. It
+ * continues after any error, at any server. Nothing is stored until it is complete.
+ *
+ * @see SPEC.md D-5, D-10
+ */
+import { formatDot, VersionVector } from "@vclock/clock";
+import type {
+  ChangesReply,
+  ChangesRequest,
+  ReadReply,
+  ReadRequest,
+  Receipt,
+} from "@vclock/protocol";
+import { hasKey, type Meta, sessionOf } from "../meta.js";
+import type { Source } from "../state.js";
+import { dotsOf } from "../view.js";
+import { Listing } from "./listing.js";
+import { Overlay } from "./overlay.js";
+
+const PAGE_KEYS = 5_000;
+
+export type PullRequest =
+  | Omit<ChangesRequest, "id" | "timeoutMs">
+  | Omit<ReadRequest, "id" | "timeoutMs">;
+
+export class Pull {
+  readonly overlay: Overlay;
+  readonly receipts: Map<string, Receipt> = new Map();
+  /** The keys that servers have reported as changed. */
+  readonly reported: Set<string> = new Set();
+  /** The boot ids of servers that the cut was not compared with before. */
+  readonly runs: Set<string> = new Set();
+  /** The clock of the new cut, once the pull is complete. */
+  since: VersionVector;
+  /** The receipts that the device had when the pull began, or moved. */
+  confirmed: VersionVector;
+  /** Whether it has gone to a server that lacks a part of its session. */
+  isMoved = false;
+  /** Whether servers may have forgotten deletes that it has not got. */
+  hasGap = false;
+  /** Whether all replies have named the parts of merged values. */
+  isExact = true;
+  /** Whether the receipt of the last push is missing, although the servers have its dot. */
+  lacksWitness = false;
+  readonly #from: Meta;
+  /** The prefixes that are complete up to `since`. */
+  #followed: readonly string[];
+  #listing: Listing | undefined;
+  #session: VersionVector;
+  /** The followed prefixes miss no delete up to here. */
+  #begun = VersionVector.empty;
+  /** Whether the followed prefixes are complete up to the session. */
+  #isLevel: boolean;
+  #mustCompare = false;
+
+  constructor(source: Source, prefixes: readonly string[]) {
+    const { meta } = source.state;
+    this.#from = meta;
+    this.overlay = new Overlay(source);
+    this.#followed = prefixes.filter((prefix) => meta.copied.includes(prefix));
+    this.#isLevel = this.#followed.length === 0;
+    this.since = meta.clock;
+    this.confirmed = meta.confirmed;
+    this.#session = sessionOf(meta);
+    const added = prefixes.filter((prefix) => !meta.copied.includes(prefix));
+    if (added.length === 0) return;
+    const hasData = [...this.overlay.within(added)].some(({ versions }) => versions.length > 0);
+    this.#listing = new Listing(added, hasData);
+  }
+
+  get prefixes(): readonly string[] {
+    return [...new Set([...this.#followed, ...(this.#listing?.prefixes ?? [])])];
+  }
+
+  get session(): VersionVector {
+    return this.#session;
+  }
+
+  get isComplete(): boolean {
+    return this.#isLevel && this.#listing === undefined && !this.overlay.hasHoles;
+  }
+
+  /** Whether another step has changed what this pull builds on. */
+  isStale({ node, cuts, writer }: Meta): boolean {
+    return node !== this.#from.node || cuts !== this.#from.cuts || writer !== this.#from.writer;
+  }
+
+  /** The new cut must cover a clock. */
+  require(clock: VersionVector): void {
+    this.#session = this.#session.merge(clock);
+    if (this.#followed.length > 0 && this.#listing === undefined) this.#isLevel = false;
+  }
+
+  /** Gives up all prefixes but these. No request may be in flight. */
+  narrow(prefixes: readonly string[]): void {
+    if (this.prefixes.every((prefix) => prefixes.includes(prefix))) return;
+    const isKept = (prefix: string): boolean => prefixes.includes(prefix);
+    this.#followed = this.#followed.filter(isKept);
+    if (this.#listing) this.#listing.prefixes = this.#listing.prefixes.filter(isKept);
+    if (this.#listing?.prefixes.length === 0) [this.#listing, this.#isLevel] = [undefined, false];
+    this.#isLevel ||= this.#followed.length === 0;
+    this.overlay.keep(this.prefixes);
+  }
+
+  /** Continues at a server with this clock, which lacks a part of the session. */
+  move(clock: VersionVector, { confirmed }: Meta): void {
+    [this.isMoved, this.#mustCompare] = [true, true];
+    this.#isLevel = this.#followed.length === 0;
+    this.#session = clock;
+    this.since = this.since.meet(clock);
+    this.#begun = this.#begun.meet(clock);
+    this.confirmed = confirmed;
+    this.#listing?.move(clock);
+    this.overlay.remove(this.prefixes, (each) => !dotsOf(each).every((dot) => clock.covers(dot)));
+    for (const [name, { dot }] of this.receipts) if (!clock.covers(dot)) this.receipts.delete(name);
+  }
+
+  /** @param wantsReceipts whether the reply must have all receipts of the device */
+  request(bytesMax: number, wantsReceipts: boolean): PullRequest {
+    const session = this.#session;
+    const missing = wantsReceipts ? undefined : this.overlay.slice(bytesMax);
+    if (missing !== undefined) return { type: "read", ...missing, consistency: "one", session };
+    const listing = this.#isLevel ? this.#listing : undefined;
+    const [prefix = "", ...prefixes] = listing?.prefixes ?? this.#followed;
+    const device = { writer: this.#from.writer, prefixes };
+    const common = { prefix, device, session, limit: PAGE_KEYS, unmerged: false, bytesMax };
+    const fields = listing?.fields ?? { since: this.since };
+    return {
+      type: "changes",
+      ...common,
+      ...fields,
+      waitMs: 0,
+      wantsReceipts: wantsReceipts || undefined,
+    };
+  }
+
+  /** Takes the reply to a request for a slice. */
+  fill({ versions, clock }: ReadReply): void {
+    if (this.overlay.fill(versions)) return;
+    // A later reply reports the change.
+    this.#session = this.#session.merge(clock);
+    this.#isLevel = this.#followed.length === 0;
+  }
+
+  /** @param run the boot id of the server, if it can compare digests */
+  take(reply: ChangesReply, run: string | undefined, nowMs: number): void {
+    const listing = this.#isLevel ? this.#listing : undefined;
+    if (run !== undefined && !this.#from.runs.includes(run) && !this.runs.has(run)) {
+      // While no server that the device knows was running, all disks may have been rolled back.
+      this.runs.add(run);
+      this.#mustCompare ||= this.#followed.length > 0 || listing?.begun !== undefined;
+    }
+    this.isExact &&= reply.timeMs !== undefined;
+    this.#session = this.#session.merge(reply.clock);
+    for (const receipt of reply.receipts ?? []) this.receipts.set(formatDot(receipt.dot), receipt);
+    if (listing === undefined) this.#follow(reply, nowMs);
+    else this.#list(listing, reply, nowMs);
+    if (!this.#mustCompare || !this.#isLevel || this.#listing !== undefined) return;
+    this.#mustCompare = false;
+    this.#listing = new Listing(this.#followed, true, this.since);
+  }
+
+  #follow(reply: ChangesReply, nowMs: number): void {
+    this.#checkFloor(reply, this.since.merge(this.#begun));
+    this.overlay.put(reply, nowMs);
+    for (const { key } of reply.changes) this.reported.add(key);
+    this.since = reply.next;
+    this.#isLevel = reply.next.dominates(this.#session);
+  }
+
+  #list(listing: Listing, reply: ChangesReply, nowMs: number): void {
+    // A digest hides deletes, so the changes that came meanwhile are followed afterwards.
+    if (!listing.compares)
+      this.#checkFloor(reply, listing.since.merge(listing.begun ?? reply.clock));
+    if (!listing.take(reply, this.overlay, nowMs)) return;
+    const { prefixes, compares, begun = reply.clock } = listing;
+    const isFirst = this.#followed.length === 0;
+    if (isFirst) this.since = compares ? begun : listing.since;
+    if (this.#followed.every((prefix) => hasKey(prefixes, prefix))) this.#begun = begun;
+    this.#followed = this.prefixes;
+    this.#listing = undefined;
+    this.#isLevel = isFirst && !compares && this.since.dominates(this.#session);
+  }
+
+  #checkFloor({ floor }: ChangesReply, known: VersionVector): void {
+    if (!known.dominates(floor)) [this.hasGap, this.#mustCompare] = [true, true];
+  }
+}

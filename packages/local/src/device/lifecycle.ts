@@ -1,0 +1,55 @@
+/** The steps that open, tidy and destroy a copy. @see SPEC.md D-7, D-14 */
+import { CausalContext } from "@vclock/clock";
+import { isOwn, lostOf } from "./cut/lost.js";
+import { failureOf } from "./failure.js";
+import { firstMeta } from "./meta.js";
+import { bytesOf, excessOf } from "./outbox/check.js";
+import { repair } from "./outbox/copies.js";
+import { reject } from "./outbox/outcome.js";
+import { type Draft, groupsOf, NO_ROW } from "./state.js";
+
+const DESTROYED_MAX = 8;
+
+/** Completes what release 403efd15 has stored, and rejects what it should not have accepted. */
+export function open(draft: Draft, valueBytesMax: number): void {
+  const changes = draft.list("changes");
+  const receipts = changes.flatMap(({ receipt }) => receipt ?? []);
+  const confirmed = CausalContext.of(draft.meta.confirmed, receipts).ceiling();
+  if (!confirmed.equals(draft.meta.confirmed)) draft.setMeta({ confirmed });
+  for (const group of groupsOf(changes)) {
+    const [first] = group;
+    if (first.amount !== undefined && first.id === undefined)
+      draft.setChange(first, { id: `${draft.meta.writer}.${first.serial}` });
+    const excess = excessOf(bytesOf(group), valueBytesMax);
+    if (excess !== undefined && first.receipt === undefined)
+      reject(draft, group, failureOf(excess));
+  }
+  repair(draft);
+}
+
+/** Forgets a rejected change, or a lost version. */
+export function discard(draft: Draft, serial: number): void {
+  const isOther = (each: { readonly serial: number }): boolean => each.serial !== serial;
+  for (const key of draft.editedKeys()) {
+    const { rejected, lost } = draft.row(key);
+    if (![...rejected, ...lost].every(isOther))
+      draft.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
+  }
+}
+
+/** How many changes and versions of the user exist only on this device. */
+export function countUnsaved(draft: Draft): number {
+  const lost = lostOf(draft).filter(({ version }) => isOwn(draft.meta, version));
+  return draft.list("changes").length + lost.length;
+}
+
+/**
+ * Leaves an empty copy, by which other tabs notice that theirs has ended.
+ * @param id random
+ */
+export function destroy(draft: Draft, id: string): void {
+  const { destroyed, node } = draft.meta;
+  for (const key of draft.keys()) draft.setRow(key, NO_ROW);
+  draft.meta = { ...firstMeta(id), destroyed: [...destroyed, node].slice(-DESTROYED_MAX) };
+  draft.purges = true;
+}

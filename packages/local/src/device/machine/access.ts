@@ -1,0 +1,123 @@
+/**
+ * Finds out which prefixes the user may follow. After a denial, it asks the servers about halves of
+ * the prefixes, until single ones are left.
+ *
+ * @see SPEC.md D-9
+ */
+import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
+import { activeOf, wantedOf } from "../meta.js";
+import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
+import type { Draft, Failure } from "../state.js";
+import type { Answer } from "./connection.js";
+import { Backoff, type Core } from "./core.js";
+import { type Line, type Request, SIGNED_OUT } from "./line.js";
+
+/** How often the device asks whether a denial is over. */
+const RETRY_MS = 600_000;
+
+export class Access {
+  readonly #core: Core;
+  readonly #line: Line;
+  readonly #backoff: Backoff;
+  /** Each has prefixes that are in doubt. */
+  #groups: (readonly string[])[] = [];
+  #isBusy = false;
+  #retryAtMs = -Infinity;
+  /** The token with which the denied prefixes were last tried. */
+  #token: string | undefined;
+  #needsSignIn = false;
+
+  constructor(core: Core, line: Line) {
+    this.#core = core;
+    this.#line = line;
+    this.#backoff = new Backoff(core);
+  }
+
+  get error(): Failure | undefined {
+    return this.#needsSignIn && this.#core.meta.refused.length > 0 ? SIGNED_OUT : undefined;
+  }
+
+  get isIdle(): boolean {
+    return this.#groups.length === 0 && !this.#isBusy;
+  }
+
+  /** Whether a pull would be denied again. */
+  get blocksPulls(): boolean {
+    if (this.#groups.length === 0) return false;
+    const active = activeOf(this.#core.meta);
+    return this.#groups.some((group) => group.some((prefix) => active.includes(prefix)));
+  }
+
+  /** A request for these prefixes was denied. The token may be out of date. */
+  suspect(prefixes: readonly string[]): void {
+    if (prefixes.length > 0) this.#groups.push(prefixes);
+    this.#line.askToken();
+  }
+
+  retry(): void {
+    this.#retryAtMs = -Infinity;
+    this.#backoff.reset();
+  }
+
+  advance(): void {
+    const connection = this.#line.ready;
+    if (connection === undefined || this.#isBusy) return;
+    const { meta, nowMs, wallMs } = this.#core;
+    const isDue = meta.refused.length > 0 && this.#core.isDue(this.#retryAtMs);
+    if (this.#groups.length === 0 && (isDue || connection.token !== this.#token)) {
+      [this.#retryAtMs, this.#token, this.#needsSignIn] = [
+        nowMs + RETRY_MS,
+        connection.token,
+        false,
+      ];
+      const denied = meta.refused.filter(({ state }) => state === "denied");
+      this.#groups = denied.map(({ prefix }) => [prefix]);
+      const due = meta.refused
+        .filter((each) => isWorthRetrying(each, wallMs))
+        .map(({ prefix }) => prefix);
+      if (due.length > 0) this.#core.store((draft) => allow(draft, due));
+    }
+    const [group] = this.#groups;
+    if (group === undefined || !this.#backoff.isOver) return;
+    this.#isBusy = true;
+    this.#line.ask<ChangesReply>(probe(meta.writer, group), {
+      replies: ["changesReply"],
+      done: (answer) => this.#answered(group, answer),
+    });
+  }
+
+  #answered(group: readonly string[], answer: Answer<ChangesReply>): void {
+    const isDenied = answer.type === "error" && answer.failure.detail === "no-permission";
+    if (answer.type === "reply") return this.#decide((draft) => allow(draft, group));
+    if (isDenied && group.length === 1) return this.#deny(group[0] as string, answer.failure);
+    this.#isBusy = false;
+    const half = Math.floor(group.length / 2);
+    if (isDenied) this.#groups.splice(0, 1, group.slice(0, half), group.slice(half));
+    else if (answer.type === "error") this.#backoff.fail();
+  }
+
+  #deny(prefix: string, failure: Failure): void {
+    const { wallMs, nowMs, meta } = this.#core;
+    this.#retryAtMs = nowMs + RETRY_MS;
+    this.#needsSignIn = this.#line.maySignIn && wantedOf(meta).includes(prefix);
+    if (this.#line.isSignedIn) this.#decide((draft) => revoke(draft, prefix, failure, wallMs));
+    else this.#decide((draft) => refuse(draft, { prefix, state: "denied", atMs: wallMs }));
+  }
+
+  #decide(step: (draft: Draft) => void): void {
+    this.#backoff.reset();
+    this.#core.store(step, () => {
+      this.#isBusy = false;
+      if (this.#core.storeError === undefined) this.#groups.shift();
+    });
+  }
+}
+
+/** Asks for no changes. The reply has the server's clock. */
+export function probe(
+  writer: string,
+  [prefix = "", ...prefixes]: readonly string[],
+): Request<ChangesRequest> {
+  const nothing = { since: undefined, session: undefined, limit: 1, waitMs: 0, unmerged: false };
+  return { type: "changes", prefix, device: { writer, prefixes }, ...nothing };
+}

@@ -1,0 +1,109 @@
+/** The requests in flight on one open connection. They time out on silence. @see SPEC.md D-15 */
+import { type ClientReply, decodeClientReply, type ServerHello } from "@vclock/protocol";
+import { decodePiece, DEVICES, type PieceReply, supports } from "@vclock/protocol/internal";
+import { errorOfReply } from "@vclock/sdk/internal";
+import { failureOf } from "../failure.js";
+import { ANONYMOUS, subjectOf } from "../owner.js";
+import type { Owner } from "../meta.js";
+import type { Failure } from "../state.js";
+import type { Core } from "./core.js";
+import type { Pace } from "./pace.js";
+
+export type Reply = ClientReply | PieceReply;
+
+/** `cut`: the connection has ended, so the request can be made again at once. */
+export type Answer<R extends Reply> =
+  | { readonly type: "reply"; readonly reply: R; readonly tookMs: number }
+  | { readonly type: "error"; readonly failure: Failure }
+  | { readonly type: "cut" };
+
+export interface Asked<R extends Reply = Reply> {
+  /** The types of the replies that fit, beside an error. */
+  readonly replies: readonly R["type"][];
+  /** How much longer than the timeout the server may be silent. */
+  readonly waitMs?: number | undefined;
+  /** Learns from the size of the request or its reply. */
+  readonly pace?: Pace | undefined;
+  done(answer: Answer<R>): void;
+}
+
+export class Connection {
+  /** Whether the server has digests, pieces and many prefixes. */
+  readonly hasDevices: boolean;
+  readonly user: Owner;
+  readonly isSignedIn: boolean;
+  /** Into how many parts the servers divide the keys; 1 in a cluster. */
+  readonly parts: number;
+  /** Whether a request has succeeded. */
+  isUseful = false;
+  readonly #core: Core;
+  readonly #asked = new Map<number, Asked & { readonly atMs: number; readonly bytes: number }>();
+  #heardAtMs: number;
+
+  constructor(
+    core: Core,
+    readonly hello: ServerHello,
+    readonly token: string | undefined,
+  ) {
+    this.#core = core;
+    this.#heardAtMs = core.nowMs;
+    this.hasDevices = supports(hello.capabilities, DEVICES);
+    this.user = { subject: subjectOf(token), user: hello.user };
+    this.isSignedIn = hello.user === undefined ? token !== undefined : hello.user !== ANONYMOUS;
+    this.parts = hello.parts?.count ?? 1;
+  }
+
+  /** Since when a reply is owed, and nothing has arrived; infinite if none is owed. */
+  get silentSinceMs(): number {
+    const owed = Array.from(this.#asked.values(), ({ atMs, waitMs = 0 }) => atMs + waitMs);
+    return Math.max(this.#heardAtMs, Math.min(...owed));
+  }
+
+  send<R extends Reply>(id: number, frame: Uint8Array, asked: Asked<R>): void {
+    this.#asked.set(id, { ...(asked as Asked), atMs: this.#core.nowMs, bytes: frame.length });
+    this.#core.effects.push({ type: "send", frame });
+  }
+
+  heard(): void {
+    this.#heardAtMs = this.#core.nowMs;
+  }
+
+  /** @returns why the connection must end, if it must */
+  receive(body: Uint8Array): Failure | undefined {
+    const broken = {
+      code: "VC_PROTOCOL_VIOLATION",
+      message: `${this.hello.name} broke the protocol`,
+    };
+    const reply = decode(body);
+    if (reply === undefined) return broken;
+    const failure = reply.type === "errorReply" ? failureOf(errorOfReply(reply, false)) : undefined;
+    if (failure?.code === "VC_STOPPED") return failure;
+    const asked = this.#asked.get(reply.id);
+    if (asked === undefined || !(failure ?? asked.replies.includes(reply.type))) return broken;
+    this.#asked.delete(reply.id);
+    const tookMs = this.#core.nowMs - asked.atMs;
+    if (failure === undefined) {
+      this.isUseful = true;
+      asked.pace?.carried(Math.max(asked.bytes, body.length), tookMs);
+    }
+    asked.done(failure ? { type: "error", failure } : { type: "reply", reply, tookMs });
+    return undefined;
+  }
+
+  /** @param isFault whether the link has failed, perhaps because a message was too long for it */
+  end(isFault: boolean): void {
+    for (const asked of this.#asked.values()) {
+      if (isFault) asked.pace?.shrink();
+      asked.done({ type: "cut" });
+    }
+    this.#asked.clear();
+  }
+}
+
+function decode(body: Uint8Array): Reply | undefined {
+  try {
+    return decodePiece("pieceReply", body) ?? decodeClientReply(body);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,100 @@
+/** What all parts of the machine share: the state, the time, and the effects of this step. */
+import type { Meta } from "../meta.js";
+import type { Draft, Failure, Source, State } from "../state.js";
+import type { Effect, MachineConfig, Outcome } from "./io.js";
+
+const BACKOFF_MS = { first: 100, max: 10_000 };
+
+export class Core implements Source {
+  nowMs = 0;
+  wallMs = 0;
+  effects: Effect[] = [];
+  wakeAtMs: number = Infinity;
+  /** Why the last step could not be stored. */
+  storeError: Failure | undefined;
+  /** The last serial of the changes that a copy of the storage may have sent. */
+  inherited: number;
+  readonly #source: Source;
+  readonly #storing = new Map<number, (outcome: Outcome<never>) => void>();
+  readonly #storeBackoff: Backoff = new Backoff(this);
+  #lastId = 0;
+
+  constructor(
+    readonly config: MachineConfig,
+    source: Source,
+  ) {
+    this.#source = source;
+    this.inherited = config.inherited;
+  }
+
+  get state(): State {
+    return this.#source.state;
+  }
+
+  get meta(): Meta {
+    return this.state.meta;
+  }
+
+  /** Whether the storage is worth trying. */
+  get mayStore(): boolean {
+    return this.#storeBackoff.isOver;
+  }
+
+  nextId(): number {
+    return ++this.#lastId;
+  }
+
+  randomId(): string {
+    const digits = Array.from({ length: 20 }, () => Math.floor(32 * this.config.random()));
+    return digits.map((digit) => digit.toString(32)).join("");
+  }
+
+  /** Whether a time has come. If not, the machine is woken then. */
+  isDue(atMs: number): boolean {
+    if (atMs > this.nowMs) this.wakeAtMs = Math.min(this.wakeAtMs, atMs);
+    return atMs <= this.nowMs;
+  }
+
+  /** @param done gets `undefined` if the step could not be stored */
+  store<R>(step: (draft: Draft) => R, done?: (result: R | undefined) => void): void {
+    const id = this.nextId();
+    this.#storing.set(id, ({ result }) => done?.(result));
+    this.effects.push({ type: "store", id, step });
+  }
+
+  stored(id: number, outcome: Outcome<unknown>): void {
+    this.storeError = outcome.failure;
+    if (outcome.failure === undefined) this.#storeBackoff.reset();
+    else this.#storeBackoff.fail();
+    this.#storing.get(id)?.(outcome as Outcome<never>);
+    this.#storing.delete(id);
+  }
+}
+
+/** The pause after failures, which doubles with each. */
+export class Backoff {
+  readonly #core: Core;
+  #failures = 0;
+  #untilMs = -Infinity;
+
+  constructor(core: Core) {
+    this.#core = core;
+  }
+
+  get isOver(): boolean {
+    return this.#core.isDue(this.#untilMs);
+  }
+
+  /** @param round after so many failures, the pause doubles */
+  fail(round: number = 1): void {
+    const { nowMs, config } = this.#core;
+    const { first, max } = BACKOFF_MS;
+    const pauseMs = Math.min(first * 2 ** Math.floor(this.#failures++ / round), max / round);
+    // Devices that lost their server together should not return together.
+    this.#untilMs = nowMs + pauseMs * (0.5 + config.random() / 2);
+  }
+
+  reset(): void {
+    [this.#failures, this.#untilMs] = [0, -Infinity];
+  }
+}

@@ -1,0 +1,95 @@
+/** What the machine that syncs a device takes, and what it asks its caller to do. */
+import type { ServerHello } from "@vclock/protocol";
+import type { Draft, Failure } from "../state.js";
+
+export interface MachineConfig {
+  /** How many addresses the device has. */
+  readonly servers: number;
+  /** How long a server may be silent. */
+  readonly timeoutMs: number;
+  readonly valueBytesMax: number;
+  /** The most that one pull may hold. */
+  readonly pullBytesMax: number;
+  /** Whether the app can return another token later. */
+  readonly canSignIn: boolean;
+  /** Whether to send lost versions again at once. */
+  readonly resends: boolean;
+  /** The last serial that the storage had when the copy was opened. */
+  readonly inherited: number;
+  /** Whether the copy has just been opened, so that later changes are those of the first token. */
+  readonly isJustOpened: boolean;
+  /** From 0 to 1. */
+  readonly random: () => number;
+}
+
+export interface Now {
+  /** Never goes back. */
+  readonly nowMs: number;
+  /** The device's clock, which can jump. */
+  readonly wallMs: number;
+}
+
+/** The inputs about a connection end with the effect `close`, or with the next `dial`. */
+export type Input =
+  /** The time has come, or the state has changed. */
+  | { readonly type: "tick" }
+  /** The network may be back, or the user may have signed in. */
+  | { readonly type: "retry" }
+  /** The state was replaced by one that may be older. */
+  | { readonly type: "rewound" }
+  | TokenInput
+  | { readonly type: "opened"; readonly hello: ServerHello }
+  /** Bytes have arrived. `bodies` are those of the frames that they complete. */
+  | { readonly type: "received"; readonly bodies: readonly Uint8Array[] }
+  /** The connection has failed or ended, or the device is offline. */
+  | { readonly type: "closed"; readonly failure: Failure }
+  | { readonly type: "stored"; readonly id: number; readonly outcome: Outcome<unknown> }
+  /** The app waits until these prefixes are current, and nothing is pending. */
+  | { readonly type: "wait"; readonly id: number; readonly prefixes: readonly string[] }
+  | { readonly type: "cancel"; readonly id: number };
+
+export interface TokenInput {
+  readonly type: "token";
+  readonly token?: string | undefined;
+  /** When to ask for the next one. */
+  readonly renewMs?: number | undefined;
+  readonly failure?: Failure | undefined;
+}
+
+export type Outcome<R> =
+  | { readonly result: R; readonly failure?: undefined }
+  | { readonly result?: undefined; readonly failure: Failure };
+
+/** The caller carries them out in order. */
+export type Effect =
+  /** Calls the app's token function. The input `token` must follow. */
+  | { readonly type: "askToken" }
+  /** The input `opened` or `closed` must follow. */
+  | { readonly type: "dial"; readonly server: number; readonly token: string | undefined }
+  | { readonly type: "send"; readonly frame: Uint8Array }
+  | { readonly type: "close" }
+  /** Runs a step, after those before it. The input `stored` must follow. */
+  | { readonly type: "store"; readonly id: number; readonly step: (draft: Draft) => unknown }
+  /** Ends a `wait`. */
+  | { readonly type: "synced"; readonly id: number; readonly failure: Failure | undefined };
+
+/** How much of a long download has arrived. */
+export interface Progress {
+  readonly keys: number;
+  readonly bytes: number;
+}
+
+/** How the sync is doing. */
+export interface Link {
+  /** Whether the last pull succeeded, and its connection has not failed since. */
+  readonly online: boolean;
+  readonly error: Failure | undefined;
+  readonly progress: Progress | undefined;
+}
+
+export interface Effects {
+  readonly effects: readonly Effect[];
+  /** When the machine needs a `tick`, by `nowMs`. */
+  readonly wakeAtMs: number;
+  readonly link: Link;
+}

@@ -1,0 +1,229 @@
+/**
+ * Keeps one connection open: gets the token, tries the servers in turn, and makes sure that the
+ * user is the one whose changes are pending.
+ *
+ * @see SPEC.md D-12, D-15
+ */
+import { type ClientRequest, encodeClientRequest, type ServerHello } from "@vclock/protocol";
+import { supports } from "@vclock/protocol/internal";
+import { admitted, mayActFor, signIn, subjectOf, turnedAway } from "../owner.js";
+import type { Failure } from "../state.js";
+import { type Asked, Connection, type Reply } from "./connection.js";
+import { Backoff, type Core } from "./core.js";
+import type { TokenInput } from "./io.js";
+
+/** How much longer than its timeout a server may take to report one. */
+const SLACK_MS = 1_000;
+/** On a very slow link, even one message can outlast the timeout. So that grows, by this factor. */
+const PATIENCE_MAX = 8;
+
+/** Another server may do better. Behind a load balancer, that takes a new connection. */
+const UNFIT = new Set(["VC_UNAVAILABLE", "VC_CATCHING_UP", "VC_STORE_FULL", "VC_STORE_FAILED"]);
+
+export const SIGNED_OUT: Failure = {
+  code: "VC_NOT_ALLOWED",
+  detail: "not-signed-in",
+  message: "The user must sign in",
+};
+
+const OTHER_USER: Failure = {
+  code: "VC_NOT_ALLOWED",
+  detail: "other-user",
+  message: "This copy has pending changes of another user",
+};
+
+export type Request<R = ClientRequest> = R extends unknown ? Omit<R, "id" | "timeoutMs"> : never;
+
+export class Line {
+  /** Why there is no connection. */
+  error: Failure | undefined;
+  /** How often a connection has failed. */
+  faults = 0;
+  /** The latest answer of the token function. */
+  token: TokenInput | undefined;
+  readonly #core: Core;
+  readonly #backoff: Backoff;
+  #connection: Connection | undefined;
+  #server = 0;
+  #dialling: TokenInput | undefined;
+  #isAsking = false;
+  /** Whether the token was asked for again while an earlier call was running. */
+  #asksAgain = false;
+  /** Steps that change the owner. */
+  #storing = 0;
+  #renewAtMs = Infinity;
+  #patience = 1;
+
+  constructor(core: Core) {
+    this.#core = core;
+    this.#backoff = new Backoff(core);
+  }
+
+  /** The connection, if requests may be made now. */
+  get ready(): Connection | undefined {
+    const isBusy = this.#isAsking || this.#storing > 0 || !this.#core.mayStore;
+    return isBusy ? undefined : this.#connection;
+  }
+
+  /** Whether a denial means that the user lacks the permission, and not just a token. */
+  get isSignedIn(): boolean {
+    return this.#connection?.isSignedIn === true && this.token?.failure === undefined;
+  }
+
+  /** Whether the servers have users, and the app may have signed one in since. */
+  get maySignIn(): boolean {
+    const { hasDevices = false, hello } = this.#connection ?? {};
+    const hasUsers = hello?.user !== undefined || !hasDevices;
+    return this.#core.config.canSignIn && hasUsers && !this.isSignedIn;
+  }
+
+  advance(): void {
+    const core = this.#core;
+    const connection = this.#connection;
+    if (connection === undefined) {
+      if (!this.#isAsking && !this.#dialling && this.#backoff.isOver) this.askToken();
+      return;
+    }
+    const patienceMs = this.#patience * core.config.timeoutMs + SLACK_MS;
+    if (core.isDue(connection.silentSinceMs + patienceMs)) {
+      this.#patience = Math.min(2 * this.#patience, PATIENCE_MAX);
+      const message = `${connection.hello.name} was silent for ${patienceMs} ms`;
+      this.#fail({ code: "VC_TIMEOUT", message });
+    } else if (core.isDue(this.#renewAtMs)) this.askToken();
+    else if (this.ready !== undefined) this.#checkOwner(connection);
+    // The pause has begun.
+    if (this.#connection === undefined) this.advance();
+  }
+
+  /** Calls the token function. A new token gets a new connection. */
+  askToken(): void {
+    this.#renewAtMs = Infinity;
+    if (this.#isAsking) this.#asksAgain = true;
+    else this.#core.effects.push({ type: "askToken" });
+    this.#isAsking = true;
+  }
+
+  retry(): void {
+    this.#backoff.reset();
+    if (this.#connection === undefined ? this.#dialling || this.#isAsking : this.maySignIn)
+      this.askToken();
+  }
+
+  tookToken(input: TokenInput): void {
+    const { config, nowMs, meta } = this.#core;
+    const { token, failure, renewMs = Infinity } = input;
+    const subject = subjectOf(token);
+    const serial = this.token === undefined && config.isJustOpened ? config.inherited : Infinity;
+    if (subject !== undefined && subject !== meta.owner.subject)
+      this.#store((draft) => signIn(draft, subject, serial));
+    [this.token, this.#isAsking] = [input, false];
+    const used = this.#connection ?? this.#dialling;
+    // While the function fails, the token in use may still be valid.
+    this.#renewAtMs = nowMs + (failure === undefined ? renewMs : config.timeoutMs);
+    if (used === undefined || (failure === undefined && token !== used.token)) this.#dial(input);
+    if (!this.#asksAgain) return;
+    this.#asksAgain = false;
+    this.askToken();
+  }
+
+  opened(hello: ServerHello): void {
+    const { token, failure } = this.#dialling ?? {};
+    this.#dialling = undefined;
+    const message = `${hello.name} runs an earlier release, without devices`;
+    // A token function also fails offline. So its error counts only if a server answers.
+    if (failure !== undefined) this.#fail(failure);
+    else if (!supports(hello.capabilities, "receipts"))
+      this.#fail({ code: "VC_OUTDATED_SERVER", message });
+    else this.#connection = new Connection(this.#core, hello, token);
+  }
+
+  received(bodies: readonly Uint8Array[]): void {
+    const connection = this.#connection;
+    connection?.heard();
+    for (const body of bodies) {
+      const failure = this.#connection === connection ? connection?.receive(body) : undefined;
+      if (failure !== undefined) this.#fail(failure);
+    }
+  }
+
+  closed(failure: Failure): void {
+    const dialled = this.#dialling;
+    const subject = subjectOf(dialled?.token);
+    const isRefused = failure.code === "VC_NOT_ALLOWED";
+    if (isRefused && subject !== undefined) this.#store((draft) => turnedAway(draft, subject));
+    // The link may have failed, and not the server. An upload continues only at the same one.
+    const stays = this.#connection?.isUseful === true;
+    this.#fail(isRefused ? (dialled?.failure ?? failure) : failure, stays);
+  }
+
+  /** Sends a request. The line must be ready. */
+  ask<R extends Reply>(
+    request: Request,
+    asked: Asked<R>,
+    timeoutMs: number = this.#core.config.timeoutMs,
+  ): void {
+    const id = this.#core.nextId();
+    const whole = { ...request, id, timeoutMs: timeoutMs + (asked.waitMs ?? 0) } as ClientRequest;
+    this.send(id, encodeClientRequest(whole), asked);
+  }
+
+  send<R extends Reply>(id: number, frame: Uint8Array, asked: Asked<R>): void {
+    this.#connection?.send<R>(id, frame, {
+      ...asked,
+      done: (answer) => {
+        if (answer.type === "reply") this.#backoff.reset();
+        if (answer.type === "reply" && answer.tookMs < this.#core.config.timeoutMs / 2)
+          this.#patience = 1;
+        asked.done(answer);
+        if (answer.type === "error" && UNFIT.has(answer.failure.code)) this.leave();
+      },
+    });
+  }
+
+  /** Goes on to the next server. */
+  leave(): void {
+    this.#server = (this.#server + 1) % this.#core.config.servers;
+    this.#close(false);
+  }
+
+  #checkOwner(connection: Connection): void {
+    const { meta, state } = this.#core;
+    const { user, isSignedIn } = connection;
+    const mayAct = mayActFor(meta.owner, user);
+    const isKnown = user.subject === meta.owner.subject && user.user === meta.owner.user;
+    if (!mayAct && state.pendingCount > 0) return this.#fail(isSignedIn ? OTHER_USER : SIGNED_OUT);
+    this.error = undefined;
+    if (isSignedIn && !isKnown) this.#store((draft) => admitted(draft, user));
+  }
+
+  #store(step: Parameters<Core["store"]>[0]): void {
+    this.#storing++;
+    this.#core.store(step, () => this.#storing--);
+  }
+
+  #dial(input: TokenInput): void {
+    this.#close(false);
+    const { token, failure } = input;
+    if (failure !== undefined && failure.code !== "VC_NOT_ALLOWED") return this.#fail(failure);
+    this.#dialling = input;
+    this.#core.effects.push({ type: "dial", server: this.#server, token });
+  }
+
+  #fail(failure: Failure, stays = false): void {
+    const { servers } = this.#core.config;
+    // One server that is down must not hide that the others refuse the user.
+    const keeps = this.error?.code === "VC_NOT_ALLOWED" && failure.code === "VC_CONNECT_FAILED";
+    if (!keeps) this.error = failure;
+    this.faults++;
+    if (!stays) this.#server = (this.#server + 1) % servers;
+    this.#backoff.fail(servers);
+    this.#close(true);
+  }
+
+  #close(isFault: boolean): void {
+    const connection = this.#connection;
+    [this.#connection, this.#dialling] = [undefined, undefined];
+    this.#core.effects.push({ type: "close" });
+    connection?.end(isFault);
+  }
+}

@@ -1,0 +1,29 @@
+/**
+ * Fits the size of messages to the link, so that little is lost when it breaks.
+ * @see SPEC.md D-15
+ */
+
+const BYTES = { first: 64 * 1024, min: 2 * 1024 };
+/** A message should take between these. */
+const TOOK_MS = { short: 1_000, long: 3_000 };
+
+export class Pace {
+  /** The size of the next message. */
+  bytes: number = BYTES.first;
+  readonly #bytesMax: number;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
+  }
+
+  carried(bytes: number, tookMs: number): void {
+    // The time of a short message says little about the link.
+    if (2 * bytes < this.bytes) return;
+    if (tookMs > TOOK_MS.long) this.shrink();
+    else if (tookMs < TOOK_MS.short) this.bytes = Math.min(2 * this.bytes, this.#bytesMax);
+  }
+
+  shrink(): void {
+    this.bytes = Math.max(this.bytes / 2, BYTES.min);
+  }
+}

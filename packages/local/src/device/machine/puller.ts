@@ -1,0 +1,373 @@
+/**
+ * Keeps the cut current: runs one pull after the other, and decides what to do about a server that
+ * lacks a part of it.
+ *
+ * @see SPEC.md D-5, D-10
+ */
+import { VersionVector } from "@vclock/clock";
+import type { ChangesReply, ReadReply } from "@vclock/protocol";
+import { FEW_PREFIXES_MAX, prefixesOf } from "@vclock/protocol/internal";
+import { install } from "../cut/install.js";
+import { Pull, type PullRequest } from "../cut/pull.js";
+import { activeOf, hasKey, sessionOf, timeOf, type Witness } from "../meta.js";
+import { refuse } from "../prefixes.js";
+import type { Failure } from "../state.js";
+import { correctTime, offsetAfter, type Reading } from "../time.js";
+import type { Access } from "./access.js";
+import type { Answer, Connection } from "./connection.js";
+import { Backoff, type Core } from "./core.js";
+import type { Progress } from "./io.js";
+import type { Line } from "./line.js";
+import { Pace } from "./pace.js";
+import { isOtherCluster, type Survey, survey } from "./survey.js";
+
+/** How long a server may wait for a change. This is the heartbeat of an idle device. */
+const WAIT_MS = 24_000;
+/** How long a new server may take to catch up with the session. */
+const CATCH_UP_MS = 2_500;
+/** For so many timeouts, the device looks for a server that has its cut. */
+const SEARCH_TIMEOUTS = 2;
+/** For so many timeouts, it takes servers that have nothing of its cut for another cluster's. */
+const VISIT_TIMEOUTS = 20;
+/** A visit has ended if the device has not met these servers for so long. */
+const VISIT_GAP_MS = 60_000;
+/** Servers keep a receipt for 90 days. */
+const WITNESS_MS = 80 * 86_400_000;
+const PAGE_BYTES_MAX = 1024 * 1024;
+
+const BEHIND: Failure = {
+  code: "VC_BEHIND",
+  message: "The servers lack updates that this device has",
+};
+
+const OTHER_CLUSTER: Failure = {
+  code: "VC_WRONG_CLUSTER",
+  detail: "other-cluster",
+  message: "The servers have none of this copy's data. They may be of another cluster",
+};
+
+/** A request in flight, and what was true when it left. */
+interface Sent {
+  readonly pull: Pull;
+  readonly request: PullRequest;
+  readonly connection: Connection;
+  readonly ticket: number;
+  readonly witness: Witness | undefined;
+}
+
+export class Puller {
+  error: Failure | undefined;
+  /** The last tickets of {@link want} whose receipts have arrived, and whose cut is installed. */
+  answered = 0;
+  installed = 0;
+  readonly #core: Core;
+  readonly #line: Line;
+  readonly #access: Access;
+  readonly #backoff: Backoff;
+  readonly #pace = new Pace(PAGE_BYTES_MAX);
+  #pull: Pull | undefined;
+  #isBusy = false;
+  /** The request that waits for a change. */
+  #watch: Sent | undefined;
+  /** The connection on which the device has got all its receipts, and on which it has tried to. */
+  #greeted: Connection | undefined;
+  #tried: Connection | undefined;
+  #ticket = 0;
+  #wanted = VersionVector.empty;
+  /** Why the server may lack a part of the session. */
+  #doubt: "behind" | "lost" | undefined;
+  /** Whether no server can have what the pull's server lacks. */
+  #isFinal = false;
+  #unfitSinceMs = Infinity;
+  /** From when to when the device has met servers that have nothing of its cut. */
+  #visit: { readonly sinceMs: number; readonly untilMs: number } | undefined;
+  /** The line's faults at the last install. */
+  #onlineAt: number | undefined;
+  #reading: Reading | undefined;
+  /** The pull's size is checked when it has received so much. */
+  #checkAtBytes = 0;
+
+  constructor(core: Core, line: Line, access: Access) {
+    this.#core = core;
+    this.#line = line;
+    this.#access = access;
+    this.#backoff = new Backoff(core);
+  }
+
+  get isOnline(): boolean {
+    return this.#onlineAt === this.#line.faults;
+  }
+
+  get progress(): Progress | undefined {
+    const { overlay, isComplete } = this.#pull ?? {};
+    return overlay?.received && !isComplete
+      ? { keys: overlay.rows.size, bytes: overlay.received }
+      : undefined;
+  }
+
+  /** Whether the pull has found that the device or the servers went back in time. */
+  get isSuspect(): boolean {
+    const { meta } = this.#core;
+    const pull = this.#pull;
+    if (pull === undefined) return false;
+    const isBehind = pull.isMoved && !pull.session.dominates(sessionOf(meta));
+    return (
+      isBehind ||
+      pull.lacksWitness ||
+      [...pull.receipts.values()].some(({ number }) => number > meta.push)
+    );
+  }
+
+  /** Whether the dots in the contexts of the outbox mean the same to this server. */
+  allowsPush(connection: Connection): boolean {
+    const { copied, runs } = this.#core.meta;
+    if (this.#doubt !== undefined || this.isSuspect) return false;
+    const isCompared = !connection.hasDevices || runs.includes(connection.hello.run);
+    return copied.length === 0 || (isCompared && this.#tried === connection);
+  }
+
+  /** The prefixes that the device pulls over a connection. */
+  prefixesAt({ hasDevices }: Connection): readonly string[] {
+    return activeOf(this.#core.meta).slice(0, hasDevices ? undefined : FEW_PREFIXES_MAX + 1);
+  }
+
+  /** Asks for a cut that covers a clock, with all receipts. @returns a ticket */
+  want(clock: VersionVector): number {
+    this.#wanted = this.#wanted.merge(clock);
+    return ++this.#ticket;
+  }
+
+  /** A request has failed, because the server lacks a part of the session. */
+  doubt({ code }: Failure): void {
+    this.#doubt = code === "VC_LOST" ? "lost" : (this.#doubt ?? "behind");
+  }
+
+  retry(): void {
+    this.#backoff.reset();
+  }
+
+  /** Gives up the pull. The next one asks for all receipts again. */
+  discard(): void {
+    [this.#pull, this.#greeted, this.#tried] = [undefined, undefined, undefined];
+    [this.answered, this.#isFinal] = [this.installed, false];
+  }
+
+  advance(): void {
+    const connection = this.#line.ready;
+    if (connection === undefined || this.#isBusy || this.#access.blocksPulls) return;
+    const { meta } = this.#core;
+    const prefixes = this.prefixesAt(connection);
+    this.#pull?.narrow(prefixes);
+    if (this.#pull?.isStale(meta) || this.#pull?.prefixes.length === 0) this.discard();
+    if (prefixes.length === 0) {
+      [this.#onlineAt, this.#doubt, this.error] = [this.#line.faults, undefined, undefined];
+      return;
+    }
+    if (!this.#backoff.isOver) return;
+    const greets = this.#greeted !== connection || this.answered < this.#ticket;
+    const isCopied = (prefix: string): boolean => meta.copied.includes(prefix);
+    const isCurrent = prefixes.every(isCopied) && meta.clock.dominates(meta.confirmed);
+    if (this.#pull === undefined && isCurrent && !greets && this.#doubt === undefined) {
+      if (this.#watch?.pull.prefixes.join() !== prefixes.join()) this.#wait(connection, prefixes);
+      return;
+    }
+    // Pushes wait for the comparison at a new server, so that must not wait for a new prefix.
+    const isFirst = greets && prefixes.some(isCopied);
+    const pull = (this.#pull ??= this.#begin(isFirst ? prefixes.filter(isCopied) : prefixes));
+    this.#isBusy = true;
+    if (this.#doubt !== undefined)
+      return survey(this.#core, this.#line, (result) => this.#surveyed(pull, connection, result));
+    if (greets) pull.require(this.#wanted);
+    if (pull.isComplete) this.#install(pull, connection);
+    else this.#ask(this.#sent(pull, connection, pull.request(this.#pace.bytes, greets)));
+  }
+
+  #begin(prefixes: readonly string[]): Pull {
+    this.#checkAtBytes = this.#core.config.pullBytesMax;
+    return new Pull(this.#core, prefixes);
+  }
+
+  #sent(pull: Pull, connection: Connection, request: PullRequest): Sent {
+    return { pull, request, connection, ticket: this.#ticket, witness: this.#core.meta.witness };
+  }
+
+  #ask(sent: Sent): void {
+    const { request } = sent;
+    const { timeoutMs } = this.#core.config;
+    const isNew = this.#greeted !== sent.connection;
+    const done = (answer: Answer<ChangesReply | ReadReply>): void => {
+      this.#isBusy = false;
+      this.#take(sent, answer);
+    };
+    const replies = [request.type === "read" ? "readReply" : "changesReply"] as const;
+    this.#line.ask(
+      request,
+      { replies, pace: this.#pace, done },
+      isNew ? Math.min(timeoutMs, CATCH_UP_MS) : timeoutMs,
+    );
+  }
+
+  /** The wait goes on beside other pulls. Its reply counts only if none has begun since. */
+  #wait(connection: Connection, prefixes: readonly string[]): void {
+    const pull = this.#begin(prefixes);
+    const request = { ...pull.request(this.#pace.bytes, false), waitMs: WAIT_MS };
+    const sent = (this.#watch = this.#sent(pull, connection, request));
+    this.#line.ask<ChangesReply>(request, {
+      replies: ["changesReply"],
+      waitMs: WAIT_MS,
+      done: (answer) => {
+        if (this.#watch === sent) this.#watch = undefined;
+        if (answer.type === "cut" || this.#isBusy || this.#pull || pull.isStale(this.#core.meta))
+          return;
+        this.#pull = pull;
+        this.#take(sent, answer);
+        if (this.#line.maySignIn) this.#line.askToken();
+      },
+    });
+  }
+
+  #take(sent: Sent, answer: Answer<ChangesReply | ReadReply>): void {
+    const { pull, request, connection } = sent;
+    if (answer.type === "cut" || pull !== this.#pull) return;
+    this.#tried = connection;
+    if (answer.type === "error") return this.#failed(pull, answer.failure);
+    const { reply, tookMs } = answer;
+    if (this.#unfitSinceMs === Infinity) {
+      this.error = undefined;
+      this.#backoff.reset();
+    }
+    if (reply.type === "readReply") pull.fill(reply);
+    else
+      pull.take(
+        reply,
+        connection.hasDevices ? connection.hello.run : undefined,
+        this.#timeOf(reply, tookMs),
+      );
+    if (request.type === "changes" && reply.type === "changesReply" && request.wantsReceipts) {
+      [this.#greeted, this.answered] = [connection, sent.ticket];
+      pull.lacksWitness ||= this.#lacksWitness(
+        sent,
+        prefixesOf({ ...request, id: 0, timeoutMs: 0 }),
+        reply,
+      );
+    }
+    if (pull.overlay.received > this.#checkAtBytes) this.#checkSize(pull);
+  }
+
+  /** Corrects the device's clock by a reply. @returns the servers' time */
+  #timeOf({ timeMs }: ChangesReply, tookMs: number): number {
+    const { meta, wallMs } = this.#core;
+    const reading = (this.#reading = timeMs === undefined ? undefined : { timeMs, wallMs, tookMs });
+    if (reading === undefined) return timeOf(meta, wallMs);
+    const offsetMs = offsetAfter(meta, reading);
+    if (offsetMs !== meta.time?.offsetMs) this.#core.store((draft) => correctTime(draft, reading));
+    return wallMs + offsetMs;
+  }
+
+  #lacksWitness(
+    { witness, connection }: Sent,
+    prefixes: readonly string[],
+    reply: ChangesReply,
+  ): boolean {
+    const { timeMs, clock, receipts = [] } = reply;
+    if (witness === undefined || timeMs === undefined || timeMs > witness.atMs + WITNESS_MS)
+      return false;
+    const isVisible = witness.user === connection.hello.user && hasKey(prefixes, witness.key);
+    return (
+      isVisible &&
+      clock.covers(witness.dot) &&
+      receipts.every(({ number }) => number < witness.number)
+    );
+  }
+
+  /** Sets the largest prefix aside if the pull holds too much. */
+  #checkSize({ overlay, prefixes }: Pull): void {
+    const { config, wallMs } = this.#core;
+    const sizes = prefixes.map((prefix) => overlay.bytesOf(prefix));
+    this.#checkAtBytes = overlay.received + config.pullBytesMax / 16;
+    if (sizes.reduce((sum, size) => sum + size, 0) <= config.pullBytesMax) return;
+    const prefix = prefixes[sizes.indexOf(Math.max(...sizes))] as string;
+    this.#isBusy = true;
+    this.#core.store(
+      (draft) => refuse(draft, { prefix, state: "too-large", atMs: wallMs }),
+      () => (this.#isBusy = false),
+    );
+  }
+
+  #failed(pull: Pull, failure: Failure): void {
+    this.#backoff.fail();
+    if (failure.detail === "no-permission") this.#access.suspect(pull.prefixes);
+    else if (failure.code === "VC_BEHIND" || failure.code === "VC_LOST") this.doubt(failure);
+    // A user's rate limit slows a device down, but does not take it offline.
+    else if (failure.code === "VC_OVERLOADED") this.error = failure;
+    else [this.error, this.#onlineAt] = [failure, undefined];
+  }
+
+  #surveyed(
+    pull: Pull,
+    { hello }: Connection,
+    result: Survey | Exclude<Answer<never>, { type: "reply" }>,
+  ): void {
+    const { meta } = this.#core;
+    const isLost = this.#doubt === "lost";
+    this.#isBusy = false;
+    if ("type" in result && result.type === "cut") return;
+    this.#doubt = undefined;
+    if ("type" in result) return this.#failed(pull, result.failure);
+    const { clock, isOfAll } = result;
+    if (clock.dominates(pull.session.merge(meta.confirmed))) return;
+    // A cluster says `lost` only of an id that it knows.
+    const isOther = !(isLost && !hello.parts) && isOtherCluster(meta, result);
+    if (!isOther) this.#visit = undefined;
+    else if (this.#isVisit()) return this.#moveOn(OTHER_CLUSTER);
+    [this.#wanted, this.#isFinal, this.#greeted] = [clock, isLost || isOfAll || isOther, undefined];
+    pull.move(clock, meta);
+    this.#backoff.reset();
+  }
+
+  /** Only time tells another cluster from one that has lost all its data. */
+  #isVisit(): boolean {
+    const { nowMs, config } = this.#core;
+    const { sinceMs = nowMs, untilMs = nowMs } = this.#visit ?? {};
+    this.#visit = { sinceMs: nowMs > untilMs + VISIT_GAP_MS ? nowMs : sinceMs, untilMs: nowMs };
+    return nowMs < this.#visit.sinceMs + VISIT_TIMEOUTS * config.timeoutMs;
+  }
+
+  #moveOn(failure: Failure): void {
+    [this.error, this.#onlineAt] = [failure, undefined];
+    this.discard();
+    this.#backoff.fail();
+    this.#line.leave();
+  }
+
+  #install(pull: Pull, { parts }: Connection): void {
+    const { config, nowMs, wallMs, inherited } = this.#core;
+    const isFinal = this.#isFinal;
+    const mayReset = isFinal || nowMs >= this.#unfitSinceMs + SEARCH_TIMEOUTS * config.timeoutMs;
+    const device = {
+      inherited,
+      writer: this.#core.randomId(),
+      resends: config.resends && !this.#visit,
+    };
+    const options = { ...device, mayReset, isFinal, parts, wallMs, reading: this.#reading };
+    const [{ faults }, { answered }] = [this.#line, this];
+    this.#core.store(
+      (draft) => install(draft, pull, options),
+      (outcome) => {
+        this.#isBusy = false;
+        if (outcome === "stale") return this.discard();
+        if (outcome === undefined) return;
+        this.#unfitSinceMs = outcome === "unfit" ? Math.min(this.#unfitSinceMs, nowMs) : Infinity;
+        if (outcome === "unfit") return this.#moveOn(BEHIND);
+        [this.#pull, this.#isFinal, this.error, this.#visit] = [
+          undefined,
+          false,
+          undefined,
+          undefined,
+        ];
+        [this.#onlineAt, this.installed] = [faults, answered];
+        if (answered === this.#ticket) this.#wanted = VersionVector.empty;
+      },
+    );
+  }
+}

@@ -1,0 +1,126 @@
+/**
+ * Waits for a cut with everything that was acknowledged at `quorum`: for the app's `synced`, and
+ * before the device sends changes that a copy of its storage may have sent.
+ *
+ * @see SPEC.md D-11
+ */
+import { activeOf } from "../meta.js";
+import { faultOf } from "../prefixes.js";
+import type { Failure } from "../state.js";
+import type { Access } from "./access.js";
+import type { Connection } from "./connection.js";
+import { Backoff, type Core } from "./core.js";
+import type { Line } from "./line.js";
+import type { Puller } from "./puller.js";
+import { readClock } from "./survey.js";
+
+interface Wait {
+  readonly prefixes: readonly string[];
+  /** Of the puller, once a majority has been asked. */
+  ticket?: number;
+}
+
+export class Waits {
+  error: Failure | undefined;
+  readonly #core: Core;
+  readonly #line: Line;
+  readonly #access: Access;
+  readonly #puller: Puller;
+  readonly #backoff: Backoff;
+  readonly #ofApp = new Map<number, Wait>();
+  #ofOutbox: Wait | undefined;
+  #isBusy = false;
+  /** Whether the last read was denied. */
+  #wasDenied = false;
+
+  constructor(core: Core, line: Line, access: Access, puller: Puller) {
+    this.#core = core;
+    this.#line = line;
+    this.#access = access;
+    this.#puller = puller;
+    this.#backoff = new Backoff(core);
+    this.checkOutbox();
+  }
+
+  get allowsPush(): boolean {
+    return this.#ofOutbox === undefined;
+  }
+
+  /** Holds the outbox back until the device knows all receipts of its writer. */
+  checkOutbox(): void {
+    const { state, inherited } = this.#core;
+    const hasInherited = state.sent.size > 0 || state.firstUnsent <= inherited;
+    this.#ofOutbox = hasInherited ? { prefixes: [] } : undefined;
+  }
+
+  add(id: number, prefixes: readonly string[]): void {
+    this.#ofApp.set(id, { prefixes });
+  }
+
+  cancel(id: number): void {
+    this.#ofApp.delete(id);
+  }
+
+  retry(): void {
+    this.#backoff.reset();
+  }
+
+  /** @param isSignedOut whether the outbox waits for the user to sign in */
+  advance(isSignedOut: boolean): void {
+    const connection = this.#line.ready;
+    if (connection === undefined || !this.#access.isIdle) return;
+    const hasPulls = this.#puller.prefixesAt(connection).length > 0;
+    const { answered, isSuspect } = this.#puller;
+    const isChecked = (this.#ofOutbox?.ticket ?? Infinity) <= answered && !isSuspect;
+    if (isChecked || !hasPulls) this.#ofOutbox = undefined;
+    this.#settle(connection, isSignedOut);
+    const isDrained = this.#core.state.pendingCount === 0;
+    const all = [this.#ofOutbox ?? [], isDrained ? [...this.#ofApp.values()] : []].flat();
+    const due = all.filter(({ ticket }) => ticket === undefined);
+    if (due.length === 0) this.error = undefined;
+    else if (!this.#isBusy && this.#backoff.isOver) this.#ask(due);
+  }
+
+  #settle(connection: Connection, isSignedOut: boolean): void {
+    const { meta, state, effects } = this.#core;
+    const pulled = this.#puller.prefixesAt(connection);
+    const isCopied = pulled.every((prefix) => meta.copied.includes(prefix));
+    for (const [id, { prefixes, ticket = Infinity }] of this.#ofApp) {
+      const isCurrent = pulled.length === 0 || (isCopied && ticket <= this.#puller.installed);
+      const failure = faultOf(meta, prefixes);
+      if (!(isCurrent && state.pendingCount === 0) && !(isSignedOut && failure)) continue;
+      const isLeftOut = !connection.hasDevices && prefixes.some((each) => !pulled.includes(each));
+      const message = `${connection.hello.name} runs an earlier release, with at most 16 prefixes`;
+      const outdated = isLeftOut ? { code: "VC_OUTDATED_SERVER", message } : undefined;
+      effects.push({ type: "synced", id, failure: failure ?? outdated });
+      this.#ofApp.delete(id);
+    }
+  }
+
+  #ask(due: readonly Wait[]): void {
+    this.#isBusy = true;
+    readClock(this.#core, this.#line, "quorum", (answer) => {
+      this.#isBusy = false;
+      if (answer.type === "cut") return;
+      const isDenied = answer.type === "error" && answer.failure.detail === "no-permission";
+      if (answer.type === "reply") {
+        const ticket = this.#puller.want(answer.reply.clock);
+        for (const wait of due) wait.ticket = ticket;
+        this.#backoff.reset();
+      } else if (isDenied) this.#denied(answer.failure);
+      else {
+        this.error = answer.failure;
+        this.#backoff.fail();
+      }
+      this.#wasDenied = isDenied && !this.#wasDenied;
+    });
+  }
+
+  /** If the prefixes were checked and the read is denied again, the user may watch but not read. */
+  #denied(failure: Failure): void {
+    if (!this.#wasDenied) return this.#access.suspect(activeOf(this.#core.meta));
+    for (const id of this.#ofApp.keys()) this.#core.effects.push({ type: "synced", id, failure });
+    this.#ofApp.clear();
+    this.#ofOutbox = undefined;
+  }
+}

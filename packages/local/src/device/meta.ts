@@ -1,0 +1,159 @@
+/** What a device stores beside its rows. */
+import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
+import type { Receipt } from "@vclock/protocol";
+
+export interface Meta {
+  /** The node of local dots. It never reaches a server. */
+  readonly node: NodeId;
+  /** The last serial. */
+  readonly serial: number;
+  readonly owner: Owner;
+  readonly time?: Time | undefined;
+  /** The nodes of the latest copies that were destroyed in this storage. */
+  readonly destroyed: readonly NodeId[];
+  /** For the node of each evicted copy, the last serial that this copy has taken over. */
+  readonly adopted: VersionVector;
+
+  /** The prefixes of `follow`, and those that tabs have opened lately, the newest first. */
+  readonly followed: readonly string[];
+  readonly opened: readonly Lease[];
+  readonly refused: readonly Refused[];
+  /** The prefixes that the cut has. Rows of other prefixes may be out of date. */
+  readonly copied: readonly string[];
+
+  /** Names the cut. */
+  readonly clock: VersionVector;
+  /** The join of all cuts since the last reset. */
+  readonly seen: VersionVector;
+  /** Counts the changes of the cut. A pull is installed only over the cut that it started from. */
+  readonly cuts: number;
+  /** By the device's own clock. */
+  readonly syncedAtMs?: number | undefined;
+  /** The boot ids of the latest servers that the cut was compared with. */
+  readonly runs: readonly string[];
+  readonly forks: readonly Fork[];
+  /** How often the servers have lost what the device had, and how many versions the last time. */
+  readonly resets: number;
+  readonly lostCount: number;
+
+  readonly writer: string;
+  /** The number of the last push, and whether it still lacks a reply. */
+  readonly push: number;
+  readonly flight?: "first" | "repeat" | undefined;
+  /** How many groups the next push may have. It shrinks to find the one that the server rejects. */
+  readonly groupsMax?: number | undefined;
+  /** The receipts that count for the latest pushes that were sent more than once. */
+  readonly repeats: readonly Omit<Receipt, "dots">[];
+  /** Covers the receipts that count. */
+  readonly confirmed: VersionVector;
+  /** Those of them that the cut lacks: the last one for each part of a site. */
+  readonly ahead: readonly { readonly part: number; readonly dot: Dot }[];
+  readonly witness?: Witness | undefined;
+}
+
+/** Whose changes the outbox has. */
+export interface Owner {
+  /** What the token says about its user. The device knows it even when it is offline. */
+  readonly subject?: string | undefined;
+  /** The name that a server has given that user. */
+  readonly user?: string | undefined;
+}
+
+/** The last contact with a server's clock. */
+export interface Time {
+  /** Added to the device's clock, it gives the servers' time, which all other times are in. */
+  readonly offsetMs: number;
+  readonly atMs: number;
+  /** The times of later changes are not checked yet. */
+  readonly serial: number;
+}
+
+export interface Lease {
+  readonly prefix: string;
+  /** By the device's own clock. */
+  readonly atMs: number;
+}
+
+/** A prefix that is set aside. */
+export interface Refused {
+  readonly prefix: string;
+  readonly state: "denied" | "too-large";
+  readonly atMs: number;
+  /** Whether its data was removed. */
+  readonly isRevoked?: boolean | undefined;
+}
+
+/** A move to servers that lack some dots of the cut, and may issue them again. */
+export interface Fork {
+  /** The contexts from before it have a lower serial. */
+  readonly serial: number;
+  /** The dots that mean the same before and after it. */
+  readonly safe: VersionVector;
+}
+
+/** The last acknowledged push. Servers that have its dot, but not its receipt, were rolled back. */
+export interface Witness {
+  readonly number: number;
+  readonly dot: Dot;
+  readonly key: string;
+  readonly user?: string | undefined;
+  readonly atMs: number;
+}
+
+/** @param id random, and different for each device */
+export function firstMeta(id: string): Meta {
+  const { empty } = VersionVector;
+  return {
+    node: `local~${id}` as NodeId,
+    // So every context of the device has an entry for its node, which tells its age.
+    serial: 1,
+    owner: {},
+    destroyed: [],
+    adopted: empty,
+    followed: [],
+    opened: [],
+    refused: [],
+    copied: [],
+    clock: empty,
+    seen: empty,
+    cuts: 0,
+    runs: [],
+    forks: [],
+    resets: 0,
+    lostCount: 0,
+    writer: id,
+    push: 0,
+    repeats: [],
+    confirmed: empty,
+    ahead: [],
+  };
+}
+
+export function localDot({ node }: Meta, { serial }: { readonly serial: number }): Dot {
+  return { node, counter: serial };
+}
+
+/** The servers' time, as far as the device knows it. */
+export function timeOf({ time }: Meta, wallMs: number): number {
+  return wallMs + (time?.offsetMs ?? 0);
+}
+
+/** What a server must have before it answers this device. */
+export function sessionOf({ clock, confirmed }: Meta): VersionVector {
+  return clock.merge(confirmed);
+}
+
+export function hasKey(prefixes: readonly string[], key: string): boolean {
+  return prefixes.some((prefix) => key.startsWith(prefix));
+}
+
+/** The prefixes of all tabs. */
+export function wantedOf({ opened, followed }: Meta): string[] {
+  return [...new Set([...opened.map(({ prefix }) => prefix), ...followed])];
+}
+
+/** The prefixes to pull. */
+export function activeOf(meta: Meta): string[] {
+  const refused = new Set(meta.refused.map(({ prefix }) => prefix));
+  return wantedOf(meta).filter((prefix) => !refused.has(prefix));
+}

@@ -1,0 +1,80 @@
+/**
+ * The app's changes between their call and their step. They keep the order of their calls, and the
+ * context of that moment: the state may meanwhile get versions that the app could not see.
+ *
+ * @see SPEC.md D-1
+ */
+import type { CausalContext } from "@vclock/clock";
+import type { Value } from "@vclock/protocol";
+import { timeOf } from "../meta.js";
+import type { Draft, Edit, State } from "../state.js";
+import { afterForks, contextOf } from "../view.js";
+import { edit } from "./edit.js";
+
+export interface Asked extends Pick<Edit, "key" | "amount" | "context"> {
+  readonly ttlMs?: number | undefined;
+}
+
+/** A change on its way to the storage. */
+export interface Call {
+  readonly edit: Edit & { readonly context: CausalContext };
+  /** Set once it is encoded; a delete and an increment have none. */
+  value?: Value | undefined;
+  /** The previous call for this key, if this one replaces it although the state lacks it. */
+  follows: Call | undefined;
+  /** The context after it, once its step has run. */
+  seen?: CausalContext | undefined;
+}
+
+export class Calls {
+  readonly #opening: string;
+  readonly #last = new Map<string, Call>();
+  #increments = 0;
+
+  /** @param opening random, and different each time that a copy is opened */
+  constructor(opening: string) {
+    this.#opening = opening;
+  }
+
+  /** Begins the changes of one atomic group. {@link end} must follow. */
+  begin(state: State, group: readonly Asked[], wallMs: number): Call[] {
+    const atMs = timeOf(state.meta, wallMs);
+    const calls = group.map(({ key, amount, context: given, ttlMs }): Call => {
+      const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
+      const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
+      const own = { key, amount, id, context, expiresAtMs: ttlMs && atMs + ttlMs, atMs };
+      return { edit: own, follows: given ? undefined : this.#last.get(key) };
+    });
+    for (const call of calls) this.#last.set(call.edit.key, call);
+    return calls;
+  }
+
+  /**
+   * The step of a group.
+   * @param check throws if the device cannot take the edits
+   */
+  apply(
+    draft: Draft,
+    calls: readonly Call[],
+    check: (draft: Draft, edits: readonly Edit[]) => void,
+  ): CausalContext[] {
+    const edits = calls.map(({ edit: own, value, follows }) => {
+      const context = afterForks(draft.meta, own.context);
+      const earlier = follows?.seen && afterForks(draft.meta, follows.seen);
+      return { ...own, value, context: earlier ? context.merge(earlier) : context };
+    });
+    check(draft, edits);
+    const contexts = edit(draft, edits);
+    for (const [at, call] of calls.entries()) call.seen = contexts[at];
+    return contexts;
+  }
+
+  /** A group that has failed passes on what the one before it has seen. */
+  end(calls: readonly Call[], isStored: boolean): void {
+    for (const call of calls) {
+      if (!isStored) call.seen = call.follows?.seen;
+      call.follows = undefined;
+      if (this.#last.get(call.edit.key) === call) this.#last.delete(call.edit.key);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+/** Refuses at the call what could never be sent. @see SPEC.md D-7 */
+import { ENTRY_CHANGES_MAX, requestFrameBytesMax, utf8Length } from "@vclock/protocol";
+import { BadRequestError, StoreFullError, TooLargeError } from "@vclock/sdk";
+import { checkChanges } from "@vclock/sdk/internal";
+import type { Draft, Edit } from "../state.js";
+import { integerOf, versionsOf } from "../view.js";
+
+/** The receipt is one more change. */
+export const PUSH_CHANGES_MAX: number = ENTRY_CHANGES_MAX - 1;
+/** Pending and rejected changes together. */
+const OUTBOX_MAX = 100_000;
+/** The least that a change takes in a request, beside its key and its value. */
+const CHANGE_BYTES_MIN = 8;
+
+/** @throws {VclockError} */
+export function checkEdits(draft: Draft, edits: readonly Edit[], valueBytesMax: number): void {
+  if (edits.length > PUSH_CHANGES_MAX)
+    throw new TooLargeError(`${edits.length} keys in one call; at most ${PUSH_CHANGES_MAX}`);
+  checkChanges(edits);
+  const excess = excessOf(bytesOf(edits), valueBytesMax);
+  if (excess !== undefined) throw excess;
+  const frees = edits.every(({ value, amount }) => (value ?? amount) === undefined);
+  // Deletes still find room, so that they can replace pending changes.
+  if (draft.base.pendingCount + draft.base.rejectedCount >= (frees ? 2 : 1) * OUTBOX_MAX) {
+    const hint = "Wait until they are synced, or discard the rejected ones.";
+    throw new StoreFullError(`${OUTBOX_MAX} changes are waiting`, { detail: "device-full", hint });
+  }
+  for (const { key, amount, atMs } of edits) {
+    const versions = amount === undefined ? [] : versionsOf(draft.meta, draft.row(key), atMs);
+    if (versions.length > 0 && versions.every(({ value }) => integerOf(value) === undefined))
+      throw notCounter(key);
+  }
+}
+
+/** The least that a request with these edits takes. Their contexts are known when it is sent. */
+export function bytesOf(edits: readonly Edit[]): number {
+  return edits.reduce(
+    (sum, { key, value }) => sum + CHANGE_BYTES_MIN + utf8Length(key) + (value?.bytes.length ?? 0),
+    0,
+  );
+}
+
+/** The error for a request that is too long for the servers. */
+export function excessOf(bytes: number, valueBytesMax: number): TooLargeError | undefined {
+  const bytesMax = requestFrameBytesMax(valueBytesMax);
+  if (bytes <= bytesMax) return undefined;
+  const hint = "Split them over several calls.";
+  return new TooLargeError(`${bytes} bytes change together; at most ${bytesMax}`, { hint });
+}
+
+export function notCounter(key: string): BadRequestError {
+  const message = `${JSON.stringify(key)} has a value that is not an integer`;
+  return new BadRequestError(message, { detail: "not-a-counter" });
+}

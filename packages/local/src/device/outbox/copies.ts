@@ -1,0 +1,132 @@
+/**
+ * A storage that went back in time, because it was restored from a backup, or written again after
+ * an eviction. Its pending changes may have been applied since.
+ *
+ * @see SPEC.md D-8, D-11
+ */
+import {
+  bySerial,
+  type Change,
+  type Copied,
+  Draft,
+  type Failure,
+  groupsOf,
+  type State,
+} from "../state.js";
+import { isSameValue, withRealDots } from "../view.js";
+import { edit } from "./edit.js";
+import { leave, reject, takeWriter, UNSENT } from "./outcome.js";
+import { inFlight, NUMBERS_PER_MS } from "./push.js";
+
+/** Release 403efd15 counted pushes from 1, so its numbers are lower, and tell no time. */
+const TIMED_NUMBER_MIN = 2 ** 40;
+
+const MAYBE_APPLIED: Failure = {
+  code: "VC_CONFLICT",
+  detail: "maybe-applied",
+  message: "This storage was restored, and the change may have been applied before",
+};
+
+/** A receipt that this device did not cause. */
+export interface Stranger {
+  readonly number: number;
+  /** The last serial that the storage had when it was opened. Later changes are new. */
+  readonly inherited: number;
+  /** A new random id. */
+  readonly writer: string;
+}
+
+/** Sorts out the changes that the original may have sent. The cut must have its last push. */
+export function noticeCopy(draft: Draft, { number, inherited, writer }: Stranger): void {
+  const lastMs = number < TIMED_NUMBER_MIN ? Infinity : number / NUMBERS_PER_MS;
+  takeWriter(draft, writer);
+  for (const group of Array.from(groupsOf(draft.unsent()))) {
+    const [first] = group;
+    if (first.serial > inherited || first.atMs > lastMs) continue;
+    // The servers know by its id whether it was counted.
+    if (first.amount !== undefined) draft.setChange(first, { isRetry: true, isCopied: true });
+    else if (group.some((change) => replacesSome(draft, change))) continue;
+    else if (group.every((change) => !change.value || equalTo(draft, change)))
+      for (const change of group) leave(draft, change, equalTo(draft, change)?.dot);
+    else reject(draft, group, MAYBE_APPLIED);
+  }
+}
+
+/** Whether the cut still has a version that the change replaces, so that it was not applied. */
+function replacesSome(draft: Draft, change: Change): boolean {
+  const row = draft.row(change.key);
+  const context = withRealDots(draft.meta, row, change);
+  return row.versions.some(({ dot }) => context.covers(dot));
+}
+
+function equalTo(draft: Draft, { key, value }: Change): Copied | undefined {
+  return draft.row(key).versions.find((each) => value && isSameValue(each.value, value));
+}
+
+/** Marks a state that a tab stores again after an eviction. Other tabs may have newer ones. */
+export function restored(draft: Draft): void {
+  const { adopted, node, serial } = draft.meta;
+  draft.setMeta({ adopted: adopted.with(node, serial) });
+  repair(draft);
+}
+
+/** Makes the push in flight agree with the rows, which differ if an entry could not be read. */
+export function repair(draft: Draft): void {
+  const flying = new Set(inFlight(draft).map(({ serial }) => serial));
+  if (flying.size === 0 && draft.meta.flight !== undefined) draft.setMeta({ flight: undefined });
+  for (const change of draft.sent())
+    if (change.receipt === undefined && !flying.has(change.serial)) draft.setChange(change, UNSENT);
+}
+
+/** Takes over what only this tab has of a storage that was evicted, and that another recreated. */
+export function adopt(draft: Draft, former: State): void {
+  const { node, serial, followed, owner } = former.meta;
+  const { meta } = draft;
+  const known = meta.adopted.get(node);
+  if (serial <= known || meta.destroyed.includes(node)) return;
+  draft.setMeta({
+    serial: Math.max(meta.serial, serial),
+    adopted: meta.adopted.with(node, serial),
+    followed: [...new Set([...meta.followed, ...followed])],
+    owner: (meta.owner.subject ?? meta.owner.user) ? meta.owner : owner,
+  });
+  const old = new Draft(former);
+  const isNew = (each: { readonly serial: number }): boolean => each.serial > known;
+  const changes = [...old.list("changes"), ...old.list("rejected")].filter(isNew).sort(bySerial);
+  for (const group of groupsOf(changes)) {
+    const [first] = group;
+    if (first.receipt !== undefined || first.isCleanup) continue;
+    if (first.amount !== undefined) adoptIncrement(draft, first, first.amount);
+    else
+      edit(
+        draft,
+        group.map((change) => {
+          const { key, value, expiresAtMs, atMs } = change;
+          return {
+            key,
+            value,
+            expiresAtMs,
+            atMs,
+            context: withRealDots(former.meta, former.row(key), change),
+          };
+        }),
+      );
+  }
+  for (const key of former.edited) {
+    for (const each of former.row(key).lost.filter(isNew)) {
+      draft.setMeta({ serial: draft.meta.serial + 1 });
+      draft.setRow(key, { lost: [...draft.row(key).lost, { ...each, serial: draft.meta.serial }] });
+    }
+  }
+}
+
+/** The recreated storage may have the same increment, from before later ones were added to it. */
+function adoptIncrement(draft: Draft, change: Change, amount: number): void {
+  const { key, id, serial, expiresAtMs, atMs, push, wasSent } = change;
+  const same = draft.row(key).changes.find((each) => each.id === id);
+  const isRetry = Boolean(push ?? wasSent) || undefined;
+  if (same === undefined) edit(draft, [{ key, amount, id, expiresAtMs, atMs, isRetry }]);
+  else if (same.push === undefined) draft.setChange(same, { amount, wasSent: true });
+  else if (same.amount !== amount)
+    edit(draft, [{ key, amount: amount - (same.amount ?? 0), id: `${id}.${serial}`, atMs }]);
+}

@@ -1,0 +1,132 @@
+/** Chooses the next push, and makes its request. @see SPEC.md D-3 */
+import { CausalContext } from "@vclock/clock";
+import {
+  type DeleteRequest,
+  type KeyChange,
+  partOf,
+  TTL_MS_MAX,
+  type UpdateRequest,
+  type Writer,
+} from "@vclock/protocol";
+import { addRequest } from "@vclock/protocol/internal";
+import { assert } from "../assert.js";
+import { type Meta, sessionOf } from "../meta.js";
+import { type Change, type Draft, groupsOf } from "../state.js";
+import { dotsOf, withRealDots } from "../view.js";
+import { bytesOf } from "./check.js";
+
+/** For the context of a change. */
+const CONTEXT_BYTES = 64;
+/** In a site, a longer outbox leaves part by part, because a push has the keys of one part. */
+const IN_ORDER_MAX = 100;
+/** How many changes of other parts a push may overtake. */
+const OVERTAKEN_MAX = 16_384;
+/** The number of a push is its time in milliseconds times this, plus a random part. */
+export const NUMBERS_PER_MS = 1_024;
+const TIME_MS_MAX = 2 ** 42;
+
+type Sent<R> = Omit<R, "id" | "timeoutMs" | "writer"> & { readonly writer: Writer };
+export type Push = Sent<UpdateRequest> | Sent<DeleteRequest>;
+
+export interface PushOptions {
+  /** Into how many parts the servers divide the keys; 1 in a cluster. */
+  readonly parts: number;
+  /** A push is larger only if its first group is. */
+  readonly bytesMax: number;
+  readonly changesMax: number;
+  readonly nowMs: number;
+  /** From 0 to 1. */
+  readonly random: number;
+}
+
+/** The push in flight, to resend it, or else the next one. */
+export function nextPush(draft: Draft, options: PushOptions): Push | undefined {
+  if (draft.meta.flight === undefined) {
+    const chosen = choose(draft, options);
+    if (chosen.length === 0) return undefined;
+    const push = nextNumber(draft.meta, chosen, options);
+    for (const change of chosen) draft.setChange(change, { push });
+    draft.setMeta({ push, flight: "first" });
+  } else if (draft.meta.flight === "first") {
+    draft.setMeta({ flight: "repeat" });
+  }
+  return requestOf(draft, inFlight(draft), options);
+}
+
+export function inFlight(draft: Draft): readonly Change[] {
+  const { flight, push } = draft.meta;
+  return flight === undefined ? [] : draft.sent().filter((each) => each.push === push);
+}
+
+/** So a copy of the storage never repeats a number, and can tell what it missed (D-11). */
+function nextNumber(
+  meta: Meta,
+  changes: readonly Change[],
+  { nowMs, random }: PushOptions,
+): number {
+  const timeMs = Math.min(Math.max(nowMs, ...changes.map(({ atMs }) => atMs)), TIME_MS_MAX);
+  const least = Math.max(meta.push + 1, Math.ceil(timeMs) * NUMBERS_PER_MS);
+  return least + Math.floor(random * NUMBERS_PER_MS);
+}
+
+/**
+ * The oldest groups that one request can have. A later change of the same key waits for the dot of
+ * the earlier one.
+ */
+function choose(draft: Draft, { parts, bytesMax, changesMax }: PushOptions): readonly Change[] {
+  const chosen = new Map<string, Change>();
+  let first: Change | undefined;
+  let [bytes, groups, part] = [0, 0, 0];
+  let overtakes = draft.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
+  const fits = ({ key, amount }: Change): boolean =>
+    amount === undefined && !chosen.has(key) && partOf(key, parts) === part;
+  for (const group of groupsOf(draft.unsent())) {
+    if (first === undefined) [first, part] = [group[0], partOf(group[0].key, parts)];
+    if (partOf(group[0].key, parts) !== part && (overtakes -= group.length) >= 0) continue;
+    bytes += bytesOf(group) + CONTEXT_BYTES * group.length;
+    const hasRoom = bytes <= bytesMax && chosen.size + group.length <= changesMax;
+    if (groups > 0 && !(hasRoom && group.every(fits))) break;
+    for (const change of group) chosen.set(change.key, change);
+    if (++groups === draft.meta.groupsMax || first.amount !== undefined) break;
+  }
+  return [...chosen.values()];
+}
+
+function requestOf(draft: Draft, changes: readonly Change[], { parts, nowMs }: PushOptions): Push {
+  const { meta } = draft;
+  const [first, ...others] = changes.map((change) => keyChange(draft, change, nowMs));
+  assert(first !== undefined, "a push has no changes");
+  const { key, value, context, ttlMs } = first;
+  const ahead = meta.ahead.filter(({ part }) => part === partOf(key, parts));
+  const writer: Writer = {
+    id: meta.writer,
+    number: meta.push,
+    isRepeat: meta.flight === "repeat",
+    handled: CausalContext.of(
+      meta.clock,
+      ahead.map(({ dot }) => dot),
+    ),
+    agesMs: changes.map(({ atMs }) => Math.max(0, Math.round(nowMs - atMs))),
+  };
+  const level = { consistency: "quorum", returnVersions: false } as const;
+  const write = { key, context, session: sessionOf(meta), writer, ...level };
+  const { amount, id, isRetry = false } = changes[0] as Change;
+  if (amount !== undefined) {
+    const add = addRequest({ amount, id, settled: undefined }, isRetry);
+    return { type: "update", ...write, ...add, context: undefined, ttlMs };
+  }
+  if (value === undefined) return { type: "delete", ...write, others };
+  return { type: "update", ...write, value, ttlMs, others };
+}
+
+function keyChange(draft: Draft, change: Change, nowMs: number): KeyChange {
+  const { key, value, expiresAtMs } = change;
+  const row = draft.row(key);
+  const { cut, dots } = withRealDots(draft.meta, row, change);
+  // This leaves out local dots, and those that the servers have lost.
+  const known = CausalContext.of(sessionOf(draft.meta), row.versions.flatMap(dotsOf)).ceiling();
+  const kept = dots.filter((dot) => known.covers(dot));
+  // An expired update is still sent, because it replaces what it has seen.
+  const ttlMs = expiresAtMs && Math.min(Math.max(1, Math.round(expiresAtMs - nowMs)), TTL_MS_MAX);
+  return { key, value, context: CausalContext.of(cut.meet(known), kept), ttlMs };
+}

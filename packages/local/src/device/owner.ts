@@ -1,0 +1,63 @@
+/** Whose changes a copy has, and under which name they may be sent. @see SPEC.md D-12 */
+import { Print } from "@vclock/protocol/internal";
+import { claimsOf } from "@vclock/sdk/internal";
+import type { Owner } from "./meta.js";
+import type { Draft } from "./state.js";
+
+/** The user of a connection without a token. */
+export const ANONYMOUS = "anonymous";
+
+/** Starts the subject of a JWT. Other tokens can change although their user does not. */
+const OF_JWT = "jwt ";
+
+/** Names the user of a token, without giving the token away. */
+export function subjectOf(token: string | undefined): string | undefined {
+  if (token === undefined) return undefined;
+  const { iss, sub } = claimsOf(token);
+  const print = new Print().add(sub === undefined ? [token] : [iss, sub], undefined);
+  return `${sub === undefined ? "" : OF_JWT}${print.value}`;
+}
+
+export function isOfJwt(subject: string | undefined): boolean {
+  return subject?.startsWith(OF_JWT) === true;
+}
+
+/** Whether the owner's changes may be sent over a connection. */
+export function mayActFor(owner: Owner, { subject, user }: Owner): boolean {
+  if ((owner.subject ?? owner.user) === undefined) return true;
+  if (subject !== undefined && subject === owner.subject) return true;
+  // The server has no users, or its release does not name them.
+  if (user === undefined) return !(isOfJwt(subject) && isOfJwt(owner.subject));
+  return user === owner.user;
+}
+
+/** Whether the outbox has a change up to this serial. */
+export function hasChanges(draft: Draft, serial: number = Infinity): boolean {
+  const [unsent] = draft.unsent();
+  return [unsent, draft.sent()[0]].some(
+    (change) => change !== undefined && change.serial <= serial,
+  );
+}
+
+/**
+ * The app has returned a token. Its user takes over the copy, unless another's changes are pending.
+ * @param serial later changes were made by this user
+ */
+export function signIn(draft: Draft, subject: string, serial: number): void {
+  const { owner } = draft.meta;
+  const isTaken = (owner.subject ?? owner.user) !== undefined && hasChanges(draft, serial);
+  if (owner.subject === subject || isTaken) return;
+  draft.setMeta({ owner: { subject, user: isOfJwt(subject) ? undefined : owner.user } });
+}
+
+/** A server has accepted a user. */
+export function admitted(draft: Draft, user: Owner): void {
+  if (mayActFor(draft.meta.owner, user) || !hasChanges(draft)) draft.setMeta({ owner: user });
+}
+
+/** A server has refused a token. Unless that is a JWT, it says nothing about the user then. */
+export function turnedAway(draft: Draft, subject: string): void {
+  const { owner } = draft.meta;
+  if (owner.subject === subject && !isOfJwt(subject))
+    draft.setMeta({ owner: { user: owner.user } });
+}

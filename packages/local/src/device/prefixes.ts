@@ -1,0 +1,161 @@
+/** Which prefixes a device copies, and the state of each. @see SPEC.md D-9 */
+import { DEVICE_PREFIXES_MAX } from "@vclock/protocol/internal";
+import { hasKey, type Meta, type Refused, wantedOf } from "./meta.js";
+import { reject, settle } from "./outbox/outcome.js";
+import { type Draft, type Failure, groupsOf } from "./state.js";
+
+/**
+ * - `loading`: the copy does not have all of it yet.
+ * - `current`: the copy has it, and follows its changes.
+ * - `denied`: the user may not read it.
+ * - `too-large`: it does not fit into a copy. The device tries again after a day.
+ */
+export type PrefixState = "loading" | "current" | "denied" | "too-large";
+
+export const PREFIXES_MAX: number = DEVICE_PREFIXES_MAX + 1;
+
+const DAY_MS = 86_400_000;
+/** Tabs can end without notice. So a prefix is dropped when none has had it open for this long. */
+const LEASE_MS = 7 * DAY_MS;
+
+export function stateOf({ refused, copied }: Meta, prefix: string): PrefixState {
+  const state = refused.find((each) => each.prefix === prefix)?.state;
+  return state ?? (copied.includes(prefix) ? "current" : "loading");
+}
+
+/** Why one of these prefixes is set aside. */
+export function faultOf(meta: Meta, prefixes: readonly string[]): Failure | undefined {
+  for (const prefix of meta.refused.length === 0 ? [] : prefixes) {
+    const [state, name] = [stateOf(meta, prefix), JSON.stringify(prefix)];
+    const denied = `The user has no permission to read and watch all of ${name}`;
+    if (state === "denied")
+      return { code: "VC_NOT_ALLOWED", detail: "no-permission", message: denied };
+    if (state === "too-large")
+      return {
+        code: "VC_STORE_FULL",
+        detail: "device-full",
+        message: `${name} is too large for a local copy`,
+      };
+  }
+  return undefined;
+}
+
+/** Whether a tab must {@link lease} its prefixes again. */
+export function isLeaseDue({ opened }: Meta, own: readonly string[], wallMs: number): boolean {
+  const valid = opened.filter(({ atMs }) => atMs > wallMs - DAY_MS);
+  const leased = new Set(valid.map(({ prefix }) => prefix));
+  return own.some((prefix) => !leased.has(prefix));
+}
+
+/**
+ * Keeps the prefixes that a tab has open.
+ *
+ * @param followed more prefixes, to keep until they are unfollowed
+ * @returns `false`, and changes nothing, if there would be too many
+ */
+export function lease(
+  draft: Draft,
+  own: readonly string[],
+  wallMs: number,
+  {
+    followed: more = [],
+    mayEvict,
+  }: { readonly followed?: readonly string[]; readonly mayEvict: boolean },
+): boolean {
+  const followed = [...new Set([...draft.meta.followed, ...more])];
+  const others = draft.meta.opened.filter(({ prefix }) => !own.includes(prefix));
+  const opened = [...own.map((prefix) => ({ prefix, atMs: wallMs })), ...others];
+  while (wantedOf({ ...draft.meta, followed, opened }).length > PREFIXES_MAX) {
+    if (!mayEvict || opened.length === own.length) return false;
+    opened.pop();
+  }
+  const refused = draft.meta.refused.filter(
+    ({ prefix, state }) => state === "denied" || !more.includes(prefix),
+  );
+  want(draft, { followed, opened, refused });
+  return true;
+}
+
+/** Another tab that has the prefix open leases it again. */
+export function unfollow(draft: Draft, prefix: string): void {
+  const followed = draft.meta.followed.filter((each) => each !== prefix);
+  want(draft, { followed, opened: draft.meta.opened.filter((each) => each.prefix !== prefix) });
+}
+
+/** Counts from the previous sync, after which each open tab has renewed its leases. */
+export function endLeases(draft: Draft, syncedAtMs: number): void {
+  const opened = draft.meta.opened.filter(({ atMs }) => atMs > syncedAtMs - LEASE_MS);
+  if (opened.length < draft.meta.opened.length) want(draft, { opened });
+}
+
+/** Whether to ask the servers for a prefix that was too large again. */
+export function isWorthRetrying({ state, atMs }: Refused, wallMs: number): boolean {
+  return state === "too-large" && Math.abs(wallMs - atMs) > DAY_MS;
+}
+
+/** Sets a prefix aside. Its data stays, but falls behind. */
+export function refuse(draft: Draft, refusal: Refused): void {
+  const { refused, copied } = draft.meta;
+  const { prefix, state } = refusal;
+  const earlier = refused.find((each) => each.prefix === prefix);
+  const isKnown = earlier?.state === state && !refusal.isRevoked;
+  if (isKnown || !wantedOf(draft.meta).includes(prefix)) return;
+  draft.setMeta({
+    refused: [...refused.filter((each) => each !== earlier), refusal],
+    copied: copied.filter((each) => each !== prefix),
+  });
+  settle(draft);
+}
+
+/** The user is signed in, and has no permission. The copy gives up what it has of the prefix. */
+export function revoke(draft: Draft, prefix: string, error: Failure, wallMs: number): void {
+  const wasCopied = draft.meta.copied.includes(prefix);
+  const denied = { prefix, state: "denied", atMs: wallMs } as const;
+  refuse(draft, denied);
+  const allowed = readableOf(draft.meta);
+  const isRevoked = (key: string): boolean => key.startsWith(prefix) && !hasKey(allowed, key);
+  if (!(removeData(draft, isRevoked) || wasCopied)) return;
+  refuse(draft, { ...denied, isRevoked: true });
+  for (const group of Array.from(groupsOf(draft.unsent())))
+    if (group.some(({ key }) => isRevoked(key))) reject(draft, group, error);
+}
+
+/** The servers allow these prefixes, or the device tries them again. */
+export function allow(draft: Draft, prefixes: readonly string[]): void {
+  const refused = draft.meta.refused.filter(({ prefix }) => !prefixes.includes(prefix));
+  if (refused.length < draft.meta.refused.length) draft.setMeta({ refused });
+}
+
+function readableOf(meta: Meta): string[] {
+  return wantedOf(meta).filter((prefix) => stateOf(meta, prefix) !== "denied");
+}
+
+function want(draft: Draft, fields: Partial<Pick<Meta, "followed" | "opened" | "refused">>): void {
+  const before = wantedOf(draft.meta);
+  draft.setMeta(fields);
+  const wanted = wantedOf(draft.meta);
+  const dropped = before.filter((prefix) => !wanted.includes(prefix));
+  if (dropped.length === 0) return;
+  draft.setMeta({
+    copied: draft.meta.copied.filter((prefix) => wanted.includes(prefix)),
+    refused: draft.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
+  });
+  removeData(draft, (key) => hasKey(dropped, key) && !hasKey(wanted, key));
+  settle(draft);
+}
+
+/** Keeps the user's own work: changes, and lost versions. @returns whether there was any data */
+function removeData(draft: Draft, isMeant: (key: string) => boolean): boolean {
+  const { owner, cuts } = draft.meta;
+  let isAny = false;
+  for (const key of draft.keys()) {
+    const { versions, lost: all } = draft.row(key);
+    const lost = all.filter(({ version }) => version.user === owner.user);
+    if (!isMeant(key) || (versions.length === 0 && lost.length === all.length)) continue;
+    draft.setRow(key, { versions: [], lost });
+    isAny = true;
+  }
+  if (isAny) draft.setMeta({ cuts: cuts + 1 });
+  draft.purges ||= isAny;
+  return isAny;
+}

@@ -1,0 +1,48 @@
+/** Corrects the device's clock by the servers' time. @see SPEC.md D-13 */
+import type { Meta } from "./meta.js";
+import type { Change, Draft } from "./state.js";
+
+/** The clocks of servers differ a little. */
+const TOLERANCE_MS = 2_000;
+
+/** A server's time, from a reply. */
+export interface Reading {
+  readonly timeMs: number;
+  /** The device's clock when the reply arrived. */
+  readonly wallMs: number;
+  /** Since the request left. The server read its clock at some moment in between. */
+  readonly tookMs: number;
+}
+
+/** The offset of the device's clock after a reading: the same as before, unless that is wrong. */
+export function offsetAfter({ time }: Meta, { timeMs, wallMs, tookMs }: Reading): number {
+  const offsetMs = time?.offsetMs ?? 0;
+  const leastMs = timeMs - wallMs;
+  const fits = offsetMs >= leastMs - TOLERANCE_MS && offsetMs <= leastMs + tookMs + TOLERANCE_MS;
+  return fits ? offsetMs : Math.round(leastMs);
+}
+
+/** Takes the offset of a reading, and corrects what the device has timed by a wrong clock. */
+export function correctTime(draft: Draft, reading: Reading): void {
+  const { time: last, serial } = draft.meta;
+  const offsetMs = offsetAfter(draft.meta, reading);
+  const jumpMs = offsetMs - (last?.offsetMs ?? 0);
+  const nowMs = reading.wallMs + offsetMs;
+  draft.setMeta({ time: { offsetMs, atMs: nowMs, serial } });
+  if (jumpMs === 0) return;
+  // A change was made since the last reading, before or after the jump. Its time tells which.
+  const isPossible = (atMs: number): boolean =>
+    atMs >= (last?.atMs ?? 0) - TOLERANCE_MS && atMs <= nowMs + TOLERANCE_MS;
+  const isWrong = ({ serial: own, atMs }: Change): boolean =>
+    last === undefined || (own > last.serial && !isPossible(atMs) && isPossible(atMs + jumpMs));
+  const moved = <Timed extends { readonly expiresAtMs?: number | undefined }>(each: Timed): Timed =>
+    each.expiresAtMs === undefined ? each : { ...each, expiresAtMs: each.expiresAtMs + jumpMs };
+  for (const change of draft.list("changes").filter(isWrong))
+    draft.setChange(change, { ...moved(change), atMs: change.atMs + jumpMs });
+  // Until the first reading, the TTLs of the cut were timed by the device's clock, too.
+  for (const key of last === undefined ? draft.keys() : []) {
+    const { versions } = draft.row(key);
+    if (versions.some((each) => each.expiresAtMs))
+      draft.setRow(key, { versions: versions.map(moved) });
+  }
+}

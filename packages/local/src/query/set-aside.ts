@@ -1,0 +1,37 @@
+/** Rejected changes and lost versions, as the app gets them. */
+import type { Dot } from "@vclock/clock";
+import type { Value } from "@vclock/protocol";
+import { decodeVersion } from "@vclock/sdk";
+import type { LostVersion, RejectedChange } from "../api.js";
+import { isOwn, lostOf } from "../device/cut/lost.js";
+import { localDot, type Meta } from "../device/meta.js";
+import type { Draft, Rejected } from "../device/state.js";
+
+export function rejectedChange(meta: Meta, change: Rejected): RejectedChange {
+  const { serial: id, key, amount, value, atMs, error } = change;
+  const common = { id, key, writtenAt: new Date(atMs), error };
+  if (amount !== undefined) return { type: "increment", value: amount, ...common };
+  if (value === undefined) return { type: "delete", value, ...common };
+  return { type: "update", value: decoded(localDot(meta, change), value), ...common };
+}
+
+export function lostVersions(draft: Draft): LostVersion[] {
+  return lostOf(draft).map(({ serial: id, key, version }) => {
+    const { dot, value, writtenAtMs, user } = version;
+    const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
+    return {
+      id,
+      key,
+      value: decoded(dot, value),
+      writtenAt,
+      user,
+      isOwn: isOwn(draft.meta, version),
+    };
+  });
+}
+
+function decoded(dot: Dot, { tag, bytes }: Value): unknown {
+  // The app may change the bytes that it gets.
+  const version = decodeVersion({ dot, value: { tag, bytes: new Uint8Array(bytes) } });
+  return version.type === "value" ? version.value : version.raw;
+}

@@ -1,0 +1,114 @@
+/**
+ * Keeps the replies to devices small: a _stub_ stands for a value that the device has, or that it
+ * must fetch in slices, and a _digest_ for a whole page.
+ *
+ * @see SPEC.md R-21
+ */
+import type { Dot, VersionVector } from "@vclock/clock";
+import type { ChangesReply, ChangesRequest, Slice } from "../messages/client-messages.js";
+import { pack, unpack } from "../msgpack/msgpack.js";
+import { arrayOf, integer } from "../schema/kind.js";
+import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values.js";
+import type { Value, Version } from "../values/value.js";
+import { Print } from "./print.js";
+
+const STUB = [...RESERVED_MARK, 3];
+/** A stub is never longer. */
+const STUB_BYTES = 32;
+/** About what a version takes beside its value. */
+const VERSION_BYTES = 48;
+/** The sum of two digests is exact. */
+const DIGESTS = 2 ** 52;
+
+/** Identifies a value that was left out. */
+export interface Stub {
+  readonly size: number;
+  readonly print: number;
+}
+
+type Stamped = Pick<Version, "dot" | "value" | "writtenAtMs">;
+
+export function printOfValue({ tag, bytes }: Value): number {
+  return new Print().add([tag], bytes).value;
+}
+
+/** `undefined` for any other value. */
+export function stubOf(value: Value): Stub | undefined {
+  if (!startsWith(value, STUB)) return undefined;
+  const [size, print] = arrayOf(unpack(value.bytes.subarray(STUB.length)), 2);
+  return { size: integer(0).decode(size), print: integer(0).decode(print) };
+}
+
+function stubFor(value: Value): Value {
+  const bytes = Uint8Array.of(...STUB, ...pack([value.bytes.length, printOfValue(value)]));
+  return { tag: RESERVED_TAG, bytes };
+}
+
+/** For each version of a key, whether a reply leaves out its value. */
+function leftOut({ known, bytesMax }: ChangesRequest, versions: readonly Version[]): boolean[] {
+  const bytes = versions.reduce((sum, { value }) => sum + value.bytes.length, 0);
+  const isLarge = bytesMax !== undefined && bytes > bytesMax;
+  return versions.map(
+    ({ dot, value }) => value.bytes.length > STUB_BYTES && (isLarge || known?.covers(dot) === true),
+  );
+}
+
+/** What the versions of a key count towards `bytesMax`. */
+export function bytesSent(
+  request: ChangesRequest,
+  key: string,
+  versions: readonly Version[],
+): number {
+  if (request.wantsDigest === true) return 0;
+  const isLeftOut = leftOut(request, versions);
+  return versions.reduce(
+    (sum, { value }, at) => sum + VERSION_BYTES + (isLeftOut[at] ? STUB_BYTES : value.bytes.length),
+    key.length,
+  );
+}
+
+/** Whether a dot is in the page from `since` to `next`. */
+export function isInPage(dot: Dot, since: VersionVector | undefined, next: VersionVector): boolean {
+  return next.covers(dot) && since?.covers(dot) !== true;
+}
+
+/** A hash of the versions in a page, in any order. */
+export function digestOf(
+  keys: Iterable<{ readonly key: string; readonly versions: readonly Stamped[] }>,
+  since: VersionVector | undefined,
+  next: VersionVector,
+): number {
+  let digest = 0;
+  for (const { key, versions } of keys) {
+    for (const { dot, value, writtenAtMs } of versions) {
+      if (!isInPage(dot, since, next)) continue;
+      const head = [key, dot.node, dot.counter, writtenAtMs, value.tag];
+      digest = (digest + (new Print().add(head, value.bytes).value % DIGESTS)) % DIGESTS;
+    }
+  }
+  return digest;
+}
+
+/** The reply with stubs, or with a digest in place of its changes, as the request asks. */
+export function abridged(request: ChangesRequest, reply: ChangesReply): ChangesReply {
+  if (request.wantsDigest === true) {
+    const digest = digestOf(reply.changes, request.since, reply.next);
+    return { ...reply, changes: [], merged: undefined, digest };
+  }
+  if ((request.known ?? request.bytesMax) === undefined) return reply;
+  const changes = reply.changes.map(({ key, versions }) => {
+    const isLeftOut = leftOut(request, versions);
+    const abridge = (version: Version, at: number): Version =>
+      isLeftOut[at] ? { ...version, value: stubFor(version.value) } : version;
+    return { key, versions: versions.map(abridge) };
+  });
+  return { ...reply, changes };
+}
+
+/** A part of the value with the slice's print; nothing if the key no longer has that value. */
+export function sliced(versions: readonly Version[], { print, offset, length }: Slice): Version[] {
+  const found = versions.find(({ value }) => printOfValue(value) === print);
+  if (found === undefined) return [];
+  const { tag, bytes } = found.value;
+  return [{ ...found, value: { tag, bytes: bytes.subarray(offset, offset + length) } }];
+}

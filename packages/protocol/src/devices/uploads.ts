@@ -1,0 +1,78 @@
+/**
+ * Collects the pieces of long requests at a server. They outlast their connections.
+ *
+ * @see SPEC.md R-21
+ */
+import type { Piece } from "./pieces.js";
+
+/** An upload is dropped when no piece has come for this long. */
+const IDLE_MS = 120_000;
+/** So many users together can use up the room. */
+const SHARES = 4;
+/** What an upload counts at least. */
+const UPLOAD_BYTES_MIN = 4_096;
+
+interface Upload {
+  readonly id: number;
+  readonly user: string;
+  readonly body: Uint8Array;
+  offset: number;
+  usedAtMs: number;
+}
+
+export class Uploads {
+  readonly #bytesMax: number;
+  /** By user and sender, the least recently used first. */
+  readonly #all = new Map<string, Upload>();
+  readonly #bytesByUser = new Map<string, number>();
+  #bytes = 0;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
+  }
+
+  /**
+   * @returns the request's frame body once it is complete, or else the `offset` for the reply. A
+   *   complete upload stays, because the reply to it may get lost.
+   */
+  take(user: string, piece: Piece, nowMs: number): Uint8Array | number | undefined {
+    const { id, size, offset, bytes } = piece;
+    const name = JSON.stringify([user, piece.sender]);
+    const earlier = this.#all.get(name);
+    this.#remove(name);
+    for (const [other, { usedAtMs }] of this.#all) {
+      if (usedAtMs > nowMs - IDLE_MS) break;
+      this.#remove(other);
+    }
+    const isSame = earlier?.id === id && earlier.body.length === size;
+    const hasRoom =
+      this.#bytes + size <= this.#bytesMax &&
+      (this.#bytesByUser.get(user) ?? 0) + size <= this.#bytesMax / SHARES;
+    if (!isSame && !hasRoom) return undefined;
+    const upload = isSame
+      ? earlier
+      : { id, user, body: new Uint8Array(size), offset: 0, usedAtMs: 0 };
+    upload.usedAtMs = nowMs;
+    this.#all.set(name, upload);
+    this.#count(upload, 1);
+    if (offset === upload.offset && offset + bytes.length <= size) {
+      upload.body.set(bytes, offset);
+      upload.offset += bytes.length;
+    }
+    return upload.offset === size ? upload.body : upload.offset;
+  }
+
+  #remove(name: string): void {
+    const upload = this.#all.get(name);
+    this.#all.delete(name);
+    if (upload !== undefined) this.#count(upload, -1);
+  }
+
+  #count({ user, body }: Upload, sign: 1 | -1): void {
+    const change = sign * Math.max(body.length, UPLOAD_BYTES_MIN);
+    const own = (this.#bytesByUser.get(user) ?? 0) + change;
+    this.#bytes += change;
+    if (own > 0) this.#bytesByUser.set(user, own);
+    else this.#bytesByUser.delete(user);
+  }
+}

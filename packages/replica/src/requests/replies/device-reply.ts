@@ -1,0 +1,46 @@
+/**
+ * What a reply with changes has in addition for a device.
+ *
+ * @see SPEC.md R-17, R-21
+ */
+import type { ChangedKey, ChangesReply, ChangesRequest, Device } from "@vclock/protocol";
+import { abridged, isReceiptKey, receiptPrefix, receiptsOf } from "@vclock/protocol/internal";
+import { type Core, slowestWallMs } from "../../state/core.js";
+import { prefixRange, Table, textOfKey } from "../../state/layout/keyspace.js";
+import { soundRange } from "../../state/salvage.js";
+import { shown, unhidden } from "./shown.js";
+
+/** @param reply its changes include the keys of the device's receipts */
+export function deviceReply(
+  core: Core,
+  request: ChangesRequest,
+  { writer }: Device,
+  reply: ChangesReply,
+): ChangesReply {
+  const changes = reply.changes.filter(({ key }) => !isReceiptKey(key));
+  const ofReceipts =
+    request.wantsReceipts === true
+      ? allReceipts(core, writer)
+      : reply.changes.filter(({ key }) => isReceiptKey(key));
+  const merged = changes.flatMap(({ key, versions }) => {
+    const container = core.state.durableContainer(key);
+    const stored = container.length > versions.length ? unhidden(core, container) : [];
+    return stored.length > versions.length ? [[key, stored.map(({ dot }) => dot)] as const] : [];
+  });
+  return abridged(request, {
+    ...reply,
+    changes,
+    receipts: ofReceipts.flatMap(({ versions }) => receiptsOf(versions)),
+    timeMs: Math.max(0, Math.floor(slowestWallMs(core))),
+    merged: merged.length > 0 ? merged : undefined,
+  });
+}
+
+/** A writer has one key in a cluster, and at most one for each part in a site. */
+function allReceipts(core: Core, writer: string): ChangedKey[] {
+  const range = prefixRange(Table.containers, receiptPrefix(writer), undefined);
+  return Array.from(soundRange(core.store, range), ([storeKey]) => {
+    const key = textOfKey(storeKey);
+    return { key, versions: shown(core, key, core.state.durableContainer(key), true) };
+  });
+}
