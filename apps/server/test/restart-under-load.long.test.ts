@@ -1,4 +1,4 @@
-/** SPEC.md R-19, with real sockets and disks. */
+/** SPEC.md R-20, with real sockets and disks. */
 import { expect, it } from "vitest";
 import { TestCluster } from "./support/cluster.js";
 import { get } from "./support/metrics.js";

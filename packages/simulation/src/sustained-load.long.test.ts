@@ -1,4 +1,4 @@
-/** A server that restarts under sustained load, and canaries for that rule. */
+/** A server that restarts under sustained load, and canaries for that rule. */
 import { expect, it } from "vitest";
 import { broken, opened } from "../test/support/canaries/broken.js";
 import { simulate } from "./run.js";
@@ -29,9 +29,9 @@ const readyAtOnce: System = {
 };
 
 it.each([
-  { name: "writers are not paced", system: withoutPacing, says: /R-19.*does not keep up/ },
-  { name: "pacing does not end", system: alwaysAsking, says: /R-19.*does not keep up/ },
-  { name: "a server is ready at once", system: readyAtOnce, says: /R-19.*is ready before/ },
+  { name: "writers are not paced", system: withoutPacing, says: /R-20.*does not keep up/ },
+  { name: "pacing does not end", system: alwaysAsking, says: /R-20.*does not keep up/ },
+  { name: "a server is ready at once", system: readyAtOnce, says: /R-20.*is ready before/ },
 ])("finds that $name", ({ system, says }) => {
   expect(run(1n, system).violation?.message).toMatch(says);
 });

@@ -1,4 +1,4 @@
-/** SPEC.md R-19: writers are paced while a member works through a large transfer. */
+/** SPEC.md R-20: writers are paced while a member works through a large transfer. */
 import { describe, expect, it } from "vitest";
 import type { Tuning } from "../config.js";
 import { Cluster } from "../../test/support/cluster.js";

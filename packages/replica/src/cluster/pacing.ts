@@ -5,7 +5,7 @@
  * The member asks for this with its clocks, and only while its transfer advances. So a member that
  * is dead, stuck or cut off slows nothing, and a budget of time limits what a slow one can cost.
  *
- * @see SPEC.md R-19
+ * @see SPEC.md R-20
  */
 import type { WriteRequest } from "@vclock/protocol/internal";
 import type { Member } from "../members/member.js";

@@ -1,4 +1,4 @@
-/** SPEC.md R-19: when a server that has started has caught up. */
+/** SPEC.md R-20: when a server that has started has caught up. */
 import { expect, it } from "vitest";
 import { Cluster } from "../../test/support/cluster.js";
 import { moveOn, STAGED } from "../../test/support/transfers.js";

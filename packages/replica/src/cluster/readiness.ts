@@ -2,7 +2,7 @@
  * Whether this process has caught up with the peers that it can reach, since it started. Under load
  * it never has all that they have. So it is enough that it gets what they had a moment ago.
  *
- * @see SPEC.md R-19
+ * @see SPEC.md R-20
  */
 import type { VersionVector } from "@vclock/clock";
 import type { Member } from "../members/member.js";

@@ -37,7 +37,7 @@ export class Duties {
     if (request.type === "read") {
       throw new Violation("P-7", `${instance.label} serves, but does not answer a read at one`);
     }
-    // Only these runs have enough writes for pacing to delay one (R-19).
+    // Only these runs have enough writes for pacing to delay one (R-20).
     if (hasSustainedLoad(cluster.setup)) return;
     // A delete of nothing waits for the disk. An id may have to be confirmed or replaced.
     if (request.type !== "update" || request.add || dots.has(textOf(request.value))) return;

@@ -1,6 +1,6 @@
 /**
  * Checks progress under a load that never ends: a server that restarts must catch up, must not say
- * so too early, and the writers must get back their full speed without an error (R-19).
+ * so too early, and the writers must get back their full speed without an error (R-20).
  *
  * Elsewhere, messages and batches take no time. Here each takes a tick, so that writers can outrun
  * a transfer.
@@ -45,13 +45,13 @@ export function checkSustainedLoad(cluster: SimulatedCluster): void {
     clocks.push(clockOf(others));
     const says = away.process?.hasCaughtUp;
     if (says === true && !away.clock.dominates(missed))
-      throw new Violation("R-19", `${away.label} is ready before it has ${missed.toString()}`);
+      throw new Violation("R-20", `${away.label} is ready before it has ${missed.toString()}`);
     const keepsUp = away.clock.dominates(clocks.at(-1 - DELAY_TICKS) ?? missed);
     steady = keepsUp && isUnpaced && says !== false ? steady + 1 : 0;
   }
   heal(cluster);
   if (cluster.clients.history.slice(earlier).some(({ outcome }) => outcome !== "ok"))
-    throw new Violation("R-19", `an update at one failed while ${away.label} caught up`);
+    throw new Violation("R-20", `an update at one failed while ${away.label} caught up`);
 }
 
 /** @returns whether all writers had the reply to their last update */
@@ -84,7 +84,7 @@ function clockOf(servers: readonly Instance[]): VersionVector {
 function behind({ label, clock }: Instance, others: VersionVector): Violation {
   const seconds = (TICKS_MAX * TICK_MS) / 1_000;
   return new Violation(
-    "R-19",
+    "R-20",
     `${label} does not keep up with unpaced writers ${seconds} s after its start: it has ${clock.toString()} of ${others.toString()}`,
   );
 }
