@@ -1,12 +1,13 @@
 /**
  * A TCP connection that can be disturbed: a proxy that clients dial in place of a server. Each
- * direction can be held back, lost or reset by itself.
+ * direction can be slowed down, held back, lost or reset by itself.
  *
  * A stream that has lost bytes never continues: when its direction passes again, the connection is
  * reset, as after a real outage, and the client has to reconnect.
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
+import { Bandwidth, Throttle } from "./bandwidth.js";
 import { LOOPBACK } from "./ports.js";
 
 /**
@@ -60,6 +61,8 @@ export class TcpLink {
   readonly #server: Server;
   readonly #makeFilters: MakeFilters;
   readonly #connections = new Set<Connection>();
+  readonly #bandwidths = { toServer: new Bandwidth(), toClient: new Bandwidth() };
+  #cuts: NodeJS.Timeout | undefined;
   #deliveries: Directions<Delivery> = { toServer: "pass", toClient: "pass" };
   #target: Address | undefined;
 
@@ -94,6 +97,12 @@ export class TcpLink {
     return `${LOOPBACK}:${this.port}`;
   }
 
+  /** How many bytes have arrived so far, over all connections. */
+  get bytes(): Directions<number> {
+    const { toServer, toClient } = this.#bandwidths;
+    return { toServer: toServer.bytes, toClient: toClient.bytes };
+  }
+
   /** Changes where new connections lead; `undefined` rejects them. */
   aim(target: Address | undefined): void {
     this.#target = target;
@@ -106,12 +115,27 @@ export class TcpLink {
     for (const connection of this.#connections) connection.set(this.#deliveries);
   }
 
+  /** Limits the speed of each direction, which all connections share. `Infinity` lifts it. */
+  limit(bytesPerSecond: number | Directions<number>): void {
+    for (const direction of ["toServer", "toClient"] as const) {
+      this.#bandwidths[direction].bytesPerSecond =
+        typeof bytesPerSecond === "number" ? bytesPerSecond : bytesPerSecond[direction];
+    }
+  }
+
+  /** Calls {@link disconnect} again and again. `undefined` ends that. */
+  cutEvery(intervalMs: number | undefined): void {
+    clearInterval(this.#cuts);
+    if (intervalMs !== undefined) this.#cuts = setInterval(() => this.disconnect(), intervalMs);
+  }
+
   /** Resets all connections. New ones are accepted as before. */
   disconnect(): void {
     for (const connection of this.#connections) connection.destroy();
   }
 
   async close(): Promise<void> {
+    this.cutEvery(undefined);
     this.disconnect();
     this.#server.close();
     await once(this.#server, "close");
@@ -126,7 +150,7 @@ export class TcpLink {
     }
     const server = connect({ ...this.#target, allowHalfOpen: true, noDelay: true });
     const closed = (): void => void this.#connections.delete(connection);
-    const connection = new Connection(client, server, closed, this.#makeFilters);
+    const connection = new Connection(client, server, closed, this.#makeFilters, this.#bandwidths);
     this.#connections.add(connection);
     connection.set(this.#deliveries);
   }
@@ -139,7 +163,13 @@ class Connection {
   readonly #closed: () => void;
   #isClosed = false;
 
-  constructor(client: Socket, server: Socket, closed: () => void, makeFilters: MakeFilters) {
+  constructor(
+    client: Socket,
+    server: Socket,
+    closed: () => void,
+    makeFilters: MakeFilters,
+    bandwidths: Directions<Bandwidth>,
+  ) {
     this.#sockets = [client, server];
     this.#closed = closed;
     const filters = makeFilters({
@@ -152,8 +182,8 @@ class Connection {
       this.#toServer.flow();
       this.#toClient.flow();
     };
-    this.#toServer = new Pipe(client, server, filters.toServer, reset, flow);
-    this.#toClient = new Pipe(server, client, filters.toClient, reset, flow);
+    this.#toServer = new Pipe(client, server, filters.toServer, bandwidths.toServer, reset, flow);
+    this.#toClient = new Pipe(server, client, filters.toClient, bandwidths.toClient, reset, flow);
     for (const socket of this.#sockets) {
       socket.on("close", () => {
         if (client.closed && server.closed) this.#close();
@@ -179,28 +209,34 @@ class Connection {
   #close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#toServer.filter?.close();
-    this.#toClient.filter?.close();
+    this.#toServer.dispose();
+    this.#toClient.dispose();
     this.#closed();
   }
 }
 
 /** One direction of a connection. */
 class Pipe {
+  readonly #throttle: Throttle;
   #delivery: Delivery = "pass";
   /**
    * Bytes, or the end of the stream, were lost: the receiver must not see what comes after them.
    */
   #isTorn = false;
   #hasEnded = false;
+  /** The end of the stream waits behind bytes in the throttle. */
+  #isEnding = false;
 
   constructor(
     readonly source: Socket,
     readonly sink: Socket,
     readonly filter: Filter | undefined,
+    bandwidth: Bandwidth,
     readonly reset: () => void,
     readonly flowBoth: () => void,
   ) {
+    const emit = (bytes: Uint8Array): void => void (sink.writable && sink.write(bytes));
+    this.#throttle = new Throttle(bandwidth, emit, () => this.#drained());
     source.on("data", (chunk: Buffer) => this.#take(chunk));
     source.on("end", () => this.#end());
     source.on("close", () => this.#close());
@@ -216,14 +252,25 @@ class Pipe {
 
   /** Reads from the sender, or lets it wait. */
   flow(): void {
-    const isFull = this.sink.writableNeedDrain || this.filter?.isFull === true;
+    const isFull =
+      this.sink.writableNeedDrain || this.#throttle.isBusy || this.filter?.isFull === true;
     if (this.#delivery === "hold" || (this.#delivery === "pass" && isFull)) this.source.pause();
     else this.source.resume();
   }
 
   write(bytes: Uint8Array): void {
-    if (this.sink.writable) this.sink.write(bytes);
+    if (this.sink.writable) this.#throttle.push(bytes);
     this.flow();
+  }
+
+  dispose(): void {
+    this.filter?.close();
+    this.#throttle.close();
+  }
+
+  #drained(): void {
+    if (this.#isEnding) this.sink.end();
+    else this.flow();
   }
 
   #take(chunk: Buffer): void {
@@ -247,7 +294,8 @@ class Pipe {
     if (this.#delivery === "drop" || this.#delivery === "swallow") this.#isTorn = true;
     else if (!this.#isTorn) {
       this.filter?.flush();
-      this.sink.end();
+      this.#isEnding = true;
+      if (!this.#throttle.isBusy) this.sink.end();
     }
   }
 

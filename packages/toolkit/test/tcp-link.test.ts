@@ -172,3 +172,28 @@ test("a filter changes what passes, and makes the sender wait while it is full",
   await seen("A!");
   await eventually(() => expect(closed).toEqual(["toServer", "toClient"]));
 });
+
+test("a limit slows all connections down together, and the end of a stream waits its turn", async () => {
+  link.limit({ toServer: 100_000, toClient: Infinity });
+  const both = [await connectClient(), await connectClient()];
+  const start = performance.now();
+  for (const client of both) client.socket.end("a".repeat(10_000));
+  await eventually(() => expect(both.map((client) => client.closed)).toEqual([true, true]));
+  expect(performance.now() - start).toBeGreaterThan(150);
+  expect(received).toBe("a".repeat(20_000));
+  expect(link.bytes).toEqual({ toServer: 20_000, toClient: 0 });
+});
+
+test("periodic cuts reset each new connection, and lose the bytes that wait", async () => {
+  link.limit(100);
+  link.cutEvery(30);
+  for (let round = 0; round < 2; round++) {
+    const client = await connectClient();
+    client.socket.write("a".repeat(100_000));
+    await eventually(() => expect(client.closed).toBe(true));
+  }
+  link.cutEvery(undefined);
+  link.limit(Infinity);
+  (await connectClient()).socket.write("b");
+  await eventually(() => expect(received).toMatch(/^a{0,9999}b$/));
+});
