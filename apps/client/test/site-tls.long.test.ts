@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates";
-import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
 import { expect, it, onTestFinished, vi } from "vitest";
 
 import { Commands } from "./support/cluster.js";
@@ -43,7 +43,8 @@ it.skipIf(natsVersion === undefined)(
     expect((await init(["--nats-ca", path("none.crt")])).stderr).toContain("none.crt");
     expect((await init(["--nats-cert", cert])).stderr).toContain("--nats-cert and --nats-key");
     const created = await init(["--nats-ca", ca, "--nats-cert", cert, "--nats-key", key]);
-    expect(created).toMatchObject({ code: 0, stderr: expect.stringContaining("Cannot check") });
+    const note = isNatsFrom(10) ? "Cannot check" : "has no stamps";
+    expect(created).toMatchObject({ code: 0, stderr: expect.stringContaining(note) });
     const env = { VC_NATS_CA: ca, VC_NATS_CERT: cert, VC_NATS_KEY: key };
     expect(await init([], env)).toMatchObject({ code: 0 });
 
@@ -62,8 +63,8 @@ it.skipIf(natsVersion === undefined)(
         (await commands.json("doctor", "--admin-ports", "none")).document.findings,
       ).toContainEqual(
         expect.objectContaining({
-          verdict: "skipped",
-          message: expect.stringContaining("sync_interval"),
+          verdict: isNatsFrom(10) ? "skipped" : "warning",
+          message: expect.stringContaining(isNatsFrom(10) ? "sync_interval" : "has no stamps"),
         }),
       );
     }, 60_000);

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { natsVersion, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, skipped } from "@vclock/toolkit/nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { runCommand } from "./support/command.js";
 import { FIXTURES } from "./support/driver.js";
@@ -30,7 +30,7 @@ async function expectClean(sites: SitesUnderLoad): Promise<void> {
   expect(held).toEqual(expect.arrayContaining(RULES));
 }
 
-describe.skipIf(natsVersion === undefined)(`clients see no violation${skipped}`, () => {
+describe.skipIf(!isNatsFrom(10))(`clients see no violation${skipped}`, () => {
   test("while workers and NATS servers of a site fail", async () => {
     const sites = { eu: ["1/1", "1/2", "2/2"] };
     const site = await start({ sites, natsServers: 3, seed: 1n });

@@ -1,5 +1,5 @@
 import { Random } from "@vclock/simulation";
-import { type NatsServer, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, type NatsServer, skipped } from "@vclock/toolkit/nats";
 import { expect, onTestFinished, test } from "vitest";
 import { SitesUnderLoad } from "./support/site.js";
 
@@ -61,7 +61,7 @@ function serversOf({ nats }: SitesUnderLoad): readonly NatsServer[] {
   return nats[0]?.servers ?? [];
 }
 
-test.skipIf(natsVersion === undefined)(
+test.skipIf(!isNatsFrom(10))(
   `clients of a site see no violation during many faults${skipped}`,
   { timeout: 1_200_000 },
   async () => {

@@ -4,11 +4,11 @@ import { connect } from "@nats-io/transport-node";
 import { CausalContext } from "@vclock/clock";
 import { initSite } from "@vclock/nats";
 import { partOf } from "@vclock/replica/site";
-import { NatsCluster, OLD_NATS } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster, OLD_NATS } from "@vclock/toolkit/nats";
 import { programVersion } from "@vclock/toolkit/programs";
 import { describe, expect, it } from "vitest";
 import type { TestClient } from "./support/client.js";
-import { clientOf, hasNats, skipped, TestSite } from "./support/site.js";
+import { clientOf, skipped, TestSite } from "./support/site.js";
 import { waitFor } from "./support/wait-for.js";
 
 const PATIENT = { timeoutMs: 60_000 };
@@ -33,7 +33,7 @@ async function batchesIn({ nats }: TestSite): Promise<number> {
   return batches.reduce((sum, [, count]) => sum + count, 0);
 }
 
-describe.skipIf(!hasNats)(`batches${skipped}`, () => {
+describe.skipIf(!isNatsFrom(10))(`batches${skipped}`, () => {
   it("reach workers with other shares, fit into NATS' messages, and keep the sibling limit", async () => {
     const site = await TestSite.start({ max_payload: 20_000 });
     const all = await clientOf(await site.worker("all"));

@@ -1,7 +1,7 @@
 /** A site whose NATS servers have no room left. */
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
-import type { NatsCluster } from "@vclock/toolkit/nats";
+import { isNatsFrom, type NatsCluster } from "@vclock/toolkit/nats";
 import { describe, expect, it } from "vitest";
 import { clientOf, hasNats, skipped, TestSite } from "./support/site.js";
 import { waitFor } from "./support/wait-for.js";
@@ -54,7 +54,10 @@ const LIMITS = [
 ];
 
 describe.skipIf(!hasNats)(`a full store of NATS${skipped}`, { timeout: 400_000 }, () => {
-  it.each(LIMITS)("at $name stops only what needs the log", async ({ settings, limit }) => {
+  // At the account's limit, NATS 2.9 leaves gaps in the log.
+  const limits = LIMITS.filter(({ settings }) => isNatsFrom(10) || !("accounts" in settings));
+
+  it.each(limits)("at $name stops only what needs the log", async ({ settings, limit }) => {
     const site = await TestSite.start(settings);
     if (!("accounts" in settings)) await limit(site.nats, 1e6);
     // A worker saves a snapshot when it stops.

@@ -8,11 +8,11 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { nkeys } from "@nats-io/transport-node";
 import { connectSite, initSite } from "@vclock/nats";
-import { NatsCluster } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster } from "@vclock/toolkit/nats";
 import { freePorts } from "@vclock/toolkit/ports";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { freshDir, startMember } from "./support/cluster.js";
-import { clientOf, hasNats, keys, skipped } from "./support/site.js";
+import { clientOf, keys, skipped } from "./support/site.js";
 
 const guide = await readFile(join(import.meta.dirname, "../../../docs/guides/sites.md"), "utf8");
 const [account = ""] = /^system_account:[^`]*/m.exec(guide) ?? [];
@@ -48,7 +48,7 @@ function unused(list: string, verb: string, traffic: string): string[] {
   });
 }
 
-it.skipIf(!hasNats)(
+it.skipIf(!isNatsFrom(10))(
   `a site works with an nkey and the permissions of the guide${skipped}`,
   async () => {
     const user = nkeys.createUser();

@@ -12,9 +12,9 @@ import { brotliDecompressSync } from "node:zlib";
 import { jetstreamManager, type StreamConfig } from "@nats-io/jetstream";
 import { connect, headers } from "@nats-io/transport-node";
 import { unpackValue } from "@vclock/protocol";
-import { NatsCluster } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster } from "@vclock/toolkit/nats";
 import { expect, it } from "vitest";
-import { clientOf, hasNats, skipped, TestSite } from "./support/site.js";
+import { clientOf, skipped, TestSite } from "./support/site.js";
 
 interface Released {
   readonly streams: readonly {
@@ -53,7 +53,8 @@ async function restore(nats: NatsCluster, first: number, hasSnapshot: boolean): 
   await connection.close();
 }
 
-it.skipIf(!hasNats).each([
+// NATS 2.9 cannot create these streams.
+it.skipIf(!isNatsFrom(10)).each([
   { from: "its log", first: 1, hasSnapshot: false, hasFolder: false },
   { from: "its snapshot", first: 8, hasSnapshot: true, hasFolder: false },
   { from: "the folder of a worker", first: 12, hasSnapshot: false, hasFolder: true },

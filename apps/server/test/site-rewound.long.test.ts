@@ -42,7 +42,7 @@ async function endOf({ addresses }: NatsCluster): Promise<number> {
   const { streams } = await jetstreamManager(connection, { checkAPI: false, timeout: 1_000 });
   const { state } = await waitFor("a leader", async () => {
     const info = await streams.info("VC_eu").catch(() => undefined);
-    return Boolean(info?.cluster?.leader) && info;
+    return (addresses.length === 1 || Boolean(info?.cluster?.leader)) && info;
   });
   await connection.close();
   return state.last_seq;

@@ -1,11 +1,11 @@
-import { natsVersion, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connectSite, initSite, type Site } from "../src/index.js";
 import { Worker } from "./support/worker.js";
 
-describe.skipIf(natsVersion === undefined)(`a site on three servers${skipped}`, () => {
+describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
   let nats: NatsCluster;
   /** One connected to each server, as long as that runs. */
   let sites: Site[];

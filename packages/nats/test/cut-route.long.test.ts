@@ -4,7 +4,7 @@
  */
 import { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
-import { natsVersion, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
@@ -74,7 +74,7 @@ async function startSite(stream: string) {
   return { nats, between, streams, leader };
 }
 
-it.skipIf(natsVersion === undefined)(
+it.skipIf(!isNatsFrom(10))(
   `no look misses a confirmed entry while a route of the leader is cut${skipped}`,
   async () => {
     const { nats, between, leader } = await startSite("VC_eu");
@@ -111,7 +111,7 @@ it.skipIf(natsVersion === undefined)(
   400_000,
 );
 
-it.skipIf(natsVersion === undefined)(
+it.skipIf(!isNatsFrom(10))(
   `no list of snapshots comes from a server that lags behind${skipped}`,
   async () => {
     const { nats, between, streams, leader } = await startSite("OBJ_vc-parts");

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { jetstream, jetstreamManager } from "@nats-io/jetstream";
 import { connect, nkeys } from "@nats-io/transport-node";
-import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { isNatsFrom, NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { connectSite, initSite, type Warning } from "../src/index.js";
 import { VARZ } from "../src/servers.js";
@@ -37,7 +37,7 @@ const having = (warnings: readonly Warning[], wanted: Warning["code"]) =>
   warnings.filter(({ code }) => code === wanted).map(({ message }) => message);
 
 describe.skipIf(natsVersion === undefined)(`a site${skipped}`, () => {
-  it("warns if a server does not sync each update", async () => {
+  it.runIf(isNatsFrom(10))("warns if a server does not sync each update", async () => {
     const to = await started({ ...importing(), jetstream: { store_dir: await folder() } });
     await initSite(to);
     const site = await connectSite(to);
@@ -52,7 +52,7 @@ describe.skipIf(natsVersion === undefined)(`a site${skipped}`, () => {
       }, PATIENT);
   });
 
-  it.each([
+  it.runIf(isNatsFrom(10)).each([
     ["has no import", {}],
     [
       "lacks the permission",

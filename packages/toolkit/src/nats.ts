@@ -38,9 +38,9 @@ export const OLD_NATS = "nats-server-2.9";
 
 /**
  * How many servers the site of a test has: three in a long run, as in production, and otherwise
- * one, which needs no election.
+ * one, which needs no election. NATS 2.9 must not run as a cluster.
  */
-export const SITE_SERVERS: number = process.env["LONG"] ? 3 : 1;
+export const SITE_SERVERS: number = process.env["LONG"] && isNatsFrom(10) ? 3 : 1;
 
 const READY_MS = 30_000;
 
