@@ -11,7 +11,7 @@ import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { type Browser, type BrowserContext, chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { openTab, serveApp, type Tab } from "./support/browser.js";
+import { freeze, openTab, serveApp, type Tab } from "./support/browser.js";
 import { all, eventually, temporaryFolder, valuesOf } from "./support/world.js";
 
 const DAY_MS = 86_400_000;
@@ -89,7 +89,8 @@ async function deviceOf(ports: readonly number[]) {
   });
   const linked = links.map(({ port }) => port);
   return {
-    tab: (token?: string, of: BrowserContext = profile) => openTab(of, app.origin, linked, token),
+    tab: (token?: string, of: BrowserContext = profile) =>
+      openTab(of, app.origin, linked, { token }),
     profile,
     links,
     /**
@@ -132,29 +133,6 @@ async function startIssuer() {
     return `${text}.${signature.toString("base64url")}`;
   };
   return { accessFile, token };
-}
-
-/**
- * Stops all scripts of a tab. Like a browser, it does so between transactions.
- * @returns wakes it
- */
-async function freeze({ page, run }: Tab): Promise<() => Promise<unknown>> {
-  const session = await page.context().newCDPSession(page);
-  await session.send("Debugger.enable");
-  const paused = new Promise((resolve) => session.once("Debugger.paused", resolve));
-  const woken = run(`let open = 0;
-    const { transaction } = IDBDatabase.prototype;
-    IDBDatabase.prototype.transaction = function (...args) {
-      const begun = transaction.apply(this, args);
-      open++;
-      begun.addEventListener("complete", () => open--);
-      return begun;
-    };
-    await local.rejected();
-    do await new Promise((resolve) => setTimeout(resolve)); while (open > 0);
-    debugger;`);
-  await paused;
-  return () => Promise.all([session.send("Debugger.resume"), woken]);
 }
 
 describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 240_000 }, () => {

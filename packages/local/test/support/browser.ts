@@ -1,5 +1,6 @@
 /** An app with a local copy, in tabs of Chromium. */
 import { once } from "node:events";
+import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { LOOPBACK } from "@vclock/toolkit/ports";
@@ -9,6 +10,7 @@ import { bundle } from "./bundle.js";
 
 /** Long, because machines are busy. */
 const LIMIT_MS = 90_000;
+const RELEASED = new URL("../../testdata/bundle-403efd15.min.js", import.meta.url);
 const APP = `
   import { openLocal } from "@vclock/local";
   import { checkStorage } from "@vclock/local/conformance";
@@ -21,8 +23,11 @@ const APP = `
 export async function serveApp() {
   // Only in development does strict mode run effects twice.
   const code = await bundle(APP, "development");
+  const released = await readFile(RELEASED, "utf8");
   const server = createServer(({ url }, response) => {
     if (url === "/app.js") response.setHeader("content-type", "text/javascript").end(code);
+    else if (url === "/403efd15.js")
+      response.setHeader("content-type", "text/javascript").end(released);
     else response.setHeader("content-type", "text/html").end("<title>app</title><main></main>");
   });
   await once(server.listen(0, LOOPBACK), "listening");
@@ -30,6 +35,13 @@ export async function serveApp() {
 }
 
 export type Tab = Awaited<ReturnType<typeof openTab>>;
+
+export interface TabOptions {
+  readonly token?: string | undefined;
+  readonly prefixes?: readonly string[];
+  /** Runs the bundle of that release, instead of today's. */
+  readonly release?: "403efd15";
+}
 
 /**
  * A tab with the globals `local`, `events`, `token` and `values(key)`. An uncaught error in it
@@ -39,7 +51,7 @@ export async function openTab(
   profile: BrowserContext,
   origin: string,
   ports: readonly number[],
-  token?: string,
+  { token, prefixes = ["a/"], release }: TabOptions = {},
 ) {
   const page = await profile.newPage();
   const uncaught: string[] = [];
@@ -50,9 +62,9 @@ export async function openTab(
   const servers = JSON.stringify(ports.map((port) => `ws://${LOOPBACK}:${port}`));
   const load = async (): Promise<void> => {
     await page.goto(origin, { timeout: 0 });
-    await run(`await import("/app.js");
+    await run(`Object.assign(globalThis, await import("/${release ?? "app"}.js"));
       Object.assign(globalThis, { events: [], token: ${JSON.stringify(token)} });
-      globalThis.local = await openLocal({ name: "app", prefixes: ["a/"], servers: ${servers}, token: token && (() => token) });
+      globalThis.local = await openLocal({ name: "app", prefixes: ${JSON.stringify(prefixes)}, servers: ${servers}, token: token && (() => token) });
       local.onEvent((event) => event.type === "status" || events.push(event));
       globalThis.values = async (key) => (await local.read(key)).versions.map(({ value }) => value).sort();`);
   };
@@ -71,4 +83,27 @@ export async function openTab(
         interval: 20,
       }),
   };
+}
+
+/**
+ * Stops all scripts of a tab. Like a browser, it does so between transactions.
+ * @returns wakes it
+ */
+export async function freeze({ page, run }: Tab): Promise<() => Promise<unknown>> {
+  const session = await page.context().newCDPSession(page);
+  await session.send("Debugger.enable");
+  const paused = new Promise((resolve) => session.once("Debugger.paused", resolve));
+  const woken = run(`let open = 0;
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...args) {
+      const begun = transaction.apply(this, args);
+      open++;
+      begun.addEventListener("complete", () => open--);
+      return begun;
+    };
+    await local.rejected();
+    do await new Promise((resolve) => setTimeout(resolve)); while (open > 0);
+    debugger;`);
+  await paused;
+  return () => Promise.all([session.send("Debugger.resume"), woken]);
 }
