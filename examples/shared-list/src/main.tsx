@@ -2,12 +2,14 @@ import { usePrefix, useStatus } from "@vclock/local/react";
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { setOffline } from "./network.js";
+import { Download, RestoreNotice } from "./notices.js";
 import { Row } from "./row.js";
 import { type Item, local, user } from "./sync.js";
 
 function List(): ReactNode {
   const entries = usePrefix<Item>(local, "list/");
-  const { online, pending, error } = useStatus(local);
+  const { online, pending, error, progress } = useStatus(local);
+  const state = online ? "online" : progress && !error ? "syncing" : "offline";
   const add = (form: FormData): void => {
     const item: Item = { text: form.get("text") as string, done: false };
     local.update(`list/${Date.now()}-${crypto.randomUUID()}`, item).catch(alert);
@@ -15,8 +17,8 @@ function List(): ReactNode {
   return (
     <>
       <header>
-        <output className={online ? "online" : ""} title={error?.message}>
-          {user} is {online ? "online" : "offline"} {pending > 0 && `· ${pending} to sync`}
+        <output className={state} title={error?.message}>
+          {user} is {state} {pending > 0 && `· ${pending} to sync`}
         </output>
         <label>
           <input type="checkbox" role="switch" onChange={(e) => setOffline(e.target.checked)} />
@@ -27,6 +29,8 @@ function List(): ReactNode {
         <input name="text" aria-label="New item" placeholder="New item" required />
         <button>Add</button>
       </form>
+      {progress && <Download progress={progress} />}
+      <RestoreNotice />
       <ul>
         {entries?.map((entry) => (
           <Row key={entry.key} entry={entry} />

@@ -9,6 +9,7 @@ export const local = await openLocal({
   servers: import.meta.env["VITE_SERVER"],
   prefixes: ["list/"],
   token: async () => (await fetch(`/demo/token/${user}`)).text(),
+  afterReset: "resend",
 });
 
 /** Replaces only the versions that the user has seen. Any other stays, as a conflict. */
