@@ -5,9 +5,11 @@
  * @see SPEC.md R-21
  */
 import type { Dot, VersionVector } from "@vclock/clock";
+import { StructureError } from "../errors.js";
+import { REPLY_FRAME_BYTES_MAX } from "../limits.js";
 import type { ChangesReply, ChangesRequest, Slice } from "../messages/client-messages.js";
 import { pack, unpack } from "../msgpack/msgpack.js";
-import { arrayOf, integer } from "../schema/kind.js";
+import { arrayOf, integer, Mismatch } from "../schema/kind.js";
 import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values.js";
 import type { Value, Version } from "../values/value.js";
 import { Print } from "./print.js";
@@ -35,8 +37,16 @@ export function printOfValue({ tag, bytes }: Value): number {
 /** `undefined` for any other value. */
 export function stubOf(value: Value): Stub | undefined {
   if (!startsWith(value, STUB)) return undefined;
-  const [size, print] = arrayOf(unpack(value.bytes.subarray(STUB.length)), 2);
-  return { size: integer(0).decode(size), print: integer(0).decode(print) };
+  try {
+    const [size, print] = arrayOf(unpack(value.bytes.subarray(STUB.length)), 2);
+    return {
+      size: integer(0, REPLY_FRAME_BYTES_MAX).decode(size),
+      print: integer(0).decode(print),
+    };
+  } catch (error) {
+    if (error instanceof StructureError || error instanceof Mismatch) return undefined;
+    throw error;
+  }
 }
 
 function stubFor(value: Value): Value {

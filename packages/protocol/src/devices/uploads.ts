@@ -45,9 +45,10 @@ export class Uploads {
       this.#remove(other);
     }
     const isSame = earlier?.id === id && earlier.body.length === size;
+    const counted = Math.max(size, UPLOAD_BYTES_MIN);
     const hasRoom =
-      this.#bytes + size <= this.#bytesMax &&
-      (this.#bytesByUser.get(user) ?? 0) + size <= this.#bytesMax / SHARES;
+      this.#bytes + counted <= this.#bytesMax &&
+      (this.#bytesByUser.get(user) ?? 0) + counted <= this.#bytesMax / SHARES;
     if (!isSame && !hasRoom) return undefined;
     const upload = isSame
       ? earlier
