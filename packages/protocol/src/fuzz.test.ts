@@ -9,8 +9,11 @@ import {
   decodePeerFrame,
   decodeProof,
 } from "./codec.js";
+import { stubOf } from "./devices/abridge.js";
+import { decodePiece } from "./devices/pieces.js";
 import { ProtocolError } from "./errors.js";
 import { FrameDecoder } from "./frame.js";
+import { RESERVED_MARK, RESERVED_TAG } from "./values/marked-values.js";
 import { packValue } from "./values/pack-value.js";
 import { unpackValue } from "./values/unpack-value.js";
 
@@ -38,6 +41,19 @@ it.each(
   };
   const samples = frames.map((frame) => frame.slice(4)).filter(isValid);
   await fuzz(decode, { samples, fragments, errors });
+});
+
+it.each(["piece", "pieceReply"] as const)("a %s survives fuzzing", async (type) => {
+  const decode = (body: string): unknown => decodePiece(type, bytesOf(body));
+  const samples = frames.map((frame) => frame.slice(4)).filter(decode);
+  await fuzz(decode, { samples, fragments, errors, rounds: 100 });
+});
+
+it("a stub survives fuzzing, without any error", async () => {
+  const start = String.fromCharCode(...RESERVED_MARK, 3);
+  const read = (text: string): unknown =>
+    stubOf({ tag: RESERVED_TAG, bytes: bytesOf(start + text) });
+  await fuzz(read, { samples: ["\x92\xcd\x01\0\x07"], fragments, rounds: 100 });
 });
 
 it("frames that come in small chunks survive fuzzing", async () => {

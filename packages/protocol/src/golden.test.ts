@@ -15,6 +15,7 @@ import {
   encodeHello,
   encodePeerMessage,
 } from "./codec.js";
+import { decodePiece, encodePiece } from "./devices/pieces.js";
 import { FRAME_HEADER_BYTES } from "./limits.js";
 import {
   goldenCredentials,
@@ -27,6 +28,12 @@ import {
   goldenRequests,
   type Golden,
 } from "../test/support/golden.js";
+import {
+  goldenDeviceHellos,
+  goldenDeviceReplies,
+  goldenDeviceRequests,
+  goldenPieces,
+} from "../test/support/golden-devices.js";
 import {
   goldenFullCredentials,
   goldenFullReplies,
@@ -94,6 +101,14 @@ const rows: readonly Row[] = [
   ...rowsOf(goldenOptionalReplies, encodeClientReply, decodeClientReply),
   ...rowsOf(goldenReceiptRequests, encodeClientRequest, decodeClientRequest),
   ...rowsOf(goldenReceiptReplies, encodeClientReply, decodeClientReply),
+  ...rowsOf(goldenDeviceHellos, encodeHello, decodeAnyHello),
+  ...rowsOf(goldenDeviceRequests, encodeClientRequest, decodeClientRequest),
+  ...rowsOf(goldenDeviceReplies, encodeClientReply, decodeClientReply),
+  ...rowsOf(
+    goldenPieces,
+    encodePiece,
+    (body) => decodePiece("piece", body) ?? decodePiece("pieceReply", body),
+  ),
 ];
 
 const read = (url: URL): unknown => JSON.parse(readFileSync(url, "utf8"));

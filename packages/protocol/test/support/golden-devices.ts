@@ -1,0 +1,110 @@
+/** Pieces, and the optional fields for devices: see `golden.ts`. */
+import { dot } from "@vclock/clock";
+import type { Piece, PieceReply } from "../../src/devices/pieces.js";
+import { type ClientReply, type ClientRequest, type Hello, pack } from "../../src/index.js";
+import { a, bytes, clock, type Golden, plainClock } from "./golden-parts.js";
+
+export const goldenDeviceHellos: Readonly<Record<string, Golden<Hello>>> = {
+  serverHelloWithUser: [
+    {
+      type: "hello",
+      version: 1,
+      cluster: "c",
+      role: "server",
+      name: "s1",
+      node: a,
+      run: "r",
+      capabilities: ["devices"],
+      user: "ann",
+      requestsPerSecond: 50,
+    },
+    [2, 1, "c", "s1", a, "r", ["capabilities", "devices", "user", "ann", "requestsPerSecond", 50]],
+  ],
+};
+
+const common = { id: 7, session: undefined, timeoutMs: 5000 } as const;
+
+export const goldenDeviceRequests: Readonly<Record<string, Golden<ClientRequest>>> = {
+  readOfSlice: [
+    {
+      ...common,
+      type: "read",
+      key: "color",
+      consistency: "one",
+      others: undefined,
+      unmerged: undefined,
+      page: undefined,
+      slice: { print: 2 ** 52, offset: 10, length: 20 },
+    },
+    [24, 7, "color", 0, null, 5000, null, null, null, ["slice", pack([2 ** 52, 10, 20])]],
+  ],
+  abridgedChanges: [
+    {
+      ...common,
+      type: "changes",
+      prefix: "a/",
+      since: undefined,
+      limit: 10,
+      waitMs: 0,
+      unmerged: false,
+      device: { writer: "w", prefixes: [] },
+      bytesMax: 65_536,
+      known: clock,
+      wantsDigest: true,
+      wantsReceipts: true,
+    },
+    [
+      29,
+      7,
+      "a/",
+      null,
+      null,
+      10,
+      0,
+      5000,
+      false,
+      ["w", []],
+      ["bytesMax", 65_536, "known", pack(plainClock), "wantsDigest", true, "wantsReceipts", true],
+    ],
+  ],
+};
+
+export const goldenDeviceReplies: Readonly<Record<string, Golden<ClientReply>>> = {
+  abridgedChangesReply: [
+    {
+      type: "changesReply",
+      id: 7,
+      changes: [],
+      next: clock,
+      clock,
+      floor: clock,
+      server: "s1",
+      unmerged: false,
+      receipts: [],
+      timeMs: 1_800_000_000_000,
+      digest: 2 ** 51,
+      merged: [["a/n", [dot(a, 2)]]],
+    },
+    [
+      44,
+      7,
+      [],
+      plainClock,
+      plainClock,
+      plainClock,
+      "s1",
+      false,
+      [],
+      ["timeMs", 1_800_000_000_000, "digest", 2 ** 51, "merged", pack([["a/n", [[a, 2]]]])],
+    ],
+  ],
+};
+
+export const goldenPieces: Readonly<Record<string, Golden<Piece | PieceReply>>> = {
+  piece: [
+    { type: "piece", id: 7, sender: "r", size: 300, offset: 20, bytes },
+    [30, 7, "r", 300, 20, bytes],
+  ],
+  pieceReply: [{ type: "pieceReply", id: 7, offset: 24 }, [45, 7, 24]],
+  pieceReplyWithoutRoom: [{ type: "pieceReply", id: 7, offset: undefined }, [45, 7, null]],
+};
