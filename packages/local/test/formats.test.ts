@@ -4,9 +4,11 @@
  *
  * Format 1 has an entry that replaces the earlier ones, and entries that follow it. They hold
  * versions, aliases, a rejected change, and changes that are unsent, in flight, acknowledged after
- * a repeat, and made to delete a duplicate.
+ * a repeat, and made to delete a duplicate. Its oversized variant has a push in flight that no
+ * request can carry. Format 2 adds an owner, followed and denied prefixes, and lost versions.
  */
 import { readFile } from "node:fs/promises";
+import { gunzipSync } from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { type DeviceStorage, type Local, memoryStorage } from "../src/index.js";
 import { all, open, startWorld } from "./support/world.js";
@@ -14,17 +16,19 @@ import { all, open, startWorld } from "./support/world.js";
 interface Stored {
   readonly nowMs: number;
   readonly entries: readonly { readonly position: number; readonly base64: string }[];
+  readonly isGzipped?: boolean;
 }
 
 /** Also sets the date to that of the file, because it has TTLs. */
 async function storageOf(name: string): Promise<DeviceStorage> {
   const text = await readFile(new URL(`../testdata/${name}.json`, import.meta.url), "utf8");
-  const { nowMs, entries } = JSON.parse(text) as Stored;
+  const { nowMs, entries, isGzipped } = JSON.parse(text) as Stored;
   vi.useFakeTimers({ toFake: ["Date"], now: nowMs });
   onTestFinished(() => void vi.useRealTimers());
   const storage = memoryStorage();
   for (const { position, base64 } of entries) {
-    const bytes = Buffer.from(base64, "base64");
+    const stored = Buffer.from(base64, "base64");
+    const bytes = isGzipped ? gunzipSync(stored) : stored;
     await storage.append({ after: await storage.last(), position, bytes, replaces: false });
   }
   return storage;
@@ -59,9 +63,70 @@ it("format 1 opens with all its values and changes", async () => {
 
 it("the outbox of format 1 reaches a new server", async () => {
   const [storage, world] = [await storageOf("format-1"), await startWorld()];
-  await (await world.device({ storage, timeoutMs: 100 })).sync();
+  await (await world.device({ storage, timeoutMs: 20 })).sync();
   expect(await all((await world.client()).entries("a/"))).toMatchObject([
     { key: "a/m/acknowledged", value: "twice sent" },
+    { key: "a/m/n", value: 3 },
+    { key: "a/m/sent", value: "in flight" },
+    { key: "a/m/unsent", value: "waiting" },
+  ]);
+}, 60_000);
+
+it("format 1 rejects a group that is too large, and sends the changes behind it", async () => {
+  const [storage, world] = [await storageOf("format-1-oversized"), await startWorld()];
+  const { local, sync } = await world.device({ storage, timeoutMs: 20 }, { online: false });
+  expect(local.status).toMatchObject({ pending: 2, rejected: 900 });
+  expect((await local.rejected())[0]).toMatchObject({
+    key: "a/notes/0",
+    value: "x".repeat(2_048),
+    error: { code: "VC_TOO_LARGE" },
+  });
+  await sync();
+  expect(await all((await world.client()).entries("a/"))).toMatchObject([
+    { key: "a/after", value: "waiting" },
+    { key: "a/n", value: 3 },
+  ]);
+}, 60_000);
+
+it("format 2 opens with all its values, changes, prefixes and lost versions", async () => {
+  const local = await open({ storage: await storageOf("format-2") });
+  const ttlMs = expect.any(Number);
+  expect(local.status).toMatchObject({ pending: 4, rejected: 1, syncedAt: expect.any(Date) });
+  expect(Object.fromEntries(local.prefixes)).toEqual({
+    "a/": "current",
+    "b/": "current",
+    "denied/": "denied",
+  });
+  expect(await versionsOf(local)).toMatchObject({
+    "a/m/bytes": [{ value: Uint8Array.of(1, 2), user: "ann", writtenAt: expect.any(Date) }],
+    "a/m/conflict": [
+      { value: "bob's", user: "bob" },
+      { value: "ann's", user: "ann" },
+    ],
+    "a/m/replaced": [{ value: "old" }],
+    "a/m/sent": [{ value: "in flight", pending: true }],
+    "a/m/ttl": [{ value: { a: [1] }, ttlMs }],
+    "a/m/unsent": [{ value: "waiting", pending: true, ttlMs }],
+    "b/1": [{ value: "followed" }],
+  });
+  expect(await local.get("a/m/deleted")).toBeUndefined();
+  expect(await local.counter("a/m/n").value()).toBe(5);
+  expect(await local.rejected()).toMatchObject([
+    { type: "update", key: "a/theirs", value: "refused", error: { detail: "no-permission" } },
+  ]);
+  const lost = (await local.lost()).map(({ key, value, isOwn }) => [key, [value, isOwn]]);
+  expect(Object.fromEntries(lost)).toEqual({
+    "a/bob's": ["lost", false],
+    "a/m/replaced": ["new", true],
+  });
+  expect(await local.resend()).toBe(1);
+  expect(await local.get("a/m/replaced")).toBe("new");
+});
+
+it("the outbox of format 2 reaches a new server", async () => {
+  const [storage, world] = [await storageOf("format-2"), await startWorld()];
+  await (await world.device({ storage, timeoutMs: 20 })).sync();
+  expect(await all((await world.client()).entries("a/"))).toMatchObject([
     { key: "a/m/n", value: 3 },
     { key: "a/m/sent", value: "in flight" },
     { key: "a/m/unsent", value: "waiting" },

@@ -29,12 +29,16 @@ export async function temporaryFolder(): Promise<string> {
 /** An access file in which the token of each user is its name. */
 export async function accessFileOf(users: Record<string, object>): Promise<string> {
   const file = join(await temporaryFolder(), "access.json");
+  await writeAccessFile(file, users);
+  return file;
+}
+
+export async function writeAccessFile(file: string, users: Record<string, object>): Promise<void> {
   const entries = Object.entries(users).map(([name, rules]) => {
     const hash = createHash("sha256").update(name).digest("base64url");
-    return [name, { tokens: [`sha256:${hash}`], ...rules }];
+    return [name, name === "anonymous" ? rules : { tokens: [`sha256:${hash}`], ...rules }];
   });
   await writeFile(file, JSON.stringify({ users: Object.fromEntries(entries) }));
-  return file;
 }
 
 /** One server, with its data in memory. */
