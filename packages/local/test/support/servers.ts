@@ -12,8 +12,6 @@ import { temporaryFolder } from "./world.js";
 
 const QUIET = { admin: null, logLevel: "silent", limits: { stopGraceMs: 200 } } as const;
 
-export type Cluster = Awaited<ReturnType<typeof startCluster>>;
-
 export async function clientOf(ports: readonly number[], token?: string) {
   const servers = ports.map((port) => `${LOOPBACK}:${port}`);
   const client = await connect({ servers, token, timeoutMs: 60_000 });
