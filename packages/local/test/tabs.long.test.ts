@@ -4,7 +4,7 @@ import { startTestServer } from "@vclock/server";
 import { chromiumPath, launch, skipped } from "@vclock/toolkit/browser";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
-import type { Browser } from "playwright-core";
+import type { Browser, Route } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { freeze, openTab, serveApp, type Tab, type TabOptions } from "./support/browser.js";
 import { all, eventually, valuesOf } from "./support/world.js";
@@ -53,6 +53,25 @@ function isStored({ run }: Tab, text: string): Promise<unknown> {
     const entries = await result(database.transaction("entries").objectStore("entries").getAll());
     database.close();
     return entries.some((bytes) => bytes instanceof Uint8Array && new TextDecoder().decode(bytes).includes("${text}"));`);
+}
+
+/**
+ * Holds a tab in a synchronous request. Messages of other tabs wait for it, whereas `freeze` drops
+ * them.
+ *
+ * @returns lets it go on
+ */
+async function block({ page, run }: Tab): Promise<() => Promise<unknown>> {
+  let hold: (route: Route) => void;
+  const held = new Promise<Route>((resolve) => (hold = resolve));
+  await page.route("**/held", (route) => hold(route));
+  const ended = run(`await local.synced();
+    await local.rejected();
+    const request = new XMLHttpRequest();
+    request.open("GET", "/held", false);
+    request.send();`);
+  const route = await held;
+  return () => Promise.all([route.fulfill(), ended]);
 }
 
 describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 240_000 }, () => {
@@ -123,6 +142,21 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
       expect(await all(client.entries("a/"))).toMatchObject([{ key: "a/1" }]);
     },
   );
+
+  it("a busy tab does not keep a copy that was destroyed, and whose site data was cleared", async () => {
+    const { tab, evict } = await (await startWorld()).device();
+    const own = await tab();
+    await own.run('await local.update("a/1", "secret"); await local.synced();');
+    const other = await tab();
+    const wake = await block(other);
+    await own.run("await local.destroy();");
+    // As the header Clear-Site-Data does at a sign-out.
+    await evict();
+    await wake();
+    await other.until("events.at(-1)?.type", "destroyed");
+    await other.run("await local.close();");
+    expect(await isStored(own, "secret")).toBe(false);
+  });
 
   it.each(["still open", "closed"])(
     "an increment counts once after an eviction, if the tab that sent it is %s",

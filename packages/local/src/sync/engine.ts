@@ -8,11 +8,11 @@ import {
 } from "@vclock/sdk";
 import { onAbort, pause } from "@vclock/sdk/internal";
 import { failureOf } from "../device/failure.js";
-import { open } from "../device/lifecycle.js";
+import { destroy, open } from "../device/lifecycle.js";
 import type { Link, MachineConfig } from "../device/machine/io.js";
 import { isLeaseDue, lease } from "../device/prefixes.js";
 import type { Draft, Failure, State } from "../device/state.js";
-import { Database, type StepKind } from "../storage/database.js";
+import { Database, randomId, type StepKind } from "../storage/database.js";
 import { indexedDbStorage } from "../storage/indexed-db.js";
 import type { DeviceStorage } from "../storage/storage.js";
 import { Monitor, OFFLINE } from "./monitor.js";
@@ -58,6 +58,8 @@ export class Engine {
   /** Set once the copy is open. */
   #opened: { node: State["meta"]["node"]; serial: number; readonly atMs: number } | undefined;
   #isLeasing = false;
+  /** Of the copy that another tab has destroyed. */
+  #destroyedNode: string | undefined;
 
   constructor(options: EngineOptions, platform: Platform) {
     const { storage } = options;
@@ -67,6 +69,7 @@ export class Engine {
     this.database = new Database(opened, {
       changed: (keys, isOwn) => this.#changed(keys, isOwn),
       evicted: () => {
+        if (this.#isDestroyed(this.state)) return;
         const emit = (): void => this.monitor.emit({ type: "evicted" });
         // While the copy opens, the app cannot listen yet.
         if (this.#opened) emit();
@@ -168,6 +171,10 @@ export class Engine {
     this.#tabs = new Tabs(name, {
       lead: (isLeading) => this.lead(isLeading),
       stored: () => void this.#refresh(),
+      destroyed: (node) => {
+        this.#destroyedNode = node;
+        void this.#refresh();
+      },
       link: (link) => {
         this.monitor.update(this.state, this.prefixes, link);
         this.#reconcile();
@@ -182,6 +189,8 @@ export class Engine {
   }
 
   #changed(keys: readonly string[], isOwn: boolean): void {
+    if (isOwn && this.#opened && this.#isDestroyed(this.state))
+      this.#tabs?.post({ destroyed: this.#opened.node });
     if (isOwn) this.#tabs?.post("stored");
     this.onChange(keys);
     this.monitor.reportRejected(this.state, keys);
@@ -261,9 +270,18 @@ export class Engine {
   async #refresh(): Promise<void> {
     const { signal } = this.#closed;
     for (let pauseMs = REFRESH_MS.first; pauseMs < REFRESH_MS.max; pauseMs *= 2) {
-      if (signal.aborted || !(await this.database.refresh().catch(failureOf))) return;
+      if (signal.aborted || !(await this.#load().catch(failureOf))) return;
       await pause(pauseMs, signal);
     }
+  }
+
+  /** Also destroys the copy again, if the storage was cleared after another tab did. */
+  async #load(): Promise<void> {
+    const repeat = (draft: Draft): void => {
+      if (draft.meta.node === this.#destroyedNode) destroy(draft, randomId());
+    };
+    // The two steps share an entry, so this load does not write the copy back.
+    await Promise.all([this.database.refresh(), this.database.run(repeat, "sync")]);
   }
 }
 

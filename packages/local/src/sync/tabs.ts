@@ -11,13 +11,15 @@ import { OFFLINE } from "./monitor.js";
 /** A tab takes over if the syncing one has not answered for this long, because it is frozen. */
 const ASK_EVERY_MS = 3_000;
 
-type Message = "stored" | "ask" | Link;
+type Message = "stored" | "ask" | Link | { readonly destroyed: string };
 
 export interface TabEvents {
   /** Whether this tab syncs from now on. */
   lead(isLeading: boolean): void;
   /** Another tab has added an entry to the storage. */
   stored(): void;
+  /** Another tab has destroyed the copy with this node id. */
+  destroyed(node: string): void;
   link(link: Link): void;
 }
 
@@ -67,8 +69,10 @@ export class Tabs {
 
   #receive(message: Message): void {
     if (message === "stored") this.#events.stored();
-    else if (message === "ask" && this.#isLeading) this.post(this.#link);
-    else if (message !== "ask" && !this.#isLeading) {
+    else if (message === "ask") {
+      if (this.#isLeading) this.post(this.#link);
+    } else if ("destroyed" in message) this.#events.destroyed(message.destroyed);
+    else if (!this.#isLeading) {
       [this.#link, this.#isAnswered] = [message, true];
       this.#events.link(message);
     }
