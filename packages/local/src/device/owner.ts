@@ -2,7 +2,7 @@
 import { Print } from "@vclock/protocol/internal";
 import { claimsOf } from "@vclock/sdk/internal";
 import type { Owner } from "./meta.js";
-import type { Draft } from "./state.js";
+import type { Copied, Draft } from "./state.js";
 
 /** The user of a connection without a token. */
 export const ANONYMOUS = "anonymous";
@@ -53,6 +53,13 @@ export function signIn(draft: Draft, subject: string, serial: number): void {
 /** A server has accepted a user. */
 export function admitted(draft: Draft, user: Owner): void {
   if (mayActFor(draft.meta.owner, user) || !hasChanges(draft)) draft.setMeta({ owner: user });
+}
+
+/** Earlier releases name the user only in the versions that the device has written. */
+export function learnName(draft: Draft, { user = ANONYMOUS }: Copied): void {
+  const { owner } = draft.meta;
+  if (owner.subject !== undefined && user !== owner.user && user !== ANONYMOUS)
+    draft.setMeta({ owner: { ...owner, user } });
 }
 
 /** A server has refused a token. Unless that is a JWT, it says nothing about the user then. */

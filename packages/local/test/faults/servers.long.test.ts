@@ -1,6 +1,8 @@
 /** Servers that die, are restored or rolled back, or are of another cluster. */
+import { decodeHelloReply, encodeHello, FRAME_HEADER_BYTES } from "@vclock/protocol";
 import { LOOPBACK } from "@vclock/toolkit/ports";
-import { describe, expect, it } from "vitest";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { LocalOptions } from "../../src/index.js";
 import { contentOf, type Device, deviceOf, rulesFor } from "../support/device.js";
 import { clientOf, startCluster } from "../support/servers.js";
@@ -113,6 +115,38 @@ describe.each([
     expect(await contentOf(client)).toEqual(content);
     expect(await contentOf(local)).toEqual(content);
   });
+});
+
+/** A way to a server on which its hello names no user, like that of an earlier release. */
+async function withoutUser(port: number): Promise<number> {
+  const link = await TcpLink.open({ host: LOOPBACK, port }, ({ toClient: emit }) => {
+    let isFirst = true;
+    const push = (chunk: Uint8Array): void => {
+      const hello = isFirst ? decodeHelloReply(chunk.subarray(FRAME_HEADER_BYTES)) : undefined;
+      isFirst = false;
+      emit(hello?.type === "hello" ? encodeHello({ ...hello, user: undefined }) : chunk);
+    };
+    return { toServer: undefined, toClient: { push, isFull: false, flush() {}, close() {} } };
+  });
+  onTestFinished(() => link.close());
+  return link.port;
+}
+
+it("a device knows its user's lost versions even if the servers do not name that user", async () => {
+  const accessFile = await accessFileOf({ ann: rulesFor(""), bob: rulesFor("") });
+  const cluster = await startCluster(1, { accessFile });
+  const bob = await clientOf(cluster.ports, "bob");
+  await bob.update("a/kept", "old");
+  await cluster.backUp();
+  const ports = await Promise.all(cluster.ports.map(withoutUser));
+  const { local, sync, goOffline } = await deviceOf(ports, { token: "ann", ...HASTY });
+  await local.update("a/ann's", "new");
+  await (await clientOf(cluster.ports, "bob")).update("a/bob's", "new");
+  await sync();
+  await goOffline();
+  await cluster.restore();
+  await sync();
+  expect(await lostOf({ local })).toEqual({ "a/ann's": ["new", true], "a/bob's": ["new", false] });
 });
 
 describe("when servers that were rolled back have issued the device's dots again", () => {

@@ -190,7 +190,8 @@ export class Line {
     const { meta, state } = this.#core;
     const { user, isSignedIn } = connection;
     const mayAct = mayActFor(meta.owner, user);
-    const isKnown = user.subject === meta.owner.subject && user.user === meta.owner.user;
+    const { subject, user: name } = meta.owner;
+    const isKnown = user.subject === subject && (user.user ?? name) === name;
     if (!mayAct && state.pendingCount > 0) return this.#fail(isSignedIn ? OTHER_USER : SIGNED_OUT);
     this.error = undefined;
     if (isSignedIn && !isKnown) this.#store((draft) => admitted(draft, user));

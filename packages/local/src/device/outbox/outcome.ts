@@ -2,6 +2,7 @@
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import { partOf, type Receipt } from "@vclock/protocol";
 import { activeOf, hasKey, type Meta } from "../meta.js";
+import { learnName } from "../owner.js";
 import { type Change, type Copied, type Draft, type Failure, groupsOf } from "../state.js";
 import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
@@ -85,6 +86,8 @@ export function settle(draft: Draft, changes: readonly Change[] = draft.sent()):
     const isPulled = hasKey(active, key);
     if (isPulled && !(hasKey(copied, key) && clock.covers(receipt))) continue;
     if (!isPulled && hasKey(large, key)) keepShowing(draft, change);
+    const written = dot && draft.row(key).versions.find((each) => dotsEqual(each.dot, dot));
+    if (written !== undefined && change.amount === undefined) learnName(draft, written);
     leave(draft, change, dot);
   }
 }
