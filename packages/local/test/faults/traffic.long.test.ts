@@ -56,6 +56,35 @@ describe("after the server has restarted, and forgotten a delete", () => {
 });
 
 describe.each(SETUPS)("in $name", ({ start }) => {
+  it("a restart costs little, and is no reset, with values of every kind", async () => {
+    const { ports, restart } = await start({ mergeRules: { "a/cart": "union" } });
+    const client = await clientOf(ports);
+    const { local, events, sync, goOffline, measure } = await deviceOf(ports);
+    await fill(client, "a/", 500, 2_000);
+    await fill(client, "a/large", 1, 900_000);
+    await client.update("a/ttl", 1, { ttlMs: 3_600_000 });
+    await client.update("a/expired", 1, { ttlMs: 1 });
+    await client.update("others/1", 1);
+    for (const key of ["a/conflict", "a/cart"]) {
+      await client.update(key, ["theirs"]);
+      await local.update(key, ["mine"]);
+    }
+    for (let round = 0; round < 2; round++) {
+      const other = await clientOf(ports);
+      await other.counter("a/n").add();
+      await local.counter("a/n").add();
+      await sync();
+      await goOffline();
+      await other.delete(round === 0 ? "others/1" : "a/7");
+      await restart();
+      const { bytesDown } = await measure(sync);
+      expect(await contentOf(local)).toEqual(await contentOf(await clientOf(ports)));
+      expect(bytesDown).toBeLessThan(200_000);
+    }
+    expect(await local.counter("a/n").value()).toBe(4);
+    expect(events).toEqual([]);
+  });
+
   it("adding a prefix downloads only that prefix", async () => {
     const { ports } = await start();
     const client = await clientOf(ports);

@@ -68,16 +68,24 @@ export async function startSite(more: Partial<ServerOptions> = {}) {
   onTestFinished(() => nats.stop());
   await initSite({ servers: nats.addresses, site: "eu", parts: 4, replicas: 1 });
   const ports = await freePorts(2);
-  const workers = ports.map(async (port, at) => {
-    const name = `w${at + 1}`;
-    const site = { name: "eu", nats: nats.addresses, parts: `${at + 1}/2` };
-    const members = [{ name, host: LOOPBACK, port }];
-    const worker = await startServer({ name, members, site, dataDir: null, ...QUIET, ...more });
-    onTestFinished(() => worker.stop());
-    await worker.untilServing();
-  });
-  await Promise.all(workers);
-  return { ports };
+  const start = (): Promise<RunningServer[]> =>
+    Promise.all(
+      ports.map(async (port, at) => {
+        const name = `w${at + 1}`;
+        const site = { name: "eu", nats: nats.addresses, parts: `${at + 1}/2` };
+        const members = [{ name, host: LOOPBACK, port }];
+        const worker = await startServer({ name, members, site, dataDir: null, ...QUIET, ...more });
+        onTestFinished(() => worker.stop());
+        await worker.untilServing();
+        return worker;
+      }),
+    );
+  let workers = await start();
+  const restart = async (): Promise<void> => {
+    await Promise.all(workers.map((worker) => worker.stop()));
+    workers = await start();
+  };
+  return { ports, restart };
 }
 
 /** For `describe.each`: a cluster, and a site if NATS is installed. */
