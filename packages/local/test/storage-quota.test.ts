@@ -118,7 +118,7 @@ it.each(["this", "another"])("a delete in %s tab drops the steps in memory", asy
 it("a crash during a rewrite loses no change, and leaves no cut that lacks versions", async () => {
   const outcomes = new Set<string>();
   for (let appends = 0; appends < 12; appends++) {
-    const { tab, limits } = device(53_500);
+    const { tab, limits } = device(52_200);
     const database = await tab();
     const keys = Array.from({ length: 9 }, (_, at) => `a/${at}`);
     await database.run(confirm(keys, 5_000), "sync");

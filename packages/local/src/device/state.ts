@@ -29,6 +29,8 @@ export interface Edit {
   readonly id?: string | undefined;
   /** Whether the servers may have counted this increment, although it has no receipt. */
   readonly isRetry?: boolean | undefined;
+  /** Whether it is sent again, after a push that may have arrived, or after a loss. */
+  readonly wasSent?: boolean | undefined;
   /** Whether the device made it, to delete a duplicate. */
   readonly isCleanup?: boolean | undefined;
   /** What the user saw. By default, what the device shows. */
@@ -46,8 +48,6 @@ export interface Change extends Edit {
   readonly group: readonly [first: number, size: number];
   /** The number of its push. */
   readonly push?: number | undefined;
-  /** Whether it is to be sent again, after a push that may have arrived. */
-  readonly wasSent?: boolean | undefined;
   /** The dot of the first receipt for that push, and the dot that this receipt gives the change. */
   readonly receipt?: Dot | undefined;
   readonly dot?: Dot | undefined;
@@ -214,12 +214,12 @@ export class Draft implements Patch {
   }
 
   /** The changes that are in no push, oldest first. It costs only as many as are taken. */
-  *unsent(): Generator<Change, void, undefined> {
+  *unsent(from: number = 0): Generator<Change, void, undefined> {
     const own = new Map(this.#own().map((change) => [change.serial, change]));
     let serial = this.base.firstUnsent;
     for (const each of own.values())
       if (each.push === undefined) serial = Math.min(serial, each.serial);
-    for (; serial <= this.meta.serial; serial++) {
+    for (serial = Math.max(serial, from); serial <= this.meta.serial; serial++) {
       const stored = this.base.unsent.get(serial);
       const change = stored && !this.rows.has(stored.key) ? stored : own.get(serial);
       if (change !== undefined && change.push === undefined) yield change;

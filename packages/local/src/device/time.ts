@@ -1,6 +1,6 @@
 /** Corrects the device's clock by the servers' time. @see SPEC.md D-13 */
 import type { Meta } from "./meta.js";
-import type { Change, Draft } from "./state.js";
+import type { Copied, Draft } from "./state.js";
 
 /** The clocks of servers differ a little. */
 const TOLERANCE_MS = 2_000;
@@ -29,20 +29,26 @@ export function correctTime(draft: Draft, reading: Reading): void {
   const jumpMs = offsetMs - (last?.offsetMs ?? 0);
   const nowMs = reading.wallMs + offsetMs;
   draft.setMeta({ time: { offsetMs, atMs: nowMs, serial } });
-  if (jumpMs === 0) return;
-  // A change was made since the last reading, before or after the jump. Its time tells which.
+  // A change was made since the last reading, before or after a jump. If its time does not tell
+  // which, the later time is the safer one: no TTL ends early.
   const isPossible = (atMs: number): boolean =>
     atMs >= (last?.atMs ?? 0) - TOLERANCE_MS && atMs <= nowMs + TOLERANCE_MS;
-  const isWrong = ({ serial: own, atMs }: Change): boolean =>
-    last === undefined || (own > last.serial && !isPossible(atMs) && isPossible(atMs + jumpMs));
-  const moved = <Timed extends { readonly expiresAtMs?: number | undefined }>(each: Timed): Timed =>
-    each.expiresAtMs === undefined ? each : { ...each, expiresAtMs: each.expiresAtMs + jumpMs };
-  for (const change of draft.list("changes").filter(isWrong))
-    draft.setChange(change, { ...moved(change), atMs: change.atMs + jumpMs });
+  const checked = last?.serial ?? 0;
+  for (const change of serial > checked ? [...draft.sent(), ...draft.unsent(checked + 1)] : []) {
+    if (change.serial <= checked || change.wasSent) continue;
+    const possible = [change.atMs, change.atMs + jumpMs].filter(isPossible);
+    const atMs = possible.length === 0 ? nowMs : Math.max(...possible);
+    if (atMs !== change.atMs)
+      draft.setChange(change, { ...moved(change, atMs - change.atMs), atMs });
+  }
   // Until the first reading, the TTLs of the cut were timed by the device's clock, too.
-  for (const key of last === undefined ? draft.keys() : []) {
+  for (const key of last === undefined && jumpMs !== 0 ? draft.keys() : []) {
     const { versions } = draft.row(key);
     if (versions.some((each) => each.expiresAtMs))
-      draft.setRow(key, { versions: versions.map(moved) });
+      draft.setRow(key, { versions: versions.map((each) => moved(each, jumpMs)) });
   }
+}
+
+function moved<Timed extends Pick<Copied, "expiresAtMs">>(each: Timed, ms: number): Timed {
+  return each.expiresAtMs === undefined ? each : { ...each, expiresAtMs: each.expiresAtMs + ms };
 }

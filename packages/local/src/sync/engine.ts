@@ -24,7 +24,7 @@ const REFRESH_MS = { first: 20, max: 60_000 };
 const JUST_OPENED_MS = 2_000;
 const NO_NETWORK: Failure = { code: "VC_CONNECTION_LOST", message: "The browser is offline" };
 
-export interface EngineOptions extends Omit<MachineConfig, "inherited" | "isJustOpened"> {
+export interface EngineOptions extends Omit<MachineConfig, "openedAt"> {
   /** Or the name of a database in IndexedDB, which tabs share. */
   readonly storage: DeviceStorage | string;
   readonly prefixes: readonly string[];
@@ -56,7 +56,9 @@ export class Engine {
   #isLeading = false;
   #link: Link = OFFLINE;
   /** Set once the copy is open. */
-  #opened: { node: State["meta"]["node"]; serial: number; readonly atMs: number } | undefined;
+  #opened:
+    | { node: State["meta"]["node"]; readonly serial: number; readonly atMs: number }
+    | undefined;
   #isLeasing = false;
   /** Of the copy that another tab has destroyed. */
   #destroyedNode: string | undefined;
@@ -75,10 +77,7 @@ export class Engine {
         if (this.#opened) emit();
         else platform.after(0, emit);
       },
-      rewound: () => {
-        if (this.#opened) this.#opened.serial = this.state.meta.serial;
-        this.#runner?.input({ type: "rewound" });
-      },
+      rewound: () => this.#runner?.input({ type: "rewound" }),
     });
   }
 
@@ -240,10 +239,10 @@ export class Engine {
   }
 
   #startRunner(): Runner {
-    const { serial: inherited = 0, atMs = 0 } = this.#opened ?? {};
-    const isJustOpened = this.#platform.now().nowMs < atMs + JUST_OPENED_MS;
+    const { serial, atMs = 0 } = this.#opened ?? {};
+    const openedAt = this.#platform.now().nowMs < atMs + JUST_OPENED_MS ? serial : undefined;
     const { database } = this;
-    const runner = new Runner({ ...this.#options, inherited, isJustOpened }, this.#platform, {
+    const runner = new Runner({ ...this.#options, openedAt }, this.#platform, {
       get state() {
         return database.state;
       },

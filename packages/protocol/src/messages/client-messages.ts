@@ -412,6 +412,8 @@ export interface ChangesReply {
   readonly timeMs?: number | undefined;
   /** A hash of the versions whose dots `next` covers, and `since` does not. */
   readonly digest?: number | undefined;
+  /** Without `since` in the request: the present ids of the members of a cluster. */
+  readonly nodes?: readonly NodeId[] | undefined;
   /** The keys with a counter or a merged value, and the dots of all that it is made of. */
   readonly merged?: readonly (readonly [key: string, dots: readonly Dot[]])[] | undefined;
 }

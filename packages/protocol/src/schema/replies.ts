@@ -92,6 +92,7 @@ const changedKey = record<ChangedKey>("changed key", { key, versions: list(versi
 const forDevices = {
   timeMs: count,
   digest: count,
+  nodes: packed(list(node)),
   merged: packed(list(pair(key, list(dot))), SERVER_SCAN),
 };
 

@@ -1,9 +1,12 @@
 /** What a complete pull would take away from the device's cut. @see SPEC.md D-10 */
-import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
-import { hasKey, type Meta } from "../meta.js";
+import { CausalContext, dotsEqual, type NodeId, VersionVector } from "@vclock/clock";
+import { hasKey } from "../meta.js";
 import type { Copied, Draft } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
 import type { Pull } from "./pull.js";
+
+/** The clocks of servers differ, so one may hide a version this much earlier than another. */
+const EXPIRING_MS = 600_000;
 
 export interface Difference {
   /** Whether a version would vanish without being replaced, or a replaced one would come back. */
@@ -23,26 +26,25 @@ export function compare(draft: Draft, pull: Pull, nowMs: number): Difference {
     goesBack ||= pull.isMoved && old.some((each) => !hasExpired(each, nowMs) && !isIn(clock, each));
     if (!hasKey(meta.copied, key)) continue;
     goesBack ||= !isLevel && returned(old, fresh, meta.seen).length > 0;
-    isReused ||= pull.isExact && !pull.reported.has(key) && isUnexplained(meta, pull, old, fresh);
+    isReused ||= pull.isExact && isUnexplained(draft, pull, key, nowMs);
   }
   return { goesBack, isReused };
 }
 
-/** Whether a key differs, although no operation has changed it since the cut. */
-function isUnexplained(
-  meta: Meta,
-  pull: Pull,
-  old: readonly Copied[],
-  fresh: readonly Copied[],
-): boolean {
-  // What servers show of these depends on their clocks and their merge rules.
-  if ([...old, ...fresh].some((each) => (each.expiresAtMs ?? each.parts) !== undefined))
-    return false;
-  const common = meta.clock.meet(pull.since);
+/** Whether a key differs from the cut in a way that no later operation explains. */
+function isUnexplained(draft: Draft, pull: Pull, key: string, nowMs: number): boolean {
+  const [old, fresh] = [draft.row(key).versions, pull.overlay.versions(key)];
+  // Which dots they show depends on the merge rules of a server.
+  if ([...old, ...fresh].some(({ parts }) => parts)) return false;
+  const { clock } = draft.meta;
+  const common = clock.meet(pull.since);
   const lacks = (versions: readonly Copied[]) => (version: Copied) =>
-    common.covers(version.dot) && !versions.some((each) => isSameVersion(each, version));
-  const [hasGone, hasCome] = [old.some(lacks(fresh)), fresh.some(lacks(old))];
-  return hasCome ? hasGone || pull.since.dominates(meta.clock) : hasGone && !pull.hasGap;
+    common.covers(version.dot) &&
+    !hasExpired(version, nowMs + EXPIRING_MS) &&
+    !versions.some((each) => isSameVersion(each, version));
+  const hasGone = old.some(lacks(fresh)) && !pull.reported.has(key);
+  if (fresh.some(lacks(old))) return hasGone || pull.since.dominates(clock);
+  return hasGone && !pull.hasGap;
 }
 
 /** The versions that a clock covers, but that the copy lacks: the device saw them replaced. */
@@ -57,23 +59,31 @@ export function returned(
   return fresh.filter(isBack);
 }
 
-/**
- * After a rollback: the dots that certainly kept their meaning. A disk loses the end of its
- * history, so these are all up to each version and receipt that has survived.
- */
-export function survived(draft: Draft, { overlay, receipts, since }: Pull): VersionVector {
-  const { push, seen } = draft.meta;
-  const dots = [...receipts.values()].filter(({ number }) => number <= push).map(({ dot }) => dot);
-  for (const key of draft.keys()) {
-    const fresh = overlay.rows.get(key) ?? [];
-    const isKept = (version: Copied): boolean =>
-      overlay.rows.has(key)
-        ? fresh.some((each) => isSameVersion(each, version))
-        : hasKey(draft.meta.copied, key);
-    for (const version of draft.row(key).versions)
-      if (!version.parts && isKept(version)) dots.push(version.dot);
+/** The dots of the old cut that mean the same in the new one. */
+export function safeOf(draft: Draft, pull: Pull, isReused: boolean): VersionVector {
+  const had = draft.meta.seen.merge(draft.meta.confirmed);
+  const common = pull.since.meet(had);
+  // A server that lacks dots of its own id issues them again.
+  const isSure = (node: NodeId): boolean => !isReused && !pull.reusing.has(node);
+  return [...common.nodes()].every(isSure)
+    ? common
+    : common.filter(isSure).merge(common.meet(survivors(draft, pull)));
+}
+
+/** A disk loses the end of its history. So it has kept all dots up to each that has survived. */
+function survivors(draft: Draft, { overlay, receipts, prefixes }: Pull): VersionVector {
+  const own = [...receipts.values()].filter(({ number }) => number <= draft.meta.push);
+  const dots = own.map(({ dot }) => dot);
+  for (const { key, versions } of overlay.within(prefixes)) {
+    const isKept = (old: Copied): boolean => versions.some((each) => isSameVersion(each, old));
+    dots.push(
+      ...draft
+        .row(key)
+        .versions.filter(isKept)
+        .map(({ dot }) => dot),
+    );
   }
-  return CausalContext.of(VersionVector.empty, dots).ceiling().meet(since).meet(seen);
+  return CausalContext.of(VersionVector.empty, dots).ceiling();
 }
 
 export function isIn(clock: VersionVector, version: Copied): boolean {

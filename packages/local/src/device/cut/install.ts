@@ -9,7 +9,7 @@ import { confirm, settle } from "../outbox/outcome.js";
 import { endLeases } from "../prefixes.js";
 import type { Copied, Draft } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
-import { compare, isIn, isSameVersion, survived } from "./compare.js";
+import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
 import { forgetFound, fork, resend, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
 
@@ -38,29 +38,27 @@ export function install(
   pull: Pull,
   options: InstallOptions,
 ): "done" | "stale" | "unfit" {
-  assert(pull.isComplete, "a part of a cut was installed (SPEC.md D-5)");
   const before = draft.meta;
-  if (pull.isStale(before)) return "stale";
+  pull.narrow(activeOf(before));
+  if (pull.isStale(before) || !pull.isComplete || pull.prefixes.length === 0) return "stale";
   const [clock, nowMs] = [pull.since, timeOf(before, options.wallMs)];
   assert(
     pull.isMoved || clock.dominates(before.clock),
     "the cut went back unnoticed (SPEC.md D-10)",
   );
-  const active = activeOf(before);
-  pull.narrow(active);
-  if (!pull.isComplete || pull.prefixes.length === 0) return "stale";
-  // The rows of prefixes that are set aside are out of date, but can be lost, too.
-  if (pull.isMoved)
-    pull.overlay.remove([""], (each, key) => !hasKey(pull.prefixes, key) && !isIn(clock, each));
+  if (pull.isMoved) loseSetAside(pull, clock);
   const { goesBack, isReused } = compare(draft, pull, nowMs);
   const isReset = goesBack || isReused;
   // A push that was acknowledged meanwhile would look lost.
   if (isReset && !before.confirmed.equals(pull.confirmed)) return "stale";
   if (goesBack && !options.mayReset) return "unfit";
 
-  const safe = isReused ? survived(draft, pull) : clock.meet(before.seen.merge(before.confirmed));
-  if (isReset) reset(draft, pull.overlay.rows, safe, nowMs);
-  else if (!clock.dominates(before.clock)) fork(draft, safe);
+  if (isReset) {
+    const safe = safeOf(draft, pull, isReused);
+    loseSetAside(pull, safe);
+    reset(draft, pull.overlay.rows, safe, nowMs);
+  } else if (!clock.dominates(before.clock) || pull.reusing.size > 0)
+    fork(draft, safeOf(draft, pull, false));
   draft.setMeta({
     clock,
     seen: isReset || options.isFinal ? clock : before.seen.merge(clock),
@@ -73,6 +71,11 @@ export function install(
   if (options.reading !== undefined) correctTime(draft, options.reading);
   endLeases(draft, before.syncedAtMs ?? 0);
   return "done";
+}
+
+/** No pull compares the rows of prefixes that are set aside, so only their dots can tell a loss. */
+function loseSetAside({ overlay, prefixes }: Pull, kept: VersionVector): void {
+  overlay.remove([""], (each, key) => !hasKey(prefixes, key) && !isIn(kept, each));
 }
 
 function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): void {

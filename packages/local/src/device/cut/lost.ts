@@ -121,7 +121,7 @@ export function resend(draft: Draft, nowMs: number): number {
     const later = draft.meta.forks.filter((each) => each.serial > serial);
     const context = later.reduce((left, { safe }) => within(draft.meta, left, safe), lost.context);
     const { value, expiresAtMs } = version;
-    edit(draft, [{ key, value, context, expiresAtMs, atMs: timeOf(lost) }]);
+    edit(draft, [{ key, value, context, expiresAtMs, atMs: timeOf(lost), wasSent: true }]);
     count++;
   }
   return count;

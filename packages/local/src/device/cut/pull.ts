@@ -5,7 +5,7 @@
  *
  * @see SPEC.md D-5, D-10
  */
-import { formatDot, VersionVector } from "@vclock/clock";
+import { formatDot, type NodeId, VersionVector } from "@vclock/clock";
 import type {
   ChangesReply,
   ChangesRequest,
@@ -32,6 +32,8 @@ export class Pull {
   readonly reported: Set<string> = new Set();
   /** The boot ids of servers that the cut was not compared with before. */
   readonly runs: Set<string> = new Set();
+  /** The nodes that lacked some of their own dots when the pull moved, and still issue dots. */
+  readonly reusing: Set<NodeId> = new Set();
   /** The clock of the new cut, once the pull is complete. */
   since: VersionVector;
   /** The receipts that the device had when the pull began, or moved. */
@@ -83,8 +85,16 @@ export class Pull {
   }
 
   /** Whether another step has changed what this pull builds on. */
-  isStale({ node, cuts, writer }: Meta): boolean {
-    return node !== this.#from.node || cuts !== this.#from.cuts || writer !== this.#from.writer;
+  isStale({ node, cuts, writer, clock, copied }: Meta): boolean {
+    const from = this.#from;
+    // A storage that went back can have the same count for another cut, or have lost versions.
+    const isMissing = (prefix: string): boolean =>
+      from.copied.includes(prefix) && !copied.includes(prefix);
+    const isSame = node === from.node && writer === from.writer && cuts === from.cuts;
+    return (
+      !(isSame && clock.equals(from.clock)) ||
+      (copied !== from.copied && this.#followed.some(isMissing))
+    );
   }
 
   /** The new cut must cover a clock. */
@@ -104,8 +114,13 @@ export class Pull {
     this.overlay.keep(this.prefixes);
   }
 
-  /** Continues at a server with this clock, which lacks a part of the session. */
-  move(clock: VersionVector, { confirmed }: Meta): void {
+  /**
+   * Continues at a server with this clock, which lacks a part of the session.
+   * @param isLive whether a node may still issue dots
+   */
+  move(clock: VersionVector, { seen, confirmed }: Meta, isLive: (node: NodeId) => boolean): void {
+    for (const [node, counter] of seen.merge(confirmed))
+      if (clock.get(node) < counter && isLive(node)) this.reusing.add(node);
     [this.isMoved, this.#mustCompare] = [true, true];
     this.#isLevel = this.#followed.length === 0;
     this.#session = clock;

@@ -24,7 +24,7 @@ export class Core implements Source {
     source: Source,
   ) {
     this.#source = source;
-    this.inherited = config.inherited;
+    this.inherited = source.state.meta.serial;
   }
 
   get state(): State {

@@ -14,10 +14,11 @@ export interface MachineConfig {
   readonly canSignIn: boolean;
   /** Whether to send lost versions again at once. */
   readonly resends: boolean;
-  /** The last serial that the storage had when the copy was opened. */
-  readonly inherited: number;
-  /** Whether the copy has just been opened, so that later changes are those of the first token. */
-  readonly isJustOpened: boolean;
+  /**
+   * The last serial that the storage had, if the copy has just been opened. Later changes are those
+   * of the first token.
+   */
+  readonly openedAt: number | undefined;
   /** From 0 to 1. */
   readonly random: () => number;
 }

@@ -35,8 +35,6 @@ const OTHER_USER: Failure = {
 export type Request<R = ClientRequest> = R extends unknown ? Omit<R, "id" | "timeoutMs"> : never;
 
 export class Line {
-  /** Why there is no connection. */
-  error: Failure | undefined;
   /** How often a connection has failed. */
   faults = 0;
   /** The latest answer of the token function. */
@@ -44,6 +42,8 @@ export class Line {
   readonly #core: Core;
   readonly #backoff: Backoff;
   #connection: Connection | undefined;
+  #error: Failure | undefined;
+  #subject: string | undefined;
   #server = 0;
   #dialling: TokenInput | undefined;
   #isAsking = false;
@@ -75,6 +75,16 @@ export class Line {
     const { hasDevices = false, hello } = this.#connection ?? {};
     const hasUsers = hello?.user !== undefined || !hasDevices;
     return this.#core.config.canSignIn && hasUsers && !this.isSignedIn;
+  }
+
+  /** Why nothing can be sent. A JWT tells even offline that it is another user's. */
+  get error(): Failure | undefined {
+    const { meta, state } = this.#core;
+    const isOther =
+      state.pendingCount > 0 &&
+      this.#storing === 0 &&
+      !mayActFor(meta.owner, { subject: this.#subject });
+    return isOther ? OTHER_USER : this.#error;
   }
 
   advance(): void {
@@ -112,8 +122,8 @@ export class Line {
   tookToken(input: TokenInput): void {
     const { config, nowMs, meta } = this.#core;
     const { token, failure, renewMs = Infinity } = input;
-    const subject = subjectOf(token);
-    const serial = this.token === undefined && config.isJustOpened ? config.inherited : Infinity;
+    const subject = (this.#subject = subjectOf(token));
+    const serial = (this.token === undefined ? config.openedAt : undefined) ?? Infinity;
     if (subject !== undefined && subject !== meta.owner.subject)
       this.#store((draft) => signIn(draft, subject, serial));
     [this.token, this.#isAsking] = [input, false];
@@ -193,7 +203,7 @@ export class Line {
     const { subject, user: name } = meta.owner;
     const isKnown = user.subject === subject && (user.user ?? name) === name;
     if (!mayAct && state.pendingCount > 0) return this.#fail(isSignedIn ? OTHER_USER : SIGNED_OUT);
-    this.error = undefined;
+    this.#error = undefined;
     if (isSignedIn && !isKnown) this.#store((draft) => admitted(draft, user));
   }
 
@@ -213,8 +223,8 @@ export class Line {
   #fail(failure: Failure, stays = false): void {
     const { servers } = this.#core.config;
     // One server that is down must not hide that the others refuse the user.
-    const keeps = this.error?.code === "VC_NOT_ALLOWED" && failure.code === "VC_CONNECT_FAILED";
-    if (!keeps) this.error = failure;
+    const keeps = this.#error?.code === "VC_NOT_ALLOWED" && failure.code === "VC_CONNECT_FAILED";
+    if (!keeps) this.#error = failure;
     this.faults++;
     if (!stays) this.#server = (this.#server + 1) % servers;
     this.#backoff.fail(servers);

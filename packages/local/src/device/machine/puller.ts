@@ -19,7 +19,7 @@ import { Backoff, type Core } from "./core.js";
 import type { Progress } from "./io.js";
 import type { Line } from "./line.js";
 import { Pace } from "./pace.js";
-import { isOtherCluster, type Survey, survey } from "./survey.js";
+import { isLive, isOtherCluster, type Survey, survey } from "./survey.js";
 
 /** How long a server may wait for a change. This is the heartbeat of an idle device. */
 const WAIT_MS = 24_000;
@@ -33,6 +33,7 @@ const VISIT_TIMEOUTS = 20;
 const VISIT_GAP_MS = 60_000;
 /** Servers keep a receipt for 90 days. */
 const WITNESS_MS = 80 * 86_400_000;
+const JUMP_MS = 2_000;
 const PAGE_BYTES_MAX = 1024 * 1024;
 
 const BEHIND: Failure = {
@@ -83,6 +84,8 @@ export class Puller {
   #visit: { readonly sinceMs: number; readonly untilMs: number } | undefined;
   /** The line's faults at the last install. */
   #onlineAt: number | undefined;
+  #hasInstalled = false;
+  #epochMs = 0;
   #reading: Reading | undefined;
   /** The pull's size is checked when it has received so much. */
   #checkAtBytes = 0;
@@ -118,12 +121,11 @@ export class Puller {
     );
   }
 
-  /** Whether the dots in the contexts of the outbox mean the same to this server. */
+  /** Whether the times and the dots in the outbox mean the same to this server. */
   allowsPush(connection: Connection): boolean {
     const { copied, runs } = this.#core.meta;
-    if (this.#doubt !== undefined || this.isSuspect) return false;
-    const isCompared = !connection.hasDevices || runs.includes(connection.hello.run);
-    return copied.length === 0 || (isCompared && this.#tried === connection);
+    if (this.#doubt !== undefined || this.isSuspect || this.#tried !== connection) return false;
+    return copied.length === 0 || !connection.hasDevices || runs.includes(connection.hello.run);
   }
 
   /** The prefixes that the device pulls over a connection. */
@@ -153,6 +155,7 @@ export class Puller {
   }
 
   advance(): void {
+    this.#watchClock();
     const connection = this.#line.ready;
     if (connection === undefined || this.#isBusy || this.#access.blocksPulls) return;
     const { meta } = this.#core;
@@ -161,6 +164,7 @@ export class Puller {
     if (this.#pull?.isStale(meta) || this.#pull?.prefixes.length === 0) this.discard();
     if (prefixes.length === 0) {
       [this.#onlineAt, this.#doubt, this.error] = [this.#line.faults, undefined, undefined];
+      this.#tried = connection;
       return;
     }
     if (!this.#backoff.isOver) return;
@@ -172,7 +176,8 @@ export class Puller {
       return;
     }
     // Pushes wait for the comparison at a new server, so that must not wait for a new prefix.
-    const isFirst = greets && prefixes.some(isCopied);
+    const isNew = connection.hasDevices && !meta.runs.includes(connection.hello.run);
+    const isFirst = (isNew || !this.#hasInstalled) && prefixes.some(isCopied);
     const pull = (this.#pull ??= this.#begin(isFirst ? prefixes.filter(isCopied) : prefixes));
     this.#isBusy = true;
     if (this.#doubt !== undefined)
@@ -180,6 +185,13 @@ export class Puller {
     if (greets) pull.require(this.#wanted);
     if (pull.isComplete) this.#install(pull, connection);
     else this.#ask(this.#sent(pull, connection, pull.request(this.#pace.bytes, greets)));
+  }
+
+  /** After a jump of its clock, or a suspend, the device asks the servers for the time. */
+  #watchClock(): void {
+    const epochMs = this.#core.wallMs - this.#core.nowMs;
+    if (Math.abs(epochMs - this.#epochMs) <= JUMP_MS) return;
+    [this.#epochMs, this.#greeted, this.#tried] = [epochMs, undefined, undefined];
   }
 
   #begin(prefixes: readonly string[]): Pull {
@@ -321,7 +333,7 @@ export class Puller {
     if (!isOther) this.#visit = undefined;
     else if (this.#isVisit()) return this.#moveOn(OTHER_CLUSTER);
     [this.#wanted, this.#isFinal, this.#greeted] = [clock, isLost || isOfAll || isOther, undefined];
-    pull.move(clock, meta);
+    pull.move(clock, meta, (node) => isLive(result, node));
     this.#backoff.reset();
   }
 
@@ -365,7 +377,7 @@ export class Puller {
           undefined,
           undefined,
         ];
-        [this.#onlineAt, this.installed] = [faults, answered];
+        [this.#onlineAt, this.installed, this.#hasInstalled] = [faults, answered, true];
         if (answered === this.#ticket) this.#wanted = VersionVector.empty;
       },
     );

@@ -1,5 +1,5 @@
 /** Asks what a majority of the servers has. @see SPEC.md D-10 */
-import type { VersionVector } from "@vclock/clock";
+import type { NodeId, VersionVector } from "@vclock/clock";
 import type { ChangesReply, Consistency, ReadReply } from "@vclock/protocol";
 import { activeOf, type Meta } from "../meta.js";
 import { probe } from "./access.js";
@@ -13,6 +13,8 @@ export interface Survey {
   /** Whether all members of a cluster took part. */
   readonly isOfAll: boolean;
   readonly unreachable: readonly string[];
+  /** The present ids of the members of a cluster, if the server has named them. */
+  readonly nodes: readonly NodeId[] | undefined;
 }
 
 type Failed = Exclude<Answer<never>, { type: "reply" }>;
@@ -41,10 +43,11 @@ export function survey(core: Core, line: Line, done: (result: Survey | Failed) =
     const request = { ...probe(core.meta.writer, activeOf(core.meta).slice(0, 1)), session };
     line.ask<ChangesReply>(request, {
       replies: ["changesReply"],
-      done: (answer) =>
-        done(
-          answer.type === "reply" ? { clock: answer.reply.clock, isOfAll, unreachable } : answer,
-        ),
+      done: (answer) => {
+        if (answer.type !== "reply") return done(answer);
+        const { clock, nodes } = answer.reply;
+        done({ clock, isOfAll, unreachable, nodes: isSite ? undefined : nodes });
+      },
     });
   };
   readClock(core, line, "quorum", (first) => {
@@ -58,9 +61,18 @@ export function survey(core: Core, line: Line, done: (result: Survey | Failed) =
 }
 
 /** Whether the servers have nothing in common with those that the device has synced with. */
-export function isOtherCluster({ seen, confirmed }: Meta, { clock, unreachable }: Survey): boolean {
+export function isOtherCluster({ seen, confirmed }: Meta, found: Survey): boolean {
+  const isKnown = (node: NodeId): boolean =>
+    found.clock.get(node) > 0 || found.nodes?.includes(node) === true || isAway(found, node);
   const nodes = [...seen.merge(confirmed).nodes()];
-  const mayBeMember = (node: (typeof nodes)[number]): boolean =>
-    clock.get(node) > 0 || unreachable.some((name) => node.startsWith(`${name}~`));
-  return nodes.length > 0 && !nodes.some(mayBeMember);
+  return nodes.length > 0 && !nodes.some(isKnown);
+}
+
+/** Whether a server may be issuing the dots of a node now. */
+export function isLive(found: Survey, node: NodeId): boolean {
+  return found.nodes?.includes(node) !== false && !isAway(found, node);
+}
+
+function isAway({ unreachable }: Survey, node: NodeId): boolean {
+  return unreachable.some((name) => node.startsWith(`${name}~`));
 }

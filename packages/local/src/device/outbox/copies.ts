@@ -30,7 +30,7 @@ const MAYBE_APPLIED: Failure = {
 /** A receipt that this device did not cause. */
 export interface Stranger {
   readonly number: number;
-  /** The last serial that the storage had when it was opened. Later changes are new. */
+  /** The last serial that the storage had when this tab began to sync. Later changes are new. */
   readonly inherited: number;
   /** A new random id. */
   readonly writer: string;
@@ -42,12 +42,15 @@ export function noticeCopy(draft: Draft, { number, inherited, writer }: Stranger
   takeWriter(draft, writer);
   for (const group of Array.from(groupsOf(draft.unsent()))) {
     const [first] = group;
-    if (first.serial > inherited || first.atMs > lastMs) continue;
-    // The servers know by its id whether it was counted.
-    if (first.amount !== undefined) draft.setChange(first, { isRetry: true, isCopied: true });
-    else if (group.some((change) => replacesSome(draft, change))) continue;
-    else if (group.every((change) => !change.value || equalTo(draft, change)))
+    if (first.serial > inherited && !first.wasSent) continue;
+    const isIncrement = first.amount !== undefined;
+    if (!isIncrement && group.some((change) => replacesSome(draft, change))) continue;
+    // The content decides before the time does, which a correction of the clock may have moved.
+    if (!isIncrement && group.every((change) => !change.value || equalTo(draft, change)))
       for (const change of group) leave(draft, change, equalTo(draft, change)?.dot);
+    else if (first.atMs > lastMs) continue;
+    // The servers know by its id whether it was counted.
+    else if (isIncrement) draft.setChange(first, { isRetry: true, isCopied: true });
     else reject(draft, group, MAYBE_APPLIED);
   }
 }
@@ -95,7 +98,8 @@ export function adopt(draft: Draft, former: State): void {
   const changes = [...old.list("changes"), ...old.list("rejected")].filter(isNew).sort(bySerial);
   for (const group of groupsOf(changes)) {
     const [first] = group;
-    if (first.receipt !== undefined || first.isCleanup) continue;
+    const isInCut = group.every((change) => equalTo(draft, change));
+    if (first.receipt !== undefined || first.isCleanup || isInCut) continue;
     if (first.amount !== undefined) adoptIncrement(draft, first, first.amount);
     else
       edit(
@@ -107,6 +111,7 @@ export function adopt(draft: Draft, former: State): void {
             value,
             expiresAtMs,
             atMs,
+            wasSent: true,
             context: withRealDots(former.meta, former.row(key), change),
           };
         }),

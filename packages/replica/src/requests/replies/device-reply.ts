@@ -27,11 +27,13 @@ export function deviceReply(
     const stored = container.length > versions.length ? unhidden(core, container) : [];
     return stored.length > versions.length ? [[key, stored.map(({ dot }) => dot)] as const] : [];
   });
+  const { node, ids } = core.state.identity;
   return abridged(request, {
     ...reply,
     changes,
     receipts: ofReceipts.flatMap(({ versions }) => receiptsOf(versions)),
     timeMs: Math.max(0, Math.floor(slowestWallMs(core))),
+    nodes: request.since === undefined ? [...new Set([node, ...ids.values()])] : undefined,
     merged: merged.length > 0 ? merged : undefined,
   });
 }

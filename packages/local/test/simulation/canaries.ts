@@ -1,0 +1,404 @@
+/** Devices and servers that break one rule each. The simulation must find them all. */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import type { ChangesReply, Receipt, Writer } from "@vclock/protocol";
+import { DEVICES, isWrite, type WriteRequest } from "@vclock/protocol/internal";
+import { Pull } from "../../src/device/cut/pull.js";
+import { Access } from "../../src/device/machine/access.js";
+import { Connection } from "../../src/device/machine/connection.js";
+import { Line } from "../../src/device/machine/line.js";
+import { Machine } from "../../src/device/machine/machine.js";
+import { Pace } from "../../src/device/machine/pace.js";
+import { Puller } from "../../src/device/machine/puller.js";
+import type { Change, Lost } from "../../src/device/state.js";
+import {
+  checkBackup,
+  checkComeBack,
+  checkDeadServer,
+  checkIdle,
+  checkRestart,
+  checkResend,
+  checkReuse,
+  type Scene,
+} from "./scenes.js";
+import type { Hooks, World } from "./world.js";
+
+export interface Canary extends Hooks {
+  /** The faults that every run has. */
+  readonly needs?: readonly string[] | undefined;
+  /** The scene that every run ends with. */
+  readonly scene?: Scene | undefined;
+  /** Replaces a method of the machine. @returns undoes that */
+  readonly patch?: () => () => void;
+}
+
+type Write = WriteRequest & { readonly writer: Writer };
+
+function writes(change: (write: Write, world: World) => Partial<Write>): Canary {
+  return {
+    request: (request, world) =>
+      isWrite(request) ? ({ ...request, ...change(request as Write, world) } as Write) : request,
+  };
+}
+
+function changes(fields: Partial<ChangesReply>): Canary {
+  return { reply: (reply) => (reply.type === "changesReply" ? { ...reply, ...fields } : reply) };
+}
+
+function asks(fields: object): Canary {
+  return {
+    request: (request) => (request.type === "changes" ? { ...request, ...fields } : request),
+  };
+}
+
+/** Gives each change that the step has touched other fields. */
+function changed(fields: (change: Change) => Partial<Change> | undefined): Canary {
+  return {
+    step: (draft) => {
+      for (const row of draft.rows.values())
+        for (const change of row.changes) draft.setChange(change, fields(change));
+    },
+  };
+}
+
+/** @param replace gets the original method or getter */
+function patch(
+  { prototype }: { prototype: object },
+  name: string,
+  replace: (original: any) => (this: any, ...args: any[]) => unknown,
+): Canary {
+  return {
+    patch: () => {
+      const own = Object.getOwnPropertyDescriptor(prototype, name) as PropertyDescriptor;
+      const part = own.get ? { get: replace(own.get) } : { value: replace(own.value) };
+      Object.defineProperty(prototype, name, { ...own, ...part });
+      return () => Object.defineProperty(prototype, name, own);
+    },
+  };
+}
+
+/** Each attempt has a number of its own at the servers, so that none finds a receipt. */
+function appliesRepeats(): Canary {
+  const numbers: number[] = [0];
+  const restore = (receipt: Receipt): Receipt => ({
+    ...receipt,
+    number: numbers[receipt.number] as number,
+  });
+  return {
+    ...writes(({ writer }) => ({ writer: { ...writer, number: numbers.push(writer.number) - 1 } })),
+    reply: (reply) => {
+      if (reply.type === "changesReply")
+        return { ...reply, receipts: reply.receipts?.map(restore) };
+      return reply.type === "writeReply"
+        ? { ...reply, receipt: restore(reply.receipt as Receipt) }
+        : reply;
+    },
+  };
+}
+
+function dropsRows(field: "rejected" | "lost"): Canary {
+  return {
+    step: (draft) => {
+      for (const [key, row] of draft.rows)
+        if (row[field].length > 0) draft.setRow(key, { [field]: [] });
+    },
+  };
+}
+
+const needing = (needs: string, canary: Canary): Canary => ({ ...canary, needs: needs.split(" ") });
+
+/**
+ * The rule in SPEC.md, what breaks it, the checks that may notice, and a seed in which one does.
+ */
+export const CANARIES: readonly (readonly [
+  rule: string,
+  fault: string,
+  check: string,
+  seed: number,
+  Canary,
+])[] = [
+  [
+    "R-17",
+    "receipts do not come with their changes",
+    "counter|reset",
+    0,
+    changes({ receipts: [] }),
+  ],
+  ["R-17", "a repeat is applied again", "applied twice", 0, appliesRepeats()],
+  [
+    "R-17",
+    "no round comes before a repeat",
+    "applied twice",
+    0,
+    needing(
+      "servers",
+      writes(({ writer }) => ({ writer: { ...writer, isRepeat: false } })),
+    ),
+  ],
+  [
+    "R-21",
+    "a long value is not fetched in slices",
+    "stuck",
+    0,
+    needing("slow", asks({ bytesMax: undefined })),
+  ],
+  [
+    "R-21",
+    "a long push is not sent in pieces",
+    "stuck",
+    0,
+    needing("slow", {
+      hello: (hello) => ({
+        ...hello,
+        capabilities: hello.capabilities?.filter((name) => name !== DEVICES),
+      }),
+    }),
+  ],
+  [
+    "R-21",
+    "a gap sends the values again",
+    "noisy",
+    0,
+    { ...asks({ wantsDigest: undefined, known: undefined }), scene: checkRestart },
+  ],
+  [
+    "D-1",
+    "the context is taken when a change is sent",
+    "lost edit|vanished",
+    0,
+    writes(() => ({ context: undefined })),
+  ],
+  [
+    "D-2",
+    "a change does not take over the context of the one it drops",
+    "false conflict|returned",
+    0,
+    {
+      edited: (draft, edits) => {
+        for (const { key, context } of edits) {
+          const last = draft.row(key).changes.at(-1);
+          if (last && context) draft.setChange(last, { context });
+        }
+      },
+    },
+  ],
+  [
+    "D-3",
+    "a group is divided",
+    "order",
+    0,
+    {
+      edited: (draft) => {
+        for (const change of draft.list("changes"))
+          draft.setChange(change, { group: [change.serial, 1] });
+        draft.setMeta({ groupsMax: 1 });
+      },
+    },
+  ],
+  [
+    "D-4",
+    "duplicates are not deleted",
+    "false conflict",
+    0,
+    needing("servers", {
+      step: (draft) => void (draft.meta.repeats.length > 0 && draft.setMeta({ repeats: [] })),
+    }),
+  ],
+  [
+    "D-5",
+    "each page is installed",
+    "order|vanished|counter",
+    0,
+    {
+      reply: (reply) => (reply.type === "changesReply" ? { ...reply, clock: reply.next } : reply),
+      request: (request) => (request.type === "changes" ? { ...request, limit: 1 } : request),
+    },
+  ],
+  [
+    "D-5",
+    "a gap is ignored",
+    "divergence|order|reset",
+    0,
+    needing("servers", changes({ floor: VersionVector.empty })),
+  ],
+  [
+    "D-5",
+    "a pull starts over after an error",
+    "stuck",
+    0,
+    needing(
+      "slow",
+      patch(
+        Machine,
+        "step",
+        (step) =>
+          function (now, input) {
+            if (input.type === "closed") step.call(this, now, { type: "rewound" });
+            return step.call(this, now, input);
+          },
+      ),
+    ),
+  ],
+  [
+    "D-6",
+    "a change leaves the outbox with its reply",
+    "vanished|returned",
+    0,
+    {
+      step: (draft) => {
+        for (const change of draft.meta.flight ? [] : draft.sent())
+          draft.setChange(change, undefined);
+      },
+    },
+  ],
+  ["D-7", "a rejected change is dropped silently", "lost edit|vanished", 0, dropsRows("rejected")],
+  [
+    "D-8",
+    "a pull is installed over another tab's cut",
+    "divergence|order|vanished|returned|A bug in @vclock/local",
+    0,
+    patch(Pull, "isStale", () => () => false),
+  ],
+  [
+    "D-9",
+    "a denied prefix stops the others",
+    "stuck",
+    0,
+    needing(
+      "denials",
+      patch(Access, "suspect", () => () => {}),
+    ),
+  ],
+  [
+    "D-9",
+    "a user without a token is revoked",
+    "rejected|vanished",
+    0,
+    needing(
+      "signOuts",
+      patch(Line, "isSignedIn", () => () => true),
+    ),
+  ],
+  [
+    "D-10",
+    "the device waits for the whole clock of its last server",
+    "stuck",
+    0,
+    { ...patch(Pull, "move", () => () => {}), scene: checkDeadServer },
+  ],
+  [
+    "D-10",
+    "only the versions in the copy are checked",
+    "returned",
+    0,
+    {
+      step: (draft) =>
+        void (draft.meta.seen.size > 0 && draft.setMeta({ seen: VersionVector.empty })),
+      scene: checkComeBack,
+    },
+  ],
+  [
+    "D-10",
+    "resend replaces nothing",
+    "false conflict",
+    0,
+    {
+      step: (draft) => {
+        const blind = (each: Lost): Lost => ({ ...each, context: CausalContext.empty });
+        for (const [key, { lost }] of draft.rows) draft.setRow(key, { lost: lost.map(blind) });
+      },
+      scene: checkResend,
+    },
+  ],
+  [
+    "D-10",
+    "lost versions are not kept",
+    "lost edit|vanished",
+    0,
+    needing("disasters", dropsRows("lost")),
+  ],
+  [
+    "D-10",
+    "a new boot id is trusted",
+    "divergence|vanished|lost edit",
+    0,
+    needing("disasters", { hello: (hello) => ({ ...hello, run: "same" }) }),
+  ],
+  [
+    "D-10",
+    "old contexts cover dots that are issued again",
+    "vanished|lost edit",
+    0,
+    {
+      step: (draft) => void (draft.meta.forks.length > 0 && draft.setMeta({ forks: [] })),
+      scene: checkReuse,
+    },
+  ],
+  [
+    "D-11",
+    "a restored device sends its outbox at once",
+    "applied twice",
+    0,
+    { ...patch(Puller, "isSuspect", () => () => false), scene: checkBackup },
+  ],
+  [
+    "D-11",
+    "an increment gets a new id when it is sent again",
+    "counter",
+    0,
+    needing(
+      "backups",
+      changed(({ isRetry, id }) => (isRetry ? { id: `${id}+`, isRetry: undefined } : {})),
+    ),
+  ],
+  [
+    "D-12",
+    "changes are sent under any name",
+    "author",
+    0,
+    needing("signOuts", {
+      step: (draft) => void (draft.meta.owner.subject && draft.setMeta({ owner: {} })),
+      hello: (hello) => ({ ...hello, user: undefined }),
+    }),
+  ],
+  [
+    "D-13",
+    "the device trusts its own clock",
+    "divergence|lost edit|vanished",
+    0,
+    needing("jumps", changes({ timeMs: undefined })),
+  ],
+  [
+    "D-15",
+    "messages do not shrink on a slow link",
+    "stuck",
+    0,
+    needing(
+      "slow",
+      patch(Pace, "shrink", () => () => {}),
+    ),
+  ],
+  [
+    "D-15",
+    "a request that may wait counts as a stall",
+    "noisy",
+    0,
+    {
+      ...patch(
+        Connection,
+        "send",
+        (send) =>
+          function (id, frame, asked) {
+            send.call(this, id, frame, { ...asked, waitMs: 0 });
+          },
+      ),
+      scene: checkIdle,
+    },
+  ],
+  [
+    "D-15",
+    "silence is never noticed",
+    "stuck",
+    0,
+    patch(Connection, "silentSinceMs", () => () => Infinity),
+  ],
+];

@@ -1,0 +1,112 @@
+/** One device: its storage, clock, network and user, and the tabs that share them. */
+import { type DeviceStorage, memoryStorage } from "../../src/storage/storage.js";
+import { type Edge, tokenOf } from "./edge.js";
+import type { Made } from "./history.js";
+import { Link } from "./link.js";
+import { Tab } from "./tab.js";
+import type { World } from "./world.js";
+
+const EPOCH_MS = 1_700_000_000_000;
+
+export class Device {
+  readonly link: Link;
+  tabs: Tab[] = [];
+  /** All that it has made or shown. */
+  readonly known: Set<Made> = new Set();
+  readonly bySerial: Map<number, Made> = new Map();
+  /** The positions of its increments in the history. */
+  readonly increments: number[] = [];
+  token: string | undefined;
+  aheadMs = 0;
+  isFull = false;
+  /** Whether its user has ever lacked the permission for `b/`. */
+  wasDenied = false;
+  readonly #world: World;
+  #entries = memoryStorage();
+  #backup: { entries: DeviceStorage; bySerial: Map<number, Made> } | undefined;
+
+  /** @param prefixes of each tab */
+  constructor(
+    world: World,
+    edge: Edge,
+    readonly user: string,
+    readonly prefixes: readonly (readonly string[])[],
+    readonly options: { readonly isSlow: boolean; readonly resends: boolean },
+  ) {
+    this.#world = world;
+    this.link = new Link(world, edge, options.isSlow);
+    this.token = tokenOf(user);
+  }
+
+  get wallMs(): number {
+    return EPOCH_MS + this.#world.nowMs + this.aheadMs;
+  }
+
+  readonly storage: DeviceStorage = {
+    last: () => this.#entries.last(),
+    read: (after) => this.#entries.read(after),
+    append: async (entry) => {
+      if (this.isFull) throw new DOMException("no room", "QuotaExceededError");
+      return this.#entries.append(entry);
+    },
+    close: async () => {},
+  };
+
+  /** Ends all tabs, and opens new ones. @param between changes the storage */
+  async reopen(between: () => void = () => {}): Promise<void> {
+    const { tabs } = this;
+    if (tabs.some(({ engine }) => engine.database.isFull)) this.#world.history.hasRewind = true;
+    this.tabs = [];
+    for (const tab of tabs) await tab.engine.close();
+    between();
+    for (const prefixes of this.prefixes)
+      this.tabs.push(await Tab.open(this.#world, this, prefixes));
+  }
+
+  async backUp(): Promise<void> {
+    this.#backup = { entries: await copyOf(this.#entries), bySerial: new Map(this.bySerial) };
+  }
+
+  /** Puts the backup in place of the storage. What was made since may be lost with it. */
+  async restore(): Promise<void> {
+    const backup = this.#backup;
+    if (backup === undefined || this.isFull) return;
+    const { history } = this.#world;
+    history.count("restored device");
+    history.hasRewind = true;
+    const kept = new Set(backup.bySerial.values());
+    for (const made of history.edits)
+      if (made.user === this.user && !kept.has(made)) made.isForfeit = true;
+    for (const at of this.increments)
+      Object.assign(history.increments[at] ?? {}, { isForfeit: true });
+    const entries = await copyOf(backup.entries);
+    await this.reopen(() => {
+      this.#entries = entries;
+      this.bySerial.clear();
+      for (const [serial, made] of backup.bySerial) this.bySerial.set(serial, made);
+    });
+  }
+
+  /** The browser clears the storage, and tells the tabs, in any order. */
+  async evict(): Promise<void> {
+    if (this.isFull || this.tabs.some(({ engine }) => engine.database.isFull)) return;
+    const { history, random } = this.#world;
+    history.count("eviction");
+    // One tab may send its older state before the other has added the rest.
+    history.hidesReceipts ||= this.tabs.length > 1;
+    history.hasRewind = true;
+    this.#entries = memoryStorage();
+    const tabs = random.chance(0.5) ? this.tabs : this.tabs.toReversed();
+    for (const tab of [...tabs, ...tabs]) await tab.engine.database.refresh();
+    for (const tab of tabs) tab.forget();
+  }
+}
+
+async function copyOf(storage: DeviceStorage): Promise<DeviceStorage> {
+  const [copy, entries, last] = [memoryStorage(), await storage.read(0), await storage.last()];
+  for (const [at, bytes] of entries.entries()) {
+    const position = last - (entries.length - 1 - at);
+    await copy.append({ after: await copy.last(), position, bytes, replaces: false });
+  }
+  return copy;
+}

@@ -1,0 +1,136 @@
+/** What `apps/server` does between a connection and its replica: users, permissions and pieces. */
+import {
+  type ClientReply,
+  type ClientRequest,
+  decodeClientRequest,
+  encodeClientReply,
+  type ServerHello,
+} from "@vclock/protocol";
+import {
+  CAPABILITIES,
+  decodePiece,
+  DEVICES,
+  encodePiece,
+  isWrite,
+  prefixesOf,
+  Uploads,
+} from "@vclock/protocol/internal";
+import { FORBIDDEN } from "./history.js";
+import type { World } from "./world.js";
+
+export const ANONYMOUS = "anonymous";
+
+export function tokenOf(user: string): string {
+  return `e30.${btoa(JSON.stringify({ sub: user }))}.c2ln`;
+}
+
+/** A connection, at its server. */
+export interface Accepted {
+  readonly hello: ServerHello;
+  receive(body: Uint8Array): void;
+  close(): void;
+}
+
+export class Edge {
+  /** The users who may neither read nor write `b/`. */
+  readonly denied: Set<string> = new Set();
+  readonly #world: World;
+  readonly #uploads = new Map<string, Uploads>();
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /** @returns `undefined` if the server is down */
+  accept(
+    name: string,
+    token: string | undefined,
+    send: (frame: Uint8Array) => void,
+  ): Accepted | undefined {
+    const { servers, canary, history } = this.#world;
+    const identity = servers.identity(name);
+    if (identity === undefined) return undefined;
+    const user =
+      token === undefined
+        ? ANONYMOUS
+        : (JSON.parse(atob(token.split(".")[1] as string)).sub as string);
+    const own = { type: "hello", version: 1, cluster: "", role: "server", ...identity } as const;
+    const hello = { ...own, user, capabilities: [...CAPABILITIES, DEVICES] };
+    const uploads = this.#uploads.get(identity.run) ?? new Uploads(1 << 22);
+    this.#uploads.set(identity.run, uploads);
+    const watches = new Set<() => void>();
+    const submit = (body: Uint8Array): void => {
+      const asked = decodeClientRequest(body);
+      const observe = history.arrived(asked, user);
+      const answer = (reply: ClientReply): void => {
+        observe(reply);
+        send(encodeClientReply(canary.reply?.(reply) ?? reply));
+      };
+      if (!this.#allows(user, asked)) return answer(denial(name, asked.id));
+      const request = withPrivateWriter(user, canary.request?.(asked, this.#world) ?? asked);
+      let cancel = (): void => {};
+      cancel = servers.ask(name, request, user, (reply) => {
+        watches.delete(cancel);
+        answer(isWrite(asked) || this.#allows(user, asked) ? reply : denial(name, asked.id));
+      });
+      if (!isWrite(asked)) watches.add(cancel);
+    };
+    return {
+      hello: canary.hello?.(hello) ?? hello,
+      receive: (body) => {
+        if (servers.identity(name)?.run !== identity.run) return;
+        const piece = decodePiece("piece", body);
+        const taken = piece === undefined ? body : uploads.take(user, piece, servers.nowMs);
+        if (piece !== undefined) history.count("piece");
+        if (taken instanceof Uint8Array) submit(taken);
+        else send(encodePiece({ type: "pieceReply", id: piece?.id ?? 0, offset: taken }));
+      },
+      close: () => {
+        for (const cancel of watches) cancel();
+      },
+    };
+  }
+
+  /** Without a token, a user may only read `a/`. */
+  #allows(user: string, request: ClientRequest): boolean {
+    const others = isWrite(request) ? (request.others ?? []).map(({ key }) => key) : [];
+    const keys =
+      request.type === "changes"
+        ? prefixesOf(request)
+        : "key" in request
+          ? [request.key, ...others]
+          : [];
+    if (isWrite(request) && (user === ANONYMOUS || keys.includes(FORBIDDEN))) return false;
+    return (
+      !(user === ANONYMOUS || this.denied.has(user)) || !keys.some((key) => key.startsWith("b/"))
+    );
+  }
+}
+
+function denial(server: string, id: number): ClientReply {
+  const error = {
+    code: "bad-request",
+    reason: "not-allowed",
+    message: "denied",
+    applied: "no",
+  } as const;
+  return {
+    type: "errorReply",
+    id,
+    ...error,
+    dot: undefined,
+    server,
+    answered: [],
+    unreachable: [],
+  };
+}
+
+function withPrivateWriter(user: string, request: ClientRequest): ClientRequest {
+  if (request.type === "changes" && request.device)
+    return {
+      ...request,
+      device: { ...request.device, writer: `${user} ${request.device.writer}` },
+    };
+  if (!isWrite(request) || !request.writer) return request;
+  return { ...request, writer: { ...request.writer, id: `${user} ${request.writer.id}` } };
+}

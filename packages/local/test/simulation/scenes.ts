@@ -1,0 +1,186 @@
+/** Short scenes on healed servers, for promises that random faults cannot check exactly. */
+import type { Device } from "./device.js";
+import type { Edge } from "./edge.js";
+import { drain, readAll, writeOther } from "./finish.js";
+import { fail } from "./history.js";
+import type { Tab } from "./tab.js";
+import type { World } from "./world.js";
+
+export type Scene = (world: World, edge: Edge, devices: readonly Device[]) => Promise<void>;
+
+const IDLE_MS = 60_000;
+const KEY = "a/1";
+
+/** An idle device sends only its heartbeat. */
+export async function checkIdle(world: World, _: Edge, devices: readonly Device[]): Promise<void> {
+  world.history.count("idle");
+  await world.run(3_000);
+  const before = devices.map(({ link }) => ({ ...link.traffic }));
+  await world.run(IDLE_MS);
+  for (const [at, { link, tabs, user }] of devices.entries()) {
+    const { requests = 0, dials = 0 } = before[at] ?? {};
+    const sent = link.traffic.requests - requests;
+    if (link.traffic.dials > dials || sent > 5 * tabs.length ** 2)
+      fail("noisy", `${user} sends ${sent} requests while idle`);
+  }
+}
+
+/** After other users' deletes and a restart, a device downloads no value again. */
+export async function checkRestart(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history } = world;
+  history.count("restart");
+  for (const { link } of devices) link.state = "down";
+  for (const isDelete of [false, false, true, true]) {
+    writeOther(world, servers.names[0] as string, isDelete);
+    await world.run(1_500);
+  }
+  for (const name of servers.names) servers.restart(name);
+  history.valuesSent = 0;
+  for (const { link } of devices) link.state = "up";
+  await drain(world, edge, devices);
+  if (history.valuesSent > 0) fail("noisy", `${history.valuesSent} values are downloaded again`);
+}
+
+/** A server dies with an update that no device follows, and that only it has. */
+export async function checkDeadServer(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history, random } = world;
+  if (servers.names.length < 3) return;
+  history.count("dead server");
+  const tabs = devices.flatMap((device) => device.tabs);
+  const resets = (): string => tabs.map(({ engine }) => engine.state.meta.resets).join();
+  const [server, before] = [random.pick(servers.names), resets()];
+  await world.run(2_000);
+  servers.isolate(server);
+  writeOther(world, server, false);
+  // The devices of that server get its clock with their heartbeat.
+  await world.run(25_000);
+  servers.kill(server);
+  servers.repair();
+  if (tabs.some(({ engine }) => engine.state.meta.clock.size > 0))
+    for (const tab of tabs) await tab.increment();
+  await drain(world, edge, devices);
+  if (resets() !== before)
+    fail("reset", "a device reports the loss of an update that it does not follow");
+}
+
+/** A server dies with a delete that only it has. The value must not come back unannounced. */
+export async function checkComeBack(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history, random } = world;
+  const [tab] = (devices[0] as Device).tabs as [Tab];
+  if (servers.names.length < 3 || !history.isExact) return;
+  history.count("come back");
+  await tab.replace(KEY);
+  await drain(world, edge, devices);
+  const server = random.pick(servers.names);
+  const sight = { shown: [], known: new Set(history.edits.filter(({ key }) => key === KEY)) };
+  const made = { name: "a delete", user: "backend", key: KEY, isDelete: true, ttl: undefined };
+  history.edits.push({ ...made, sight, past: [], arrivals: 1 });
+  servers.isolate(server);
+  writeOther(world, server, true, KEY);
+  await world.run(1_000);
+  servers.kill(server);
+  servers.repair();
+  await drain(world, edge, devices);
+}
+
+/** After the servers go back, `resend` brings an edit back, without a conflict. */
+export async function checkResend(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history, random } = world;
+  const [tab] = (devices[0] as Device).tabs as [Tab];
+  if (!history.isExact) return;
+  history.count("resend");
+  await tab.replace(KEY);
+  await drain(world, edge, devices);
+  servers.backUp();
+  await tab.replace(KEY);
+  const made = history.edits.at(-1);
+  await drain(world, edge, devices);
+  history.hasLoss = servers.goBack(random.pick(["restore", "rollback"] as const));
+  await drain(world, edge, devices);
+  await tab.resend();
+  await drain(world, edge, devices);
+  const values = (await readAll(world)).shown.filter((each) => each.made.key === KEY);
+  if (!values.some((each) => each.made === made))
+    fail("lost edit", `${made?.name} is not sent again`);
+  if (values.some((each) => each.made !== made))
+    fail("false conflict", `${made?.name} has a sibling`);
+}
+
+/** An edit that began before a rollback must not replace what gets the same dot after it. */
+export async function checkReuse(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history } = world;
+  const [[one], [other]] = devices.map(({ tabs }) => tabs) as [[Tab], [Tab]];
+  if (!history.isExact) return;
+  history.count("reuse");
+  await one.replace(KEY);
+  await drain(world, edge, devices);
+  servers.backUp();
+  other.device.link.state = "down";
+  for (let count = 0; count < 3; count++) {
+    await one.replace(KEY);
+    await world.run(1_000);
+  }
+  one.begin(KEY);
+  one.device.link.state = "down";
+  history.hasLoss = servers.goBack("rollback");
+  other.device.link.state = "up";
+  await other.replace(KEY);
+  const made = history.edits.at(-1);
+  await drain(world, edge, devices.slice(1, 2));
+  one.device.link.state = "up";
+  await drain(world, edge, devices);
+  await one.replace(KEY);
+  await drain(world, edge, devices);
+  if (!(await readAll(world)).shown.some((each) => each.made === made))
+    fail("lost edit", `${made?.name}`);
+}
+
+/** A backup of a device has an update that the device then sent. */
+export async function checkBackup(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const device = devices[0] as Device;
+  if (!world.history.isExact) return;
+  device.link.state = "down";
+  await device.tabs[0]?.replace(KEY);
+  await device.tabs[0]?.increment();
+  await device.backUp();
+  device.link.state = "up";
+  await drain(world, edge, devices);
+  await device.restore();
+  await device.tabs[0]?.increment();
+  await drain(world, edge, devices);
+  world.history.checkEnd(await readAll(world));
+}
+
+export const SCENES: readonly Scene[] = [
+  checkIdle,
+  checkRestart,
+  checkDeadServer,
+  checkComeBack,
+  checkResend,
+  checkReuse,
+  checkBackup,
+];
