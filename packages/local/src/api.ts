@@ -74,7 +74,7 @@ export interface LocalWritten {
 }
 
 export interface LocalStatus {
-  /** Whether the copy is following a server. */
+  /** Whether the copy has caught up with a server, and follows it. See `progress` until then. */
   readonly online: boolean;
   /** How many changes are waiting for the servers. */
   readonly pending: number;
@@ -230,8 +230,8 @@ export interface Local {
   /**
    * Removes the copy from the device, and closes it in all tabs, as for a sign-out.
    *
-   * @throws {BadRequestError} with the detail `changes-pending`, if that would lose changes or lost
-   *   versions of the user, unless `force` is set
+   * @throws {BadRequestError} with the detail `changes-pending`, if that would lose pending or
+   *   rejected changes, or lost versions of the user, unless `force` is set
    */
   destroy(options?: { readonly force?: boolean | undefined }): Promise<void>;
 }

@@ -295,8 +295,8 @@ class LocalCopy implements Local {
       const count = options.force === true ? 0 : countUnsaved(draft);
       if (count === 0) return destroy(draft, randomId());
       const hint =
-        "Wait for synced(), and resend() what the servers have lost. Or pass { force: true }.";
-      throw new BadRequestError(`No server has ${count} of this copy's changes`, {
+        "Wait for synced(), and resend() or discard() what lost() and rejected() list. Or pass { force: true }.";
+      throw new BadRequestError(`Only this copy has ${count} of the user's changes`, {
         detail: "changes-pending",
         hint,
       });

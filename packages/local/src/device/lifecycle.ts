@@ -40,7 +40,7 @@ export function discard(draft: Draft, serial: number): void {
 /** How many changes and versions of the user exist only on this device. */
 export function countUnsaved(draft: Draft): number {
   const lost = lostOf(draft).filter(({ version }) => isOwn(draft.meta, version));
-  return draft.list("changes").length + lost.length;
+  return draft.list("changes").length + draft.list("rejected").length + lost.length;
 }
 
 /**

@@ -286,7 +286,8 @@ export class Engine {
 
 /** Why a wait for the sync would never end. */
 function errorOf({ detail, message }: Failure): Error {
-  if (detail === "no-permission") return new NotAllowedError(message, { detail });
+  if (detail === "no-permission" || detail === "not-signed-in")
+    return new NotAllowedError(message, { detail });
   return detail === "device-full"
     ? new StoreFullError(message, { detail })
     : new OutdatedServerError(message);

@@ -90,6 +90,31 @@ it.each([
   expect((await client.read("a/1")).versions).toMatchObject([{ user: "ann" }]);
 });
 
+it("synced notices that another user has signed in, or that none is", async () => {
+  const { ports, client } = await start({ anonymous: {} });
+  let token: Token = "ann";
+  const { local, sync } = await deviceOf(ports, { token: () => token });
+  await sync();
+  token = "bob";
+  await local.synced();
+  await local.update("a/1", "Bob's");
+  await local.synced();
+  expect((await client.read("a/1")).versions).toMatchObject([{ user: "bob" }]);
+  token = null;
+  await expect(local.synced()).rejects.toMatchObject({ detail: "not-signed-in" });
+  expect(await local.get("a/1")).toBe("Bob's");
+});
+
+it("destroy refuses while a change is rejected, until that is discarded", async () => {
+  const { ports } = await start({ reader: READER });
+  const { local, sync } = await deviceOf(ports, { token: "reader" });
+  await local.update("a/1", 1);
+  await sync();
+  await expect(local.destroy()).rejects.toMatchObject({ detail: "changes-pending" });
+  for (const { id } of await local.rejected()) await local.discard(id);
+  await local.destroy();
+});
+
 it("destroy refuses while changes are pending, unless it is forced", async () => {
   const { ports, client } = await start();
   const { local, storage } = await deviceOf(ports, { token: "ann" });

@@ -8,13 +8,16 @@ import { Connection } from "../../src/device/machine/connection.js";
 import { Line } from "../../src/device/machine/line.js";
 import { Machine } from "../../src/device/machine/machine.js";
 import { Pace } from "../../src/device/machine/pace.js";
+import { Waits } from "../../src/device/machine/waits.js";
 import { Puller } from "../../src/device/machine/puller.js";
 import type { Change, Lost } from "../../src/device/state.js";
 import {
   checkBackup,
   checkComeBack,
   checkDeadServer,
+  checkGap,
   checkIdle,
+  checkRepeat,
   checkRestart,
   checkResend,
   checkReuse,
@@ -95,6 +98,16 @@ function appliesRepeats(): Canary {
   };
 }
 
+function pushesAtOnce(): Canary {
+  const both = [Waits, Puller].map((part) => patch(part, "allowsPush", () => () => true));
+  return {
+    patch: () => {
+      const undos = both.map((each) => each.patch?.());
+      return () => undos.forEach((undo) => undo?.());
+    },
+  };
+}
+
 function dropsRows(field: "rejected" | "lost"): Canary {
   return {
     step: (draft) => {
@@ -103,6 +116,8 @@ function dropsRows(field: "rejected" | "lost"): Canary {
     },
   };
 }
+
+const ONE_BOOT_ID: Canary = { hello: (hello) => ({ ...hello, run: "same" }) };
 
 const needing = (needs: string, canary: Canary): Canary => ({ ...canary, needs: needs.split(" ") });
 
@@ -128,24 +143,21 @@ export const CANARIES: readonly (readonly [
     "R-17",
     "no round comes before a repeat",
     "applied twice",
-    0,
-    needing(
-      "servers",
-      writes(({ writer }) => ({ writer: { ...writer, isRepeat: false } })),
-    ),
+    3,
+    { ...writes(({ writer }) => ({ writer: { ...writer, isRepeat: false } })), scene: checkRepeat },
   ],
   [
     "R-21",
     "a long value is not fetched in slices",
     "stuck",
-    0,
+    4,
     needing("slow", asks({ bytesMax: undefined })),
   ],
   [
     "R-21",
     "a long push is not sent in pieces",
     "stuck",
-    0,
+    1,
     needing("slow", {
       hello: (hello) => ({
         ...hello,
@@ -170,8 +182,8 @@ export const CANARIES: readonly (readonly [
   [
     "D-2",
     "a change does not take over the context of the one it drops",
-    "false conflict|returned",
-    0,
+    "false conflict|returned|lost edit",
+    20,
     {
       edited: (draft, edits) => {
         for (const { key, context } of edits) {
@@ -185,7 +197,7 @@ export const CANARIES: readonly (readonly [
     "D-3",
     "a group is divided",
     "order",
-    0,
+    4,
     {
       edited: (draft) => {
         for (const change of draft.list("changes"))
@@ -198,16 +210,17 @@ export const CANARIES: readonly (readonly [
     "D-4",
     "duplicates are not deleted",
     "false conflict",
-    0,
-    needing("servers", {
+    20,
+    {
       step: (draft) => void (draft.meta.repeats.length > 0 && draft.setMeta({ repeats: [] })),
-    }),
+      scene: checkRepeat,
+    },
   ],
   [
     "D-5",
     "each page is installed",
     "order|vanished|counter",
-    0,
+    1,
     {
       reply: (reply) => (reply.type === "changesReply" ? { ...reply, clock: reply.next } : reply),
       request: (request) => (request.type === "changes" ? { ...request, limit: 1 } : request),
@@ -217,14 +230,15 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a gap is ignored",
     "divergence|order|reset",
-    0,
-    needing("servers", changes({ floor: VersionVector.empty })),
+    5,
+    // The digest that follows a new boot id would show the delete, too.
+    { ...changes({ floor: VersionVector.empty }), ...ONE_BOOT_ID, scene: checkGap },
   ],
   [
     "D-5",
     "a pull starts over after an error",
     "stuck",
-    0,
+    2,
     needing(
       "slow",
       patch(
@@ -250,12 +264,12 @@ export const CANARIES: readonly (readonly [
       },
     },
   ],
-  ["D-7", "a rejected change is dropped silently", "lost edit|vanished", 0, dropsRows("rejected")],
+  ["D-7", "a rejected change is dropped silently", "lost edit|vanished", 4, dropsRows("rejected")],
   [
     "D-8",
     "a pull is installed over another tab's cut",
     "divergence|order|vanished|returned|A bug in @vclock/local",
-    0,
+    3,
     patch(Pull, "isStale", () => () => false),
   ],
   [
@@ -282,14 +296,14 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "the device waits for the whole clock of its last server",
     "stuck",
-    0,
+    15,
     { ...patch(Pull, "move", () => () => {}), scene: checkDeadServer },
   ],
   [
     "D-10",
     "only the versions in the copy are checked",
     "returned",
-    0,
+    3,
     {
       step: (draft) =>
         void (draft.meta.seen.size > 0 && draft.setMeta({ seen: VersionVector.empty })),
@@ -300,7 +314,7 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "resend replaces nothing",
     "false conflict",
-    0,
+    3,
     {
       step: (draft) => {
         const blind = (each: Lost): Lost => ({ ...each, context: CausalContext.empty });
@@ -313,15 +327,15 @@ export const CANARIES: readonly (readonly [
     "D-10",
     "lost versions are not kept",
     "lost edit|vanished",
-    0,
+    2,
     needing("disasters", dropsRows("lost")),
   ],
   [
     "D-10",
     "a new boot id is trusted",
     "divergence|vanished|lost edit",
-    0,
-    needing("disasters", { hello: (hello) => ({ ...hello, run: "same" }) }),
+    10,
+    needing("disasters", ONE_BOOT_ID),
   ],
   [
     "D-10",
@@ -336,15 +350,15 @@ export const CANARIES: readonly (readonly [
   [
     "D-11",
     "a restored device sends its outbox at once",
-    "applied twice",
+    "applied twice|false conflict",
     0,
-    { ...patch(Puller, "isSuspect", () => () => false), scene: checkBackup },
+    { ...pushesAtOnce(), scene: checkBackup },
   ],
   [
     "D-11",
     "an increment gets a new id when it is sent again",
     "counter",
-    0,
+    17,
     needing(
       "backups",
       changed(({ isRetry, id }) => (isRetry ? { id: `${id}+`, isRetry: undefined } : {})),
@@ -354,24 +368,23 @@ export const CANARIES: readonly (readonly [
     "D-12",
     "changes are sent under any name",
     "author",
-    0,
+    143,
     needing("signOuts", {
-      step: (draft) => void (draft.meta.owner.subject && draft.setMeta({ owner: {} })),
-      hello: (hello) => ({ ...hello, user: undefined }),
+      hello: (hello) => (hello.user === "anonymous" ? hello : { ...hello, user: "someone" }),
     }),
   ],
   [
     "D-13",
     "the device trusts its own clock",
     "divergence|lost edit|vanished",
-    0,
+    9,
     needing("jumps", changes({ timeMs: undefined })),
   ],
   [
     "D-15",
     "messages do not shrink on a slow link",
     "stuck",
-    0,
+    1,
     needing(
       "slow",
       patch(Pace, "shrink", () => () => {}),
@@ -398,7 +411,7 @@ export const CANARIES: readonly (readonly [
     "D-15",
     "silence is never noticed",
     "stuck",
-    0,
+    4,
     patch(Connection, "silentSinceMs", () => () => Infinity),
   ],
 ];

@@ -85,10 +85,11 @@ export async function drain(world: World, edge: Edge, devices: readonly Device[]
     }
     // Browsers tell a tab what another has stored.
     const refresh = (): void => {
+      if (waiting.size === 0) return;
       for (const { engine, device } of waiting)
         if (device.tabs.length > 1) void engine.database.refresh();
       world.servers.repair();
-      if (waiting.size > 0) world.after(1_000, refresh);
+      world.after(1_000, refresh);
     };
     world.after(1_000, refresh);
     const hasEnded = await world.run(DRAIN_MS, () => waiting.size === 0);

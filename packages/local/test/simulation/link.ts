@@ -10,6 +10,10 @@ const CONNECT_TIMEOUT_MS = 3_000;
 export class Link {
   /** `silent`: nothing arrives, and nothing says so. */
   state: "up" | "down" | "silent" = "up";
+  /** The server of the last connection. */
+  server = "";
+  /** A server that cannot be dialled. */
+  unreachable: string | undefined;
   readonly traffic = { dials: 0, requests: 0, bytes: 0 };
   readonly #world: World;
   readonly #edge: Edge;
@@ -67,7 +71,8 @@ export class Link {
       const body = (frame: Uint8Array): Uint8Array => frame.subarray(FRAME_HEADER_BYTES);
       const toDevice = (frame: Uint8Array): void =>
         carry("down", frame.length, () => events.received([body(frame)]));
-      const accepted = this.state === "up" ? this.#edge.accept(name, token, toDevice) : undefined;
+      const isReached = this.state === "up" && name !== this.unreachable;
+      const accepted = isReached ? this.#edge.accept(name, token, toDevice) : undefined;
       const run = world.servers.identity(name)?.run;
       const end = (error: Error): void => {
         if (!isOpen) return;
@@ -86,6 +91,7 @@ export class Link {
       const cancelFailure = world.after(failMs, () => end(new ConnectFailedError("no answer")));
       if (accepted === undefined) return;
       this.#open.add(check);
+      this.server = name;
       carry("down", 200, () => {
         cancelFailure();
         events.opened(accepted.hello, (frame) => {

@@ -145,7 +145,7 @@ function disaster({ servers, random, history }: World): void {
 async function visit(world: World, device: Device): Promise<void> {
   // A copy whose user has never signed in belongs to the first who does.
   const isOwned = device.tabs.some(({ engine }) => engine.state.meta.owner.subject);
-  if (device.token === undefined || device.isFull || !(isOwned || world.canary.step)) return;
+  if (device.token === undefined || device.isFull || !isOwned) return;
   world.history.count("visit");
   await device.reopen(() => (device.token = tokenOf("visitor")));
   await world.run(1_500);

@@ -2,7 +2,7 @@
 import type { Device } from "./device.js";
 import type { Edge } from "./edge.js";
 import { drain, readAll, writeOther } from "./finish.js";
-import { fail } from "./history.js";
+import { fail, type Made, type Shown } from "./history.js";
 import type { Tab } from "./tab.js";
 import type { World } from "./world.js";
 
@@ -84,15 +84,85 @@ export async function checkComeBack(
   await tab.replace(KEY);
   await drain(world, edge, devices);
   const server = random.pick(servers.names);
-  const sight = { shown: [], known: new Set(history.edits.filter(({ key }) => key === KEY)) };
-  const made = { name: "a delete", user: "backend", key: KEY, isDelete: true, ttl: undefined };
-  history.edits.push({ ...made, sight, past: [], arrivals: 1 });
   servers.isolate(server);
-  writeOther(world, server, true, KEY);
+  deleteKey(world, server);
   await world.run(1_000);
   servers.kill(server);
   servers.repair();
   await drain(world, edge, devices);
+}
+
+/** Another program deletes all that the key has. */
+function deleteKey(world: World, server: string): void {
+  const { edits } = world.history;
+  const sight = { shown: [], known: new Set(edits.filter(({ key }) => key === KEY)) };
+  const made = { name: "a delete", user: "backend", key: KEY, isDelete: true, ttl: undefined };
+  edits.push({ ...made, sight, past: [], arrivals: 1 });
+  writeOther(world, server, true, KEY);
+}
+
+/** The servers forget a delete in a restart, before a device has seen it. */
+export async function checkGap(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history } = world;
+  const [tab] = (devices[0] as Device).tabs as [Tab];
+  if (!history.isExact) return;
+  history.count("gap");
+  await tab.replace(KEY);
+  await drain(world, edge, devices);
+  tab.device.link.state = "down";
+  deleteKey(world, servers.names[0] as string);
+  await world.run(3_000);
+  for (const name of servers.names) servers.restart(name);
+  tab.device.link.state = "up";
+  await drain(world, edge, devices);
+  tab.look(true);
+  if (tab.view.shown.some(({ made }) => made.key === KEY))
+    fail("divergence", `${tab.device.user} misses a delete`);
+}
+
+/** A reply is lost, and the device repeats its push at the next server. One of them is cut off. */
+export async function checkRepeat(
+  world: World,
+  edge: Edge,
+  devices: readonly Device[],
+): Promise<void> {
+  const { servers, history, random } = world;
+  const { names } = servers;
+  const { link, tabs } = devices[0] as Device;
+  const [tab] = tabs as [Tab];
+  if (names.length < 3 || !history.isExact) return;
+  history.count("repeat");
+  await tab.replace(KEY);
+  await drain(world, edge, devices);
+  const next = names[(names.indexOf(link.server) + 1) % names.length] as string;
+  const isolated = random.pick([link.server, next]);
+  servers.isolate(isolated);
+  await tab.replace(KEY);
+  const made = history.edits.at(-1) as Made;
+  await world.run(1_000, () => made.arrivals > 0);
+  link.state = "silent";
+  await world.run(500);
+  link.cut();
+  [link.state, link.unreachable] = ["up", link.server];
+  const isAtNext = ({ made: each, dot }: Shown): boolean =>
+    each === made && dot.node.startsWith(`${next}~`);
+  // Only a push that no majority has may be applied again.
+  if (
+    await world.run(
+      10_000,
+      () => isolated === next && servers.isOne && tab.view.shown.some(isAtNext),
+    )
+  )
+    fail("applied twice", `${made.name} at ${next}, which is cut off`);
+  link.unreachable = undefined;
+  servers.repair();
+  await world.run(3_000);
+  await drain(world, edge, devices);
+  history.checkEnd(await readAll(world));
 }
 
 /** After the servers go back, `resend` brings an edit back, without a conflict. */
@@ -183,4 +253,6 @@ export const SCENES: readonly Scene[] = [
   checkResend,
   checkReuse,
   checkBackup,
+  checkGap,
+  checkRepeat,
 ];

@@ -49,6 +49,8 @@ export class Line {
   #isAsking = false;
   /** Whether the token was asked for again while an earlier call was running. */
   #asksAgain = false;
+  /** Whether it was asked for only to see if the user is still the same. */
+  #isChecking = false;
   /** Steps that change the owner. */
   #storing = 0;
   #renewAtMs = Infinity;
@@ -72,9 +74,13 @@ export class Line {
 
   /** Whether the servers have users, and the app may have signed one in since. */
   get maySignIn(): boolean {
+    return this.#mayChangeUser && !this.isSignedIn;
+  }
+
+  get #mayChangeUser(): boolean {
     const { hasDevices = false, hello } = this.#connection ?? {};
     const hasUsers = hello?.user !== undefined || !hasDevices;
-    return this.#core.config.canSignIn && hasUsers && !this.isSignedIn;
+    return this.#core.config.canSignIn && hasUsers;
   }
 
   /** Why nothing can be sent. A JWT tells even offline that it is another user's. */
@@ -107,7 +113,7 @@ export class Line {
 
   /** Calls the token function. A new token gets a new connection. */
   askToken(): void {
-    this.#renewAtMs = Infinity;
+    [this.#renewAtMs, this.#isChecking] = [Infinity, false];
     if (this.#isAsking) this.#asksAgain = true;
     else this.#core.effects.push({ type: "askToken" });
     this.#isAsking = true;
@@ -117,16 +123,25 @@ export class Line {
     this.#backoff.reset();
     if (this.#connection === undefined ? this.#dialling || this.#isAsking : this.maySignIn)
       this.askToken();
+    else if (this.#connection !== undefined && this.#mayChangeUser && !this.#isAsking) {
+      this.#core.effects.push({ type: "askToken" });
+      [this.#isAsking, this.#isChecking] = [true, true];
+    }
   }
 
   tookToken(input: TokenInput): void {
     const { config, nowMs, meta } = this.#core;
     const { token, failure, renewMs = Infinity } = input;
+    // A function may sign a new token at each call, which must not end the connection each time.
+    const isSame = failure !== undefined || subjectOf(token) === this.#subject;
+    const isIgnored = this.#isChecking && this.#connection !== undefined && isSame;
+    [this.#isAsking, this.#isChecking] = [false, false];
+    if (isIgnored) return;
     const subject = (this.#subject = subjectOf(token));
     const serial = (this.token === undefined ? config.openedAt : undefined) ?? Infinity;
     if (subject !== undefined && subject !== meta.owner.subject)
       this.#store((draft) => signIn(draft, subject, serial));
-    [this.token, this.#isAsking] = [input, false];
+    this.token = input;
     const used = this.#connection ?? this.#dialling;
     // While the function fails, the token in use may still be valid.
     this.#renewAtMs = nowMs + (failure === undefined ? renewMs : config.timeoutMs);

@@ -10,7 +10,7 @@ import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
 import type { Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
-import type { Line } from "./line.js";
+import { type Line, SIGNED_OUT } from "./line.js";
 import type { Puller } from "./puller.js";
 import { readClock } from "./survey.js";
 
@@ -92,7 +92,8 @@ export class Waits {
       const isLeftOut = !connection.hasDevices && prefixes.some((each) => !pulled.includes(each));
       const message = `${connection.hello.name} runs an earlier release, with at most 16 prefixes`;
       const outdated = isLeftOut ? { code: "VC_OUTDATED_SERVER", message } : undefined;
-      effects.push({ type: "synced", id, failure: failure ?? outdated });
+      const needsUser = failure?.detail === "no-permission" && this.#line.maySignIn;
+      effects.push({ type: "synced", id, failure: needsUser ? SIGNED_OUT : (failure ?? outdated) });
       this.#ofApp.delete(id);
     }
   }
