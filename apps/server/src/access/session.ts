@@ -8,9 +8,15 @@ import type { ClientReply, ClientRequest, ErrorReply } from "@vclock/protocol";
 import { failure } from "../clients/failure.js";
 import { type Access, type Asker, type Caller, TOKEN_EXPIRED } from "./access.js";
 import { hasExpired } from "./issuers.js";
-import { REQUEST_NEEDS } from "./rules.js";
+import { isAllowed, REQUEST_NEEDS } from "./rules.js";
 import { UNRESTRICTED, type User } from "./user.js";
-import { narrow, visible, whyDenied, withPrivateWriter } from "./visible.js";
+import {
+  denial as noPermission,
+  narrow,
+  visible,
+  whyDenied,
+  withPrivateWriter,
+} from "./visible.js";
 
 /** A client that may connect. */
 export interface Guest extends Asker {
@@ -40,6 +46,9 @@ const PERMISSIONS_CHANGED = "permissions have changed: list the keys again";
 
 /** A request above the rate of its user waits at most this long. */
 const DELAY_MS_MAX = 1_000;
+
+/** A request, or a piece of one. */
+type Answerable = Pick<ClientRequest, "id">;
 
 export class Session {
   /** The name under which it holds shares of pools. It stays when the access file changes. */
@@ -95,10 +104,7 @@ export class Session {
     if (user === UNRESTRICTED || caller === undefined) return 0;
     const waitMs = access.limits.waitMs(user);
     const isTooLate = waitMs > 0 && "timeoutMs" in request && waitMs >= request.timeoutMs;
-    if (isTooLate || waitMs > DELAY_MS_MAX) {
-      const message = `${user.name} has reached its limit of ${user.requestsPerSecond} requests per second`;
-      return failure(this.#server, { id: request.id, code: "overloaded", message });
-    }
+    if (isTooLate || waitMs > DELAY_MS_MAX) return this.#overload(request);
     access.limits.requested(user, 1 + ("others" in request ? (request.others?.length ?? 0) : 0));
     const denial = this.denial(request);
     // Clients ask for the status to see whether a silent server still answers; a denial is answer
@@ -109,12 +115,25 @@ export class Session {
     return denial ?? waitMs;
   }
 
+  /**
+   * Counts an upload in pieces as one request. Its keys are not known yet.
+   *
+   * @returns the reply if the user is above its rate, or may write nothing
+   */
+  admitUpload(piece: Answerable): ErrorReply | undefined {
+    const [user, caller, access] = [this.#user, this.#caller, this.#access];
+    if (user === UNRESTRICTED || caller === undefined) return undefined;
+    if (access.limits.waitMs(user) > DELAY_MS_MAX) return this.#overload(piece);
+    access.limits.requested(user);
+    if (this.isGone) return this.#gone(piece);
+    if (isAllowed(user, "write")) return undefined;
+    access.note({ user, caller }, { name: "update", need: "write" }, false);
+    return this.#deny(piece, noPermission(user, "write"));
+  }
+
   /** The reply to a request that the user may not make now. */
   denial(request: ClientRequest): ErrorReply | undefined {
-    if (this.isGone) {
-      const gone = failure(this.#server, { id: request.id, code: "stopped", message: USER_GONE });
-      return this.hasExpired ? { ...gone, message: TOKEN_EXPIRED, detail: "token-expired" } : gone;
-    }
+    if (this.isGone) return this.#gone(request);
     if (this.#isUnfiltered)
       return this.#state === "same" ? undefined : this.#deny(request, PERMISSIONS_CHANGED);
     const why = whyDenied(this.#user, request);
@@ -178,7 +197,18 @@ export class Session {
     };
   }
 
-  #deny({ id }: ClientRequest, message: string): ErrorReply {
+  #overload({ id }: Answerable): ErrorReply {
+    const { name, requestsPerSecond } = this.#user;
+    const message = `${name} has reached its limit of ${requestsPerSecond} requests per second`;
+    return failure(this.#server, { id, code: "overloaded", message });
+  }
+
+  #gone({ id }: Answerable): ErrorReply {
+    const gone = failure(this.#server, { id, code: "stopped", message: USER_GONE });
+    return this.hasExpired ? { ...gone, message: TOKEN_EXPIRED, detail: "token-expired" } : gone;
+  }
+
+  #deny({ id }: Answerable, message: string): ErrorReply {
     const denial = failure(this.#server, { id, code: "bad-request", message });
     return { ...denial, reason: "not-allowed" };
   }

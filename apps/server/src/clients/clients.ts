@@ -8,6 +8,7 @@ import {
   type ClientRequest,
   decodeClientRequest,
   encodeClientReply,
+  type ErrorReply,
   requestFrameBytesMax,
 } from "@vclock/protocol";
 import {
@@ -185,19 +186,26 @@ export class Clients {
   }
 
   #collect(connected: Connected, piece: Piece): void {
-    const { client, connection } = connected;
+    const { client, connection, guest } = connected;
+    const refusal = this.#refusal(client, piece);
+    if (refusal === undefined) {
+      const taken = this.#uploads.take(client.session.account, piece, performance.now());
+      if (taken instanceof Uint8Array) this.#submit(connected, taken);
+      else connection.send(encodePiece({ type: "pieceReply", id: piece.id, offset: taken }));
+    } else {
+      connection.send(encodeClientReply(replyFor(refusal, guest.capabilities)));
+    }
+    this.#balance(connected);
+  }
+
+  #refusal({ session }: Client, piece: Piece): ErrorReply | undefined {
     const { id, size } = piece;
     if (size > this.#frameBytesMax) {
       const message = `the request has ${size} bytes; at most ${this.#frameBytesMax}`;
-      connection.send(
-        encodeClientReply(failure(this.#parts.server, { id, code: "too-large", message })),
-      );
-    } else {
-      const taken = this.#uploads.take(client.session.account, piece, performance.now());
-      if (taken instanceof Uint8Array) this.#submit(connected, taken);
-      else connection.send(encodePiece({ type: "pieceReply", id, offset: taken }));
+      return failure(this.#parts.server, { id, code: "too-large", message });
     }
-    this.#balance(connected);
+    // After an error, a device on a slow link would have to start again.
+    return this.#uploads.continues(session.account, piece) ? undefined : session.admitUpload(piece);
   }
 
   #submit(connected: Connected, body: Uint8Array): void {

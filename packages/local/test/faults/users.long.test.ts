@@ -32,6 +32,24 @@ it.each([
     expect((await client.read(key)).versions).toMatchObject([{ user: "ann" }]);
 });
 
+it("a change that travels in pieces waits for a sign-in, and is rejected for a reader", async () => {
+  const { ports, client } = await start({ anonymous: READER, eve: READER });
+  const large = "x".repeat(300_000);
+  let token: Token = null;
+  const { local, events, goOnline, sync } = await deviceOf(ports, { token: () => token });
+  await local.update("a/large", large);
+  goOnline();
+  await eventually(() => expect(events[0]).toMatchObject({ type: "signed-out" }));
+  token = "ann";
+  await sync();
+  expect(await client.get("a/large")).toBe(large);
+
+  const reader = await deviceOf(ports, { token: "eve" });
+  await reader.local.update("a/denied", large);
+  await reader.sync();
+  expect(await reader.local.rejected()).toMatchObject([{ error: { detail: "no-permission" } }]);
+});
+
 it("a sign-in takes effect on a connection that opened as anonymous, without synced", async () => {
   const { ports, client } = await start({ anonymous: READER });
   let token: Token = null;
