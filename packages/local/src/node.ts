@@ -3,7 +3,7 @@
  *
  * @packageDocumentation
  */
-import { statfsSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { mkdirSync, statfsSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 import { StoreFailedError } from "@vclock/sdk";
@@ -22,8 +22,15 @@ type PageCounts = Record<
   number
 >;
 
-/** Keeps the data in a folder, which it creates. Several processes can use one folder. */
+/**
+ * Keeps the data in a folder, which it creates with access for its owner only. Several processes
+ * can use one folder.
+ *
+ * Removed values stay readable in the file until their space is reused, also after `destroy`. To be
+ * rid of them, close all copies and remove the folder.
+ */
 export function diskStorage(path: string): DeviceStorage {
+  mkdirSync(path, { recursive: true, mode: 0o700 });
   const [data, reserve] = [join(path, "data.mdb"), join(path, "reserve")];
   // Without an overlapping sync, a transaction is on disk when it returns.
   const options = { path, noSubdir: false, encoding: "binary", overlappingSync: false } as const;

@@ -3,8 +3,9 @@ import { execFile, spawnSync } from "node:child_process";
 import { cp, readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { diskStorage } from "../src/node.js";
+import { isWhole } from "../src/storage/lmdb-file.js";
 import { all, deadAddress, open, temporaryFolder } from "./support/world.js";
 
 const DAMAGED = { code: "VC_STORE_FAILED", message: expect.stringContaining("truncated") };
@@ -45,6 +46,18 @@ it("a file opens if only unused pages are missing at its end", async () => {
     bytes.writeUInt32LE(bytes.readUInt32LE(lastPageAt) + 3, lastPageAt);
   await writeFile(file, bytes);
   expect(await all((await open({ storage: diskStorage(folder) })).entries())).toHaveLength(COUNT);
+});
+
+it.each(["arm", "ia32"])("a file of %s is not called damaged", async (value) => {
+  const file = join(await temporaryFolder(), "data.mdb");
+  // With 32 bits, the magic number comes 8 bytes earlier.
+  const bytes = Buffer.alloc(8_192);
+  bytes.writeUInt32LE(0xbeefc0de, 16);
+  await writeFile(file, bytes);
+  const { arch } = process;
+  onTestFinished(() => void Object.defineProperty(process, "arch", { value: arch }));
+  Object.defineProperty(process, "arch", { value });
+  expect(isWhole(file)).toBe(true);
 });
 
 it("a file that is truncated while it is open fails the next change", async () => {

@@ -156,6 +156,19 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
     expect(await all(client.entries("a/"))).toHaveLength(kept.length + 1);
   });
 
+  it("stores nothing of an entry if one of its chunks throws", async () => {
+    const tab = await (await startDevice()).startBrowser();
+    const outcome = await tab.run(`const storage = indexedDbStorage("half", () => {});
+      const { put } = IDBObjectStore.prototype;
+      IDBObjectStore.prototype.put = function (value, key) {
+        if (key[1] === 1) throw new RangeError("no memory");
+        return put.call(this, value, key);
+      };
+      const entry = { after: 0, position: 1, bytes: new Uint8Array(200000), replaces: false };
+      return [await storage.append(entry).catch(({ message }) => message), await storage.last()];`);
+    expect(outcome).toEqual(["no memory", 0]);
+  });
+
   it("the next edit works after IndexedDB has closed without an event", async () => {
     const tab = await (await startDevice()).startBrowser();
     await tab.run(`const { transaction } = IDBDatabase.prototype;

@@ -1,4 +1,6 @@
 /** The storages, and a device whose storage is shared, full, evicted or damaged. */
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
 import { packValue } from "@vclock/protocol";
 import { expect, it } from "vitest";
 import { checkStorage } from "../src/conformance.js";
@@ -10,6 +12,12 @@ it("the storages in memory and on disk conform", async () => {
   const [memory, folder] = [memoryStorage(), await temporaryFolder()];
   await expect(checkStorage(() => memory)).resolves.toBeUndefined();
   await expect(checkStorage(() => diskStorage(folder))).resolves.toBeUndefined();
+});
+
+it.skipIf(process.platform === "win32")("only its owner can enter a new folder", async () => {
+  const folder = join(await temporaryFolder(), "app", "copy");
+  await diskStorage(folder).close();
+  expect((await stat(folder)).mode & 0o777).toBe(0o700);
 });
 
 it.each<[string, (storage: DeviceStorage) => DeviceStorage["append"]]>([

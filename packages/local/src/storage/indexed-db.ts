@@ -47,11 +47,13 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
     return (await opening).transaction(ENTRIES, "readwrite", { durability: "strict" }).store;
   };
   const transact = async <R>(work: (store: Store) => Promise<R>): Promise<R> => {
+    let store: Store | undefined;
     try {
       // A browser can close the connection without an event.
-      const store = await begin().catch(() => close().then(begin));
+      store = await begin().catch<Store>(() => close().then(begin));
       return (await Promise.all([work(store), store.transaction.done]))[0];
     } catch (error) {
+      if (store !== undefined) abort(store);
       if (!isQuotaError(error)) await close();
       throw error;
     }
@@ -115,6 +117,15 @@ export function indexedDbStorage(name: string, onRemoved: () => void): DeviceSto
   };
 }
 
+/** A failed request aborts its transaction, but an exception between two requests does not. */
+function abort({ transaction }: Store): void {
+  try {
+    transaction.abort();
+  } catch {
+    // It has ended already.
+  }
+}
+
 function positions(after: number, last = Infinity): IDBKeyRange {
   return IDBKeyRange.bound(after, last, true);
 }
@@ -132,7 +143,12 @@ async function write(store: Store, entry: OwnEntry): Promise<boolean> {
   ]);
   if (last !== after) return false;
   const written: Promise<unknown>[] = [];
-  const put = (key: IDBValidKey, value: unknown): unknown => written.push(store.put(value, key));
+  const put = (key: IDBValidKey, value: unknown): void => {
+    const request = store.put(value, key);
+    // If a later put throws, nothing waits for this one.
+    request.catch(() => {});
+    written.push(request);
+  };
   // IndexedDB would store the whole buffer behind a view.
   const chunk = (at: number): Uint8Array => new Uint8Array(bytes.subarray(at, at + CHUNK_BYTES));
   const count = Math.ceil(bytes.length / CHUNK_BYTES);

@@ -5,6 +5,7 @@
  * @see `MDB_meta`, `MDB_page` and `MDB_node` in liblmdb's mdb.c
  */
 import { closeSync, existsSync, fstatSync, openSync, readSync } from "node:fs";
+import { endianness } from "node:os";
 
 const MAGIC = 0xbeefc0de;
 const HEADER_BYTES = 24;
@@ -19,9 +20,13 @@ const NO_PAGE = 2 ** 48 - 1;
 /** Another process may commit during a check. */
 const ATTEMPTS = 5;
 
-/** Whether the file has every page that is in use. A missing or empty file is a new storage. */
+/**
+ * Whether the file has every page that is in use. A missing or empty file is a new storage. On a
+ * platform with another layout, every file passes.
+ */
 export function isWhole(path: string): boolean {
-  if (!existsSync(path)) return true;
+  const isLayoutKnown = process.arch.endsWith("64") && endianness() === "LE";
+  if (!isLayoutKnown || !existsSync(path)) return true;
   const file = openSync(path, "r");
   try {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
