@@ -60,9 +60,16 @@ export function hasVersion(server: ServerInfo | undefined, minorMin: number): bo
 }
 
 /** @throws {NatsUnavailableError} */
-export async function openNats(options: NatsOptions, name: string): Promise<Nats> {
+export async function openNats(
+  options: NatsOptions,
+  name: string,
+  pingMs: number = PING_MS,
+): Promise<Nats> {
   try {
-    const connection = await connect(await settingsOf(options, name));
+    const connection = await connect({
+      ...(await settingsOf(options, name)),
+      pingInterval: pingMs,
+    });
     const domain = options.domain === undefined ? {} : { domain: options.domain };
     const manager = await jetstreamManager(connection, {
       checkAPI: false,
@@ -124,7 +131,6 @@ async function settingsOf(options: NatsOptions, name: string): Promise<NodeConne
     // Otherwise, credentials that are replaced while a server restarts would end the worker.
     ignoreAuthErrorAbort: true,
     reconnectTimeWait: RECONNECT_MS,
-    pingInterval: PING_MS,
     noAsyncTraces: true,
   };
 }

@@ -8,8 +8,11 @@ import { jetstreamManager, type StreamAPI } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { VersionVector } from "@vclock/clock";
 import { counterAfter } from "@vclock/replica/site";
-import { NatsCluster, type NatsSetup, natsVersion, skipped } from "@vclock/toolkit/nats";
+import { NatsCluster, type NatsSetup, natsVersion, OLD_NATS, skipped } from "@vclock/toolkit/nats";
+import { programVersion } from "@vclock/toolkit/programs";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { type Contents, Folder } from "../src/backup/folder.js";
 import { connectSite, initSite, type Site } from "../src/index.js";
 import { backUpSite, restoreSite } from "../src/internal.js";
 import { Snapshots } from "../src/snapshots.js";
@@ -17,6 +20,9 @@ import { Worker } from "./support/worker.js";
 
 /** After a log was away, NATS may take a minute to copy it again. */
 const PATIENT = { timeout: 120_000, interval: 200 };
+
+// oxlint-disable-next-line typescript/unbound-method -- called with its folder
+const { write } = Folder.prototype;
 
 interface Servers {
   readonly servers: string[];
@@ -38,7 +44,7 @@ async function open({ servers }: Servers, name = "eu"): Promise<Site> {
   return site;
 }
 
-async function backUp({ servers }: Servers, site = "eu"): Promise<string> {
+async function backUp({ servers }: Pick<Servers, "servers">, site = "eu"): Promise<string> {
   const dir = await mkdtemp(join(tmpdir(), "vclock-backup-"));
   onTestFinished(() => rm(dir, { recursive: true }));
   await backUpSite({ servers, site }, dir);
@@ -61,15 +67,30 @@ async function startSite(setup?: NatsSetup): Promise<Servers & { site: Site; wor
   return { ...servers, site, worker };
 }
 
+async function addMegabytes({ servers }: Servers, count: number): Promise<void> {
+  const connection = await connect({ servers });
+  for (let at = 0; at < count; at++)
+    await connection.request("vc.op.eu.0.m", randomBytes(1_000_000), { timeout: 30_000 });
+  await connection.close();
+}
+
+/** Calls `trim` whenever NATS has started to archive the log. */
+function whileArchived(trim: () => Promise<unknown>): void {
+  const writing = vi.spyOn(Folder.prototype, "write");
+  onTestFinished(() => writing.mockRestore());
+  writing.mockImplementation(async function (this: Folder, file, chunks) {
+    if (file === "VC_eu") await trim();
+    return write.call(this, file, chunks);
+  });
+}
+
 describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_000 }, () => {
   it("keeps the newest snapshot, and the numbers and times of the entries", async () => {
     const old = await startSite();
     const bytes = randomBytes(1_000_000);
     await save(old.site, 2, bytes);
     // More than NATS sends without an acknowledgement.
-    const connection = await connect({ servers: old.servers });
-    for (let at = 0; at < 40; at++) await connection.request("vc.op.eu.0.m", bytes);
-    await connection.close();
+    await addMegabytes(old, 40);
     await old.worker.write("d");
     await old.streams.purge("VC_eu", { seq: 3 });
     const fresh = await start();
@@ -89,6 +110,50 @@ describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_
     const old = await startSite();
     await old.streams.purge("VC_eu");
     await expect(backUp(old)).rejects.toThrow("the snapshot of part 0 lacks");
+  });
+
+  describe.each(["nats-server", OLD_NATS].filter(programVersion))("on %s", (program) => {
+    it.each([40, 44])("is complete if the log is trimmed to entry %i meanwhile", async (seq) => {
+      const [old, fresh] = [await startSite({ program }), await start({ program })];
+      await addMegabytes(old, 40);
+      await save(old.site, 43);
+      whileArchived(() => old.streams.purge("VC_eu", { seq }));
+      await restoreSite(fresh, await backUp(old));
+      const { state } = await fresh.streams.info("VC_eu");
+      expect(state).toMatchObject({ last_seq: 43, messages: 44 - seq });
+    });
+
+    it("is not restored if a log ends too early", async () => {
+      const [dir, fresh] = [await backUp(await startSite({ program })), await start({ program })];
+      const path = join(dir, "site.json");
+      const contents = JSON.parse(await readFile(path, "utf8")) as Contents;
+      contents.logs[0].state.last_seq += 1;
+      await writeFile(path, JSON.stringify(contents));
+      await expect(restoreSite(fresh, dir)).rejects.toThrow("ends at entry 3 instead of 4");
+      await expect(open(fresh)).rejects.toThrow("has no log yet");
+    });
+  });
+
+  it("fails if the log is trimmed during each attempt", async () => {
+    const old = await startSite();
+    await save(old.site, 3);
+    let seq = 1;
+    whileArchived(() => old.streams.purge("VC_eu", { seq: ++seq }));
+    await expect(backUp(old)).rejects.toThrow("was trimmed during each of 3 attempts");
+  });
+
+  it("is completed over a slow link", async () => {
+    const old = await startSite();
+    await addMegabytes(old, 6);
+    const link = await TcpLink.open({
+      host: "127.0.0.1",
+      port: Number(old.servers[0]!.split(":").at(-1)),
+    });
+    onTestFinished(() => link.close());
+    link.limit(600_000);
+    const fresh = await start();
+    await restoreSite(fresh, await backUp({ servers: [link.address] }));
+    expect((await fresh.streams.info("VC_eu")).state.messages).toBe(9);
   });
 
   it("replaces no folder, no log and no newer snapshot", async () => {

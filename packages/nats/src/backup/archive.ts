@@ -11,6 +11,8 @@ import { NatsUnavailableError } from "../errors.js";
 /** A stream as it was when its archive was begun. */
 export type Archived = Pick<StreamInfo, "config" | "state">;
 
+/** On a slow link, the reply to a ping waits behind megabytes of chunks. */
+export const ARCHIVE_PING_MS = 60_000;
 const REQUEST_MS = 30_000;
 /** NATS may unpack and check a whole archive before it confirms the end. */
 const UNPACK_MS = 60 * 60 * 1000;
@@ -35,13 +37,16 @@ export function archive(
   });
 }
 
-/** Creates a stream from an archive. If that fails, NATS may keep a part of the stream. */
+/**
+ * Creates a stream from an archive. If that fails, NATS may keep a part of the stream.
+ * @returns the state of the new stream
+ */
 export async function unarchive(
   nats: Nats,
   config: StreamConfig,
   { state }: Archived,
   chunks: AsyncIterable<Uint8Array>,
-): Promise<void> {
+): Promise<StreamInfo["state"]> {
   const once = attemptsWithin({ waitMs: 0 });
   const { deliver_subject } = await once(() =>
     ask<{ deliver_subject: string }>(nats, `RESTORE.${config.name}`, { config, state }),
@@ -49,7 +54,7 @@ export async function unarchive(
   const send = (data: Uint8Array, timeout: number): Promise<unknown> =>
     once(async () => answerIn(await nats.connection.request(deliver_subject, data, { timeout })));
   for await (const chunk of chunks) await send(chunk, REQUEST_MS);
-  await send(new Uint8Array(), UNPACK_MS);
+  return ((await send(new Uint8Array(), UNPACK_MS)) as StreamInfo).state;
 }
 
 /** NATS does not repeat a chunk that was lost, and only a restore would notice it. */
@@ -83,7 +88,7 @@ async function* chunksOf(
   } finally {
     clearTimeout(silence);
   }
-  const hint = "try again";
+  const hint = "try again, nearer to NATS if the link is slow: NATS disconnects slow readers";
   throw new NatsUnavailableError(`the backup of ${stream} was not completed: ${reason}`, { hint });
 }
 

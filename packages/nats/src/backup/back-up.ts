@@ -8,11 +8,12 @@ import { VersionVector } from "@vclock/clock";
 import { hasPart } from "@vclock/protocol/internal";
 import { attemptsWithin } from "../attempts.js";
 import { type Nats, type NatsOptions, openNats } from "../connection.js";
-import { SiteMismatchError } from "../errors.js";
+import { NatsUnavailableError, SiteMismatchError } from "../errors.js";
+import type { Log } from "../log-options.js";
 import { checkName } from "../names.js";
 import { Site } from "../site.js";
 import type { Snapshot } from "../snapshots.js";
-import { archive } from "./archive.js";
+import { archive, ARCHIVE_PING_MS } from "./archive.js";
 import {
   type BackupSummary,
   type Contents,
@@ -21,6 +22,8 @@ import {
   type SavedSnapshot,
   summaryOf,
 } from "./folder.js";
+
+const ARCHIVES_MAX = 3;
 
 /**
  * @param path of a new or empty folder
@@ -31,7 +34,7 @@ export async function backUpSite(
   path: string,
 ): Promise<BackupSummary> {
   const name = checkName(options.site);
-  const nats = await openNats(options, `vclock backup ${name}`);
+  const nats = await openNats(options, `vclock backup ${name}`, ARCHIVE_PING_MS);
   try {
     const site = await Site.find(nats, name, attemptsWithin());
     const folder = new Folder(path);
@@ -57,13 +60,23 @@ async function copy(nats: Nats, site: Site, folder: Folder): Promise<Contents> {
     snapshots.push({ ...saved, first, last, clocks });
   }
   const logs: SavedLog[] = [];
-  for (const log of site.logs) {
-    const { chunks, ...archived } = await archive(nats, log.stream);
-    logs.push({ ...log, ...archived, ...(await folder.write(log.stream, chunks)) });
-  }
-  // NATS may trim a log while it is archived.
+  for (const log of site.logs) logs.push(await copyLog(nats, log, folder));
+  // A log may have been trimmed since the snapshots were listed.
   checkContinued(newest, await site.trimmed());
   return { logs: logs as [SavedLog, ...SavedLog[]], snapshots };
+}
+
+/** If a log is trimmed meanwhile, NATS leaves entries out of its archive and reports no error. */
+async function copyLog(nats: Nats, log: Log, folder: Folder): Promise<SavedLog> {
+  for (let count = 0; count < ARCHIVES_MAX; count++) {
+    const { chunks, ...archived } = await archive(nats, log.stream);
+    const saved = await folder.write(log.stream, chunks);
+    const { state } = await attemptsWithin()(() => nats.manager.streams.info(log.stream));
+    if (state.first_seq === archived.state.first_seq) return { ...log, ...archived, ...saved };
+  }
+  const message = `the backup is incomplete: ${log.stream} was trimmed during each of ${ARCHIVES_MAX} attempts to copy it`;
+  const hint = "try again in a new folder, over a faster link or while the workers are stopped";
+  throw new NatsUnavailableError(message, { hint });
 }
 
 /** @param newest the snapshot of each part */

@@ -8,11 +8,11 @@ import { sequenceOf } from "@vclock/replica/site";
 import type { StreamInfo } from "@nats-io/jetstream";
 import { type Attempts, attemptsWithin, isNoStream } from "../attempts.js";
 import { type Nats, natsAt, type NatsOptions, openNats } from "../connection.js";
-import { SiteMismatchError } from "../errors.js";
+import { SiteMismatchError, SiteOptionError } from "../errors.js";
 import { createBucket } from "../init.js";
 import { describe, keepingAll, parseDescription, streamOf } from "../names.js";
 import { Snapshots } from "../snapshots.js";
-import { unarchive } from "./archive.js";
+import { ARCHIVE_PING_MS, unarchive } from "./archive.js";
 import { type BackupSummary, type Contents, Folder, type SavedLog, summaryOf } from "./folder.js";
 
 export interface RestoreOptions extends NatsOptions {
@@ -32,7 +32,7 @@ const attempt: Attempts = (request) => attemptsWithin()(request);
 export async function restoreSite(options: RestoreOptions, path: string): Promise<BackupSummary> {
   const folder = new Folder(path);
   const contents = await folder.verify();
-  const nats = await openNats(options, `vclock restore ${contents.logs[0].name}`);
+  const nats = await openNats(options, `vclock restore ${contents.logs[0].name}`, ARCHIVE_PING_MS);
   try {
     await restore(nats, folder, contents, options.replicas);
     return summaryOf(contents);
@@ -58,7 +58,7 @@ async function restore(
   for (const log of logs) {
     const changes = { description: UNFINISHED, num_replicas: replicas, deny_purge: false };
     const config = { ...log.config, ...keepingAll(log.config), ...changes };
-    await unarchive(nats, config, log, folder.read(log.file));
+    checkComplete(log, await unarchive(nats, config, log, folder.read(log.file)));
   }
   for (const { first, last, clocks, file } of snapshots) {
     const [clock, skippedFrom, skippedTo] = clocks.map((each) =>
@@ -71,6 +71,13 @@ async function restore(
     const found = parseDescription(config.description);
     if (found) await attempt(() => streams.update(stream, { description: describe(found) }));
   }
+}
+
+/** NATS accepts an archive that it has cut short itself. */
+function checkComplete({ stream, state }: SavedLog, { last_seq }: StreamInfo["state"]): void {
+  if (last_seq >= state.last_seq) return;
+  const message = `the backup is incomplete: ${stream} ends at entry ${last_seq} instead of ${state.last_seq}`;
+  throw new SiteOptionError(message, { hint: "use another backup" });
 }
 
 /** @throws {SiteMismatchError} if NATS has one of the logs */
