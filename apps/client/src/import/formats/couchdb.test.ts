@@ -29,11 +29,62 @@ it.each([
   ["_find and _bulk_docs", lines({ docs: [tides, moss], bookmark: "g1" })],
   ["a document per line", lines(tides, moss)],
   ["an array per line", lines([tides], [moss])],
+  [
+    "_find up to its empty page",
+    lines({ docs: [tides, moss], bookmark: "g1" }, { docs: [], bookmark: "g1" }),
+  ],
+  [
+    "couchbackup, which was resumed",
+    lines(
+      { name: "@cloudant/couchbackup", version: "2.11.9", mode: "full" },
+      [tides],
+      { marker: "@cloudant/couchbackup:resume" },
+      [moss],
+    ),
+  ],
 ])("reads the documents of %s", async (_, file) => {
   expect((await read(file)).entries).toEqual([
     ["book:1", tides],
     ["book:2", moss],
   ]);
+});
+
+it.each([
+  [{ _rev: "10-aa" }, { _rev: "9-bb" }],
+  [{ _rev: "2-bb" }, { _rev: "2-aa" }],
+  [{ _rev: "2-aa" }, { _rev: "3-bb", _deleted: true }],
+])("prefers the revision %j to %j", async (first, second) => {
+  const [winner, loser] = [
+    { _id: "a", ...first },
+    { _id: "a", ...second },
+  ];
+  for (const leaves of [
+    [winner, loser],
+    [loser, winner],
+  ]) {
+    const { entries, notes } = await read(lines([...leaves, moss]));
+    expect(entries).toEqual([
+      ["a", winner],
+      ["book:2", moss],
+    ]);
+    expect(notes).toMatch(/only the winning revision|Deleted/);
+  }
+});
+
+it("says that a page of _find may not be the last", async () => {
+  expect((await read(lines({ docs: [moss], bookmark: "g1" }))).notes).toContain("all pages");
+  expect((await read(lines({ docs: [moss] }))).notes).not.toContain("all pages");
+});
+
+it("reads a document with the fields key and value as a document", async () => {
+  const setting = { ...moss, key: "theme", value: "dark" };
+  expect((await read(lines(setting))).entries).toEqual([["book:2", setting]]);
+});
+
+it("suggests an export that shows conflicts", async () => {
+  await expect(read(lines({ results: [], last_seq: 1 }))).rejects.toMatchObject({
+    hint: expect.stringMatching(/conflicts=true.*conflicts: true/) as unknown,
+  });
 });
 
 it("says what it leaves out, and what the file lacks", async () => {

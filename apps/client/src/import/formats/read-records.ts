@@ -4,6 +4,7 @@
 import { FileDecoder } from "@vclock/trace";
 
 import { UsageError } from "../../cli/errors.js";
+import { winningRevisions } from "./couchdb.js";
 import { csvRecords } from "./csv.js";
 import { jsonRecords } from "./json-records.js";
 import { Notes } from "./notes.js";
@@ -34,7 +35,8 @@ export async function* readRecords(
   }
   if (visible === "") throw new UsageError("The file is empty.");
   const isJson = /^[{[]/.test(visible) && !BRACKETED_KEY.test(visible);
-  yield* (isJson ? jsonRecords : csvRecords)(withStart(start, texts), notes);
+  const all = withStart(start, texts);
+  yield* isJson ? winningRevisions(jsonRecords(all, notes), notes) : csvRecords(all, notes);
 }
 
 async function* withStart(

@@ -18,6 +18,8 @@ export interface FileRecord {
   readonly isFromNow?: boolean;
   /** The key had a TTL, which is not imported: the file does not say how long it is. */
   readonly hadTtl?: boolean;
+  /** The `_rev` of a document of CouchDB, such as `2-af`. */
+  readonly revision?: string;
   /** Why this key cannot be imported, although the others can. */
   readonly fault?: string;
 }
