@@ -117,6 +117,20 @@ describe.each([
   });
 });
 
+it("a lost counter replaces those of its parts that the servers still have", async () => {
+  const cluster = await startCluster(3);
+  const [first, second] = [cluster.ports.slice(0, 1), cluster.ports.slice(1, 2)];
+  await (await clientOf(second)).counter("a/n").add(5, { consistency: "all" });
+  await cluster.backUp();
+  const { local, sync, goOffline } = await deviceOf(first, { ...HASTY, afterReset: "resend" });
+  await local.counter("a/n").add(2);
+  await sync();
+  await goOffline();
+  await cluster.restore();
+  await sync();
+  expect(await contentOf(await clientOf(first))).toEqual({ "a/n": [7] });
+});
+
 /** A way to a server on which its hello names no user, like that of an earlier release. */
 async function withoutUser(port: number): Promise<number> {
   const link = await TcpLink.open({ host: LOOPBACK, port }, ({ toClient: emit }) => {

@@ -43,6 +43,20 @@ describe.each([
   });
 });
 
+it("equal siblings arrive, although they are too long for one message", async () => {
+  const { ports, ...cluster } = await startCluster();
+  const client = await clientOf(ports);
+  const { context } = await client.read("a/1");
+  for (const _ of [1, 2]) await client.update("a/1", "x".repeat(300_000), { context });
+  const { events, sync } = await slowDevice(ports, 100);
+  await sync();
+  // They read as one value. But the comparison at a restarted server would miss one of them.
+  await cluster.stop(["s1"]);
+  await cluster.start(["s1"]);
+  await sync();
+  expect(events).toEqual([]);
+});
+
 describe.each(SETUPS)("in $name", ({ start }) => {
   it("an edit overtakes a first sync, which reports its progress", async () => {
     const { ports } = await start();

@@ -84,6 +84,7 @@ export async function checkComeBack(
   await tab.replace(KEY);
   await drain(world, edge, devices);
   const server = random.pick(servers.names);
+  servers.hasFailed = true;
   servers.isolate(server);
   deleteKey(world, server);
   await world.run(1_000);

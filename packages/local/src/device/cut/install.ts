@@ -54,7 +54,8 @@ export function install(
   if (goesBack && !options.mayReset) return "unfit";
 
   if (isReset) {
-    const safe = safeOf(draft, pull, isReused);
+    // If one node was rolled back, the others may have been too, and have caught up since.
+    const safe = safeOf(draft, pull, isReused || pull.reusing.size > 0);
     loseSetAside(pull, safe);
     reset(draft, pull.overlay.rows, safe, nowMs);
   } else if (!clock.dominates(before.clock) || pull.reusing.size > 0)

@@ -69,7 +69,6 @@ function keepLost(
 ): void {
   const row = draft.row(key);
   const back = returned(row.versions, fresh, safe).filter((version) => isIn(safe, version));
-  const context = CausalContext.of(VersionVector.empty, back.flatMap(dotsOf));
   // The outbox sends its own versions again, and the user has replaced those that it covers.
   const isInOutbox = ({ dot }: Copied): boolean =>
     row.changes.some(
@@ -83,6 +82,9 @@ function keepLost(
     const others = [...fresh, ...lost.map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
     if (stays || isTwice || hasExpired(version, nowMs) || isInOutbox(version)) continue;
+    // The total of a counter includes those of its parts that the servers still have.
+    const replaced = [...back, version].flatMap(dotsOf).filter((dot) => safe.covers(dot));
+    const context = CausalContext.of(VersionVector.empty, replaced);
     draft.setMeta({ serial: draft.meta.serial + 1 });
     draft.setRow(key, { lost: [...lost, { serial: draft.meta.serial, version, context }] });
   }

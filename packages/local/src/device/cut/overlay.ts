@@ -104,7 +104,8 @@ export class Overlay {
     const [hole] = this.#holes;
     assert(hole !== undefined, "a slice has arrived that was not asked for");
     const { key } = hole;
-    const sent = versions.find(({ dot }) => dotsEqual(dot, hole.dot))?.value;
+    // Of equal siblings, the server sends the first.
+    const sent = (versions.find(({ dot }) => dotsEqual(dot, hole.dot)) ?? versions[0])?.value;
     const bytes = (hole.bytes ??= new Uint8Array(hole.size));
     // Older servers send the whole value.
     const offset = sent?.bytes.length === hole.size ? 0 : hole.offset;
@@ -116,11 +117,16 @@ export class Overlay {
       this.received += sent.bytes.length;
       if (hole.offset < hole.size) return true;
     }
-    this.#holes.shift();
+    const equal = this.#holes.filter((each) => each.key === key && each.print === hole.print);
+    this.#holes = this.#holes.filter((each) => !equal.includes(each));
     const value = { tag: sent?.tag ?? 0, bytes };
     const isWhole = fits && printOfValue(value) === hole.print;
     const fill = (each: Copied): Copied[] =>
-      dotsEqual(each.dot, hole.dot) ? (isWhole ? [{ ...each, value }] : []) : [each];
+      equal.some(({ dot }) => dotsEqual(each.dot, dot))
+        ? isWhole
+          ? [{ ...each, value }]
+          : []
+        : [each];
     this.rows.set(key, this.versions(key).flatMap(fill));
     return isWhole;
   }
