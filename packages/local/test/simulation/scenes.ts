@@ -55,7 +55,7 @@ export async function checkDeadServer(
   if (servers.names.length < 3) return;
   history.count("dead server");
   const tabs = devices.flatMap((device) => device.tabs);
-  const resets = (): string => tabs.map(({ engine }) => engine.state.meta.resets).join();
+  const resets = (): string => devices.map(resetsOf).join();
   const [server, before] = [random.pick(servers.names), resets()];
   await world.run(2_000);
   servers.isolate(server);
@@ -69,6 +69,11 @@ export async function checkDeadServer(
   await drain(world, edge, devices);
   if (resets() !== before)
     fail("reset", "a device reports the loss of an update that it does not follow");
+}
+
+/** A tab whose storage was full may not have the count of another yet. */
+function resetsOf({ tabs }: Device): number {
+  return Math.max(...tabs.map(({ engine }) => engine.state.meta.resets));
 }
 
 /** A server dies with a delete that only it has. The value must not come back unannounced. */
@@ -141,6 +146,7 @@ export async function checkRepeat(
   await drain(world, edge, devices);
   const next = names[(names.indexOf(link.server) + 1) % names.length] as string;
   const isolated = random.pick([link.server, next]);
+  servers.hasFailed = true;
   servers.isolate(isolated);
   await tab.replace(KEY);
   const made = history.edits.at(-1) as Made;
