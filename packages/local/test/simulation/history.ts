@@ -84,6 +84,8 @@ export class History {
   /** For each push: how often it has reached a server, and the receipts in the replies. */
   readonly #attempts = new Map<string, { arrived: number; receipts: string[] }>();
 
+  readonly #refused = new Set<string>();
+
   /** Whether each change applies once, and replaces exactly what its author saw. */
   get isExact(): boolean {
     return !(this.hasLoss || this.hasRewind || this.hasDoubt);
@@ -129,6 +131,8 @@ export class History {
     this.#attempts.set(name, attempts);
     const isSettled = attempts.arrived > 0 && attempts.arrived === attempts.receipts.length;
     const arrived = ++attempts.arrived;
+    // Two tabs that both sync can repeat a push that another server has refused.
+    this.hasDoubt ||= this.#refused.has(name);
     const values = [request, ...(request.others ?? [])].flatMap(
       (each) => ("value" in each && each.value) || [],
     );
@@ -146,6 +150,8 @@ export class History {
           user === "anonymous" ||
           [request, ...(request.others ?? [])].some(({ key }) => key === FORBIDDEN);
         this.hasDoubt ||= isRepeat && !isHopeless && reply.detail !== "id-reused";
+        if (!isHopeless && reply.code === "too-many-siblings") this.#refused.add(name);
+        this.hasDoubt ||= this.#refused.has(name) && attempts.arrived > 1;
         this.count("refusal");
       }
       if (reply.type !== "writeReply" || reply.receipt === undefined) return;

@@ -14,6 +14,8 @@ export class Core implements Source {
   storeError: Failure | undefined;
   /** The last serial of the changes that a copy of the storage may have sent. */
   inherited: number;
+  /** The correction of the clock when this tab began to sync. */
+  readonly firstOffsetMs: number;
   readonly #source: Source;
   readonly #storing = new Map<number, (outcome: Outcome<never>) => void>();
   readonly #storeBackoff: Backoff = new Backoff(this);
@@ -25,6 +27,7 @@ export class Core implements Source {
   ) {
     this.#source = source;
     this.inherited = source.state.meta.serial;
+    this.firstOffsetMs = source.state.meta.time?.offsetMs ?? 0;
   }
 
   get state(): State {

@@ -353,11 +353,12 @@ export class Puller {
   }
 
   #install(pull: Pull, { parts }: Connection): void {
-    const { config, nowMs, wallMs, inherited } = this.#core;
+    const { config, nowMs, wallMs, inherited, firstOffsetMs } = this.#core;
     const isFinal = this.#isFinal;
     const mayReset = isFinal || nowMs >= this.#unfitSinceMs + SEARCH_TIMEOUTS * config.timeoutMs;
     const device = {
       inherited,
+      firstOffsetMs,
       writer: this.#core.randomId(),
       resends: config.resends && !this.#visit,
     };

@@ -32,20 +32,24 @@ export interface Stranger {
   readonly number: number;
   /** The last serial that the storage had when this tab began to sync. Later changes are new. */
   readonly inherited: number;
+  /** The correction of the clock at that time. */
+  readonly firstOffsetMs: number;
   /** A new random id. */
   readonly writer: string;
 }
 
 /** Sorts out the changes that the original may have sent. The cut must have its last push. */
-export function noticeCopy(draft: Draft, { number, inherited, writer }: Stranger): void {
-  const lastMs = number < TIMED_NUMBER_MIN ? Infinity : number / NUMBERS_PER_MS;
+export function noticeCopy(draft: Draft, stranger: Stranger): void {
+  const { number, inherited, firstOffsetMs, writer } = stranger;
+  // The times of this copy's changes may have been corrected since, unlike the original's.
+  const movedMs = Math.max(0, (draft.meta.time?.offsetMs ?? 0) - firstOffsetMs);
+  const lastMs = number < TIMED_NUMBER_MIN ? Infinity : number / NUMBERS_PER_MS + movedMs;
   takeWriter(draft, writer);
   for (const group of Array.from(groupsOf(draft.unsent()))) {
     const [first] = group;
     if (first.serial > inherited && !first.wasSent) continue;
     const isIncrement = first.amount !== undefined;
     if (!isIncrement && group.some((change) => replacesSome(draft, change))) continue;
-    // The content decides before the time does, which a correction of the clock may have moved.
     if (!isIncrement && group.every((change) => !change.value || equalTo(draft, change)))
       for (const change of group) leave(draft, change, equalTo(draft, change)?.dot);
     else if (first.atMs > lastMs) continue;
