@@ -1,7 +1,7 @@
 import { isNatsFrom, NatsCluster, type NatsServer, skipped } from "@vclock/toolkit/nats";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { connectSite, initSite, type Site } from "../src/index.js";
 import { Worker } from "./support/worker.js";
 
@@ -31,14 +31,12 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
   /** The server that leads the log, as soon as there is one. */
   async function leader(): Promise<NatsServer> {
     const connection = await connect({ servers: nats.addresses });
-    const { streams } = await jetstreamManager(connection, { checkAPI: false, timeout: 500 });
-    for (;;) {
-      const info = await streams.info("VC_eu").catch(() => undefined);
-      const found = nats.servers.find(({ name }) => name === info?.cluster?.leader);
-      if (found === undefined) continue;
-      await connection.close();
-      return found;
-    }
+    const { streams } = await jetstreamManager(connection, { checkAPI: false, timeout: 2_000 });
+    const find = async () => {
+      const { cluster } = await streams.info("VC_eu");
+      return nats.servers.find(({ name }) => name === cluster?.leader) ?? expect.fail("no leader");
+    };
+    return vi.waitFor(find, { timeout: 120_000 }).finally(() => connection.close());
   }
 
   it("loses nothing, and no look misses what was written before, while servers are killed", async () => {
