@@ -140,7 +140,7 @@ export async function checkRepeat(
   const { names } = servers;
   const { link, tabs } = devices[0] as Device;
   const [tab] = tabs as [Tab];
-  if (names.length < 3 || !history.isExact) return;
+  if (names.length < 3 || tabs.length > 1 || !history.isExact) return;
   history.count("repeat");
   await tab.replace(KEY);
   await drain(world, edge, devices);

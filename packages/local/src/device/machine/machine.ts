@@ -37,7 +37,7 @@ export class Machine {
     this.#take(input);
     this.#line.advance();
     this.#access.advance();
-    this.#waits.advance(this.#pusher.error === SIGNED_OUT);
+    this.#waits.advance(this.#pusher.error === SIGNED_OUT && !this.#line.isSignedIn);
     this.#puller.advance();
     if (this.#waits.allowsPush) this.#pusher.advance();
     // For the deadlines of what has just been sent.
