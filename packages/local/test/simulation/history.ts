@@ -156,7 +156,8 @@ export class History {
       }
       if (reply.type !== "writeReply" || reply.receipt === undefined) return;
       const receipt = formatDot(reply.receipt.dot);
-      const isAlone = attempts.arrived === arrived && isSettled;
+      // A first attempt that arrives late makes no round, and can leave a duplicate (D-4).
+      const isAlone = isRepeat && attempts.arrived === arrived && isSettled;
       if (isAlone && isSure && !this.hasLoss && !attempts.receipts.includes(receipt))
         fail("applied twice", `push ${name}`);
       attempts.receipts.push(receipt);
