@@ -1,6 +1,6 @@
 /** Corrects the device's clock by the servers' time. @see SPEC.md D-13 */
 import type { Meta } from "./meta.js";
-import type { Copied, Draft } from "./state.js";
+import type { Copied, Draft, State } from "./state.js";
 
 /** The clocks of servers differ a little. */
 const TOLERANCE_MS = 2_000;
@@ -47,6 +47,11 @@ export function correctTime(draft: Draft, reading: Reading): void {
     if (versions.some((each) => each.expiresAtMs))
       draft.setRow(key, { versions: versions.map((each) => moved(each, jumpMs)) });
   }
+}
+
+/** Whether a pending change has a TTL. */
+export function hasTtl({ edited, rows }: State): boolean {
+  return [...edited].some((key) => rows.get(key)?.changes.some((each) => each.expiresAtMs));
 }
 
 function moved<Timed extends Pick<Copied, "expiresAtMs">>(each: Timed, ms: number): Timed {

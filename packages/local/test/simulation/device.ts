@@ -23,7 +23,7 @@ export class Device {
   wasDenied = false;
   readonly #world: World;
   #entries = memoryStorage();
-  #backup: { entries: DeviceStorage; bySerial: Map<number, Made> } | undefined;
+  #backup: { entries: DeviceStorage; bySerial: Map<number, Made>; offsetMs: number } | undefined;
 
   /** @param prefixes of each tab */
   constructor(
@@ -40,6 +40,10 @@ export class Device {
 
   get wallMs(): number {
     return EPOCH_MS + this.#world.nowMs + this.aheadMs;
+  }
+
+  get #offsetMs(): number {
+    return this.tabs[0]?.engine.state.meta.time?.offsetMs ?? 0;
   }
 
   readonly storage: DeviceStorage = {
@@ -64,7 +68,11 @@ export class Device {
   }
 
   async backUp(): Promise<void> {
-    this.#backup = { entries: await copyOf(this.#entries), bySerial: new Map(this.bySerial) };
+    this.#backup = {
+      entries: await copyOf(this.#entries),
+      bySerial: new Map(this.bySerial),
+      offsetMs: this.#offsetMs,
+    };
   }
 
   /** Puts the backup in place of the storage. What was made since may be lost with it. */
@@ -74,6 +82,8 @@ export class Device {
     const { history } = this.#world;
     history.count("restored device");
     history.hasRewind = true;
+    // The time of the last push tells nothing if the clock was set back before it.
+    history.hidesReceipts ||= this.#offsetMs < backup.offsetMs;
     const kept = new Set(backup.bySerial.values());
     for (const made of history.edits)
       if (made.user === this.user && !kept.has(made)) made.isForfeit = true;

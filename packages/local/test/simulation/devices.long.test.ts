@@ -20,6 +20,18 @@ it(
   },
 );
 
+it.each([
+  [3_617, "a rollback while a prefix is set aside"],
+  [1_000_176, "a rollback of two sites, of which one has caught up"],
+  [1_002_385, "a restored device that corrects its clock"],
+  [1_004_736, "a sign-in while a prefix is denied"],
+  [1_005_641, "an expired version whose dot is issued again"],
+  [1_006_213, "an edit in a tab that has missed a correction of the clock"],
+  [1_007_656, "a jump of the clock, and then a pull that fails"],
+])("devices keep their promises in seed %i: %s", async (seed) => {
+  expect((await runSeeds(seed, 1)).failures).toEqual([]);
+});
+
 it.each(CANARIES)(
   "finds the canary of %s: %s",
   { timeout: 1_200_000 },

@@ -154,8 +154,9 @@ export class Tab {
   async #change(keys: readonly string[], isPlain: boolean): Promise<void> {
     const { random, history, canary } = this.#world;
     const { device } = this;
-    // A revocation removes the dots that an older context stands for.
-    for (const key of keys) if (device.wasDenied && key.startsWith("b/")) this.#begun.delete(key);
+    // Dropping a prefix removes the dots that an older context stands for.
+    const mayHaveDropped = device.wasDenied || this.engine.own.length === 1;
+    for (const key of keys) if (mayHaveDropped && key.startsWith("b/")) this.#begun.delete(key);
     const group = keys.map((key, at): Made => {
       const isDelete = !isPlain && random.chance(0.2);
       const expires = !isPlain && !isDelete && random.chance(0.15);

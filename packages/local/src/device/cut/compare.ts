@@ -75,7 +75,9 @@ function survivors(draft: Draft, { overlay, receipts, prefixes }: Pull): Version
   const own = [...receipts.values()].filter(({ number }) => number <= draft.meta.push);
   const dots = own.map(({ dot }) => dot);
   for (const { key, versions } of overlay.within(prefixes)) {
-    const isKept = (old: Copied): boolean => versions.some((each) => isSameVersion(each, old));
+    // A version that has expired is not compared, so one with a TTL proves nothing.
+    const isKept = (old: Copied): boolean =>
+      old.expiresAtMs === undefined && versions.some((each) => isSameVersion(each, old));
     dots.push(
       ...draft
         .row(key)

@@ -12,7 +12,7 @@ import { Pull, type PullRequest } from "../cut/pull.js";
 import { activeOf, hasKey, sessionOf, timeOf, type Witness } from "../meta.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
-import { correctTime, offsetAfter, type Reading } from "../time.js";
+import { correctTime, hasTtl, offsetAfter, type Reading } from "../time.js";
 import type { Access } from "./access.js";
 import type { Answer, Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
@@ -86,6 +86,8 @@ export class Puller {
   #onlineAt: number | undefined;
   #hasInstalled = false;
   #epochMs = 0;
+  /** Whether a server has told the time since the last jump of the device's clock. */
+  #isTimed = false;
   #reading: Reading | undefined;
   /** The pull's size is checked when it has received so much. */
   #checkAtBytes = 0;
@@ -192,6 +194,7 @@ export class Puller {
     const epochMs = this.#core.wallMs - this.#core.nowMs;
     if (Math.abs(epochMs - this.#epochMs) <= JUMP_MS) return;
     [this.#epochMs, this.#greeted, this.#tried] = [epochMs, undefined, undefined];
+    this.#isTimed = false;
   }
 
   #begin(prefixes: readonly string[]): Pull {
@@ -241,7 +244,9 @@ export class Puller {
   #take(sent: Sent, answer: Answer<ChangesReply | ReadReply>): void {
     const { pull, request, connection } = sent;
     if (answer.type === "cut" || pull !== this.#pull) return;
-    this.#tried = connection;
+    this.#isTimed ||= answer.type === "reply" && answer.reply.type === "changesReply";
+    // A pull that fails holds up no push, unless a wrong clock could end a TTL early.
+    if (this.#isTimed || !hasTtl(this.#core.state)) this.#tried = connection;
     if (answer.type === "error") return this.#failed(pull, answer.failure);
     const { reply, tookMs } = answer;
     if (this.#unfitSinceMs === Infinity) {

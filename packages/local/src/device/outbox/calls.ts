@@ -18,6 +18,8 @@ export interface Asked extends Pick<Edit, "key" | "amount" | "context"> {
 /** A change on its way to the storage. */
 export interface Call {
   readonly edit: Edit & { readonly context: CausalContext };
+  /** The device's clock at the call. */
+  readonly wallMs: number;
   /** Set once it is encoded; a delete and an increment have none. */
   value?: Value | undefined;
   /** The previous call for this key, if this one replaces it although the state lacks it. */
@@ -43,7 +45,7 @@ export class Calls {
       const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
       const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
       const own = { key, amount, id, context, expiresAtMs: ttlMs && atMs + ttlMs, atMs };
-      return { edit: own, follows: given ? undefined : this.#last.get(key) };
+      return { edit: own, wallMs, follows: given ? undefined : this.#last.get(key) };
     });
     for (const call of calls) this.#last.set(call.edit.key, call);
     return calls;
@@ -58,10 +60,13 @@ export class Calls {
     calls: readonly Call[],
     check: (draft: Draft, edits: readonly Edit[]) => void,
   ): CausalContext[] {
-    const edits = calls.map(({ edit: own, value, follows }) => {
+    const edits = calls.map(({ edit: own, wallMs, value, follows }) => {
       const context = afterForks(draft.meta, own.context);
       const earlier = follows?.seen && afterForks(draft.meta, follows.seen);
-      return { ...own, value, context: earlier ? context.merge(earlier) : context };
+      // Another tab may have corrected the clock. The later time is the safer one (D-13).
+      const atMs = Math.max(own.atMs, timeOf(draft.meta, wallMs));
+      const times = { atMs, expiresAtMs: own.expiresAtMs && own.expiresAtMs + atMs - own.atMs };
+      return { ...own, ...times, value, context: earlier ? context.merge(earlier) : context };
     });
     check(draft, edits);
     const contexts = edit(draft, edits);
