@@ -36,7 +36,11 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
       const { cluster } = await streams.info("VC_eu");
       return nats.servers.find(({ name }) => name === cluster?.leader) ?? expect.fail("no leader");
     };
-    return vi.waitFor(find, { timeout: 120_000 }).finally(() => connection.close());
+    try {
+      return await vi.waitFor(find, { timeout: 120_000 });
+    } finally {
+      await connection.close();
+    }
   }
 
   it("loses nothing, and no look misses what was written before, while servers are killed", async () => {
