@@ -138,7 +138,7 @@ export const CANARIES: readonly (readonly [
     0,
     changes({ receipts: [] }),
   ],
-  ["R-17", "a repeat is applied again", "applied twice", 0, appliesRepeats()],
+  ["R-17", "a repeat is applied again", "applied twice", 1, appliesRepeats()],
   [
     "R-17",
     "no round comes before a repeat",
