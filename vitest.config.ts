@@ -1,10 +1,14 @@
 import { defineConfig } from "vitest/config";
 
+const isLong = process.env["LONG"] !== undefined;
+
 export default defineConfig({
   test: {
     include: ["scripts/**/*.test.ts"],
-    exclude: process.env["LONG"] === undefined ? ["**/*.long.test.ts"] : [],
-    testTimeout: 30_000,
+    exclude: isLong ? [] : ["**/*.long.test.ts"],
+    isolate: false,
+    testTimeout: isLong ? 90_000 : 30_000,
+    setupFiles: ["scripts/vitest/time.ts"],
     reporters: ["default", ["json", { outputFile: "test-results.json" }]],
   },
 });

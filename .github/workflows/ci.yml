@@ -16,7 +16,7 @@ jobs:
   test:
     name: Node ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
     env:
       # Ubuntu's Chromium is a snap, which cannot read the tests' temporary files.
       VC_CHROMIUM: /usr/bin/google-chrome

@@ -28,7 +28,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 24
-      - run: .ci/run
+      - run: .ci/run --full
         env:
           VC_CHROMIUM: /usr/bin/google-chrome
       - uses: changesets/action@v1

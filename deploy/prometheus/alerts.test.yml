@@ -180,3 +180,71 @@ tests:
           - { labels: '{alertname="VclockIssuerKeysOld"}', value: 1 }
           - { labels: '{alertname="VclockDevicesGone"}', value: 1 }
           - { labels: '{alertname="VclockUsersNearQuota"}', value: 1 }
+
+  - name: the access file cannot be reloaded for ten minutes
+    interval: 1m
+    input_series:
+      - { series: 'vclock_access_file_stale{instance="s1"}', values: "1x10 0x5" }
+    promql_expr_test:
+      - eval_time: 8m
+        expr: count by (alertname) (ALERTS{alertstate="firing"})
+        exp_samples: [{ labels: '{alertname="VclockAccessFileStale"}', value: 1 }]
+      - { eval_time: 13m, expr: ALERTS, exp_samples: [] }
+
+  - name: the only server is down
+    interval: 1m
+    input_series:
+      - { series: 'up{job="vclock", instance="s1"}', values: "1 0x10" }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: VclockServerDown, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: VclockAllServersDown
+        exp_alerts: &all-down
+          - exp_labels: { severity: critical, job: vclock }
+            exp_annotations:
+              summary: no server answers
+              description: No client can read or write, and devices cannot sync.
+
+  - name: one server is down, then both, and then Prometheus finds none
+    interval: 1m
+    input_series:
+      - { series: 'up{job="vclock", instance="s1"}', values: "0x20" }
+      - { series: 'up{job="vclock", instance="s2"}', values: "1x10 0x9" }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: VclockAllServersDown, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: VclockServerDown
+        exp_alerts:
+          - exp_labels: { severity: warning, job: vclock, instance: s1 }
+            exp_annotations:
+              summary: s1 does not answer
+              description: The other servers continue while they are a majority. It fetches what it missed when it is back.
+      - { eval_time: 15m, alertname: VclockAllServersDown, exp_alerts: *all-down }
+      - { eval_time: 40m, alertname: VclockAllServersDown, exp_alerts: *all-down }
+
+  - name: there is no backup for two hours, and then the first one
+    interval: 5m
+    input_series:
+      - series: 'vclock_last_backup_timestamp_seconds{job="vclock", instance="s1"}'
+        values: "0x24 7200x24"
+    alert_rule_test:
+      - { eval_time: 30m, alertname: VclockBackupOld, exp_alerts: [] }
+      - eval_time: 90m
+        alertname: VclockBackupOld
+        exp_alerts: &no-backup
+          - exp_labels: { severity: warning, job: vclock }
+            exp_annotations:
+              summary: no backup was saved in the last 26 hours
+              description: Read the log of the backup job, such as journalctl -u vclock-backup. vc backup makes a backup now.
+      - { eval_time: 3h, alertname: VclockBackupOld, exp_alerts: [] }
+
+  - name: a backup of one server is enough for a day, even if that server goes down
+    interval: 5m
+    input_series:
+      - series: 'vclock_last_backup_timestamp_seconds{job="vclock", instance="s1"}'
+        values: "0x340"
+      - series: 'vclock_last_backup_timestamp_seconds{job="vclock", instance="s2"}'
+        values: "1x100"
+    alert_rule_test:
+      - { eval_time: 25h, alertname: VclockBackupOld, exp_alerts: [] }
+      - { eval_time: 27h, alertname: VclockBackupOld, exp_alerts: *no-backup }

@@ -2,8 +2,17 @@
 groups:
   - name: vclock
     rules:
+      # It looks back, because Prometheus drops the series of a pod that is gone.
+      - alert: VclockAllServersDown
+        expr: count by (job) (last_over_time(up{job="vclock"}[1d])) unless on (job) up{job="vclock"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: no server answers
+          description: No client can read or write, and devices cannot sync.
+
       - alert: VclockServerDown
-        expr: up{job="vclock"} == 0
+        expr: up{job="vclock"} == 0 and on (job) up{job="vclock"} == 1
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -58,6 +67,17 @@ groups:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left"
           description: It is nearly full, or will be within four hours. vc users shows who stores the most.
 
+      # A backup of any server counts, even if that server is down now. 0 means that there never was one.
+      - alert: VclockBackupOld
+        expr: |
+          max by (job) (last_over_time(vclock_last_backup_timestamp_seconds[26h])) < time() - 25 * 3600
+            or max by (job) (last_over_time(vclock_last_backup_timestamp_seconds[26h])) == 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: no backup was saved in the last 26 hours
+          description: Read the log of the backup job, such as journalctl -u vclock-backup. vc backup makes a backup now.
+
       - alert: VclockNearLimit
         expr: vclock_limit_used / vclock_limit_max > 0.8
         for: 5m
@@ -65,6 +85,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit of {{ $labels.limit }}"
           description: vc users shows who uses the most. vc help limits shows how to raise the limit.
+
+      - alert: VclockAccessFileStale
+        expr: vclock_access_file_stale == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} cannot reload its access file"
+          description: New bans and other changes have no effect. The log has the reason, such as a wrong owner or invalid JSON.
 
       - alert: VclockIssuerDown
         expr: vclock_issuer_up == 0

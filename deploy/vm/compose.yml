@@ -32,6 +32,7 @@ services:
 
   caddy:
     image: caddy:2
+    command: [/usr/local/bin/vclock-caddy, run, --config, /etc/caddy/Caddyfile]
     env_file: vclock.env
     environment:
       VC_PUBLIC_LISTEN: vclock:7990
@@ -39,7 +40,10 @@ services:
     logging: *logging
     # IPv4 only: Docker would pass on IPv6 connections without the client's address.
     ports: ["0.0.0.0:80:80", "0.0.0.0:443:443", "0.0.0.0:443:443/udp"]
-    volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro", "caddy:/data"]
+    volumes:
+      - ./Caddyfile:/etc/caddy/Caddyfile:ro
+      - ./vclock-caddy:/usr/local/bin/vclock-caddy:ro
+      - caddy:/data
     # Each device takes two file descriptors.
     ulimits:
       nofile: 65536

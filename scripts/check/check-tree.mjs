@@ -128,10 +128,25 @@ const layers = {
     "files",
     "spaces",
     "text",
+    "foundation",
     "sync",
     "query",
     "storage",
     "device",
+  ],
+  "packages/protocol/src": [
+    "spaces",
+    "records",
+    "devices",
+    "connection",
+    "codec",
+    "legacy",
+    "containers",
+    "schema",
+    "values",
+    "msgpack",
+    "base",
+    "messages",
   ],
   "packages/replica/src": [
     "cluster",
@@ -228,12 +243,28 @@ export function checkLayers(file, source) {
   if (!order.includes(own))
     return [`${file}: add ${own} to the layers in scripts/check/check-tree.mjs`];
   return importsOf(source)
-    .map((name) => (name === "#platform" ? relative(dirname(file), `${base}/platform/node`) : name))
+    .map((name) =>
+      name.startsWith("#") ? relative(dirname(file), `${base}/${name.slice(1)}/node`) : name,
+    )
     .filter((name) => name.startsWith("."))
     .map((name) => folderOf(join(file, "..", name)))
     .filter((target) => target !== "." || !sharedAtTop.has(base))
     .filter((target) => order.indexOf(target) < order.indexOf(own))
     .map((target) => `${file}: ${own}/ must not import ${target}/, which is above it`);
+}
+
+/** All that the layers of a device may import of their package, apart from their own folder. */
+const forDeviceLayers = new Set(["foundation/index.js", "api.js", "check-options.js"]);
+
+/** The imports by which records, text, files or spaces get round the foundation, as messages. */
+export function checkFoundation(file, source) {
+  const [, base, layer] = /^(packages\/local\/src)\/(records|text|files|spaces)\//.exec(file) ?? [];
+  if (layer === undefined || isTestFile(file)) return [];
+  return importsOf(source)
+    .filter((name) => name.startsWith("."))
+    .map((name) => relative(base, join(file, "..", name)))
+    .filter((target) => !target.startsWith(`${layer}/`) && !forDeviceLayers.has(target))
+    .map((target) => `${file}: ${layer}/ must use foundation/index.js, not ${target}`);
 }
 
 /** The folders that have too many source files, as messages. */
@@ -321,7 +352,11 @@ function checkTree() {
       const pkg = packages.find(({ dir }) => file.startsWith(`${dir}/`));
       const source = readFileSync(join(root, file), "utf8");
       const variables = isTestFile(file) ? checkVariables(file, source, envOf(pkg)) : [];
-      return checkFile(file, source, pkg).concat(checkLayers(file, source), variables);
+      return checkFile(file, source, pkg).concat(
+        checkLayers(file, source),
+        checkFoundation(file, source),
+        variables,
+      );
     }),
   ];
   for (const problem of problems) console.error(problem);

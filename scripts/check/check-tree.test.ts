@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import {
   checkFile,
   checkFolders,
+  checkFoundation,
   checkLayers,
   checkVariables,
   importsOf,
@@ -108,6 +109,15 @@ it("imports go one way between the folders of the SDK", () => {
   expect(check("time/a.ts", "#platform")).toEqual([]);
   expect(check("transport/a.ts", "#platform")).toHaveLength(1);
   expect(check("new/a.ts", "../api/b.js")).toHaveLength(1);
+});
+
+it("lets the layers of a device import only its foundation", () => {
+  const check = (name: string) =>
+    checkFoundation("packages/local/src/text/a.ts", `import { a } from "${name}";`);
+  for (const name of ["./b.js", "../foundation/index.js", "../api.js", "yjs"])
+    expect(check(name)).toEqual([]);
+  for (const name of ["../sync/engine.js", "../foundation/writer.js", "../local.js"])
+    expect(check(name)).toHaveLength(1);
 });
 
 it("lets the folders of the replica import the files beside them, but no folder above", () => {

@@ -6,8 +6,8 @@ import { join } from "node:path";
 
 import { describe, expect, it, onTestFinished } from "vitest";
 
-import { root } from "../lib.mjs";
-import { countResults } from "./sum-tests.mjs";
+import { root, tool } from "../lib.mjs";
+import { countResults, unhandledError } from "./sum-tests.mjs";
 
 describe.skipIf(process.platform === "win32")(".ci/install, for a user who is not root", () => {
   /** Runs it with one program in its list, and with this script in the place of sudo. */
@@ -49,10 +49,30 @@ it("in CI, a test counts as failed if its program is missing", () => {
   expect(countResults(true, results)).toMatchObject({ passed: 1, failed: 1 });
 });
 
+it("the summary says where a process died, and what went unhandled", () => {
+  const dir = mkdtempSync(join(tmpdir(), "vclock-ci-"));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  writeFileSync(join(dir, "a.test.js"), 'it("dies", () => process.kill(process.pid, "SIGKILL"));');
+  const reporters = ["--reporter=default", "--reporter=json", "--outputFile=results.json"];
+  const { stderr } = tool("vitest", ["run", "--globals", ...reporters], { cwd: dir });
+  const results = JSON.parse(readFileSync(join(dir, "results.json"), "utf8"));
+  expect(countResults(true, [results]).failures).toEqual([
+    expect.stringContaining("a.test.js > dies"),
+  ]);
+  expect(unhandledError(stderr)).toContain("Worker forks emitted error");
+});
+
 it("the lock file has each native package for macOS too", () => {
   const lock = readFileSync(join(root, "pnpm-lock.yaml"), "utf8");
   const missing = [...lock.matchAll(/^ {2}'?(\S*)linux-arm64(?:-gnu)?(@[\d.]+)'?:$/gm)]
     .map(([, name, version]) => `${name}darwin-arm64${version}`)
     .filter((name) => !lock.includes(name));
   expect(missing).toEqual([]);
+});
+
+it("the command for a single test in CONTRIBUTING.md names a test that exists", () => {
+  const guide = readFileSync(join(root, "CONTRIBUTING.md"), "utf8");
+  const [, dir = "", file = "", name] =
+    /^cd (\S+)\nnpx vitest run (\S+) -t "(.+)"$/m.exec(guide) ?? [];
+  expect(readFileSync(join(root, dir, file), "utf8")).toContain(`it("${name}`);
 });

@@ -33,8 +33,8 @@ const lacksProgram = ({ status, fullName }) => status !== "passed" && /\bSKIPPED
 
 /**
  * Counts passed and failed tests, and says where each failure is and how its message begins. A test
- * file that fails as a whole (it does not compile, for example) reports no test and counts as one
- * failed test.
+ * file that fails as a whole, because it does not compile or its process dies, counts as one failed
+ * test.
  *
  * @param needsPrograms whether a test that is skipped for a missing program counts as failed
  * @returns {{ passed: number, failed: number, failures: string[] }}
@@ -54,9 +54,19 @@ export function countResults(needsPrograms, allResults = dirs.map(readResults)) 
         failures.push(`${path} > ${test.fullName}\n${begin(test.failureMessages.join("\n"))}`);
       if (suite.status === "failed" && failed.length === 0)
         failures.push(`${path}\n${begin(suite.message)}`);
+      const unfinished = suite.assertionResults.find(({ status }) => status === "pending");
+      if (unfinished !== undefined)
+        failures.push(`${path} > ${unfinished.fullName}\n    The process died in or after it.`);
     }
   }
   return { passed, failed: failures.length, failures };
+}
+
+/** How the first error outside of any test begins. Only vitest's output has it, not its results. */
+export function unhandledError(output) {
+  const heading = /⎯ (?:Unhandled Error|Unhandled Rejection|Uncaught Exception) ⎯+\n/;
+  const [, error] = stripVTControlCharacters(output).split(heading);
+  return error === undefined ? undefined : begin(error);
 }
 
 /** Undefined while there is no whole file. */

@@ -40,7 +40,7 @@ function project(cwd) {
 /** A global `vc` with its manual page, and the SDK with its adapters in a project. */
 export async function tryFiles(dir) {
   const [cwd, packed, prefix] = [project(dir), join(dir, "packed"), join(dir, "global")];
-  const pack = [join(root, "scripts/package/pack.mjs"), "--out", packed];
+  const pack = [join(root, "scripts/package/pack.mjs"), "--skip-build", "--out", packed];
   await must("npm run pack", process.execPath, pack, { cwd });
   const file = (name) => {
     const found = readdirSync(packed).find((entry) => entry.startsWith(`vclock-${name}-`));

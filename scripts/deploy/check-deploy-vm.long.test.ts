@@ -1,6 +1,6 @@
 // Runs the recipe of deploy/vm: its installer, a server with its settings, Caddy with its
 // Caddyfile, and its backup script. Only folders and ports differ.
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
 import { generateKeyPairSync, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import * as fs from "node:fs";
@@ -24,6 +24,8 @@ type Asking = Pick<RequestOptions, "method" | "localAddress"> & { headers?: Outg
 
 const run = promisify(execFile);
 const settings = parseEnv(read("deploy/vm/vclock.env")) as Record<string, string>;
+const HOSTS = "kv.example,b.example, {name}.example";
+const ORIGINS = [settings["VC_ALLOWED_ORIGINS"], "capacitor://localhost", "moz-extension://*"];
 const dir = fs.mkdtempSync(join(tmpdir(), "vclock-vm-"));
 afterAll(() => fs.rmSync(dir, { recursive: true }));
 
@@ -37,6 +39,7 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
   /** For `localhost`, because a device looks up the name that it connects to. */
   let forDevices: Caddy;
   let admin: string;
+  let httpPort: number;
 
   const sh = async (command: string, more = {}): Promise<string> =>
     (await run("sh", ["-ec", command], { cwd: dir, env: { ...env, ...more } })).stdout.trim();
@@ -62,9 +65,12 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     // The HTTP port is 1,000 below.
     while ((await listenError({ host: LOOPBACK, port: port - 1_000 })) !== undefined)
       [port = 0] = await freePorts(1);
+    httpPort = port - 1_000;
     const [publicPort = 0] = await freePorts(1);
     const own = read("deploy/vm/vclock.env")
       .replaceAll("/etc/vclock", dir)
+      .replace("=kv.example", `=${HOSTS}`)
+      .replace("=https://app.example", `=${ORIGINS.join(",")}`)
       .replace("9990", String(port))
       .replace("7990", String(publicPort));
     fs.symlinkSync(join(root, "apps/client/bin/run.js"), join(dir, "vc"));
@@ -75,7 +81,7 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     const [addIssuer] = /^vc access issuer (?:.*\\\n)*.*/m.exec(read("deploy/README.md")) ?? [];
     await sh(`${addIssuer} --key-file issuer.pem`);
     await serve();
-    caddy = await startCaddy({ publicPort, host: settings["VC_ALLOWED_HOSTS"] ?? "" });
+    caddy = await startCaddy({ publicPort, host: HOSTS });
     forDevices = await startCaddy({ publicPort });
   }, 180_000);
   afterAll(() => Promise.all([stop(), caddy?.stop(), forDevices?.stop()]));
@@ -129,6 +135,38 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     expect((await ask(path, token, { headers })).statusCode).toBe(403);
   }, 60_000);
 
+  it.each(["b.example", "s1.example"])(
+    "%s is a further name",
+    async (host) => {
+      const status = async () => (await ask("/v1/keys", admin, { headers: { host } })).statusCode;
+      // Caddy gets each certificate separately.
+      await expect.poll(status, { timeout: 30_000 }).toBe(200);
+    },
+    60_000,
+  );
+
+  it.each(["capacitor://localhost", "moz-extension://1-2"])(
+    "%s connects",
+    async (origin) => {
+      const listed = await ask("/v1/keys", admin, { headers: { origin } });
+      expect(listed.headers["access-control-allow-origin"]).toBe(origin);
+      const headers = {
+        host: caddy.address,
+        origin,
+        connection: "Upgrade",
+        upgrade: "websocket",
+        "sec-websocket-version": "13",
+        "sec-websocket-key": Buffer.alloc(16).toString("base64"),
+      };
+      const target = { host: LOOPBACK, port: caddy.port, ca: caddy.ca, path: "/v1/socket" };
+      const asking = request({ ...target, headers }).end();
+      const [response] = await Promise.race([once(asking, "upgrade"), once(asking, "response")]);
+      response.socket.destroy();
+      expect(response.statusCode).toBe(101);
+    },
+    60_000,
+  );
+
   it.each([
     "/",
     "/index.html",
@@ -153,6 +191,50 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
     await vi.waitFor(() => expect(log).toContain('"remote":"127.0.0.2"'), 30_000);
   }, 60_000);
 
+  async function lastBackupTime(): Promise<number> {
+    const headers = { authorization: `Bearer ${admin}` };
+    const metrics = await fetch(`http://${LOOPBACK}:${httpPort}/metrics`, { headers });
+    return Number(/^vclock_last_backup_timestamp_seconds\S* (.*)/m.exec(await metrics.text())?.[1]);
+  }
+
+  it("makes room on a full disk, but keeps the last complete backup", async ({ skip }) => {
+    const disk = fs.mkdtempSync(join(dir, "disk-"));
+    const options = "size=60m,uid=1234,gid=1234";
+    const { status } = spawnSync("mount", ["-t", "tmpfs", "-o", options, "tmpfs", disk]);
+    skip(status !== 0, "only root can mount a small disk");
+    onTestFinished(() => void spawnSync("umount", ["-l", disk]));
+    const backUp = () => sh(`"${root}/deploy/vm/vclock-backup" "${disk}"`);
+    const nameOf = (year: number): string => `${year}-01-01T030000Z`;
+    const add = (year: number, bytes: number): void => {
+      fs.mkdirSync(join(disk, nameOf(year), "s1"), { recursive: true });
+      fs.writeFileSync(join(disk, nameOf(year), "s1/data.mdb"), Buffer.alloc(bytes));
+    };
+    const fillUp = (): void => {
+      const { bavail, bsize } = fs.statfsSync(disk);
+      fs.appendFileSync(join(disk, "other"), Buffer.alloc(bavail * bsize));
+    };
+
+    // Neither an empty folder nor a date from a wrong clock passes for the last backup.
+    for (const year of [2004, 2005, 2999]) add(year, 1);
+    fs.mkdirSync(join(disk, nameOf(2006)));
+    fillUp();
+    await expect(backUp()).rejects.toThrow("The disk is full");
+    expect(fs.readdirSync(disk)).toEqual([...[2005, 2006, 2999].map(nameOf), "other"]);
+    expect(await lastBackupTime()).toBe(0);
+
+    // Removing the first seems to be enough, but the data has grown since the last backup.
+    fs.rmSync(join(disk, "other"));
+    add(2001, 20_000);
+    add(2002, 50_000_000);
+    add(2003, 1);
+    fillUp();
+    const saved = /^saved (.*)/m.exec(await backUp())?.[1] ?? "";
+    expect(fs.readdirSync(disk).slice(0, 2)).toEqual([2003, 2005].map(nameOf));
+    for (const file of [".", "access.json", "s1/data.mdb"])
+      expect(fs.statSync(join(saved, file)).uid).toBe(1234);
+    expect(await lastBackupTime()).toBeGreaterThan(0);
+  }, 180_000);
+
   it("keeps the newest backups, removes none after a failure, and restores one", async () => {
     const backUp = (BACKUPS_KEPT: string) =>
       sh(`"${root}/deploy/vm/vclock-backup" "${backups}"`, { BACKUPS_KEPT });
@@ -168,11 +250,12 @@ describe.skipIf(!hasCaddy || process.platform !== "linux")(`behind Caddy${skippe
 
     await sh("vc update color red");
     await stop();
-    await expect(backUp("1")).rejects.toThrow();
+    await expect(backUp("1")).rejects.toThrow("No server sent a backup");
     expect(fs.readdirSync(backups)).toEqual(kept);
     await sh(`vc restore "${saved}" --data data`);
     await serve();
     expect(await sh("vc read color")).toBe("blue");
+    expect(await lastBackupTime()).toBeGreaterThan(0);
   }, 180_000);
 });
 
@@ -189,6 +272,9 @@ it.runIf(canInstall)(
     await run(join(root, "deploy/vm/install"), [target]);
     expect(fs.readFileSync(env, "utf8")).toContain("BACKUPS_KEPT=3");
     expect(fs.readFileSync(join(target, "etc/passwd"), "utf8")).toMatch(/^vclock:/m);
+    const dropIn = read("deploy/vm/caddy.conf");
+    for (const [, program = ""] of dropIn.matchAll(/^Exec\w+=(\S+)/gm))
+      fs.accessSync(join(target, program), fs.constants.X_OK);
     const units = ["vclock.target", "vclock@s1.service", "vclock-backup.timer"];
     const { stdout } = await run("systemctl", ["--root", target, "is-enabled", ...units]);
     expect(stdout).toBe("enabled\n".repeat(units.length));
@@ -203,6 +289,7 @@ it("compose.yml publishes only Caddy, and its services find each other", () => {
   expect(vclock.ports).toEqual(["127.0.0.1:8990:8990"]);
   const upstream = vclock.environment.VC_PUBLIC_LISTEN.replace("0.0.0.0", "vclock");
   expect(caddy.environment.VC_PUBLIC_LISTEN).toBe(upstream);
+  expect(caddy.volumes).toContain(`./vclock-caddy:${caddy.command[0]}:ro`);
   // The server accepts the host name `vclock` because its own list has it.
   for (const { environment } of [vclock, backup])
     expect(environment.VC_SERVERS).toBe("s1=vclock:9990");

@@ -39,7 +39,9 @@ try {
   });
   if (problems.length > 0) throw new Error(problems.join("\n"));
   console.log(run("publint", tarball, "--strict"));
-  console.log(run("attw", tarball, "--profile", "esm-only"));
+  // attw is slow, and a long run compiles against the installed packages anyway.
+  if (process.env.LONG === undefined || process.env.FULL !== undefined)
+    console.log(run("attw", tarball, "--profile", "esm-only"));
 } catch (error) {
   console.error(error.message);
   process.exitCode = 1;

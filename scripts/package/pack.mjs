@@ -1,17 +1,22 @@
 // `npm run pack`: writes a tarball of each published package into dist/. `npm install FILE`
-// installs it anywhere.
+// installs it anywhere. `--skip-build` packs the build as it is, for tests that share it.
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 
-import { ensureBuilt } from "../build/build.mjs";
+import { rebuild } from "../build/build.mjs";
 import { publicPackages, root, runTool } from "../lib.mjs";
 import { writeStandalone } from "./standalone.mjs";
 
-const { values } = parseArgs({ options: { out: { type: "string", default: join(root, "dist") } } });
+const { values } = parseArgs({
+  options: {
+    out: { type: "string", default: join(root, "dist") },
+    "skip-build": { type: "boolean" },
+  },
+});
 
-ensureBuilt();
+if (!values["skip-build"]) rebuild();
 mkdirSync(values.out, { recursive: true });
 for (const name of readdirSync(values.out)) {
   if (/^vclock-.+\.tgz$/.test(name)) rmSync(join(values.out, name));

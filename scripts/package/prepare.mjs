@@ -25,9 +25,9 @@ for (const name of Object.keys(process.env)) if (!(name in env)) delete process.
 
 if (isForPackage || event === "prepack") await import("../setup.mjs");
 if (isForPackage) {
-  const { ensureBuilt } = await import("../build/build.mjs");
+  const { rebuild } = await import("../build/build.mjs");
   const { GIT_PACKAGES, writeStandalone } = await import("./standalone.mjs");
-  ensureBuilt();
+  rebuild();
   const temporary = mkdtempSync(join(tmpdir(), "vclock-pack-"));
   rmSync(join(root, "dist/vc"), { recursive: true, force: true });
   writeStandalone(GIT_PACKAGES, join(root, "dist/vc"), temporary);

@@ -33,7 +33,7 @@ function isOnPath(file, { PATH = "", npm_lifecycle_event: byNpm }) {
 }
 
 /**
- * What the commands that `vc` suggests begin with.
+ * What the commands that `vc` suggests start with.
  *
  * @param {string} file the file that Node was started with
  * @returns {string} the same file, if its name is enough

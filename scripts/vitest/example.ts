@@ -10,6 +10,8 @@ export function exampleTests(dir: string): ViteUserConfig {
     ...config
   } = packageTests(dir, {
     server: { deps: { external: [/\/(?:packages|apps)\/[^/]+\/dist\//] } },
+    // Some have only long tests.
+    passWithNoTests: true,
     // Most of them start programs, on a machine that may be busy.
     testTimeout: 120_000,
   });

@@ -178,8 +178,11 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     const known = Buffer.from(await (await fetch(`${cluster.page}v1/backup`)).arrayBuffer());
     const newer = known.toString("latin1").replace(/"version":\d+/, '"version":99');
     const bodies = [newer.slice(0, -1), newer, newer];
-    const server = createServer((_, response) => {
-      response.writeHead(200, { "vclock-server": "s1" }).end(bodies.shift(), "latin1");
+    // The report of a saved backup fails once, and then meets a server without that route.
+    const statuses = [503, 404];
+    const server = createServer(({ method }, response) => {
+      if (method === "POST") response.writeHead(statuses.shift() ?? 500).end();
+      else response.writeHead(200, { "vclock-server": "s1" }).end(bodies.shift(), "latin1");
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     onTestFinished(() => void server.close());
@@ -193,7 +196,9 @@ describe("vc backup and vc restore", { timeout: 180_000 }, () => {
     const saved = await backUp(dir);
     expect(saved.stderr).toContain("could not verify it: it does not know format 99");
     expect(saved.code).toBe(0);
-    const { stdout } = await backUp(join(backups, "newer-json"), "--json");
+    expect(saved.stderr).toContain("the metrics of s1 may not show it");
+    const { stdout, stderr } = await backUp(join(backups, "newer-json"), "--json");
+    expect(stderr).not.toContain("metrics");
     expect(JSON.parse(stdout)).toMatchObject({ unknownFormat: 99 });
 
     const [free = ""] = await freePorts(1);

@@ -5,8 +5,8 @@ import { execFileSync } from "node:child_process";
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 
-import { type Commands, sharedCluster } from "./support/cluster.js";
 import { runCommand } from "./support/in-process.js";
+import { MemoryCluster } from "./support/memory-cluster.js";
 
 const PREFIX = "control:";
 const NASTY = "\u001b]0;x\u0007\u001b[31m\r\n\u007f\u009b2J\u202e\u200f\u061c\u2028'\\";
@@ -14,17 +14,19 @@ const [KEY, CONFLICT, MISSING] = [`${PREFIX}k${NASTY}`, `${PREFIX}c${NASTY}`, `$
 const UNSAFE = /(?![\n\t])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 const ENV = { NO_COLOR: "1" };
 
-let cluster: Commands;
+let cluster: MemoryCluster;
 const before = [process.stdout.isTTY, process.stderr.isTTY] as const;
 beforeAll(async () => {
-  cluster = await sharedCluster();
+  // Not the shared cluster: each `vc trace` would read all events of other tests.
+  cluster = await MemoryCluster.start();
   await cluster.vc("update", KEY, NASTY);
   for (const value of ["a", "b"]) {
     await cluster.vc("update", CONFLICT, value + NASTY, "--context", "none");
   }
 });
-afterAll(() => {
+afterAll(async () => {
   [process.stdout.isTTY, process.stderr.isTTY] = before;
+  await cluster.stop();
 });
 
 async function run(args: readonly string[], isTerminal: boolean) {

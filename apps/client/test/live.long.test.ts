@@ -2,16 +2,19 @@
  * `vc watch` and `vc trace` with three real servers.
  */
 import { readLog } from "@vclock/trace";
-import { beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 
 import { VcCommand } from "../src/base/command.js";
-import { Commands, sharedCluster } from "./support/cluster.js";
+import { Commands } from "./support/cluster.js";
+import { MemoryCluster } from "./support/memory-cluster.js";
 import { Documents, startVc } from "./support/processes.js";
 
-let cluster: Commands;
+let cluster: MemoryCluster;
 beforeAll(async () => {
-  cluster = await sharedCluster();
+  // Not the shared cluster: each `vc trace` would read all events of other tests.
+  cluster = await MemoryCluster.start();
 });
+afterAll(() => cluster.stop());
 
 /** A command that prints a document per line until Ctrl-C. */
 function start(...args: readonly string[]): Documents {

@@ -9,13 +9,13 @@ import { axe, chromiumPath, skipped } from "@vclock/toolkit/browser";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 
-import { OwnCluster } from "./support/cluster.js";
+import { MemoryCluster } from "./support/memory-cluster.js";
 import { button, edit, says, TestPage, writeAnyway } from "./support/page.js";
 
 const HOUR = 3_600_000;
 
 describe.skipIf(chromiumPath === undefined)(`values that change on the page${skipped}`, () => {
-  let cluster: OwnCluster;
+  let cluster: MemoryCluster;
   /** Uses s1, as the page does. */
   let here: Client;
   /** Uses s2. */
@@ -23,7 +23,7 @@ describe.skipIf(chromiumPath === undefined)(`values that change on the page${ski
   let shared: TestPage;
 
   beforeAll(async () => {
-    cluster = await OwnCluster.start("--merge", "cart/=union", "--merge", "best/=largest");
+    cluster = await MemoryCluster.start({ "cart/": "union", "best/": "largest" });
     here = await cluster.connect(cluster.ports.slice(0, 1));
     other = await cluster.connect(cluster.ports.slice(1, 2));
     shared = await TestPage.open(cluster.page);

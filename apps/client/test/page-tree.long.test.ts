@@ -1,26 +1,28 @@
 /**
  * The tree of keys on the page: every key can be reached, while another client writes.
  */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import type { Client } from "@vclock/sdk";
 import { axe, chromiumPath, skipped } from "@vclock/toolkit/browser";
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 
-import { OwnCluster } from "./support/cluster.js";
+import { MemoryCluster } from "./support/memory-cluster.js";
 import { button, says, TestPage } from "./support/page.js";
 
 /** More than the tree shows at once. */
 const KEYS = 450;
 
 describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => {
-  let cluster: OwnCluster;
+  let cluster: MemoryCluster;
   let client: Client;
   let shared: TestPage;
 
   beforeAll(async () => {
-    cluster = await OwnCluster.start();
+    cluster = await MemoryCluster.start();
     client = await cluster.connect();
     shared = await TestPage.open(cluster.page);
   }, 120_000);
@@ -192,7 +194,9 @@ describe.skipIf(chromiumPath === undefined)(`the tree of keys${skipped}`, () => 
     await page.getByText("vc export out/ > keys.jsonl").waitFor();
     const saving = page.waitForEvent("download");
     await button(page, "Save as file").click();
-    const file = join(cluster.dir, "keys.jsonl");
+    const dir = mkdtempSync(join(tmpdir(), "vc-tree-"));
+    onTestFinished(() => rmSync(dir, { recursive: true }));
+    const file = join(dir, "keys.jsonl");
     await (await saving).saveAs(file);
     for (const name of [...Object.keys(values), "torn"]) await client.delete(`out/${name}`);
     expect((await cluster.vc("import", file)).code).toBe(0);

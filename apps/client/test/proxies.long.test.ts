@@ -103,114 +103,120 @@ describe.skipIf(missing.length > 0)(`load balancers${skipped}`, () => {
   }, 120_000);
   afterAll(() => browser?.close());
 
-  describe.each([
+  const setups = [
     ["a protected cluster", true, "https", (configuration: string) => configuration],
     ["servers without TLS", false, "https", toPlainServers],
     ["a proxy without TLS that sends its own Host", false, "http", toOwnHost],
-  ])("%s", (_, isProtected, scheme, change) => {
-    let serving: Serving;
-    let ports: readonly string[];
-    let token: string | undefined;
+  ] as const;
 
-    beforeAll(async () => {
-      const all = await freePorts(6);
-      ports = all.slice(3);
-      // With TLS, only the certificates have the name.
-      const flags = isProtected ? await protect() : ["--allow-host", HOST, "vclock"];
-      serving = new Serving(...flags, "--ports", ...all.slice(0, 3), "--admin-ports", ...ports);
-      await serving.event("ready");
-    }, 120_000);
-    afterAll(() => serving?.stop());
-
-    async function protect(): Promise<string[]> {
-      const users = ["--access-file", file("access.json")];
-      await runVc(["certs", "init", "--dir", dir], { VC_ALLOWED_HOSTS: HOST });
-      token = (await runVc(["access", "add", "ann", "--all", ...users])).stdout.trim();
-      const own = ["--tls-cert", file("{name}.crt"), "--tls-key", file("{name}.key")];
-      return [...own, "--tls-ca", file("ca.crt"), ...users];
-    }
-
-    describe.each(PROXIES)("%s", (name) => {
-      let proxy: RunningProxy;
-      let curl: Curl;
+  describe.each(process.env["FULL"] === undefined ? setups.slice(0, 1) : setups)(
+    "%s",
+    (_, isProtected, scheme, change) => {
+      let serving: Serving;
+      let ports: readonly string[];
+      let token: string | undefined;
 
       beforeAll(async () => {
-        proxy = await startProxy(name, { dir, ports, edit: change });
-        curl = new Curl(`${scheme}://${HOST}:${proxy.port}`, token);
-      }, 60_000);
-      afterAll(() => proxy?.stop());
+        const all = await freePorts(6);
+        ports = all.slice(3);
+        // With TLS, only the certificates have the name.
+        const flags = isProtected ? await protect() : ["--allow-host", HOST, "vclock"];
+        serving = new Serving(...flags, "--ports", ...all.slice(0, 3), "--admin-ports", ...ports);
+        await serving.event("ready");
+      }, 120_000);
+      afterAll(() => serving?.stop());
 
-      it("curl updates, conflicts, resolves and watches, at all servers in turn", async () => {
-        const key = `${name}//a/../lunch`;
-        const path = `/v1/keys/${encodeURIComponent(key)}`;
-        const lines = curl.follow(`/v1/changes?prefix=${encodeURIComponent(key)}`);
-        const watched = () => (lines().at(-1)?.versions ?? []).map(({ value }) => value).toSorted();
-        await expect.poll(() => lines()[0]?.type).toBe("progress");
-        const written = [await curl.put(path, "pizza"), await curl.put(path, "sushi")];
-        await expect.poll(watched).toEqual(["pizza", "sushi"]);
-        const conflict = await curl.ask(path);
-        expect(conflict.status).toBe(300);
-        const answers = [...written, conflict].map(({ body }) => JSON.parse(body));
-        expect(answers.map((answer) => answer.key)).toEqual([key, key, key]);
-        expect(new Set(answers.map(({ server }) => server)).size).toBeGreaterThan(1);
-        expect((await curl.put(path, "both", answers[2].context)).status).toBe(200);
-        expect(await curl.ask(path)).toEqual({ status: 200, body: "both" });
-        await expect.poll(watched).toEqual(["both"]);
-      });
+      async function protect(): Promise<string[]> {
+        const users = ["--access-file", file("access.json")];
+        await runVc(["certs", "init", "--dir", dir], { VC_ALLOWED_HOSTS: HOST });
+        token = (await runVc(["access", "add", "ann", "--all", ...users])).stdout.trim();
+        const own = ["--tls-cert", file("{name}.crt"), "--tls-key", file("{name}.key")];
+        return [...own, "--tls-ca", file("ca.crt"), ...users];
+      }
 
-      it("the SDK writes and watches over WebSockets, at different servers", async () => {
-        const servers = `${scheme.replace("http", "ws")}://127.0.0.1:${proxy.port}`;
-        const tls = scheme === "https" && { ca: readFileSync(file("public.crt")) };
-        const options = { servers, tls, token, ...PATIENT };
-        await using writer = await connect(options);
-        await using watcher = await connect(options);
-        expect(writer.using?.name).not.toBe(watcher.using?.name);
-        const key = `${name}-socket`;
-        const change = watcher.changes(key, { since: "beginning" }).next();
-        await writer.update(key, "x".repeat(1_000_000));
-        expect((await change).value).toMatchObject({ type: "changed", key });
-      });
+      describe.each(PROXIES)("%s", (name) => {
+        let proxy: RunningProxy;
+        let curl: Curl;
 
-      it("passes large batches, but no requests of other sites", async () => {
-        const value = "x".repeat(1_000_000);
-        const operations = ["a", "b"].map((key) => ({ method: "PUT", key, value }));
-        writeFileSync(file("batch.json"), JSON.stringify({ operations }));
-        expect((await curl.ask("/v1/batch", "-d", `@${file("batch.json")}`)).status).toBe(200);
-        const from = (origin: string, ...more: string[]) =>
-          curl.ask("/v1/counters/n", "-X", "POST", "-H", `Origin: ${origin}`, ...more);
-        expect((await from(`${scheme}://${HOST}:1`)).status).toBe(403);
-        const rebound = ["-H", "Host: rebind.example", "-H", "X-Vclock-Page: 1"];
-        expect(await from("http://rebind.example", ...rebound)).toMatchObject({
-          status: 403,
-          body: expect.stringContaining("--allow-host rebind.example"),
+        beforeAll(async () => {
+          proxy = await startProxy(name, { dir, ports, edit: change });
+          curl = new Curl(`${scheme}://${HOST}:${proxy.port}`, token);
+        }, 60_000);
+        afterAll(() => proxy?.stop());
+
+        it("curl updates, conflicts, resolves and watches, at all servers in turn", async () => {
+          const key = `${name}//a/../lunch`;
+          const path = `/v1/keys/${encodeURIComponent(key)}`;
+          const lines = curl.follow(`/v1/changes?prefix=${encodeURIComponent(key)}`);
+          const watched = () =>
+            (lines().at(-1)?.versions ?? []).map(({ value }) => value).toSorted();
+          await expect.poll(() => lines()[0]?.type).toBe("progress");
+          const written = [await curl.put(path, "pizza"), await curl.put(path, "sushi")];
+          await expect.poll(watched).toEqual(["pizza", "sushi"]);
+          const conflict = await curl.ask(path);
+          expect(conflict.status).toBe(300);
+          const answers = [...written, conflict].map(({ body }) => JSON.parse(body));
+          expect(answers.map((answer) => answer.key)).toEqual([key, key, key]);
+          expect(new Set(answers.map(({ server }) => server)).size).toBeGreaterThan(1);
+          expect((await curl.put(path, "both", answers[2].context)).status).toBe(200);
+          expect(await curl.ask(path)).toEqual({ status: 200, body: "both" });
+          await expect.poll(watched).toEqual(["both"]);
+        });
+
+        it("the SDK writes and watches over WebSockets, at different servers", async () => {
+          const servers = `${scheme.replace("http", "ws")}://127.0.0.1:${proxy.port}`;
+          const tls = scheme === "https" && { ca: readFileSync(file("public.crt")) };
+          const options = { servers, tls, token, ...PATIENT };
+          await using writer = await connect(options);
+          await using watcher = await connect(options);
+          expect(writer.using?.name).not.toBe(watcher.using?.name);
+          const key = `${name}-socket`;
+          const change = watcher.changes(key, { since: "beginning" }).next();
+          await writer.update(key, "x".repeat(1_000_000));
+          expect((await change).value).toMatchObject({ type: "changed", key });
+        });
+
+        it("passes large batches, but no requests of other sites", async () => {
+          const value = "x".repeat(1_000_000);
+          const operations = ["a", "b"].map((key) => ({ method: "PUT", key, value }));
+          writeFileSync(file("batch.json"), JSON.stringify({ operations }));
+          expect((await curl.ask("/v1/batch", "-d", `@${file("batch.json")}`)).status).toBe(200);
+          const from = (origin: string, ...more: string[]) =>
+            curl.ask("/v1/counters/n", "-X", "POST", "-H", `Origin: ${origin}`, ...more);
+          expect((await from(`${scheme}://${HOST}:1`)).status).toBe(403);
+          const rebound = ["-H", "Host: rebind.example", "-H", "X-Vclock-Page: 1"];
+          expect(await from("http://rebind.example", ...rebound)).toMatchObject({
+            status: 403,
+            body: expect.stringContaining("--allow-host rebind.example"),
+          });
+        });
+
+        it("the dashboard signs in, updates, shows a conflict as it happens, and resolves it", async () => {
+          const key = `${name}-color`;
+          const path = `/v1/keys/${key}`;
+          await curl.put(path, "green");
+          const [page, wrong] = await open(browser, `${curl.origin}/#/keys/${key}`);
+          onTestFinished(() => page.close());
+          if (token !== undefined) {
+            await page.getByLabel("Token").fill(token);
+            await page.keyboard.press("Enter");
+          }
+          await says(connection(page), /live from s\d/);
+          await (await edit(page)).fill("blue");
+          await button(page, "Write").click();
+          await expect.poll(() => curl.ask(path)).toEqual({ status: 200, body: "blue" });
+          await curl.put(path, "red");
+          await says(page.locator(".card header .badge"), "conflict: 2 values");
+          const red = page.locator(".sibling", { has: page.getByText("red", { exact: true }) });
+          await red.getByRole("button", { name: "Keep this one", disabled: false }).click();
+          await expect.poll(() => curl.ask(path)).toEqual({ status: 200, body: "red" });
+          await expect.poll(() => page.locator(".sibling").count()).toBe(1);
+          // Without TLS, Chromium warns that it ignores this header.
+          expect(wrong.filter((text) => !text.includes("Cross-Origin-Opener-Policy"))).toEqual([]);
         });
       });
-
-      it("the dashboard signs in, updates, shows a conflict as it happens, and resolves it", async () => {
-        const key = `${name}-color`;
-        const path = `/v1/keys/${key}`;
-        await curl.put(path, "green");
-        const [page, wrong] = await open(browser, `${curl.origin}/#/keys/${key}`);
-        onTestFinished(() => page.close());
-        if (token !== undefined) {
-          await page.getByLabel("Token").fill(token);
-          await page.keyboard.press("Enter");
-        }
-        await says(connection(page), /live from s\d/);
-        await (await edit(page)).fill("blue");
-        await button(page, "Write").click();
-        await expect.poll(() => curl.ask(path)).toEqual({ status: 200, body: "blue" });
-        await curl.put(path, "red");
-        await says(page.locator(".card header .badge"), "conflict: 2 values");
-        const red = page.locator(".sibling", { has: page.getByText("red", { exact: true }) });
-        await red.getByRole("button", { name: "Keep this one", disabled: false }).click();
-        await expect.poll(() => curl.ask(path)).toEqual({ status: 200, body: "red" });
-        await expect.poll(() => page.locator(".sibling").count()).toBe(1);
-        // Without TLS, Chromium warns that it ignores this header.
-        expect(wrong.filter((text) => !text.includes("Cross-Origin-Opener-Policy"))).toEqual([]);
-      });
-    });
-  });
+    },
+  );
 
   it.each(PROXIES)(
     "%s finds a running server for a WebSocket, and keeps it while it is idle",

@@ -8,7 +8,8 @@ import { join } from "node:path";
 
 import { afterAll, expect, it, onTestFinished } from "vitest";
 
-import { freePorts, runVc, Serving } from "./support/processes.js";
+import { runCommand } from "./support/in-process.js";
+import { freePorts, Serving } from "./support/processes.js";
 
 const dir = mkdtempSync(join(tmpdir(), "vc-second-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
@@ -34,11 +35,11 @@ it(
     await Promise.all([s1, s2, s3].map((each) => each.event("ready")));
     await s2.stop();
     const own = ["--ports", third, "--consistency", "one"];
-    expect((await runVc(["update", "k", "v", ...own])).code).toBe(0);
+    expect((await runCommand(["update", "k", "v", ...own])).code).toBe(0);
 
-    const read = await runVc(["read", "k", "--server", "s3", ...listOfS1]);
+    const read = await runCommand(["read", "k", "--server", "s3", ...listOfS1]);
     expect(read.stderr).toContain("If s3 runs at another address, do not start it again");
-    const doctor = await runVc(["doctor", ...listOfS1]);
+    const doctor = await runCommand(["doctor", ...listOfS1]);
     expect(doctor.stdout).toContain("it is running: s1 is connected to it");
     expect(doctor.stdout).not.toContain("serve --only s3");
     const again = await serve("s3", listOfS1, "other").ended;
@@ -47,7 +48,7 @@ it(
 
     await serve("s2", right).event("ready");
     for (const port of [first, second, third]) {
-      const { stdout } = await runVc(["read", "k", "--ports", port]);
+      const { stdout } = await runCommand(["read", "k", "--ports", port]);
       expect(stdout).toBe("v\n");
     }
   },

@@ -6,13 +6,14 @@ import { createServer, type Server } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import { type AddressInfo, connect } from "node:net";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pipeline } from "node:stream";
 
 import { createAuthority, issueCertificate } from "@vclock/toolkit/certificates";
 import { Provider } from "oidc-provider";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 
+import { checkIssuers } from "../src/doctor/issuers.js";
 import { runCommand, runJson } from "./support/in-process.js";
 import { freePorts, runVc, Serving } from "./support/processes.js";
 
@@ -209,10 +210,15 @@ it("changes only the given fields of an issuer, and writes no file that servers 
     audienceClaim: "azp",
   };
   expect(entry()).toEqual({ ...changed, keyFile: "key.pem" });
-  expect((await issuer("--write", "orgs/{app_metadata.org}/")).stderr).toContain("{claim:NAME}");
+  expect((await issuer("--write", "orgs/{org}/")).stderr).toContain("{claim:NAME}");
   expect((await issuer("--key-file", "missing.pem")).stderr).toContain("ENOENT");
   expect((await issuer("--tenants", "T1")).code).toBe(2);
   expect(entry()).toEqual({ ...changed, keyFile: "key.pem" });
+
+  const literal = await issuer("--write", "{app:config}/");
+  expect(literal).toMatchObject({ code: 0, stderr: expect.stringContaining("{claim:NAME}") });
+  const findings = await checkIssuers({ app: entry() }, dirname(env["VC_ACCESS_FILE"] ?? ""));
+  expect(findings.at(-1)?.message).toContain('"{app:config}/" of issuer app has literal text');
 });
 
 it("answers whether an end user may do something", async () => {

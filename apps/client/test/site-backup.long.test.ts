@@ -3,7 +3,13 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { isNatsFrom, NatsCluster, natsVersion, SITE_SERVERS, skipped } from "@vclock/toolkit/nats";
+import {
+  CLUSTER_SERVERS,
+  isNatsFrom,
+  NatsCluster,
+  natsVersion,
+  skipped,
+} from "@vclock/toolkit/nats";
 import { expect, it, onTestFinished } from "vitest";
 
 import { Commands } from "./support/cluster.js";
@@ -13,7 +19,7 @@ import { freePorts, Serving } from "./support/processes.js";
 const KEYS = ["color", "lunch", "visits", "session", "late"];
 
 async function startNats(): Promise<string[]> {
-  const nats = await NatsCluster.start({ count: SITE_SERVERS });
+  const nats = await NatsCluster.start({ count: CLUSTER_SERVERS });
   onTestFinished(() => nats.stop());
   return ["--nats", nats.addresses.join()];
 }
@@ -49,7 +55,7 @@ it.skipIf(natsVersion === undefined)(
     };
 
     const old = await startNats();
-    await runCommand(["site init", ...old, "--site", "eu", "--replicas", `${SITE_SERVERS}`]);
+    await runCommand(["site init", ...old, "--site", "eu", "--replicas", `${CLUSTER_SERVERS}`]);
     const first = await serve(old, "old");
     await vc("update", "color", "blue");
     for (const value of ["pizza", "sushi"]) await vc("update", "lunch", value, "--context", "none");

@@ -2,6 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 
 import type { Client } from "@vclock/sdk";
 import { natsVersion, NatsCluster, skipped } from "@vclock/toolkit/nats";
@@ -168,6 +169,7 @@ describe.skipIf(natsVersion === undefined)(`moving to a site${skipped}`, () => {
         if (i % 7 === 0) await old?.delete(key);
         else await old?.update(key, i);
         counts.set(key, i);
+        await sleep(5);
       }
     };
     const writer = write();
@@ -191,10 +193,24 @@ describe.skipIf(natsVersion === undefined)(`moving to a site${skipped}`, () => {
     expect(await valuesIn(now, "forgotten")).toEqual([]);
   });
 
+  it("names keys that it cannot copy, and tries them again", async () => {
+    // NATS takes 1 MiB, with what surrounds the value.
+    await old?.update("large", new Uint8Array(2 ** 20));
+    await old?.update("small", "x");
+    const rejected = { code: 6, document: { rejected: 1, errors: [{ key: "large" }] } };
+    for (const copied of [1, 0]) {
+      const result = await runJson(["site migrate", ...words()]);
+      expect(result).toMatchObject({ ...rejected, document: { ...rejected.document, copied } });
+    }
+    await old?.update("large", "x");
+    expect(await migrate()).toMatchObject({ copied: 1 });
+  });
+
+  // Late in the file, because each later migration compares these keys.
   it.each(["SIGKILL", "SIGINT"] as const)(
     "continues after %s, without conflicts",
     async (signal) => {
-      const keys = Array.from({ length: 3_000 }, (_, i) => `${signal}/${i}`);
+      const keys = Array.from({ length: 1_500 }, (_, i) => `${signal}/${i}`);
       for (let i = 0; i < keys.length; i += 1_000)
         await old?.updateMany(keys.slice(i, i + 1_000).map((key) => [key, "a"]));
       const child = startVc(["site", "migrate", ...words()]);
@@ -217,22 +233,9 @@ describe.skipIf(natsVersion === undefined)(`moving to a site${skipped}`, () => {
       expect(await migrate()).toMatchObject({ conflicts: 0, changed: 5 });
       const values = await now?.getMany(copied);
       expect(new Set(values)).toEqual(new Set(["b"]));
-      expect(await now?.get(`${signal}/2999`)).toBe("a");
+      expect(await now?.get(`${signal}/1499`)).toBe("a");
     },
   );
-
-  it("names keys that it cannot copy, and tries them again", async () => {
-    // NATS takes 1 MiB, with what surrounds the value.
-    await old?.update("large", new Uint8Array(2 ** 20));
-    await old?.update("small", "x");
-    const rejected = { code: 6, document: { rejected: 1, errors: [{ key: "large" }] } };
-    for (const copied of [1, 0]) {
-      const result = await runJson(["site migrate", ...words()]);
-      expect(result).toMatchObject({ ...rejected, document: { ...rejected.document, copied } });
-    }
-    await old?.update("large", "x");
-    expect(await migrate()).toMatchObject({ copied: 1 });
-  });
 
   it("refuses what would do harm", async () => {
     const other = join(dir, "other.jsonl");

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { Commands } from "./support/cluster.js";
 import { runCommand } from "./support/in-process.js";
 import { OwnSite } from "./support/own-site.js";
-import { freePorts, Serving, until } from "./support/processes.js";
+import { freePorts, Serving } from "./support/processes.js";
 
 it.skipIf(natsVersion === undefined)(
   `workers are well if they serve all parts, and a missing one is found${skipped}`,
@@ -17,7 +17,7 @@ it.skipIf(natsVersion === undefined)(
     // Workers look for entries of other parts every few seconds.
     const lags = async () =>
       (await site.json("status")).document.servers.map(({ lag }: { lag: number }) => lag);
-    await until(async () => (await lags()).every((lag: number) => lag === 0));
+    await expect.poll(lags, { interval: 500 }).toEqual([0, 0]);
     const status = await site.vc("status");
     expect(status).toMatchObject({ code: 0, stderr: "" });
     expect(status.stdout).toMatch(/ eu, parts 0-31 of 64\n.* eu, parts 32-63 of 64\n/);
@@ -75,7 +75,7 @@ it.skipIf(natsVersion === undefined).each([1, 3])(
       );
     };
     const update = () => site.vc("update", "big", "x".repeat(100_000), "--timeout", "3000");
-    const patient = { timeout: 120_000, interval: 200 };
+    const patient = { timeout: 120_000, interval: 500 };
 
     await vi.waitFor(async () => {
       await update();

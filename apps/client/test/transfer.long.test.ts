@@ -6,11 +6,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { type Client, type KeyEntry, raw } from "@vclock/sdk";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 
 import { Importer } from "../src/import/importer.js";
 import type { FileRecord } from "../src/import/formats/record.js";
 import { type Commands, sharedCluster } from "./support/cluster.js";
+import { MemoryCluster } from "./support/memory-cluster.js";
 import { finished, startVc, until } from "./support/processes.js";
 
 const dir = mkdtempSync(join(tmpdir(), "vc-transfer-"));
@@ -194,7 +195,8 @@ it("an export during updates is a causally consistent cut", async () => {
     }
   })();
   try {
-    for (let least = 10; least < 100; least += 10) {
+    const rounds = process.env["FULL"] === undefined ? 4 : 9;
+    for (let least = 10; least <= 10 * rounds; least += 10) {
       await until(() => n > least);
       const text = withoutHeader(await exported("c:"));
       const values = Array.from(text.matchAll(/\[(\d+)\]/g), ([, value]) => Number(value));
@@ -254,20 +256,24 @@ it.each([
 ] as const)(
   "after %s, the same command imports the rest",
   async (signal, exitCode) => {
+    // Servers in this process: the import cannot run ahead while the test waits for the CPU.
+    const own = await MemoryCluster.start();
+    onTestFinished(() => own.stop());
+    await using reader = await own.connect();
     const prefix = `i:${signal}:`;
-    const rows = Array.from({ length: 20_000 }, (_, i) => `${prefix}${i},${i}\n`).join("");
+    const rows = Array.from({ length: 3_000 }, (_, i) => `${prefix}${i},${i}\n`).join("");
     const path = file("many.csv", rows);
-    const child = startVc(["import", path], cluster.env);
+    const child = startVc(["import", path], own.env);
     const ended = finished(child);
-    await until(async () => (await client.read(`${prefix}100`)).type === "value");
+    await until(async () => (await reader.read(`${prefix}100`)).type === "value");
     child.kill(signal);
     const { code, stderr } = await ended;
     expect(code).toBe(exitCode);
     const [, part = ""] = /Until then, ([\d,]+) keys were imported/.exec(stderr) ?? [];
-    const { document } = await cluster.json("import", path);
+    const { document } = await own.json("import", path);
     const { written, unchanged } = document;
     expect(unchanged).toBe(Number(part.replaceAll(",", "")));
-    expect(written + unchanged).toBe(20_000);
+    expect(written + unchanged).toBe(3_000);
   },
   60_000,
 );

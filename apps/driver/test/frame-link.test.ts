@@ -65,7 +65,7 @@ function gets(...texts: readonly string[]): Promise<void> {
 const both = { from: [0, 1], to: [0, 1] };
 
 test("swallow removes whole frames in one direction, and the connection survives", async () => {
-  const heal = network.cut([{ from: [0], to: [1] }], "swallow");
+  const heal = network.disconnect([{ from: [0], to: [1] }], "swallow");
   send("lost");
   await eventually(() => expect(tally.dropped).toBe(1));
   heal();
@@ -75,7 +75,7 @@ test("swallow removes whole frames in one direction, and the connection survives
 });
 
 test("a silent cut resets the connection when it heals, because bytes were lost", async () => {
-  const heal = network.cut([{ from: [0], to: [1] }], "silent");
+  const heal = network.disconnect([{ from: [0], to: [1] }], "silent");
   send("lost");
   await eventually(() => expect(tally.dropped).toBe(1));
   expect(isClosed).toBe(false);

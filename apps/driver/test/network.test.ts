@@ -25,8 +25,8 @@ function between(from: number, to: number): unknown {
 }
 
 test("cuts add up, and each is undone alone", () => {
-  const undoFirst = network.cut([{ from: [0], to: [1, 2] }], "silent");
-  const undoSecond = network.cut([{ from: [0], to: [1] }], "reset");
+  const undoFirst = network.disconnect([{ from: [0], to: [1, 2] }], "silent");
+  const undoSecond = network.disconnect([{ from: [0], to: [1] }], "reset");
   expect(between(0, 1)).toEqual({ toServer: "reset", toClient: "pass" });
   expect(between(1, 0)).toEqual({ toServer: "pass", toClient: "reset" });
   expect(between(0, 2)).toEqual({ toServer: "drop", toClient: "pass" });
@@ -38,7 +38,7 @@ test("cuts add up, and each is undone alone", () => {
 });
 
 test("a partition replaces all cuts, and a paused server is held", () => {
-  network.cut([{ from: [0], to: [1] }], "reset");
+  network.disconnect([{ from: [0], to: [1] }], "reset");
   network.partition([{ from: [1], to: [2] }], "silent");
   network.setPaused(0, true);
   expect(between(0, 1)).toEqual({ toServer: "hold", toClient: "hold" });
@@ -58,7 +58,7 @@ test("of frame faults the worst count, and each ends alone", () => {
 });
 
 test("healing undoes everything", () => {
-  network.cut([{ from: [0], to: [1] }], "swallow");
+  network.disconnect([{ from: [0], to: [1] }], "swallow");
   network.disturb({ from: [0], to: [1] }, { ...NO_FRAME_FAULTS, drop: 1 });
   network.heal();
   expect(between(0, 1)).toEqual({ toServer: "pass", toClient: "pass" });

@@ -43,9 +43,9 @@ describe.skipIf(!isNatsFrom(10))(`clients see no violation${skipped}`, () => {
     await half?.kill();
     await site.more();
     await half?.start();
-    all?.cut(true);
+    all?.disconnect(true);
     await site.more();
-    all?.cut(false);
+    all?.disconnect(false);
     await site.more();
     await expectClean(site);
 

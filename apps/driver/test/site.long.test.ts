@@ -48,12 +48,12 @@ const FAULTS: Readonly<Record<string, (site: SitesUnderLoad, random: Random) => 
   },
   "cut a worker off from NATS": async (site, random) => {
     const worker = random.pick(site.workers);
-    worker.cut(true);
+    worker.disconnect(true);
     await site.more(100);
-    worker.cut(false);
+    worker.disconnect(false);
   },
 };
-const ROUNDS = 3;
+const ROUNDS = process.env["FULL"] === undefined ? 1 : 3;
 /** `VC_SITE_SEED=8` chooses other targets and other requests. */
 const SEED = BigInt(process.env["VC_SITE_SEED"] ?? 7);
 

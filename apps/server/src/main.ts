@@ -9,7 +9,7 @@
 import { readFileSync } from "node:fs";
 import { decodeFile } from "@vclock/trace";
 import { InvalidOptionsError, messageOf, ServerError } from "./errors/errors.js";
-import { openLog, type OpenLog } from "./log/log.js";
+import { loadFormat, openLog, type OpenLog } from "./log/log.js";
 import { checkOptions, type ServerOptions, type Settings } from "./config/options.js";
 import { Server } from "./server.js";
 
@@ -57,8 +57,8 @@ async function main(): Promise<void> {
     process.exitCode = USAGE;
     return;
   }
-  const { name, limits, logLevel: level, logFormat: format } = settings;
-  const opened = openLog({ name, level, format });
+  const { name, limits, logLevel: level, logFormat } = settings;
+  const opened = openLog({ name, level, format: await loadFormat(logFormat) });
   process.on("uncaughtException", (error) => crash(opened, error));
   let server: Server;
   try {

@@ -5,6 +5,7 @@ import { formatAddress } from "@vclock/protocol/internal";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
 import { HttpPorts } from "./http/ports.js";
+import { lastBackupOf } from "./backup/last-backup.js";
 import { Admission } from "./clients/admission.js";
 import { Clients } from "./clients/clients.js";
 import { Complaints } from "./telemetry/complaints.js";
@@ -98,11 +99,14 @@ export class Server {
     const site = () => this.#incarnations.current?.describeSite?.();
     const format = () => describeFormat(settings, this.#incarnations.current?.store);
     const skewsMs = () => this.#incarnations.current?.skewsMs?.() ?? this.#wallClocks.skewsMs();
+    const lastBackup = lastBackupOf(settings, log);
     this.#metrics = new Metrics({
       skewsMs,
       status: () => this.#currentStatus(),
       clients: () => this.#clients.count,
       issuers: () => this.#access.keyring.states(),
+      isAccessStale: () => this.#access.isStale,
+      lastBackup,
       capacity: this.#capacity(),
       site: settings.site && site,
       processMetrics: ownsProcess,
@@ -193,6 +197,7 @@ export class Server {
         site,
         format,
         skewsMs,
+        lastBackup,
         wallClock: () => this.#wallClocks.report(),
         workers: () => this.#incarnations.current?.askWorkers?.(),
         usage,

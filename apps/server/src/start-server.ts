@@ -1,7 +1,7 @@
 import type { NodeId } from "@vclock/clock";
 import type { ServerStatus } from "@vclock/protocol";
 import type { MergeRule } from "@vclock/replica";
-import { openLog } from "./log/log.js";
+import { loadFormat, openLog } from "./log/log.js";
 import { checkOptions, LOOPBACK, type ServerOptions } from "./config/options.js";
 import { type ClosedReason, Server } from "./server.js";
 
@@ -70,8 +70,8 @@ export function startServer(options: WithLatest): Promise<RunningServer>;
 export function startServer(options: ServerOptions): Promise<RunningServer>;
 export async function startServer(options: WithLatest): Promise<RunningServer> {
   const settings = checkOptions(options as ServerOptions);
-  const { name, logLevel: level, logFormat: format } = settings;
-  const log = settings.log ?? openLog({ name, level, format }).log;
+  const { name, logLevel: level, logFormat } = settings;
+  const log = settings.log ?? openLog({ name, level, format: await loadFormat(logFormat) }).log;
   const server = new Server(settings, log, false);
   await server.start();
   return server;

@@ -27,7 +27,8 @@ it.each(HOSTS.flatMap((kind) => READS.map(([path, type]) => [kind, path, type] a
     const host = await Host.start(
       kind,
       { ann: ALL, bob: ALL },
-      { limits: { clientBytesMax: 10_000_000 } },
+      // With more time to stop, a worker would save a snapshot of the large values.
+      { limits: { clientBytesMax: 10_000_000, stopGraceMs: 1 } },
     );
     for (let i = 0; i < 8; i++)
       await host.root.update(NEAR, new Uint8Array(1_000_000), { context: CausalContext.empty });

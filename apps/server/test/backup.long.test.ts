@@ -6,7 +6,8 @@ import { describe, expect, it } from "vitest";
 import type { RunningServer } from "../src/start-server.js";
 import { TestClient } from "./support/client.js";
 import { freshDir, localMembers, startMember, TestCluster } from "./support/cluster.js";
-import { get } from "./support/metrics.js";
+import { alone, ask } from "./support/http.js";
+import { get, metric } from "./support/metrics.js";
 import { waitFor } from "./support/wait-for.js";
 
 const PATH = "/v1/backup";
@@ -84,4 +85,21 @@ describe("GET /v1/backup", () => {
     const early = await get(behind, PATH);
     expect([early.status, await early.text()]).toEqual([503, expect.stringContaining("all data")]);
   });
+});
+
+it("reports the time of the last backup that was saved, even after a restart", async () => {
+  const timeAt = (server: RunningServer) => metric(server, "vclock_last_backup_timestamp_seconds");
+  const dataDir = join(await freshDir(), "s1");
+  const server = await alone({ dataDir });
+  const confirm = async () => (await ask(server, `${PATH}/saved`, {}, "POST")).status;
+  expect(await confirm()).toBe(400);
+  await ask(server, PATH);
+  expect(await timeAt(server)).toBe(0);
+  const before = Date.now() / 1_000;
+  expect(await confirm()).toBe(200);
+  const savedAt = await timeAt(server);
+  expect(savedAt).toBeGreaterThanOrEqual(before);
+  await server.stop();
+  expect(await timeAt(await alone({ dataDir }))).toBe(savedAt);
+  expect(await timeAt(await alone({ dataDir: null }))).toBeUndefined();
 });

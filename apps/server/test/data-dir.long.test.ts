@@ -124,10 +124,10 @@ describe("a server with data on disk", () => {
     expect(await client.texts("k")).toEqual(["old"]);
   });
 
-  it("begins a new life when its storage went back in time, and keeps the old data aside", async () => {
+  it("begins a new incarnation when its storage went back in time, and keeps the old data aside", async () => {
     const lines: { event: string }[] = [];
     const write = (line: string) => void lines.push(JSON.parse(line) as { event: string });
-    const { log } = openLog({ name: "s2", level: "info", format: "json", write });
+    const { log } = openLog({ name: "s2", level: "info", write });
     const dataDir = join(await freshDir(), "s2");
     const server = await startMember("s2", { dataDir, log });
     const { node } = server;
@@ -135,7 +135,7 @@ describe("a server with data on disk", () => {
     await hear(raw);
     say(raw, { ...GREET, known: { counter: 7, run: "a-run-before-this", retired: false } });
     await raw.untilClosed();
-    await waitFor("the new life", () => server.node !== node);
+    await waitFor("the new incarnation", () => server.node !== node);
     const { answer } = await dialAs(server.port, serverHello("s1"));
     expect(answer).toMatchObject({ type: "hello", node: server.node });
     expect(await listSetAside(dataDir)).toHaveLength(1);
@@ -144,7 +144,7 @@ describe("a server with data on disk", () => {
     );
   });
 
-  it("begins a new life on the disk that its data directory links to", async () => {
+  it("begins a new incarnation on the disk that its data directory links to", async () => {
     const target = join(await realpath(await freshDir()), "data");
     const dataDir = join(await freshDir(), "s2");
     await mkdir(target);
@@ -154,12 +154,12 @@ describe("a server with data on disk", () => {
     const { raw } = await dialAs(server.port, serverHello("s1"));
     await hear(raw);
     say(raw, { ...GREET, known: { counter: 7, run: "a-run-before-this", retired: false } });
-    await waitFor("the new life", () => server.node !== node);
+    await waitFor("the new incarnation", () => server.node !== node);
     expect(await realpath(dataDir)).toBe(target);
     expect(await listSetAside(dataDir)).toEqual([expect.stringContaining(`${target}.set-aside-`)]);
   });
 
-  it("calls its peers again in the name of the new life", async () => {
+  it("calls its peers again in the name of the new incarnation", async () => {
     const members = await localMembers(2);
     const peer = new FakeListener();
     await peer.listen(members[1]?.port ?? 0);
@@ -173,7 +173,7 @@ describe("a server with data on disk", () => {
       ...GREET,
       known: { counter: 7, run: "a-run-before-this", retired: false },
     });
-    await waitFor("the new life", () => server.node !== old);
+    await waitFor("the new incarnation", () => server.node !== old);
     const hello = await waitFor("a call in its name", async () => {
       const [, frame] = peer.calls.at(-1)?.frames ?? [];
       const latest = frame && decodeHello(frame);

@@ -81,14 +81,14 @@ describe("what must not happen", () => {
     await client.raw.untilClosed();
   });
 
-  it("one new life after another ends the server, before the disk is full of what was set aside", async () => {
+  it("one new incarnation after another ends the server, before the disk is full of what was set aside", async () => {
     const server = await startMember("s2");
-    for (let life = 0; life < 4; life++) {
+    for (let incarnation = 0; incarnation < 4; incarnation++) {
       const { node } = server;
       const { raw } = await dialAs(server.port, serverHello("s1"));
       say(raw, { ...GREET, known: { counter: 7, run: "a-run-before-this", retired: false } });
       await raw.untilClosed();
-      if (life < 3) await waitFor("the next life", () => server.node !== node);
+      if (incarnation < 3) await waitFor("the next incarnation", () => server.node !== node);
     }
     expect(await server.closed).toMatchObject({
       type: "failed",

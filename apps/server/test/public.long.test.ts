@@ -1,5 +1,8 @@
 /** A server that faces the public: behind a proxy, or with a certificate of a public authority. */
 import { execFile } from "node:child_process";
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { get } from "node:https";
 import { promisify } from "node:util";
 import { freePorts } from "@vclock/toolkit/ports";
 import { programVersion } from "@vclock/toolkit/programs";
@@ -10,9 +13,11 @@ import { TestAuthority } from "./support/certificates.js";
 import { TestClient } from "./support/client.js";
 import { alone, ask, ROUTE_NEEDS } from "./support/http.js";
 import { collectLog } from "./support/log-lines.js";
+import { LoggingProcess } from "./support/process.js";
 import { RawConnection, socketUrl } from "./support/raw-connection.js";
 
-const [GUESSER, BACKEND] = ["192.0.2.7", "192.0.2.8"];
+const GUESSER = "192.0.2.7";
+const BACKEND = "192.0.2.8";
 
 async function behindProxy(trustedProxies: readonly string[]) {
   const access = await TestAccess.of({ shop: { write: [""] } });
@@ -97,6 +102,33 @@ it("a single server needs no cluster secret with a certificate for its public na
   }
 });
 
+it("accepts a client certificate whose authority is only in the system's store", async () => {
+  const authority = await TestAuthority.create();
+  const { cert, key } = await authority.filesFor("s1");
+  const { path: accessFile } = await TestAccess.of({ ann: { monitor: true } });
+  const [port = 0] = await freePorts(1);
+  const members = [{ name: "s1", host: "127.0.0.1", port: 0 }];
+  const server = new LoggingProcess(
+    { name: "s1", members, admin: { port }, dataDir: null, tls: { cert, key }, accessFile },
+    {
+      NODE_OPTIONS: "--use-openssl-ca",
+      SSL_CERT_FILE: authority.path("ca.crt"),
+      NODE_EXTRA_CA_CERTS: "",
+    },
+  );
+  onTestFinished(async () => void (await server.stop()));
+  await server.started;
+  const statusWith = async (signer: TestAuthority): Promise<number | undefined> => {
+    const options = { ...(await signer.issue("ann")), ca: authority.ca, agent: false };
+    const asking = get(`https://127.0.0.1:${port}/v1/status`, options);
+    const [response] = (await once(asking, "response")) as [IncomingMessage];
+    return response.resume().statusCode;
+  };
+  expect(await statusWith(authority)).toBe(200);
+  const stranger = await TestAuthority.create();
+  expect(await statusWith(stranger).catch(() => "disconnected")).not.toBe(200);
+});
+
 async function asksForCertificate(port: number | undefined): Promise<boolean> {
   const words = ["s_client", "-msg", "-connect", `127.0.0.1:${port}`];
   const running = promisify(execFile)("openssl", words);
@@ -124,7 +156,9 @@ it.skipIf(!hasOpenssl)(
     vi.stubEnv("NODE_EXTRA_CA_CERTS", undefined);
     const server = await alone({ tls: { cert: tls.cert, key: tls.key }, accessFile });
     expect(await asksForCertificate(server.port)).toBe(true);
-    expect(await asksForCertificate(server.adminPort)).toBe(false);
+    // Some distributions build Node to use the system's store.
+    const usesStore = /NODE_OPENSSL_CERT_STORE|system_ca_path/.test(JSON.stringify(process.config));
+    expect(await asksForCertificate(server.adminPort)).toBe(usesStore);
     vi.stubEnv("NODE_EXTRA_CA_CERTS", tls.ca);
     expect(await asksForCertificate(server.adminPort)).toBe(true);
     vi.stubEnv("NODE_EXTRA_CA_CERTS", undefined);

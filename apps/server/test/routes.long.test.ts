@@ -1,4 +1,4 @@
-/** What each user may do at the second port: every route, asked by every role. */
+/** What each user may do at the HTTP port: every route, asked by every role. */
 import { createServer, type IncomingHttpHeaders, request } from "node:http";
 import { freePorts } from "@vclock/toolkit/ports";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -101,6 +101,7 @@ const ALLOWED: Readonly<Record<string, readonly Role[]>> = {
   "GET /v1/status": ["monitor", "administrator"],
   "GET /v1/openapi.json": ALL,
   "GET /v1/backup": ["administrator"],
+  "POST /v1/backup/saved": ["administrator"],
   "POST /v1/erase": ["administrator"],
 };
 

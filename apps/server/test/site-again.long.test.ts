@@ -16,7 +16,10 @@ it.skipIf(!hasNats)(`a site that was created again accepts updates${skipped}`, a
   const { streams } = await jetstreamManager(connection);
   await streams.delete("VC_eu");
   await initSite({ servers: site.nats.addresses, site: "eu", parts: 8 });
-  expect(await old.closed).toMatchObject({ type: "failed", error: { code: "VC_SERVER_SITE" } });
+  expect(await site.closed(old)).toMatchObject({
+    type: "failed",
+    error: { code: "VC_SERVER_SITE" },
+  });
   // A worker of the first release appends before it notices that the log is another one.
   const value = { tag: 0, bytes: new TextEncoder().encode("late") };
   const changes = [{ key: "color", value, context: undefined }];

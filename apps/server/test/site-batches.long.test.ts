@@ -35,7 +35,7 @@ async function batchesIn({ nats }: TestSite): Promise<number> {
 
 describe.skipIf(!isNatsFrom(10))(`batches${skipped}`, () => {
   it("reach workers with other shares, fit into NATS' messages, and keep the sibling limit", async () => {
-    const site = await TestSite.start({ max_payload: 20_000 });
+    const site = await TestSite.clustered({ max_payload: 20_000 });
     const all = await clientOf(await site.worker("all"));
     const value = "x".repeat(500);
     await updateAll(all, "first");

@@ -17,7 +17,7 @@ async function expectAll(client: TestClient, value: string): Promise<void> {
 
 describe.skipIf(!hasNats)(`the data of a worker${skipped}`, () => {
   it("comes from a snapshot and the log, also if the worker was away for too long", async () => {
-    const site = await TestSite.start();
+    const site = await TestSite.clustered();
     const [first, away] = [await site.worker("w1"), await site.worker("w2")];
     await write(await clientOf(first), "old");
     await Promise.all([first.stop(), away.stop()]);
@@ -27,10 +27,13 @@ describe.skipIf(!hasNats)(`the data of a worker${skipped}`, () => {
     await site.trim();
     const trimmedMs = Date.now();
     const late = await startMember("w3", await site.options("w3"));
-    expect(await late.closed).toMatchObject({ type: "failed", error: { code: "VC_SERVER_SITE" } });
+    expect(await site.closed(late)).toMatchObject({
+      type: "failed",
+      error: { code: "VC_SERVER_SITE" },
+    });
     await again.stop();
     // It saves a snapshot as soon as it runs.
-    const last = await clientOf(await site.worker("w1", undefined, { snapshotMs: 1 }));
+    const last = await clientOf(await site.worker("w1", undefined, { snapshotMs: 500 }));
     await last.update(keys[0] ?? "", "newest");
     await site.snapshotSince(trimmedMs);
     for (const name of ["w2", "w3"]) {

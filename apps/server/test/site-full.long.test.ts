@@ -58,7 +58,7 @@ describe.skipIf(!hasNats)(`a full store of NATS${skipped}`, { timeout: 400_000 }
   const limits = LIMITS.filter(({ settings }) => isNatsFrom(10) || !("accounts" in settings));
 
   it.each(limits)("at $name stops only what needs the log", async ({ settings, limit }) => {
-    const site = await TestSite.start(settings);
+    const site = await TestSite.clustered(settings);
     if (!("accounts" in settings)) await limit(site.nats, 1e6);
     // A worker saves a snapshot when it stops.
     await (await site.worker("w")).stop();

@@ -45,7 +45,7 @@ async function streamsOf({ addresses }: NatsCluster) {
 
 describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 300_000 }, () => {
   it("a site that was off starts with the data of its workers", async () => {
-    const site = await TestSite.start();
+    const site = await TestSite.clustered();
     await (await site.worker("w1", "1/2")).stop();
     const [one, two] = [await site.worker("w1", "1/2"), await site.worker("w2", "2/2")];
     await write(one, "kept");
@@ -68,7 +68,7 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 3
     await write(one, "new");
     await site.trim();
     const refused = await startMember("w2", await site.options("w2"));
-    expect(await refused.closed).toMatchObject({ error: { code: "VC_SERVER_SITE" } });
+    expect(await site.closed(refused)).toMatchObject({ error: { code: "VC_SERVER_SITE" } });
     await one.stop();
     // As if it had been killed before it could save one.
     await (await streamsOf(site.nats)).purge("OBJ_vc-parts");
@@ -114,7 +114,7 @@ describe.skipIf(!hasNats)(`after a log has lost entries${skipped}`, { timeout: 3
       ["the folder of a start that failed", true],
     ])("continues from the snapshot, with %s", async (_, hasFailed) => {
       const site = await afterLoss("1/1");
-      if (hasFailed) await (await startMember("w1", await site.options("w1"))).closed;
+      if (hasFailed) await site.closed(await startMember("w1", await site.options("w1")));
       const skipping = await site.worker("w1", undefined, skip);
       await shows(skipping, "saved");
       await shows(await site.worker("w2"), "saved");

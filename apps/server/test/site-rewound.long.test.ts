@@ -50,9 +50,9 @@ async function endOf({ addresses }: NatsCluster): Promise<number> {
 
 describe.skipIf(!hasNats)(`a rewound log${skipped}`, { timeout: 400_000 }, () => {
   it("stops running workers, and every later start, however far it has grown again", async () => {
-    const site = await TestSite.start();
+    const site = await TestSite.clustered();
     const start = async (name: string, parts?: string) =>
-      (await startMember(name, await site.options(name, parts))).closed;
+      site.closed(await startMember(name, await site.options(name, parts)));
     const [all, half] = [await site.worker("all"), await site.worker("half", "1/2")];
     await write(all, low, "kept");
     await copyFolders(site.nats, "", ".copy");
@@ -67,7 +67,7 @@ describe.skipIf(!hasNats)(`a rewound log${skipped}`, { timeout: 400_000 }, () =>
     await copyFolders(site.nats, ".copy", "");
     const short = await endOf(site.nats);
     expect(short).toBeLessThan(had);
-    expect(await all.closed).toMatchObject(REWOUND);
+    expect(await site.closed(all)).toMatchObject(REWOUND);
     expect(await start("all")).toMatchObject(REWOUND);
     expect(await endOf(site.nats), "nothing was appended").toBe(short);
 

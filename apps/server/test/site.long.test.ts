@@ -30,7 +30,7 @@ describe.skipIf(!hasNats)(`workers of a site${skipped}`, () => {
   });
 
   it("two workers with half of the parts each accept any client", async () => {
-    const site = await TestSite.start();
+    const site = await TestSite.clustered();
     const workers = await Promise.all([site.worker("w1", "1/2"), site.worker("w2", "2/2")]);
     const [one, two] = (await Promise.all(workers.map(clientOf))) as [TestClient, TestClient];
     for (const [at, key] of keys.entries()) {
@@ -138,7 +138,7 @@ describe.skipIf(!hasNats)(`workers of a site${skipped}`, () => {
   });
 
   it("goes on when a worker is killed and another takes its parts", async () => {
-    const site = await TestSite.start();
+    const site = await TestSite.clustered();
     const client = await clientOf(await site.worker("w1", "1/2"));
     const killed = await site.process("w2", "2/2");
     expect(await client.update(far, "before")).toMatchObject({ type: "writeReply", server: "w2" });
@@ -151,7 +151,7 @@ describe.skipIf(!hasNats)(`workers of a site${skipped}`, () => {
   });
 
   it("answers reads without NATS, and goes on when it is back", async () => {
-    const site = await TestSite.start();
+    const site = await TestSite.clustered();
     const client = await clientOf(await site.worker("w1"));
     await client.update("color", "red");
     await site.nats.kill();

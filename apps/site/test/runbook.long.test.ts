@@ -16,7 +16,9 @@ const list = /^VC_SERVERS=.*$/m.exec(readGuide("operating.md"))?.[0] ?? "";
 const protecting = runbooksOf(readGuide("protecting.md"));
 const deploy = runbooksOf(readFileSync(join(root, "deploy/README.md"), "utf8")).get("systemd");
 
-describe.skipIf(process.platform !== "linux").each(["protected", "unprotected"])(
+const KINDS = process.env["FULL"] === undefined ? ["protected"] : ["protected", "unprotected"];
+
+describe.skipIf(process.platform !== "linux").each(KINDS)(
   "the runbooks on a cluster that is %s",
   (kind) => {
     const machines = new Machines(`${list}\n`);

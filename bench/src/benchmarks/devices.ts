@@ -41,7 +41,8 @@ export const devices: Benchmark = {
     const count = settings.devices ?? sizes.idle;
     const users = endUsers(workspace.directory, PERMISSIONS);
     const start = (): Promise<App> => App.start(workspace, users, count + 2 * sizes.audience + 100);
-    const [empty, crowded] = [await start(), await start()];
+    const empty = await start();
+    const crowded = await start();
     const crowd = new Crowd(crowded.url);
     try {
       progress(`connecting ${figure(count)} devices`);

@@ -71,7 +71,8 @@ function rowsOf([large = [], small = [], dexie = []]: readonly Figures[][]): Cel
   const of = (rounds: readonly Figures[], name: keyof Figures): Rounds =>
     rounds.map((figures) => figures[name]);
   const compared = (title: string, name: keyof Figures, other: string, rounds: Figures[]) => {
-    const [ours, theirs] = [of(large, name), of(rounds, name)];
+    const ours = of(large, name);
+    const theirs = of(rounds, name);
     return [title, medianOf(ours), other, medianOf(theirs), ratio(ours, theirs)];
   };
   const alone = (title: string, cell: Cell) => [title, cell, undefined, undefined, undefined];

@@ -30,7 +30,8 @@ export const spaces: Benchmark = {
     });
     const many = run.settings.quick ? KEYS_AT_ONCE : MANY;
     const start = (count: number) => serve(run, accessFile, count, tokenOf("app", "ann"));
-    const [small, large] = [await start(FEW), await start(many)];
+    const small = await start(FEW);
+    const large = await start(many);
     const bob = (issuer: string): string => tokenOf(issuer, "bob");
     const caseOf = (
       title: string,

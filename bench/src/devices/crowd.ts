@@ -5,16 +5,18 @@
  */
 import { randomUUID } from "node:crypto";
 import { CausalContext, VersionVector } from "@vclock/clock";
-import { type ChangesReply, FrameDecoder, REPLY_FRAME_BYTES_MAX, ValueTag } from "@vclock/protocol";
 import {
-  decodeDeviceGreeting,
-  decodeDeviceReply,
-  type DeviceChangesRequest,
-  encodeDeviceOpening,
-  encodeDeviceRequest,
-  isComplete,
-  WEBSOCKET_PATH,
-} from "@vclock/protocol/internal";
+  type ChangesReply,
+  type ChangesRequest,
+  decodeClientReply,
+  decodeHelloReply,
+  encodeClientRequest,
+  FrameDecoder,
+  REPLY_FRAME_BYTES_MAX,
+  ValueTag,
+} from "@vclock/protocol";
+import { isComplete, LISTING_CREDENTIALS_VERSION, WEBSOCKET_PATH } from "@vclock/protocol/internal";
+import { openingFrames } from "@vclock/sdk/internal";
 import { WebSocket } from "ws";
 
 /** How long an idle device lets the server wait for a change. */
@@ -23,7 +25,7 @@ const BACKOFF_MS = { first: 100, max: 10_000 };
 const TIMEOUT_MS = 10_000;
 const CONNECT_TIMEOUT_MS = 8_000;
 
-type Asked = Partial<DeviceChangesRequest>;
+type Asked = Partial<ChangesRequest>;
 /** Yields requests, and gets their replies. */
 type Steps<Result> = Generator<Asked, Result, ChangesReply>;
 
@@ -58,7 +60,7 @@ export class Crowd {
 class Device {
   readonly #crowd: Crowd;
   readonly #opening: Uint8Array;
-  readonly #common: Pick<DeviceChangesRequest, "prefix" | "device">;
+  readonly #common: { prefix: string; device: NonNullable<ChangesRequest["device"]> };
   #clock = VersionVector.empty;
   /** The boot id of the server that the copy was compared with. */
   #run: string | undefined;
@@ -73,7 +75,8 @@ class Device {
 
   constructor(crowd: Crowd, token: string, prefix: string) {
     this.#crowd = crowd;
-    this.#opening = Buffer.concat(encodeDeviceOpening("vclock", "vclock-bench", token));
+    const client = { cluster: "vclock", agent: "vclock-bench", token };
+    this.#opening = Buffer.concat(openingFrames(LISTING_CREDENTIALS_VERSION, client));
     this.#common = { prefix, device: { writer: randomUUID().slice(-20), prefixes: [] } };
     this.#connect();
   }
@@ -83,7 +86,7 @@ class Device {
     const id = ++this.#lastId;
     const context = CausalContext.of(this.#clock);
     const writer = { number: id, isRepeat: false, handled: context, agesMs: [0] };
-    const push = encodeDeviceRequest({
+    const push = encodeClientRequest({
       type: "update",
       id,
       key,
@@ -130,15 +133,15 @@ class Device {
     const timer = setTimeout(() => socket.terminate(), CONNECT_TIMEOUT_MS).unref();
     let steps: Steps<never> | undefined;
     const take = (body: Uint8Array): void => {
-      const message = steps ? decodeDeviceReply(body) : decodeDeviceGreeting(body);
-      if (message?.type === "hello") {
+      const message = steps ? decodeClientReply(body) : decodeHelloReply(body);
+      if (message.type === "hello") {
         clearTimeout(timer);
         steps = this.#sync(message.run);
         socket.send(this.#frameOf(steps.next().value));
-      } else if (steps && message?.type === "changesReply") {
+      } else if (steps && message.type === "changesReply") {
         this.#failures = 0;
         socket.send(this.#frameOf(steps.next(message).value));
-      } else if (message?.type === "writeReply") this.#confirmEdit();
+      } else if (message.type === "writeReply") this.#confirmEdit();
       else socket.terminate();
     };
     socket.on("open", () => socket.send(this.#opening));
@@ -166,7 +169,7 @@ class Device {
   }
 
   #frameOf({ since, waitMs = 0, wantsReceipts, wantsDigest }: Asked): Uint8Array {
-    return encodeDeviceRequest({
+    return encodeClientRequest({
       type: "changes",
       id: ++this.#lastId,
       ...this.#common,

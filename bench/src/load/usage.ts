@@ -58,7 +58,9 @@ export interface Cost {
 
 /** Begins to count; the function it returns ends it. */
 export function countCost(servers: readonly number[]): () => Cost {
-  const [startMs, startCpuMs, startStolenMs] = [performance.now(), machineCpuMs(), stolenMs()];
+  const startMs = performance.now();
+  const startCpuMs = machineCpuMs();
+  const startStolenMs = stolenMs();
   const startClient = process.cpuUsage();
   const starts = servers.map((pid) => usageOf([pid]));
   return () => {
@@ -67,7 +69,8 @@ export function countCost(servers: readonly number[]): () => Cost {
     const clientCpuMs = (user + system) / 1_000;
     const end = servers.length === 0 ? undefined : usageOf(servers);
     const eachCpuMs = servers.map((pid, at) => {
-      const [from, to] = [starts[at], usageOf([pid])];
+      const from = starts[at];
+      const to = usageOf([pid]);
       return from && to && to.cpuMs - from.cpuMs;
     });
     const serversCpuMs = end && eachCpuMs.reduce<number>((sum, ms = 0) => sum + ms, 0);

@@ -48,7 +48,8 @@ export const etcd: System = {
       async (index) =>
         grpcClient(address(index), serializable);
     const gateway: Connect = async (index) => new GatewayClient(address(index));
-    const [update, read] = ["vclock update, quorum", "vclock read, quorum"];
+    const update = "vclock update, quorum";
+    const read = "vclock read, quorum";
     return {
       versions: `etcd ${programVersion("etcd")} with etcd3 ${packageVersion("etcd3")} and undici ${packageVersion("undici")}`,
       processes,

@@ -51,7 +51,8 @@ export interface NatsServers {
 export async function startNats(workspace: Workspace): Promise<NatsServers> {
   const version = programVersion("nats-server") ?? "";
   const addresses = (await freePorts(2 * SERVERS)).map((port) => `${LOOPBACK}:${port}`);
-  const [servers, routes] = [addresses.slice(SERVERS), addresses.slice(0, SERVERS)];
+  const servers = addresses.slice(SERVERS);
+  const routes = addresses.slice(0, SERVERS);
   const start = async (listen: string, at: number): Promise<ServerProcess> => {
     const name = `nats-${at + 1}`;
     const file = join(workspace.directory, `${name}.conf`);

@@ -164,7 +164,8 @@ export function connectTo(
     const agent = "vclock-bench";
     const client = await connect({ servers, timeoutMs: TIMEOUT_MS, agent });
     if (connectsToAll) await client.statusAll();
-    const [read, update] = [{ consistency: reads }, { consistency: updates }];
+    const read = { consistency: reads };
+    const update = { consistency: updates };
     return {
       read: async (key) => {
         const result = await client.read(key, read);

@@ -23,7 +23,7 @@ export type Happening = "arrived" | "shown";
 
 export class Chat {
   readonly name: string;
-  readonly #tell: (happening: Happening, line: Line) => void;
+  readonly #notify: (happening: Happening, line: Line) => void;
   readonly #buffer: CausalBuffer<Line>;
   /**
    * All messages, for participants who missed them. To continue after a restart, store this and the
@@ -33,9 +33,9 @@ export class Chat {
   readonly #connections = new Set<Socket>();
   readonly #server: Server;
 
-  constructor(name: string, tell: (happening: Happening, line: Line) => void) {
+  constructor(name: string, notify: (happening: Happening, line: Line) => void) {
     this.name = name;
-    this.#tell = tell;
+    this.#notify = notify;
     // A new id for each start, because this program forgets its messages when it ends.
     this.#buffer = new CausalBuffer(`${name}#${randomUUID()}`);
     this.#server = createServer((socket) => this.#attach(socket));
@@ -58,7 +58,7 @@ export class Chat {
     const line = { from: this.name, text };
     const message = this.#buffer.send(line); // with a stamp of everything that was shown here
     this.#log.set(formatDot(message.dot), message);
-    this.#tell("shown", line);
+    this.#notify("shown", line);
     for (const connection of this.#connections) send(connection, { message });
   }
 
@@ -95,11 +95,11 @@ export class Chat {
     const arrived = CausalMessage.fromJSON(message, lineOf);
     if (this.#log.has(formatDot(arrived.dot))) return;
     this.#log.set(formatDot(arrived.dot), arrived);
-    this.#tell("arrived", arrived.payload);
+    this.#notify("arrived", arrived.payload);
 
     // No line if this message must wait, and several if others were waiting for it.
     const lines = this.#buffer.receive(arrived);
-    for (const line of lines) this.#tell("shown", line);
+    for (const line of lines) this.#notify("shown", line);
     // The sender has the missing messages, because it had seen them.
     if (lines.length === 0) send(connection, { have: this.#buffer.clock });
   }

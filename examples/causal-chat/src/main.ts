@@ -17,7 +17,8 @@ const shown = async (name: string, count: number): Promise<void> => {
   while ((lines.get(name) ?? 0) < count) await setImmediate();
 };
 
-const [adaPort, bobPort] = [await ada.listen(), await bob.listen()];
+const adaPort = await ada.listen();
+const bobPort = await bob.listen();
 bob.dial(adaPort);
 cy.dial(bobPort);
 

@@ -24,15 +24,17 @@ for (const [store, text] of Object.entries(histories)) {
   const parsed = parseHistory(text);
   assert(parsed.model === "multi-value"); // the header says so; the checker also takes histories of transactions
   console.log(`${store}, seed ${SEED}:`);
-  for (const line of tell(checkHistory(parsed.history))) console.log(`  ${line}`.trimEnd());
+  for (const line of describe(checkHistory(parsed.history))) console.log(`  ${line}`.trimEnd());
   if (folder === undefined) continue;
   await mkdir(folder, { recursive: true });
   await writeFile(join(folder, `${store}.jsonl`), text);
 }
 
-function tell({ operations, rules, findings }: Verdict): string[] {
+function describe({ operations, rules, findings }: Verdict): string[] {
   const having = (wanted: CheckedRule["result"]) => rules.filter(({ result }) => result === wanted);
-  const [holds, violated, skipped] = [having("holds"), having("violated"), having("skipped")];
+  const holds = having("holds");
+  const violated = having("violated");
+  const skipped = having("skipped");
   const lines = [
     `${operations} operations; ${holds.length} rules hold, ${violated.length} violated, ${skipped.length} lack data`,
     ...violated.map(({ rule, note }) => `✖ ${rule}: ${note}`),

@@ -36,7 +36,8 @@ export class Siblings implements StoreNode<Siblings> {
 
   pull(from: Siblings): void {
     for (const key of new Set([...this.#versions.keys(), ...from.#versions.keys()])) {
-      const [mine, theirs] = [this.read(key), from.read(key)];
+      const mine = this.read(key);
+      const theirs = from.read(key);
       // If a node has received a version but does not hold it, that version was replaced there.
       const kept = mine.versions.filter(
         (version) => has(theirs.versions, version) || !theirs.clock.covers(version.dot),

@@ -64,7 +64,7 @@ async function start() {
   const link = await TcpLink.open({ host: LOOPBACK, port: serverPort });
   onTestFinished(() => link.close());
   link.limit(400_000 / 8);
-  link.cutEvery(10_000);
+  link.disconnectEvery(10_000);
   vi.stubEnv("VITE_SERVER", `ws://${link.address}`);
   vi.stubEnv("NODE_ENV", "production");
   const site = await serveSite({ host: LOOPBACK, port, origin, serverPort, folder });

@@ -55,18 +55,21 @@ function storedBy(page: Page): Promise<string> {
   return page.evaluate(async () => {
     const result = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve) => request.addEventListener("success", () => resolve(request.result)));
+    // Negative keys hold the reserve, whose random bytes can spell any short word.
+    const data = IDBKeyRange.lowerBound(0);
     const found: unknown[] = Object.values(localStorage);
     for (const { name = "" } of await indexedDB.databases()) {
       const database = await result(indexedDB.open(name));
       for (const each of database.objectStoreNames) {
         const store = database.transaction(each).objectStore(each);
-        found.push(await Promise.all([result(store.getAllKeys()), result(store.getAll())]));
+        found.push(await Promise.all([result(store.getAllKeys()), result(store.getAll(data))]));
       }
       database.close();
     }
     return JSON.stringify(found, (_, value) => {
       if (value instanceof Blob) return "a Blob";
-      return value instanceof Uint8Array ? new TextDecoder().decode(value) : value;
+      const isBytes = value instanceof Uint8Array || value instanceof ArrayBuffer;
+      return isBytes ? new TextDecoder().decode(value) : value;
     });
   });
 }
@@ -234,7 +237,9 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     await add(page, "Pending");
     await button(page, "Sign out").click();
     await button(page, "Stay signed in").click();
-    expect(await storedBy(page)).toMatch("Secrets");
+    const stored = await storedBy(page);
+    expect(stored).toMatch("Secrets");
+    expect(stored).toMatch("PNG");
 
     await button(page, "Sign out").click();
     await button(page, "Sign out and lose them").click();

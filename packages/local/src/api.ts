@@ -35,8 +35,12 @@ export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> 
   /**
    * The user's token. A function is called for each new connection, before a JWT expires, after a
    * denial, and from time to time while it returns no token.
+   *
+   * The function returns a {@link Token} or a promise of one, which `openLocal` checks. Here its
+   * result is `any`, so that code compiles whether or not it expects `null`.
    */
-  readonly token?: string | (() => Token | Promise<Token>) | undefined;
+  // oxlint-disable-next-line typescript/no-explicit-any -- explained above
+  readonly token?: string | (() => any) | undefined;
   /** How long a server may be silent while it owes a reply; default 10,000 ms. */
   readonly timeoutMs?: number | undefined;
   /** What to do with the user's versions that the servers have lost; default `"keep"`. */
@@ -99,6 +103,12 @@ export interface LostVersion {
   readonly isOwn: boolean;
 }
 
+/** A change that waits for the servers. Reads show it. */
+export interface PendingChange extends Omit<RejectedChange, "error"> {
+  /** Has the detail `quota` if the change, with its atomic group, waits for room. */
+  readonly error: Failure | undefined;
+}
+
 /** A change that the servers will not accept. Reads do not show it. */
 export interface RejectedChange {
   readonly id: number;
@@ -119,6 +129,10 @@ export interface RejectedChange {
  * - `storage-full`: the device has no room. The change that failed has also rejected its promise.
  * - `evicted`: the storage was cleared while the copy was open. The copy has stored its changes
  *   again.
+ * - `damaged`: parts of the storage were damaged, and are dropped. The copy downloads them again,
+ *   but cannot bring back a pending change that was among them.
+ * - `outdated`: a later release has taken over the storage. Edits and `synced` reject until the app
+ *   is reloaded. This event and `damaged` also reach the listeners that are added after them.
  * - `reset`: the servers lost updates that this device had seen, as when a backup is restored. The
  *   copy now shows what they have, and the field `lost` counts the versions added to `lost()`.
  * - `revoked`: the user may no longer read a prefix. Its data is removed, and its pending changes
@@ -130,6 +144,11 @@ export type LocalEvent =
   | { readonly type: "rejected"; readonly change: RejectedChange }
   | { readonly type: "signed-out" | "storage-full"; readonly error: Failure }
   | { readonly type: "reset"; readonly lost: number }
+  // A copy always sends `lost`, but code that builds an event may leave it out. With an optional
+  // field in place of this signature, listeners would get `number | undefined`.
+  | { readonly type: "reset"; readonly [field: `lost${string}`]: number }
+  | { readonly type: "damaged"; readonly mayHaveLostChanges: boolean }
+  | { readonly type: "outdated"; readonly error: Failure }
   | { readonly type: "revoked"; readonly prefix: string }
   | { readonly type: "evicted" | "destroyed" };
 
@@ -196,6 +215,8 @@ export interface Local {
   ): () => void;
   /** @returns removes the listener */
   onEvent(listener: (event: LocalEvent) => void): () => void;
+  /** The changes that wait for the servers, oldest first. */
+  pending(): Promise<readonly PendingChange[]>;
   /** The changes that the servers have rejected, oldest first. To try one again, make it again. */
   rejected(): Promise<readonly RejectedChange[]>;
   /**
@@ -209,7 +230,12 @@ export interface Local {
    * @returns how many
    */
   resend(): Promise<number>;
-  /** Forgets a rejected change, or a lost version. */
+  /**
+   * Forgets a rejected change, a lost version, or a pending change with its atomic group. Pending
+   * changes that build on that group are rejected. If it is in flight, this waits for the reply.
+   *
+   * @throws {BadRequestError} with the detail `maybe-applied`, if a server may have applied it
+   */
   discard(id: number): Promise<void>;
   /**
    * Copies one more prefix, in all tabs and after a reload too. It resolves without waiting for a

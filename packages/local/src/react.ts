@@ -135,11 +135,11 @@ export function useRecords<T, Input>(
   dependencies: DependencyList = [],
 ): readonly StoredRecord<T>[] | undefined {
   // A component may make its collection anew in each render.
-  const keys = (collection as Records | undefined)?.table.keys;
+  const store = (collection as Records | undefined)?.table.store;
   const prefix = collection?.prefix;
   const { id, after, limit, reverse, where } = query;
   const [shown, show] = useState<{
-    keys: unknown;
+    store: unknown;
     prefix: unknown;
     id: unknown;
     records: readonly StoredRecord<T>[];
@@ -148,13 +148,13 @@ export function useRecords<T, Input>(
     const listener = (records: readonly StoredRecord<T>[], isComplete: boolean): void =>
       show((before) => {
         // A list that shrinks while it is read again would lose its scroll position.
-        const isSame = before?.keys === keys && before?.prefix === prefix;
+        const isSame = before?.store === store && before?.prefix === prefix;
         const count = isSame ? (before?.records.length ?? 0) : 0;
-        return isComplete || records.length > count ? { keys, prefix, id, records } : before;
+        return isComplete || records.length > count ? { store, prefix, id, records } : before;
       });
     return collection?.subscribe(listener, query);
-  }, [keys, prefix, id, after, limit, reverse, where === undefined, ...dependencies]);
-  const isCurrent = shown?.keys === keys && shown?.prefix === prefix && shown?.id === id;
+  }, [store, prefix, id, after, limit, reverse, where === undefined, ...dependencies]);
+  const isCurrent = shown?.store === store && shown?.prefix === prefix && shown?.id === id;
   return isCurrent ? shown?.records : undefined;
 }
 

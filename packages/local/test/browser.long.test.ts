@@ -94,14 +94,35 @@ async function startIssuer() {
 }
 
 for (const { name, isInstalled, newProfile } of BROWSERS)
-  describe.runIf(isInstalled)(`in ${name}`, { timeout: 240_000 }, () => inAnyBrowser(newProfile));
+  describe.runIf(isInstalled)(`in ${name}`, { timeout: 240_000 }, () =>
+    inAnyBrowser(newProfile, name.startsWith("Chromium") || process.env["FULL"] !== undefined),
+  );
 
-function inAnyBrowser(newProfile: () => Promise<Profile>): void {
+/** @param isAll otherwise, only the storage, a reload and the change of the syncing tab */
+function inAnyBrowser(newProfile: () => Promise<Profile>, isAll: boolean): void {
   it("IndexedDB conforms", async () => {
     const tab = await (await startOne(await newProfile())).tab();
     const check = 'await checkStorage(() => indexedDbStorage("empty", () => {})); return "ok";';
     expect(await tab.run(check)).toBe("ok");
   });
+
+  it("an outbox outlasts a reload, and another tab sends it when the first one closes", async () => {
+    const world = await startOne(await newProfile());
+    world.network("reset");
+    const first = await world.tab();
+    await first.run('await local.update("a/1", "é".repeat(300000));');
+    await first.reload();
+    const second = await world.tab();
+    await first.run('await local.counter("a/n").add(1);');
+    await second.until("local.status.pending", 2);
+    await first.page.close();
+    world.network("pass");
+    await second.until("local.status.pending", 0);
+    const client = await world.client();
+    expect([await client.get("a/1"), await client.get("a/n")]).toEqual(["é".repeat(300_000), 1]);
+  });
+
+  if (!isAll) return;
 
   it("two profiles edit offline and reconnect, and a third fails over when its server is killed in mid-sync", async () => {
     const [folder, options] = [await temporaryFolder(), await optionsOf(3)];
@@ -229,22 +250,6 @@ function inAnyBrowser(newProfile: () => Promise<Profile>): void {
     await tab.run('await local.delete("a/2");');
     await shows("absent|||false|1");
     expect(await tab.run("return mixed;")).toEqual([]);
-  });
-
-  it("an outbox outlasts a reload, and another tab sends it when the first one closes", async () => {
-    const world = await startOne(await newProfile());
-    world.network("reset");
-    const first = await world.tab();
-    await first.run('await local.update("a/1", "é".repeat(300000));');
-    await first.reload();
-    const second = await world.tab();
-    await first.run('await local.counter("a/n").add(1);');
-    await second.until("local.status.pending", 2);
-    await first.page.close();
-    world.network("pass");
-    await second.until("local.status.pending", 0);
-    const client = await world.client();
-    expect([await client.get("a/1"), await client.get("a/n")]).toEqual(["é".repeat(300_000), 1]);
   });
 
   it("syncs without what Safari 15.4 and plain http lack", async () => {

@@ -1,5 +1,6 @@
 /** A storage on disk whose file is truncated, or whose disk is full. */
 import { execFile, spawnSync } from "node:child_process";
+import { truncateSync } from "node:fs";
 import { cp, readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -62,7 +63,8 @@ it.each(["arm", "ia32"])("a file of %s is not called damaged", async (value) => 
 
 it("a file that is truncated while it is open fails the next change", async () => {
   const { local, file } = await filled();
-  await truncate(file, 10_000);
+  // Not on another thread: the copy may be writing, and a cut in mid-transaction causes SIGBUS.
+  truncateSync(file, 10_000);
   await expect(local.update("a/1", 1)).rejects.toMatchObject(DAMAGED);
 });
 

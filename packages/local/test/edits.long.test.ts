@@ -1,6 +1,6 @@
 /** How often an edit waits for a disk on its way to another device. @see SPEC.md D-3, D-8 */
 import { expect, it, vi } from "vitest";
-import { internals } from "../src/internals.js";
+import { engineOf } from "./support/engine.js";
 import { memoryStorage, type OwnEntry } from "../src/storage/storage.js";
 import { eventually, open, startWorld, valuesOf } from "./support/world.js";
 
@@ -96,7 +96,7 @@ it("a push that cannot be stored is not sent, because another tab may still add 
   try {
     disk.limits.writes = 0;
     await other.counter("a/n").add(1);
-    void internals.get(local)?.engine.database.refresh();
+    void engineOf(local).database.refresh();
     await failWrites(3);
     await other.counter("a/n").add(1);
   } finally {

@@ -3,11 +3,12 @@ import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { signJwt } from "@vclock/toolkit/jwt";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { type FileRef, type Files, type FileState, openFiles } from "../src/files.js";
 import { type LocalOptions, memoryStorage } from "../src/index.js";
 import { diskStorage } from "../src/node.js";
 import { LOOPBACK } from "@vclock/toolkit/ports";
+import { type Filter, TcpLink } from "@vclock/toolkit/tcp-link";
 import { SETUPS } from "./support/servers.js";
 import {
   accessFileOf,
@@ -71,6 +72,17 @@ async function halfUpload({ files, link }: Awaited<ReturnType<typeof deviceOf>>,
   stop();
   link.limit(Infinity);
   return file;
+}
+
+/** Delays all that it carries. */
+function late(ms: number, emit: (bytes: Uint8Array) => void): Filter {
+  const timers: NodeJS.Timeout[] = [];
+  return {
+    isFull: false,
+    push: (chunk) => void timers.push(setTimeout(emit, ms, chunk)),
+    flush: () => {},
+    close: () => timers.forEach(clearTimeout),
+  };
 }
 
 /** A server whose end users can make spaces. */
@@ -172,18 +184,31 @@ describe("files", { timeout: 120_000 }, () => {
     const blob = blobOf(CHUNK + 10);
     for (const { link } of [ann, bob]) {
       link.limit(CHUNK / 2);
-      link.cutEvery(700);
+      link.disconnectEvery(700);
     }
     const file = await ann.files.save(FILES, blob);
     await ann.files.synced();
     await untilReady(bob.files, file);
 
-    ann.link.cutEvery(undefined);
+    ann.link.disconnectEvery(undefined);
     await ann.files.save(FILES, blobOf(60 * CHUNK));
     await eventually(() => expect(ann.files.pending[0]?.sentBytes).toBeGreaterThan(0));
     await ann.local.update("a/title", "passes");
     await ann.local.synced();
     expect(ann.files.pending).toHaveLength(1);
+  });
+
+  it("arrive although each reply takes longer than the timeout", { timeout: 60_000 }, async () => {
+    const world = await startWorld();
+    const link = await TcpLink.open({ host: LOOPBACK, port: world.port }, (emit) => ({
+      toServer: undefined,
+      toClient: late(2_300, emit.toClient),
+    }));
+    onTestFinished(() => link.close());
+    const files = openFiles(await open({ servers: [link.address], timeoutMs: 1_000 }));
+    await files.save(FILES, blobOf(10));
+    await files.synced();
+    expect(await storedAt(world)).toEqual(["0", "index"]);
   });
 
   it("are deleted offline, when half uploaded, and by another device meanwhile", async () => {
@@ -284,7 +309,7 @@ describe("files", { timeout: 120_000 }, () => {
     const { files } = await deviceOf(world, { token: "ann" });
     const blob = blobOf(2 * CHUNK);
     const [first, second] = [await files.save(FILES, blob), await files.save(FILES, blob)];
-    const waits = { file: second, sentBytes: CHUNK, error: { detail: "quota" }, isFailed: false };
+    const waits = { file: second, sentBytes: 0, error: { detail: "quota" }, isFailed: false };
     await eventually(() => expect(files.pending).toMatchObject([waits]));
     await files.delete(first);
     await files.synced();

@@ -2,7 +2,8 @@
 import { expect, it, vi } from "vitest";
 import { z } from "zod";
 import { type DeviceStorage, memoryStorage } from "../src/index.js";
-import { internals } from "../src/internals.js";
+import { engineOf } from "./support/engine.js";
+import { foundationOf } from "../src/foundation/index.js";
 import { collection } from "../src/records.js";
 import { fill } from "./support/device.js";
 import { all, eventually, open, startWorld } from "./support/world.js";
@@ -23,7 +24,7 @@ it("opening writes nothing, and a read decodes only the pages of its keys", asyn
   const storage = await synced();
   const append = vi.fn(storage.append);
   const local = await open({ storage: { ...storage, append } });
-  const { rows } = internals.get(local)!.engine.state;
+  const { rows } = engineOf(local).state;
   expect([rows.recent(), append.mock.calls]).toEqual([[], []]);
   const reads = rows.pages.map(([, page]) => vi.spyOn(page, "pairs", "get"));
   expect(reads.length).toBeGreaterThan(100);
@@ -52,7 +53,7 @@ it("another tab is told all keys of a first sync, and only the edited one after 
   const other = await open({ storage });
   const counts: number[] = [];
   other.subscribe("a/", ({ length }) => counts.push(length));
-  const refresh = () => internals.get(other)!.engine.database.refresh();
+  const refresh = () => engineOf(other).database.refresh();
   const writer = await open({ storage: await synced(storage) });
   await refresh();
   for (let round = 0; round < 3; round++) await writer.update("a/1", `${round}`.padEnd(100_000));
@@ -93,7 +94,7 @@ it("a short list has a wide record from one moment", async () => {
   const wide = collection(local, "a/", { schema: z.record(z.string(), z.number()) });
   const names = Array.from({ length: 20 }, (_, at) => `f${at}`);
   await wide.insert({ ...Object.fromEntries(names.map((name) => [name, 0])), id: "1" });
-  const store = local as typeof local & { page(...args: unknown[]): Promise<unknown> };
+  const store = foundationOf(local);
   const page = store.page.bind(store);
   let round = 0;
   vi.spyOn(store, "page").mockImplementation(async (...args) => {

@@ -14,7 +14,7 @@ const schema = z.object({ a: z.string(), b: z.string(), c: z.string() }).partial
 type Fields = z.output<typeof schema>;
 type Shown = StoredRecord<Fields>;
 
-const { SEED, VC_RECORD_SEEDS: SEEDS = "8" } = process.env;
+const { SEED, FULL, VC_RECORD_SEEDS: SEEDS = FULL === undefined ? "2" : "8" } = process.env;
 const seeds = SEED ? [Number(SEED)] : Array.from({ length: Number(SEEDS) }, (_, at) => at + 1);
 
 /** All values that a user can see in a record, conflicts included. */

@@ -81,36 +81,36 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
   beforeAll(async () => void (app = await serveApp()), 120_000);
   afterAll(() => void app?.server.close());
 
-  it.each([
-    [600_000, 2_000],
-    [8_000_000, 100_000],
-  ])("a device with %i bytes fills up, deletes, sends it all and recovers", async (quota, size) => {
-    const { startBrowser, client, link } = await startDevice(quota);
-    const tab = await startBrowser();
-    const write = (key: string, bytes: number): string =>
-      `await local.update(${key}, ${noise(bytes)}).then(() => "stored", ({ code }) => code)`;
-    const count = (await tab.run(`let count = 0;
+  it.each([[600_000, 2_000], ...(process.env["FULL"] === undefined ? [] : [[8_000_000, 100_000]])])(
+    "a device with %i bytes fills up, deletes, sends it all and recovers",
+    async (quota, size) => {
+      const { startBrowser, client, link } = await startDevice(quota);
+      const tab = await startBrowser();
+      const write = (key: string, bytes: number): string =>
+        `await local.update(${key}, ${noise(bytes)}).then(() => "stored", ({ code }) => code)`;
+      const count = (await tab.run(`let count = 0;
       while (${write('"a/" + count', size)} === "stored") count++;
       while (${write('"a/" + count', 500)} === "stored") count++;
       return count;`)) as number;
-    expect(count).toBeGreaterThan(20);
-    expect(await tab.run(`return ${write('"a/more"', size)};`)).toBe("VC_STORE_FULL");
-    await tab.run('for (const key of ["a/0", "a/1", "a/2"]) await local.delete(key);');
-    await tab.reload();
-    expect(await tab.run(`return ${KEYS}.length;`)).toBe(count - 3);
+      expect(count).toBeGreaterThan(20);
+      expect(await tab.run(`return ${write('"a/more"', size)};`)).toBe("VC_STORE_FULL");
+      await tab.run('for (const key of ["a/0", "a/1", "a/2"]) await local.delete(key);');
+      await tab.reload();
+      expect(await tab.run(`return ${KEYS}.length;`)).toBe(count - 3);
 
-    link.set("pass");
-    await tab.sync();
-    expect(await all(client.entries("a/"))).toHaveLength(count - 3);
-    await tab.run(`await Promise.all(${KEYS}.slice(10).map((key) => local.delete(key)));`);
-    await tab.sync();
-    await tab.until(write('"a/more"', size), "stored");
-    await tab.sync();
-    expect(await all(client.entries("a/"))).toHaveLength(11);
-    link.set("reset");
-    await tab.reload();
-    expect(await tab.run(`return [${KEYS}.length, local.status.pending];`)).toEqual([11, 0]);
-  });
+      link.set("pass");
+      await tab.sync();
+      expect(await all(client.entries("a/"))).toHaveLength(count - 3);
+      await tab.run(`await Promise.all(${KEYS}.slice(10).map((key) => local.delete(key)));`);
+      await tab.sync();
+      await tab.until(write('"a/more"', size), "stored");
+      await tab.sync();
+      expect(await all(client.entries("a/"))).toHaveLength(11);
+      link.set("reset");
+      await tab.reload();
+      expect(await tab.run(`return [${KEYS}.length, local.status.pending];`)).toEqual([11, 0]);
+    },
+  );
 
   it("large changes outlast the loss of all blob files", async () => {
     const { startBrowser, loseBlobFiles } = await startDevice();

@@ -1,7 +1,7 @@
 /** The database over a storage with a quota. */
 import { expect, it } from "vitest";
 import { edit } from "../src/device/outbox/edit.js";
-import type { Copied, Draft } from "../src/device/state.js";
+import type { StoredVersion, Draft } from "../src/device/state.js";
 import { Database } from "../src/storage/database.js";
 import {
   type DeviceStorage,
@@ -45,7 +45,9 @@ const update = (key: string, bytes?: number) => (draft: Draft) =>
 
 /** Turns the changes of some keys into versions, as a sync does. */
 const confirm = (keys: readonly string[], bytes: number) => (draft: Draft) => {
-  const versions = [{ dot: { node: "s1", counter: 1 }, value: value(bytes) } as unknown as Copied];
+  const versions = [
+    { dot: { node: "s1", counter: 1 }, value: value(bytes) } as unknown as StoredVersion,
+  ];
   for (const key of keys) draft.setRow(key, { changes: [], versions });
   draft.setMeta({ copied: ["a/"] });
 };
@@ -121,10 +123,10 @@ it.each(["this", "another"])("a delete in %s tab drops the steps in memory", asy
 it("a crash during a rewrite loses no change, and leaves no cut that lacks versions", async () => {
   const outcomes = new Set<string>();
   for (let appends = 0; appends < 12; appends++) {
-    const { tab, limits } = device(52_200);
+    const { tab, limits } = device(103_000);
     const database = await tab();
     const keys = Array.from({ length: 9 }, (_, at) => `a/${at}`);
-    await database.run(confirm(keys, 5_000), "sync");
+    await database.run(confirm(keys, 10_000), "sync");
     await database.run(update("a/pending", 10));
     limits.appends = appends;
     // Its row is larger than the spare room.

@@ -164,6 +164,37 @@ describe.skipIf(chromiumPath === undefined)(`in Chromium${skipped}`, { timeout: 
     },
   );
 
+  it.each([
+    [
+      "format",
+      `const storage = indexedDbStorage("vclock:app", () => {});
+      const bytes = Uint8Array.of(0x81, 0xa6, ...new TextEncoder().encode("format"), 5);
+      let after;
+      do after = await storage.last();
+      while (!(await storage.append({ after, position: after + 2, bytes, replaces: true })));
+      new BroadcastChannel("vclock:app#4").postMessage("stored");`,
+    ],
+    ["version of IndexedDB", 'indexedDB.open("vclock:app", 2);'],
+  ])("a later %s makes all tabs outdated, and frees the lock", async (_, convert) => {
+    const { tab, goOffline } = await (await startWorld()).device();
+    goOffline();
+    const tabs = [await tab(), await tab()] as const;
+    await tabs[0].run('await local.update("a/1", 1);');
+    await tabs[1].until(KEYS, ["a/1"]);
+    for (const { run } of tabs)
+      await run("globalThis.waiting = local.synced(); waiting.catch(() => {});");
+    await tabs[0].run(convert);
+    for (const { run, until } of tabs) {
+      await until(TYPES, ["outdated"]);
+      const details = await run(`const opening = openLocal({ name: "app", prefixes: ["a/"] });
+        const calls = [waiting, local.synced(), local.update("a/2", 2), opening];
+        return Promise.all(calls.map((call) => call.catch(({ detail }) => detail)));`);
+      expect(details).toEqual(["outdated", "outdated", "outdated", "outdated"]);
+      await until(KEYS, ["a/1"]);
+    }
+    await tabs[0].until("navigator.locks.query()", { held: [], pending: [] });
+  });
+
   it("the bundle of release 403efd15 keeps syncing, beside a device of today", async () => {
     const { client, device } = await startWorld();
     const devices = [await device(), await device()] as const;

@@ -2,51 +2,10 @@
 import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import * as Y from "yjs";
-import { type Local, type LocalOptions, memoryStorage } from "../src/index.js";
+import { memoryStorage } from "../src/index.js";
 import { syncDoc } from "../src/yjs.js";
-import {
-  accessFileOf,
-  all,
-  eventually,
-  open,
-  startWorld,
-  writeAccessFile,
-} from "./support/world.js";
-
-const NOTE = "a/note/";
-const READER = { read: ["a/"], watch: ["a/"] };
-const WRITER = { ...READER, write: ["a/"] };
-
-type World = Awaited<ReturnType<typeof startWorld>>;
-
-async function noteOf(local: Local, doc = new Y.Doc()) {
-  const provider = syncDoc(local, NOTE, doc);
-  await provider.loaded;
-  const text = doc.getText();
-  const type = (added: string): Promise<void> => {
-    text.insert(text.length, added);
-    return provider.flush();
-  };
-  return { doc, provider, type, read: () => text.toJSON() };
-}
-
-async function deviceOf(world: World, options: Partial<LocalOptions> = {}, online = true) {
-  const device = await world.device(options, { online });
-  return { ...device, ...(await noteOf(device.local)) };
-}
-
-async function keysOf(local: Local): Promise<string[]> {
-  return (await all(local.entries(NOTE))).map(({ key }) => key);
-}
-
-async function freshText(world: World, options?: Partial<LocalOptions>): Promise<string> {
-  const { local, sync } = await world.device(options);
-  await sync();
-  return (await noteOf(local)).read();
-}
-
-/** Too long to share a key with another. */
-const line = (name: string): string => `${name} ${"x".repeat(600)}\n`;
+import { deviceOf, freshText, keysOf, line, NOTE, noteOf, READER, WRITER } from "./support/text.js";
+import { accessFileOf, eventually, open, startWorld, writeAccessFile } from "./support/world.js";
 
 describe("a Yjs document", { timeout: 120_000 }, () => {
   it("keeps offline edits over a restart in few keys, and merges them with others", async () => {
@@ -101,24 +60,41 @@ describe("a Yjs document", { timeout: 120_000 }, () => {
   });
 
   it("splits long updates and snapshots, and deletes only after a snapshot has arrived", async () => {
-    // The document fits once, but not twice.
-    const accessFile = await accessFileOf({ ann: { ...WRITER, storageBytes: 1_800_000 } });
+    // The updates fit, but no snapshot beside them.
+    const accessFile = await accessFileOf({ ann: { ...WRITER, storageBytes: 4_000_000 } });
     const world = await startWorld({ accessFile });
-    const ann = await deviceOf(world, { token: "ann" }, false);
-    await ann.type(randomBytes(600_000).toString("hex"));
-    for (let at = 0; at < 130; at++) await ann.type(line(`${at}`));
-    const before = await keysOf(ann.local);
-    ann.link.set("pass");
-    await eventually(() => expect(ann.local.status.error?.detail).toBe("quota"));
-    expect(await keysOf(ann.local)).toEqual(expect.arrayContaining(before));
+    const ann = await deviceOf(world, { token: "ann" });
+    const typeOn = async (): Promise<string[]> => {
+      for (let at = 0; at < 260; at++) await ann.type(line(`${at}`));
+      await ann.sync();
+      expect((await freshText(world, { token: "ann" })) === ann.read()).toBe(true);
+      return keysOf(ann.local);
+    };
+    await ann.type(randomBytes(1_700_000).toString("hex"));
+    await ann.sync();
+    const pasted = await keysOf(ann.local);
+    ann.text.delete(0, 2_000_000);
+    const refused = await typeOn();
+    expect(refused.filter((key) => key.includes("."))).toEqual(pasted);
+    expect(refused.length).toBeLessThan(100);
+    expect(ann.events).toEqual([]);
 
     await writeAccessFile(accessFile, { ann: WRITER });
-    await eventually(async () => {
-      await ann.sync();
-      expect(await keysOf(ann.local)).not.toEqual(expect.arrayContaining(before));
-    });
+    const probe = await world.client("ann");
+    await eventually(() => probe.update("a/probe", new Uint8Array(900_000)));
+    expect((await typeOn()).filter((key) => pasted.includes(key))).toEqual([]);
+  });
+
+  it("removes the parts of a snapshot whose tab has ended", async () => {
+    const world = await startWorld();
+    const ann = await deviceOf(world);
+    const part = `${NOTE}snapshot${"0".repeat(12)}.0.5`;
+    await (await world.client()).update(part, new Uint8Array(100));
+    await ann.goOffline();
+    for (let at = 0; at < 60; at++) await ann.type(line(`${at}`));
     await ann.sync();
-    expect((await freshText(world, { token: "ann" })) === ann.read()).toBe(true);
+    expect(await keysOf(ann.local)).not.toContain(part);
+    expect(await freshText(world)).toBe(ann.read());
   });
 
   it("leaves out garbage, and never deletes it", async () => {

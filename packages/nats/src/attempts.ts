@@ -11,7 +11,7 @@ import { LogRewoundError, NatsRefusedError, NatsUnavailableError, SiteError } fr
 const WAIT_MS = 60_000;
 const RETRY_MS = 100;
 /** How long requests may fail before `onWait` is called. */
-const UNTOLD_MS = 2_000;
+const UNREPORTED_MS = 2_000;
 /**
  * Temporary JetStream errors besides status 503: too few servers are up for a new stream, or the
  * servers of a stream are down.
@@ -38,12 +38,12 @@ export type Attempts = <T>(request: () => Promise<T>) => Promise<T>;
 /** Retries read-only or idempotent requests, with one deadline for all of them. */
 export function attemptsWithin({ waitMs = WAIT_MS, onWait, signal }: Patience = {}): Attempts {
   const beganMs = performance.now();
-  let isTold = false;
+  let isReported = false;
   const failed = async (error: NatsUnavailableError): Promise<void> => {
     const waitedMs = performance.now() - beganMs;
     if (waitedMs > waitMs) throw error;
-    if (!isTold && waitedMs > UNTOLD_MS) {
-      isTold = true;
+    if (!isReported && waitedMs > UNREPORTED_MS) {
+      isReported = true;
       onWait?.(error);
     }
     await delay(RETRY_MS, undefined, { signal });

@@ -28,7 +28,7 @@ export class History {
   isChecked = false;
   readonly #setup: LogSetup;
   readonly #log: Log;
-  /** The store's stamps that the reader has not passed yet. */
+  /** The store's bookmarks that the reader has not passed yet. */
   #stored: readonly Stamp[];
   #shortSinceMs = Number.POSITIVE_INFINITY;
 
@@ -36,7 +36,7 @@ export class History {
     const { site } = log;
     this.#setup = setup;
     this.#log = log;
-    this.#stored = setup.stamps?.filter((stamp) => stamp.site === site) ?? [];
+    this.#stored = setup.stamps?.filter((bookmark) => bookmark.site === site) ?? [];
     this.newest = { site, sequence: sequenceOf(setup.clock.get(site)), timeMs: undefined };
   }
 
@@ -45,7 +45,7 @@ export class History {
     const { newest } = this;
     if (sequence < newest.sequence || (sequence === newest.sequence && newest.timeMs)) return;
     this.newest = { site: this.#log.site, sequence, timeMs };
-    this.#stored = this.#stored.filter((stamp) => stamp.sequence > sequence);
+    this.#stored = this.#stored.filter((bookmark) => bookmark.sequence > sequence);
   }
 
   /**
@@ -77,14 +77,14 @@ export class History {
     if (parseDescription(info.config.description)?.site !== site)
       throw new LogRewoundError(stream, this.newest.sequence, end);
     if (dropsEntries(info)) await unlimit(this.#setup.nats.manager, info);
-    for (const stamp of [this.newest, ...this.#stored]) {
-      const { sequence, timeMs } = stamp;
+    for (const bookmark of [this.newest, ...this.#stored]) {
+      const { sequence, timeMs } = bookmark;
       // A copy that was restored catches up by itself.
       if (sequence > end && info.config.mirror !== undefined) continue;
       if (sequence > end && !this.#staysShort(info)) throw new Error(`${stream} is behind`);
       const isThere = timeMs !== undefined && sequence >= first && sequence <= end;
       const foundMs = isThere ? await this.#timeOf(sequence) : undefined;
-      if (isLost(stamp, end, foundMs)) throw new LogRewoundError(stream, sequence, end);
+      if (isLost(bookmark, end, foundMs)) throw new LogRewoundError(stream, sequence, end);
     }
     this.#shortSinceMs = Number.POSITIVE_INFINITY;
     this.isChecked = true;

@@ -29,7 +29,9 @@ const RETRY_MS = 50;
 /** The room for headers besides the id. */
 const HEADER_BYTES = 64;
 
-const [ACCOUNT_FULL, SERVER_FULL, STORE_FAILED] = [10_002, 10_023, 10_077];
+const ACCOUNT_FULL = 10_002;
+const SERVER_FULL = 10_023;
+const STORE_FAILED = 10_077;
 const FULL: ReadonlySet<number> = new Set([ACCOUNT_FULL, SERVER_FULL, STORE_FAILED]);
 const TOO_LARGE = 10_054;
 /** A log without a leader for this long counts as full. It is longer than several elections. */

@@ -176,7 +176,8 @@ export function clockSubject(name: string): string {
 }
 
 function commonBits({ first, last }: Range, parts: number): string[] {
-  const [from, to] = [bitsOf(first, parts), bitsOf(last, parts)];
+  const from = bitsOf(first, parts);
+  const to = bitsOf(last, parts);
   const differ = from.findIndex((bit, at) => bit !== to[at]);
   return differ === -1 ? from : from.slice(0, differ);
 }

@@ -182,13 +182,13 @@ export class Requests {
 
   /** Takes requests for some parts. */
   serve(range: Range, answer: Answer): Serving {
-    const underWay = new Set<Promise<void>>();
+    const inFlight = new Set<Promise<void>>();
     const closing = new AbortController();
     const take = (message: Msg): void => {
       const answering = this.#answer(message, answer, closing.signal).finally(() =>
-        underWay.delete(answering),
+        inFlight.delete(answering),
       );
-      underWay.add(answering);
+      inFlight.add(answering);
     };
     const filters = requestFilters(this.#site, range, this.#parts);
     const subscriptions = filters.map((filter) =>
@@ -202,7 +202,7 @@ export class Requests {
     const close = async (): Promise<void> => {
       await Promise.all(subscriptions.map(drain));
       closing.abort();
-      await Promise.all(underWay);
+      await Promise.all(inFlight);
       // Waits until the last replies are published.
       await nextTurn();
     };

@@ -44,7 +44,8 @@ export async function guardLogs(
     if (isLimited(info)) await repeat(() => unlimit(manager, info));
     infos.push(info);
   }
-  const [own, ownInfo] = [logs[0] as Log, infos[0] as StreamInfo];
+  const own = logs[0] as Log;
+  const ownInfo = infos[0] as StreamInfo;
   // A site that is cut off is asked again the next time.
   await Promise.allSettled(infos.slice(1).map(({ config }) => enrol(nats, own.name, config)));
   const snapshots = await list();

@@ -6,7 +6,7 @@ import { LogTrimmedError, LogUnreadableError } from "./errors.js";
 import { History } from "./history.js";
 import type { Log, LogSetup } from "./log-options.js";
 import { LogWriter } from "./log-writer.js";
-import { Looker } from "./looker.js";
+import { LogEndProbe } from "./log-end-probe.js";
 import { batchSubject, entrySubject, filtersOf, rangeOfSubject } from "./names.js";
 import type { StreamMessage } from "./puller.js";
 import { Reader } from "./reader.js";
@@ -15,7 +15,7 @@ export class SiteLog {
   readonly #setup: LogSetup;
   readonly #own: Log;
   readonly #readers = new Map<NodeId, Reader>();
-  readonly #lookers = new Map<NodeId, Looker>();
+  readonly #probes = new Map<NodeId, LogEndProbe>();
   /** The history of the site's own log. */
   readonly #history: History;
   readonly #writer: LogWriter;
@@ -56,7 +56,7 @@ export class SiteLog {
   send(commands: readonly LogCommand[]): void {
     for (const command of commands) {
       if (command.type === "publish") void this.#publish(command);
-      else void this.#lookers.get(command.site)?.look(command.isRough);
+      else void this.#probes.get(command.site)?.check(command.isRough);
     }
   }
 
@@ -109,10 +109,11 @@ export class SiteLog {
     });
     if (reader === undefined) return;
     this.#readers.set(log.site, reader);
-    const [writer, isClosed] = [isCopy ? undefined : this.#writer, (): boolean => this.#isClosed];
-    this.#lookers.set(
+    const writer = isCopy ? undefined : this.#writer;
+    const isClosed = (): boolean => this.#isClosed;
+    this.#probes.set(
       log.site,
-      new Looker({ ...this.#setup, log, reader, history, writer, isClosed }),
+      new LogEndProbe({ ...this.#setup, log, reader, history, writer, isClosed }),
     );
     if (this.#isClosed) reader.close();
   }

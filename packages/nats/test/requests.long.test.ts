@@ -136,7 +136,7 @@ describe.skipIf(natsVersion === undefined)(`requests between workers${skipped}`,
     for (const reply of await Promise.all(replies)) expect(reply.length).toBe(long.length);
   }, 60_000);
 
-  it("wait while many long ones are under way, and were not made if their time runs out there", async () => {
+  it("wait while many long ones are in flight, and were not made if their time runs out there", async () => {
     let taken = 0;
     other!.requests.serve({ first: 2, last: 2 }, () => new Promise(() => void taken++));
     await other!.requests.flush();

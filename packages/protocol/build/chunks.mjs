@@ -3,11 +3,6 @@
 // those that they import, unless an earlier file has them.
 export default [
   { name: "msgpack", test: /\b(?:read-any|write-any|marked-texts|places|utf8|limits)\.ts$/ },
-  // What `@vclock/local` uses must be here, or in no file with schemas.
-  {
-    name: "devices",
-    test: /\b(?:read-replies|write-requests|abridge|client-requests|details|part-of)\.ts$|src.(?:frame|key)\.ts$/,
-  },
   {
     name: "clients",
     test: /\b(?:requests|replies|hello|credentials|decode-from|json-text|pieces)\.ts$|src.legacy\b/,

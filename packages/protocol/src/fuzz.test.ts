@@ -5,18 +5,18 @@ import { it } from "vitest";
 import {
   decodeClientReply,
   decodeClientRequest,
+  decodeHelloReply,
   decodeOpening,
   decodePeerFrame,
   decodeProof,
-} from "./codec.js";
+} from "./codec/codec.js";
 import { stubOf } from "./devices/abridge.js";
 import { decodePiece } from "./devices/pieces.js";
-import { decodeDeviceGreeting, decodeDeviceReply } from "./devices/read-replies.js";
-import { ProtocolError } from "./errors.js";
-import { FrameDecoder } from "./frame.js";
+import { ProtocolError } from "./base/errors.js";
+import { FrameDecoder } from "./connection/frame.js";
 import { RESERVED_MARK, RESERVED_TAG } from "./values/marked-values.js";
-import { packValue } from "./values/pack-value.js";
-import { unpackValue } from "./values/unpack-value.js";
+import { packValue } from "./msgpack/pack-value.js";
+import { unpackValue } from "./msgpack/unpack-value.js";
 
 const errors = [ProtocolError];
 const golden = readFileSync(new URL("../testdata/golden.json", import.meta.url), "utf8");
@@ -28,9 +28,14 @@ const bytesOf = (text: string): Uint8Array => Buffer.from(text, "latin1");
 const fragments = ["\x91", "\x81\xa1a", "\xdc\x40\0", "\xdd\xff\xff\xff\xff", "\xda\x40\0"];
 
 it.each(
-  [decodeOpening, decodeProof, decodeClientRequest, decodeClientReply, decodePeerFrame].map(
-    (decode) => [decode.name, (body: string): unknown => decode(bytesOf(body))] as const,
-  ),
+  [
+    decodeOpening,
+    decodeHelloReply,
+    decodeProof,
+    decodeClientRequest,
+    decodeClientReply,
+    decodePeerFrame,
+  ].map((decode) => [decode.name, (body: string): unknown => decode(bytesOf(body))] as const),
 )("%s survives fuzzing", async (_, decode) => {
   const isValid = (body: string): boolean => {
     try {
@@ -49,15 +54,6 @@ it.each(["piece", "pieceReply"] as const)("a %s survives fuzzing", async (type) 
   const samples = frames.map((frame) => frame.slice(4)).filter(decode);
   await fuzz(decode, { samples, fragments, errors, rounds: 100 });
 });
-
-it.each(Object.entries({ decodeDeviceGreeting, decodeDeviceReply }))(
-  "%s survives fuzzing, without any error",
-  async (_, decode) => {
-    const read = (body: string): unknown => decode(bytesOf(body));
-    const samples = frames.map((frame) => frame.slice(4)).filter(read);
-    await fuzz(read, { samples, fragments, rounds: 100 });
-  },
-);
 
 it("a stub survives fuzzing, without any error", async () => {
   const start = String.fromCharCode(...RESERVED_MARK, 3);

@@ -14,9 +14,9 @@ import {
   encodeCredentials,
   encodeHello,
   encodePeerMessage,
-} from "./codec.js";
+} from "./codec/codec.js";
 import { decodePiece, encodePiece } from "./devices/pieces.js";
-import { FRAME_HEADER_BYTES } from "./limits.js";
+import { FRAME_HEADER_BYTES } from "./base/limits.js";
 import {
   goldenCredentials,
   goldenDenials,

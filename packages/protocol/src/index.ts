@@ -20,7 +20,7 @@ export {
   encodeCredentials,
   encodeHello,
   encodePeerMessage,
-} from "./codec.js";
+} from "./codec/codec.js";
 export * from "./messages/credentials.js";
 export type { DetailCode } from "./messages/detail.js";
 export {
@@ -40,12 +40,12 @@ export {
   UnknownMessageError,
   UnsafeIntegerError,
   UnsupportedVersionError,
-} from "./errors.js";
+} from "./base/errors.js";
 export { ContainerWriter } from "./containers/container-writer.js";
-export { FrameDecoder } from "./frame.js";
+export { FrameDecoder } from "./connection/frame.js";
 export * from "./messages/hello.js";
-export { checkHello, type HelloExpectation } from "./messages/hello-check.js";
-export { checkKey } from "./key.js";
+export { checkHello, type HelloExpectation } from "./connection/hello-check.js";
+export { checkKey } from "./base/key.js";
 export {
   ENTRY_CHANGES_MAX,
   FRAME_HEADER_BYTES,
@@ -66,30 +66,30 @@ export {
   TRACE_EVENTS_MAX,
   VALUE_BYTES_MAX,
   type ScanLimits,
-} from "./limits.js";
+} from "./base/limits.js";
 export {
   decodeLogEntry,
   encodeLogEntry,
   type LogChange,
   type LogEntry,
-} from "./messages/log-entry.js";
+} from "./codec/log-entry.js";
 export { pack, unpack, type Plain } from "./msgpack/msgpack.js";
 export {
   ContainerReader,
   packedContainers,
   type PackedContainers,
 } from "./containers/packed-containers.js";
-export { packValue } from "./values/pack-value.js";
-export { hashOf, partOf } from "./part-of.js";
+export { packValue } from "./msgpack/pack-value.js";
+export { hashOf, partOf } from "./base/part-of.js";
 export * from "./messages/peer-messages.js";
 export { packedPulled, unpackContainer } from "./containers/pulled-frame.js";
 export { repeatedField } from "./values/json-text.js";
 export { scanStructure } from "./msgpack/scan.js";
 export { needsFullRequest } from "./schema/requests.js";
 export * from "./messages/traced-event.js";
-export { unpackValue } from "./values/unpack-value.js";
-export { utf8Length } from "./msgpack/utf8.js";
-export * from "./values/value.js";
+export { unpackValue } from "./msgpack/unpack-value.js";
+export { utf8Length } from "./base/utf8.js";
+export * from "./messages/value.js";
 export {
   decodeWorkerReply,
   decodeWorkerRequest,
@@ -97,4 +97,4 @@ export {
   encodeWorkerRequest,
   type WorkerReply,
   type WorkerRequest,
-} from "./messages/worker-messages.js";
+} from "./codec/worker-messages.js";

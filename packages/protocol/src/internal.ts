@@ -2,16 +2,16 @@
  * What the other packages of vclock share, but users do not need. It can change in any minor
  * release.
  */
-export * from "./address.js";
-export * from "./change-cursor.js";
-export * from "./client-requests.js";
-export * from "./values/any-realm.js";
+export * from "./connection/address.js";
+export * from "./messages/change-cursor.js";
+export * from "./messages/client-requests.js";
+export * from "./base/any-realm.js";
 export * from "./values/json-notation.js";
 export { inexactNumber, replaceNumbers } from "./values/json-text.js";
 export * from "./values/marked-values.js";
-export * from "./receipts.js";
+export * from "./devices/receipts.js";
 export { CLIENT_REQUESTS } from "./schema/requests.js";
-export { withDetail, withDetailForDevice } from "./legacy/details.js";
+export { withDetail } from "./legacy/details.js";
 export {
   checkPacked,
   fits64Bits,
@@ -19,25 +19,24 @@ export {
   unpacked,
   unpackViews,
   VALUE_DEPTH_MAX,
-} from "./values/unpack-value.js";
+} from "./msgpack/unpack-value.js";
 export * from "./legacy/older-readers.js";
 export * from "./messages/capabilities.js";
-export * from "./websocket.js";
-export * from "./jwt.js";
-export { hasPart, tagOf } from "./part-of.js";
+export * from "./connection/websocket.js";
+export * from "./connection/jwt.js";
+export { hasPart, tagOf } from "./base/part-of.js";
 export {
   DEVICE_PREFIXES_MAX,
   FEW_PREFIXES_MAX,
   JWT_BYTES_MAX,
   WRITER_ID_BYTES_MAX,
-} from "./limits.js";
-export { LONE_SURROGATE } from "./msgpack/utf8.js";
+} from "./base/limits.js";
+export { LONE_SURROGATE } from "./base/utf8.js";
 export { writeAny } from "./msgpack/write-any.js";
 export * from "./devices/abridge.js";
 export * from "./devices/pieces.js";
-export * from "./devices/print.js";
+export * from "./devices/fingerprint.js";
 export * from "./devices/uploads.js";
+export * from "./records/layout.js";
 export * from "./spaces/check.js";
 export * from "./spaces/keys.js";
-export * from "./devices/read-replies.js";
-export * from "./devices/write-requests.js";

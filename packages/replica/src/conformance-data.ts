@@ -2,6 +2,7 @@
 import type { Batch, Store } from "./store.js";
 
 export const KEY_BYTES_MAX = 1200;
+const ARGUMENTS_MAX = 8192;
 
 /** Below every key. */
 export const FIRST: Uint8Array = new Uint8Array(0);
@@ -16,12 +17,16 @@ export type Pair = readonly [key: string, value: string];
  * can be read.
  */
 export function bytes(text: string): Uint8Array {
-  return Uint8Array.from(text, (character) => character.charCodeAt(0));
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  return bytes;
 }
 
 export function text(bytes: Uint8Array): string {
   let text = "";
-  for (const byte of bytes) text += String.fromCharCode(byte);
+  for (let at = 0; at < bytes.length; at += ARGUMENTS_MAX) {
+    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + ARGUMENTS_MAX));
+  }
   return text;
 }
 
@@ -88,8 +93,8 @@ export function randomKey(random: () => number): string {
   return Array.from({ length }, () => alphabet[Math.floor(random() * 5)]).join("");
 }
 
-export function randomBatch(random: () => number, twin: ReadonlyMap<string, string>): Batch {
-  const known = [...twin.keys()];
+export function randomBatch(random: () => number, model: ReadonlyMap<string, string>): Batch {
+  const known = [...model.keys()];
   const puts = new Map<string, string>();
   const deletes = new Set<string>();
   const size = random() < 0.05 ? 300 : Math.floor(random() * 12);

@@ -293,16 +293,15 @@ export function storeConformance(name: string, options: StoreConformanceOptions)
         const { store, reopen } = await fresh();
         const sizes = [VALUE_BYTES_BIG - 8, VALUE_BYTES_BIG];
         for (let size = 1024; size <= 1024 * 1024; size *= 4) sizes.push(size - 1, size, size + 1);
-        for (const size of sizes) {
-          await store.write({ puts: [[bytes(`v${size}`), noise(size, size)]], deletes: [] });
+        const values = new Map(sizes.map((size) => [`v${size}`, noise(size, size)]));
+        for (const [key, value] of values) {
+          await store.write({ puts: [[bytes(key), value.slice()]], deletes: [] });
         }
         const check = (store: Store): void => {
-          for (const size of sizes) {
-            expect(same(store.get(bytes(`v${size}`)), noise(size, size))).toBe(true);
-          }
+          for (const [key, value] of values) expect(same(store.get(bytes(key)), value)).toBe(true);
           for (const [key, value] of store.range({ from: FIRST, to: LAST })) {
             expect(text(key)).toBe(`v${value.length}`);
-            expect(same(value, noise(value.length, value.length))).toBe(true);
+            expect(same(values.get(text(key)), value)).toBe(true);
           }
         };
         check(store);
@@ -320,25 +319,28 @@ export function storeConformance(name: string, options: StoreConformanceOptions)
     });
 
     const seed = options.seed ?? randomSeed();
-    it(`agrees with a naive twin over ${MODEL_STEPS} random steps (seed ${seed})`, async () => {
+    it(`agrees with a naive model over ${MODEL_STEPS} random steps (seed ${seed})`, async () => {
       const opened = await fresh();
       let { store } = opened;
       const random = generator(seed);
-      const twin = new Map<string, string>();
+      const model = new Map<string, string>();
       for (let step = 0; step < MODEL_STEPS; step++) {
-        const batch = randomBatch(random, twin);
+        const batch = randomBatch(random, model);
         await store.write(batch);
-        for (const key of batch.deletes) twin.delete(text(key));
-        for (const [key, value] of batch.puts) twin.set(text(key), text(value));
+        for (const key of batch.deletes) model.delete(text(key));
+        for (const [key, value] of batch.puts) model.set(text(key), text(value));
         if (opened.reopen !== undefined && random() < 0.02) store = await opened.reopen();
-        const [from, to] = [randomKey(random), randomKey(random)];
-        const inRange = [...twin.keys()].filter((key) => from <= key && key < to).sort();
+        const from = randomKey(random);
+        const to = randomKey(random);
+        const inRange = [...model.keys()].filter((key) => from <= key && key < to).sort();
         expect(list(store, bytes(from), bytes(to)), `range at step ${step}`).toEqual(inRange);
         const probe = random() < 0.5 ? from : (inRange[0] ?? to);
-        expect(get(store, probe), `get at step ${step}`).toBe(twin.get(probe));
+        expect(get(store, probe), `get at step ${step}`).toBe(model.get(probe));
       }
       const all = [...store.range({ from: FIRST, to: LAST })];
-      expect(new Map(all.map(([key, value]) => [text(key), text(value)]))).toEqual(twin);
+      // As lists, because the matcher takes quadratic time for maps.
+      const expected = [...model.keys()].sort().map((key) => [key, model.get(key)]);
+      expect(all.map(([key, value]) => [text(key), text(value)])).toEqual(expected);
     });
 
     describe("close", () => {

@@ -57,7 +57,7 @@ describe("what a replica has left", () => {
     expect(found?.cut).toMatchObject({ keys: 1, conflicts: 1, deletes: 1 });
   });
 
-  it("tells whose it is: this life, the others, and the former ones", () => {
+  it("tells whose it is: this incarnation, the others, and the former ones", () => {
     const cluster = new Cluster(3);
     const { world } = cluster;
     const former = world.node("s2");
@@ -71,7 +71,7 @@ describe("what a replica has left", () => {
     expect(inspect(world.disk("s1"))?.identity).toEqual(identity);
   });
 
-  it("shows a transfer under way, and that it is being put in place", () => {
+  it("shows a transfer in flight, and that it is being put in place", () => {
     const cluster = new Cluster(2, { pullEntriesMax: 1, applyKeysMax: 1 });
     const { world } = cluster;
     cluster.update("s1", "a", "v", { consistency: "all" });

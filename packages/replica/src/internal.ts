@@ -1,9 +1,9 @@
 /** What our other packages share with this one. Not part of the API. */
 export { formatCapability } from "./cluster/members/member-formats.js";
 export { contextOf } from "./requests/stored.js";
-export { Filling, storeRecords } from "./site/fill.js";
+export { StoreFiller, storeRecords } from "./site/fill.js";
 export { readParts } from "./site/parts-record.js";
-export { isLost } from "./site/stamps.js";
+export { isLost } from "./site/bookmarks.js";
 export { clockOfCopy, hasChangesIn, skipEntries } from "./site/trimming/lost-entries.js";
 export { removable } from "./site/trimming/removable.js";
 export { lowestLimit } from "./state/format-limit.js";

@@ -31,7 +31,7 @@ describe("MemoryStore", () => {
     expect(store.get(key(1))).toEqual(key(1));
   });
 
-  it("refuses a second batch while one is under way", async () => {
+  it("refuses a second batch while one is in flight", async () => {
     const store = new MemoryStore();
     const written = put(store, 1);
     await expect(put(store, 2)).rejects.toThrow(InvariantError);
@@ -50,7 +50,7 @@ describe("MemoryStore", () => {
     expect(() => pairs.next()).toThrow(InvariantError);
   });
 
-  it("finishes the write under way before it closes, and answers nothing afterwards", async () => {
+  it("finishes the write in flight before it closes, and answers nothing afterwards", async () => {
     const store = new MemoryStore();
     const written = put(store, 1);
     await store.close();

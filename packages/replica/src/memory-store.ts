@@ -102,13 +102,13 @@ export class MemoryStore implements Store {
     chunk.keys.splice(at, 0, key);
     chunk.values.splice(at, 0, value);
     this.#size++;
-    if (chunk.keys.length > CHUNK_PAIRS_MAX) this.#cut(chunk, chunkAt, at);
+    if (chunk.keys.length > CHUNK_PAIRS_MAX) this.#split(chunk, chunkAt, at);
   }
 
   /**
    * Splits a chunk. Keys inserted in ascending order leave full chunks, and others half-full ones.
    */
-  #cut(chunk: Chunk, chunkAt: number, insertedAt: number): void {
+  #split(chunk: Chunk, chunkAt: number, insertedAt: number): void {
     const appended = insertedAt === chunk.keys.length - 1;
     const cutAt = appended ? insertedAt : chunk.keys.length >> 1;
     this.#chunks.splice(chunkAt + 1, 0, {

@@ -154,7 +154,7 @@ describe("changes", () => {
     expect(attempts).toBeLessThanOrEqual(10);
   }, 60_000);
 
-  it("have a context that covers what they show, also if it is newer than the clock of the answer", async () => {
+  it("have a context that covers what they show, even if it is newer than the clock of the answer", async () => {
     const node = nodeId("eu~x");
     const clockAt = (counter: number) => VersionVector.of([[node, counter]]);
     const value = { tag: 0, bytes: new Uint8Array([0xc0]) };

@@ -18,7 +18,7 @@ describe("a counter", () => {
     expect(await client.read("count")).toMatchObject({ type: "value", value: 51 });
   });
 
-  it("tells each addition the sum that it led to, also if several are sent as one", async () => {
+  it("tells each addition the sum that it led to, even if several are sent as one", async () => {
     const counter = client.counter("numbers");
     const added = await Promise.all([1, 2, 1, 3, 1].map((amount) => counter.add(amount)));
     expect(added.map(({ value }) => value)).toEqual([1, 3, 4, 7, 8]);
@@ -75,7 +75,7 @@ describe("additions on their way", () => {
   const additions = (fake: { readonly requests: readonly unknown[] }): Add[] =>
     fake.requests.map((request) => (request as { readonly add: Add }).add);
 
-  it("are sent as one while another is under way, and name the last one that is settled", async () => {
+  it("are sent as one while another is in flight, and name the last one that is settled", async () => {
     const [fake] = await startFakes(undefined);
     const other = await startClient([fake!]);
     const counter = other.counter("k");

@@ -259,7 +259,7 @@ describe("the process", () => {
   const sockets = (): number =>
     process.getActiveResourcesInfo().filter((resource) => resource === "TCPSocketWrap").length;
 
-  it("is kept alive by requests under way, not by an idle client, nor by a closed one", async () => {
+  it("is kept alive by requests in flight, not by an idle client, nor by a closed one", async () => {
     const before = sockets();
     const [fake, client] = await start();
     expect(sockets()).toBe(before);
@@ -276,7 +276,7 @@ describe("the process", () => {
 });
 
 describe("close", () => {
-  it("fails what is under way, twice does nothing, and later calls fail", async () => {
+  it("fails what is in flight, twice does nothing, and later calls fail", async () => {
     const [fake, client] = await start(() => {});
     const update = errorOf(client.update("k", 1));
     await eventually(() => fake.requests.length === 1);

@@ -80,7 +80,7 @@ it("ends at a frame that is too long", async () => {
 it.each([
   ["nothing", new Uint8Array(), { code: "VC_CONNECT_FAILED" }],
   ["HTTP", Buffer.from("HTTP/1.1 400 Bad Request"), { code: "VC_PROTOCOL_VIOLATION" }],
-  ["the hello of another cluster", hello("other"), { code: "VC_PROTOCOL_VIOLATION" }],
+  ["the hello of another cluster", hello("other"), { code: "VC_WRONG_CLUSTER" }],
   ["that its cluster is another", refusal("cluster"), { code: "VC_WRONG_CLUSTER" }],
   ["that it lacks these credentials", refusal("version"), { code: "VC_OUTDATED_SERVER" }],
   ["that the token has expired", refusal("role", "token-expired"), { detail: "token-expired" }],

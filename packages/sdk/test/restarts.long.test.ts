@@ -10,13 +10,13 @@ import { errorOf, startClient, startFake, startFakes } from "./support/setup.js"
 const keysOf = (fake: FakeServer): unknown[] =>
   fake.requests.map((request) => "key" in request && request.key);
 
-it("a server that announces its stop gets no new requests, and answers those under way", async () => {
+it("a server that announces its stop gets no new requests, and answers those in flight", async () => {
   const held: Exchange[] = [];
   const [s1, s2] = await startFakes(undefined, undefined);
   const client = await startClient([s1!, s2!], { inFlightMax: 2 });
   await client.read("first");
   s1!.behaviour = (exchange) => held.push(exchange);
-  const underWay = [client.update("a", 1), client.read("b")];
+  const inFlight = [client.update("a", 1), client.read("b")];
   await eventually(() => held.length === 2);
   const queued = client.update("c", 1);
 
@@ -27,7 +27,7 @@ it("a server that announces its stop gets no new requests, and answers those und
   expect(s1!.openConnections).toBe(1);
 
   for (const exchange of held) answer(exchange);
-  expect((await Promise.all(underWay)).map(({ type }) => type)).toEqual(["written", "absent"]);
+  expect((await Promise.all(inFlight)).map(({ type }) => type)).toEqual(["written", "absent"]);
   await eventually(() => s1!.openConnections === 0);
   expect([keysOf(s1!), keysOf(s2!)]).toEqual([
     ["first", "a", "b"],

@@ -14,7 +14,7 @@ const TIMEOUT_MS = 500;
 const SUSPENDED_MS = 1_200;
 
 describe.skipIf(process.platform === "win32")("after the process was suspended", () => {
-  it("requests under way still have their time", async () => {
+  it("requests in flight still have their time", async () => {
     const held: Exchange[] = [];
     const fake = await startFake({ behaviour: (exchange) => held.push(exchange) });
     const client = await startClient([fake], { timeoutMs: TIMEOUT_MS });

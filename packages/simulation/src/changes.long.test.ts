@@ -8,12 +8,14 @@ import type { System } from "./system.js";
 import { broken } from "../test/support/canaries/broken.js";
 import { simulateWatched, watchedSchedule } from "../test/support/watched.js";
 
+const RUNS = process.env["FULL"] === undefined ? 20 : 150;
+/** A canary must be found within so many seeds. */
 const COUNT = 150;
 const SEEDS = Array.from({ length: COUNT }, (_, i) => BigInt(i + 1));
 
 describe("a client that follows the changes", () => {
   it("gets all of them", () => {
-    for (const seed of SEEDS)
+    for (const seed of SEEDS.slice(0, RUNS))
       expect(simulateWatched(seed).violation?.message, `seed ${seed}`).toBeUndefined();
   });
 

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { brokenClocks, CLOCKS } from "../test/support/canaries/clocks.js";
 import { simulateClocks } from "../test/support/clocks/simulate-clocks.js";
 
-const RUNS = process.env["LONG"] === undefined ? 30 : 3_000;
+const RUNS = process.env["FULL"] === undefined ? 30 : 3_000;
 /** A canary must be found within so many seeds. */
 const SEEDS_MAX = 100n;
 

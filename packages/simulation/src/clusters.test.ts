@@ -1,14 +1,15 @@
 /**
- * Simulated clusters: 30 in an everyday run, 1,000 with `LONG=1`. `SEED=n SEEDS=m` runs others, and
- * `vc-driver simulate --replay SEED` shows one.
+ * Simulated clusters: 5, or 15 with `LONG=1`, or 2,000 with `FULL=1`.
+ * `SEED=n SEEDS=m` runs others, and `vc-driver simulate --replay SEED` shows one.
  */
 import { describe, expect, it } from "vitest";
 import { judgeClients } from "./judge.js";
 import { simulate } from "./run.js";
 
-const IS_LONG = process.env["LONG"] !== undefined;
+const SEEDS_FEW = process.env["LONG"] === undefined ? 5 : 15;
+const SEEDS_DEFAULT = process.env["FULL"] === undefined ? SEEDS_FEW : 2_000;
 const FIRST = Number(process.env["SEED"] ?? 1);
-const SEEDS = Number(process.env["SEEDS"] ?? (IS_LONG ? 1_000 : 30));
+const SEEDS = Number(process.env["SEEDS"] ?? SEEDS_DEFAULT);
 const SEEDS_A_TEST = 50;
 
 /** Without one of these, the test covers less than it claims. */

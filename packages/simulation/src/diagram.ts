@@ -86,8 +86,8 @@ class Pen {
     const room = Math.floor((width - this.#margin) / 2 / count);
     this.#step = Math.max(1, Math.min(widest(["", ...this.#servers]) + 2, room));
     this.#textAt = Math.min(this.#margin + count * this.#step, width - 10);
-    const names = this.#servers.map((name) => cut(name, this.#step - 1).padEnd(this.#step));
-    this.heading = cut(`${this.#time("step", "ms")}${names.join("")}`, width);
+    const names = this.#servers.map((name) => truncate(name, this.#step - 1).padEnd(this.#step));
+    this.heading = truncate(`${this.#time("step", "ms")}${names.join("")}`, width);
     for (const { server, kind, text } of trace) {
       if (server === undefined || (kind !== "up" && kind !== "down")) continue;
       const [, name, incarnation] = (kind === "up" ? NODE.exec(text) : undefined) ?? [];
@@ -179,10 +179,10 @@ function wrap(text: string, width: number, linesMax: number): string[] {
     lines.push(rest.slice(0, end));
     rest = rest.slice(end).trimStart();
   }
-  return [...lines, cut(rest, width)];
+  return [...lines, truncate(rest, width)];
 }
 
-function cut(text: string, charactersMax: number): string {
+function truncate(text: string, charactersMax: number): string {
   const characters = Array.from(text);
   if (characters.length <= charactersMax) return text;
   return charactersMax < 1 ? "" : `${characters.slice(0, charactersMax - 1).join("")}…`;

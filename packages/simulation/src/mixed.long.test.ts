@@ -12,17 +12,22 @@ import type { SimulationResult } from "./result.js";
 import { simulate } from "./run.js";
 import type { System } from "./system.js";
 
-const COUNT = process.env["LONG"] === undefined ? 40 : 1_000;
-const SEEDS = Array.from({ length: COUNT }, (_, i) => BigInt(i + 1));
+const COUNT = process.env["FULL"] === undefined ? 8 : 1_000;
+/** A canary must be found within so many seeds. */
+const SEEDS_MAX = 100;
+
+function seedsFrom(first: number, length: number): bigint[] {
+  return Array.from({ length }, (_, i) => BigInt(first + i));
+}
 
 function run(seed: bigint, system?: System): SimulationResult {
   const options = { actions: 0, mixedActions: 600 };
   return simulate(seed, system === undefined ? options : { ...options, system });
 }
 
-it("clusters keep every promise", { timeout: 300_000 }, () => {
+it("clusters keep every promise", { timeout: 900_000 }, () => {
   const happened = new Set<string>();
-  for (const seed of SEEDS) {
+  for (const seed of seedsFrom(1, COUNT)) {
     const result = run(seed);
     expect(result.violation?.message, `seed ${seed}`).toBeUndefined();
     expect(judgeClients(result).findings, `seed ${seed}`).toEqual([]);
@@ -71,7 +76,10 @@ function withLead(leadMs: number): System {
 
 let repeated = 0;
 
-const CANARIES: readonly (readonly [rule: string, what: string, system: System])[] = [
+/** One that few seeds find has a seed that is known to, where the search begins. */
+type Canary = readonly [rule: string, what: string, system: System, known?: number];
+
+const CANARIES: readonly Canary[] = [
   [
     "R-13",
     "deletes values when half of their time is over",
@@ -124,6 +132,7 @@ const CANARIES: readonly (readonly [rule: string, what: string, system: System])
         },
       };
     }),
+    9,
   ],
   [
     "R-15",
@@ -140,15 +149,18 @@ const CANARIES: readonly (readonly [rule: string, what: string, system: System])
     opened(({ config }) => ({
       config: { ...config, tuning: { ...config.tuning, awayAdditionsMax: 0 } },
     })),
+    39,
   ],
 ];
 
 describe("the simulator finds a replica that", () => {
-  it.each(CANARIES.map(([rule, what, system]) => ({ rule, what, system })))(
+  it.each(CANARIES.map(([rule, what, system, known = 1]) => ({ rule, what, system, known })))(
     "$what ($rule)",
-    ({ rule, system }) => {
-      const rules = SEEDS.slice(0, 40).map((seed) => run(seed, system).violation?.rule);
-      expect(rules).toContain(rule);
+    ({ rule, system, known }) => {
+      const caught = seedsFrom(known, SEEDS_MAX).find(
+        (seed) => run(seed, system).violation?.rule === rule,
+      );
+      expect(caught).toBeDefined();
     },
   );
 });

@@ -13,7 +13,7 @@ import type { SimulatedDisk } from "./cluster/disk.js";
 import { SITE_REPLICA } from "./sites/system.js";
 import { REPLICA, type System } from "./system.js";
 
-const RUNS = 40;
+const RUNS = process.env["FULL"] === undefined ? 3 : 40;
 /** A canary must be found within so many seeds. */
 const SEEDS_MAX = 100;
 
@@ -65,9 +65,9 @@ it.each([710223n, 710469n])("a wait may time out at an earlier cut (seed %s)", (
 });
 
 describe.each([
-  ["a cluster", false],
-  ["sites", true],
-])("in %s", (_, sites) => {
+  ["a cluster", false, 3n],
+  ["sites", true, 2n],
+])("in %s", (_, sites, knownSeed) => {
   it("a follower of a prefix gets all of its changes", { timeout: 300_000 }, () => {
     for (let seed = 1n; seed <= RUNS; seed++)
       expect(simulatePrefixes(seed, sites).violation?.message, `seed ${seed}`).toBeUndefined();
@@ -79,8 +79,7 @@ describe.each([
     ["idle requests miss their change", neverWoken],
   ])("the simulator finds a replica whose %s", { timeout: 300_000 }, (_what, system) => {
     let message: string | undefined;
-    let seed = 0n;
-    while (message === undefined && seed++ < SEEDS_MAX)
+    for (let seed = knownSeed; message === undefined && seed <= SEEDS_MAX; seed++)
       message = simulatePrefixes(seed, sites, system()).violation?.message;
     expect(message).toContain("has sent all changes up to");
   });

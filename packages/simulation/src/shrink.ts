@@ -11,7 +11,7 @@
 import { SimulationError } from "./errors.js";
 import type { Schedule } from "./schedule/action.js";
 import {
-  cutTail,
+  dropTail,
   dropKinds,
   mergePasses,
   minimizeActions,
@@ -58,7 +58,7 @@ const ATTEMPTS_MAX = 3_000;
 
 /** The first steps remove most, so that the others have less to try. */
 const STEPS: readonly ((search: Search) => void)[] = [
-  cutTail,
+  dropTail,
   dropKinds,
   connectFirst,
   fewerServers,

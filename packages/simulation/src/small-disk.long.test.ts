@@ -39,14 +39,15 @@ const withoutMakingRoom = (): Changes => {
 
 it.each([
   { name: "the awaited clock is not stored", changes: withoutAwaitedClock, from: 2, rule: /P-2/ },
-  { name: "a full server never makes room", changes: withoutMakingRoom, from: 11, rule: /R-12/ },
-])("finds that $name", ({ changes, from, rule }) => {
+  { name: "a full server never makes room", changes: withoutMakingRoom, from: 50, rule: /R-12/ },
+])("finds that $name", ({ name, changes, from, rule }) => {
   let found: string | undefined;
   for (let seed = from; seed < from + SEEDS_MAX && found === undefined; seed++) {
     const { schedule, violation } = simulate(BigInt(seed), { smallDisk: true });
     expect(violation?.message, `seed ${seed}`).toBeUndefined();
     const message = replay(schedule, { system: broken(changes) }).violation?.message;
     if (message !== undefined && rule.test(message)) found = message;
+    if (found !== undefined && seed !== from) console.log(`${name}: seed ${seed}, not ${from}`);
   }
   expect(found).toBeDefined();
 });

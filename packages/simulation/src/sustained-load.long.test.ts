@@ -4,7 +4,7 @@ import { broken, opened } from "../test/support/canaries/broken.js";
 import { simulate } from "./run.js";
 import { REPLICA, type System } from "./system.js";
 
-const SEEDS = [1n, 2n, 3n, 4n];
+const SEEDS = process.env["FULL"] === undefined ? [1n] : [1n, 2n, 3n, 4n];
 
 const run = (seed: bigint, system: System) =>
   simulate(seed, { system, sustainedLoad: true, actions: 200 });

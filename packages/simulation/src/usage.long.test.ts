@@ -61,18 +61,19 @@ function keepingEmptySums({ puts, deletes }: Batch): Batch {
 }
 
 const SEEDS = Array.from({ length: 8 }, (_, at) => BigInt(at));
+const RUNS = process.env["FULL"] === undefined ? 3 : SEEDS.length;
 
 it.each([
   ["clusters", {}],
   ["clusters with a small disk", { smallDisk: true }],
   ["sites", { sites: true }],
 ])("the sums are exact in %s", { timeout: 300_000 }, (_, options) => {
-  const counted = SEEDS.filter((seed) => {
+  const counted = SEEDS.slice(0, RUNS).filter((seed) => {
     const { system, hasSums } = withUsers();
     expect(simulate(seed, { ...options, system }).violation, `seed ${seed}`).toBeUndefined();
     return hasSums();
   });
-  expect(counted.length).toBeGreaterThan(SEEDS.length / 2);
+  expect(counted.length).toBeGreaterThan(RUNS / 2);
 });
 
 it.each([false, true])("a canary keeps the sum of a user who has nothing; sites: %s", (sites) => {

@@ -8,7 +8,7 @@ import { FORMAT_MAX } from "@vclock/replica/inspect";
 import { expect, it, onTestFinished, vi } from "vitest";
 
 import { abandoned, freshDirectoryInMemory } from "../test/support/directory.js";
-import { bytes } from "../test/support/twin.js";
+import { bytes } from "../test/support/model.js";
 import { CopyWriter } from "./copy/format.js";
 import { loadCopy } from "./copy/load.js";
 import { CopyError } from "./errors.js";

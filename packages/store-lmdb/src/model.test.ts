@@ -12,10 +12,10 @@ import type { LmdbStore } from "./lmdb-store.js";
 import { openWith } from "./open.js";
 import { freshDirectoryInMemory } from "../test/support/directory.js";
 import { generator, randomSeed } from "../test/support/random.js";
-import { bytes, follow, pairsIn, pairsOf, text, type Twin } from "../test/support/twin.js";
+import { bytes, follow, pairsIn, pairsOf, text, type Model } from "../test/support/model.js";
 
 const STEPS = Number(
-  process.env["VC_MODEL_STEPS"] ?? (process.env["LONG"] === undefined ? 120 : 4000),
+  process.env["VC_MODEL_STEPS"] ?? (process.env["FULL"] === undefined ? 120 : 4000),
 );
 const SEED = Number(process.env["VC_MODEL_SEED"] ?? randomSeed());
 
@@ -34,14 +34,14 @@ function randomKey(random: Random): string {
   );
 }
 
-function randomBatch(random: Random, twin: Twin): Batch {
+function randomBatch(random: Random, model: Model): Batch {
   const kind = random();
   const puts = new Map<string, string>();
   const entries = kind < 0.1 ? 300 + below(random, 900) : below(random, 12);
   for (let i = 0; i < entries; i++)
     puts.set(randomKey(random), `${below(random, 1000)}`.repeat(below(random, 8)));
   if (kind > 0.95) puts.set(randomKey(random), "large".repeat(below(random, 20_000)));
-  const present = [...twin.keys()];
+  const present = [...model.keys()];
   const deletes = new Set<string>();
   const share = kind > 0.3 && kind < 0.33 ? 0.9 : 0.01;
   for (const key of present) if (random() < share) deletes.add(key);
@@ -53,19 +53,19 @@ function randomBatch(random: Random, twin: Twin): Batch {
   };
 }
 
-function check(store: LmdbStore, twins: readonly Twin[], random: Random, when: string): void {
+function check(store: LmdbStore, twins: readonly Model[], random: Random, when: string): void {
   const [from, to] = [randomKey(random), randomKey(random)];
   const found = random() < 0.05 ? pairsIn(store) : undefined;
   const part = pairsIn(store, { from: bytes(from), to: bytes(to) });
   const probes = Array.from({ length: 3 }, () => randomKey(random));
   const values = probes.map((key) => store.get(bytes(key)));
-  const agrees = twins.map((twin) => {
-    const all = pairsOf(twin);
+  const agrees = twins.map((model) => {
+    const all = pairsOf(model);
     const expected = all.filter(([key]) => from <= key && key < to);
     return (
       same(part, expected) &&
       (found === undefined || same(found, all)) &&
-      probes.every((key, i) => twin.get(key) === (values[i] && text(values[i])))
+      probes.every((key, i) => model.get(key) === (values[i] && text(values[i])))
     );
   });
   expect(agrees, when).toContain(true);
@@ -82,31 +82,31 @@ describe.each([8, 24, 64])("a store with segments of %i KiB", { timeout: 300_000
     const open = (): Promise<LmdbStore> => openWith({ directory }, kib * 1024);
     let store = await open();
     onTestFinished(() => store.close());
-    let twin: Twin = new Map();
+    let model: Model = new Map();
     for (let step = 0; step < STEPS; step++) {
       const at = `step ${step}, seed ${SEED}`;
-      const batch = randomBatch(random, twin);
-      const next = new Map(twin);
+      const batch = randomBatch(random, model);
+      const next = new Map(model);
       follow(next, batch);
       const written = store.write(batch);
       // Reads while it is in flight see all of it or nothing.
       for (let turns = below(random, 3); turns > 0; turns--) {
-        check(store, [twin, next], random, `${at}, under way`);
+        check(store, [model, next], random, `${at}, in flight`);
         await setImmediate();
       }
       await written;
-      twin = next;
+      model = next;
       for (let turns = below(random, 4); turns > 0; turns--) {
-        check(store, [twin], random, at);
+        check(store, [model], random, at);
         await setImmediate();
       }
       if (random() < 0.01) {
         await store.close();
         store = await open();
-        check(store, [twin], random, `${at}, opened again`);
+        check(store, [model], random, `${at}, opened again`);
       }
     }
-    expect(pairsIn(store)).toEqual(pairsOf(twin));
+    expect(pairsIn(store)).toEqual(pairsOf(model));
   });
 });
 
@@ -114,18 +114,18 @@ describe("a store that is given batches faster than it can bring them into LMDB"
   it("waits when both segments are full, and loses none", { timeout: 60_000 }, async () => {
     const directory = freshDirectoryInMemory();
     const store = await openWith({ directory }, 8 * 1024);
-    const twin: Twin = new Map();
+    const model: Model = new Map();
     for (let n = 0; n < 500; n++) {
       const keys = Array.from({ length: 140 }, (_, i) => `${(n * 7 + i * 131) % 3001}`);
       const puts = keys.map((key) => [bytes(key), bytes(`${n}`)] as const);
       const deletes = keys.includes(`${n}`) ? [] : [bytes(`${n}`)];
       await store.write({ puts, deletes });
-      follow(twin, { puts, deletes });
+      follow(model, { puts, deletes });
     }
-    expect(pairsIn(store)).toEqual(pairsOf(twin));
+    expect(pairsIn(store)).toEqual(pairsOf(model));
     await store.close();
     const again = await openWith({ directory }, 8 * 1024);
-    expect(pairsIn(again)).toEqual(pairsOf(twin));
+    expect(pairsIn(again)).toEqual(pairsOf(model));
     await again.close();
   });
 });

@@ -33,7 +33,7 @@ import { batchOf, lastWhole } from "../test/support/batches.js";
 import { lastKeyOfFirstPage, pageBytesOf, usedBytes } from "../test/support/data-file.js";
 import { freshDirectory, freshDirectoryInMemory } from "../test/support/directory.js";
 import { generator, randomSeed } from "../test/support/random.js";
-import { pairsIn } from "../test/support/twin.js";
+import { pairsIn } from "../test/support/model.js";
 
 /**
  * Chosen by what it makes the numbers of the last two transactions: of other pairs, one bit turns
@@ -41,7 +41,7 @@ import { pairsIn } from "../test/support/twin.js";
  * is rightly taken for the last.
  */
 const LAST_BATCH = 79;
-const ROUNDS = process.env["LONG"] === undefined ? 32 : 200;
+const ROUNDS = process.env["FULL"] === undefined ? 32 : 200;
 const SEED = Number(process.env["VC_BITS_SEED"] ?? randomSeed());
 
 let made: string;

@@ -13,7 +13,7 @@ import type { LmdbStore } from "./lmdb-store.js";
 import { openLmdbStore } from "./open.js";
 import { pageScale } from "../test/support/data-file.js";
 import { freshDirectory } from "../test/support/directory.js";
-import { bytes, pairsIn, text } from "../test/support/twin.js";
+import { bytes, pairsIn, text } from "../test/support/model.js";
 
 const everything = { from: new Uint8Array(0), to: new Uint8Array(2000).fill(0xff) };
 
@@ -113,7 +113,7 @@ describe("reading", () => {
 });
 
 describe("writing", () => {
-  it("refuses a second batch while one is under way, and keys that LMDB does not take, before it writes anything", async () => {
+  it("refuses a second batch while one is in flight, and keys that LMDB does not take, before it writes anything", async () => {
     const store = await storeOf();
     const pair = (bytes: number) => [Buffer.alloc(bytes, 1), Buffer.from("1")] as const;
     for (const bytes of [0, 1901]) {

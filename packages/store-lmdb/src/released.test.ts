@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 
 import { openLmdbStore } from "./open.js";
 import { freshDirectory } from "../test/support/directory.js";
-import { bytes, pairsIn } from "../test/support/twin.js";
+import { bytes, pairsIn } from "../test/support/model.js";
 
 /** A directory as the first released version left it. Each file is kept as base64 of Brotli. */
 function releasedDirectory(name: string): string {

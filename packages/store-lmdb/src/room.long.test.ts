@@ -13,7 +13,7 @@ import { generator } from "../test/support/random.js";
 const ENTRIES = [1, 8, 128, 3_000];
 const VALUE_BYTES = [0, 20, 300, 1_800, 9_000];
 
-it.each(Array.from({ length: process.env["LONG"] === undefined ? 3 : 30 }, (_, seed) => seed))(
+it.each(Array.from({ length: process.env["FULL"] === undefined ? 1 : 30 }, (_, seed) => seed))(
   "a batch takes no more pages than it has asked for: seed %i",
   async (seed) => {
     const next = generator(seed);

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { Environment } from "./environment.js";
 import { openLmdbStore } from "./open.js";
 import { freshDirectoryInMemory } from "../test/support/directory.js";
-import { bytes, follow, pairsIn, pairsOf, type Twin } from "../test/support/twin.js";
+import { bytes, follow, pairsIn, pairsOf, type Model } from "../test/support/model.js";
 
 const KEYS = 3_000;
 
@@ -15,7 +15,7 @@ function keysOf(batch: number): string[] {
 it("fills pages with new keys that come in order before others, and keeps those", async () => {
   const directory = freshDirectoryInMemory();
   const store = await openLmdbStore({ directory });
-  const twin: Twin = new Map();
+  const model: Model = new Map();
   const write = async (
     puts: readonly (readonly [string, string])[],
     deleted: readonly string[],
@@ -25,7 +25,7 @@ it("fills pages with new keys that come in order before others, and keeps those"
       deletes: deleted.map(bytes),
     };
     await store.write(batch);
-    follow(twin, batch);
+    follow(model, batch);
   };
   const value = "v".repeat(120);
   await write(
@@ -39,7 +39,7 @@ it("fills pages with new keys that come in order before others, and keeps those"
     const others = [["mb", `after ${batch}`] as const, [`m${batch}`, "new"] as const];
     await write([...puts, ...others], [`m${"cdefgh".charAt(batch) ?? "x"}`]);
   }
-  expect(pairsIn(store)).toEqual(pairsOf(twin));
+  expect(pairsIn(store)).toEqual(pairsOf(model));
   await store.close();
   const environment = new Environment(directory, 2 ** 30);
   const { treeLeafPageCount, root } = environment.database().getStats();

@@ -9,7 +9,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 
 import { lastTransaction } from "../test/support/data-file.js";
 import { abandoned, freshDirectoryInMemory } from "../test/support/directory.js";
-import { bytes } from "../test/support/twin.js";
+import { bytes } from "../test/support/model.js";
 import { Segment } from "./journal/segment.js";
 import { openLmdbStore, openWith } from "./open.js";
 

@@ -12,7 +12,7 @@ import { freshDirectory, freshDisk } from "./support/directory.js";
 
 const program = childProgram();
 
-const ROUNDS = process.env["LONG"] === undefined ? 3 : 20;
+const ROUNDS = process.env["FULL"] === undefined ? 3 : 20;
 
 it("is complete or not there when its process is killed", { timeout: 120_000 }, async () => {
   for (let round = 0; round < ROUNDS; round++) {

@@ -10,7 +10,7 @@ import { freshDirectory } from "./support/directory.js";
 const program = childProgram();
 
 const ROUNDS = Number(
-  process.env["VC_KILL_ROUNDS"] ?? (process.env["LONG"] === undefined ? 2 : 20),
+  process.env["VC_KILL_ROUNDS"] ?? (process.env["FULL"] === undefined ? 2 : 20),
 );
 
 function run(command: string, directory: string, ...more: readonly string[]): Child {

@@ -7,7 +7,7 @@ export class Bandwidth {
   bytesPerSecond: number = Infinity;
   /** How many bytes have passed. */
   bytes: number = 0;
-  /** When the slices that are under way will have passed. */
+  /** When the slices that are in flight will have passed. */
   #freeAt = 0;
 
   /**

@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 
-import type { AxeResults } from "axe-core";
+import type { Result, RunOptions } from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
 
 /**
@@ -18,6 +18,15 @@ import { type Browser, chromium, type Page } from "playwright-core";
  */
 export const chromiumPath: string | undefined =
   process.env["VC_CHROMIUM"] ?? onPath("google-chrome") ?? onPath("chromium");
+
+/**
+ * Chromium without its own user interface, which needs less CPU. A full run uses the whole
+ * browser.
+ */
+const shellPath =
+  process.env["VC_CHROMIUM"] === undefined && process.env["FULL"] === undefined
+    ? onPath("chromium-headless-shell")
+    : undefined;
 
 /** A suffix for the names of tests, which says why they are skipped. */
 export const skipped: string =
@@ -28,13 +37,45 @@ function onPath(program: string): string | undefined {
   return folders.map((folder) => join(folder, program)).find((file) => existsSync(file));
 }
 
+const DISABLED_FEATURES = [
+  // Even without a window, these load pages and processes that cost a second of CPU per profile.
+  "InitialWebUI",
+  "PreloadTopChromeWebUI",
+  "SpareRendererForSitePerProcess",
+  "WebUIOmniboxAimPopup",
+  "WebUIOmniboxFullPopup",
+  "WebUIOmniboxPopup",
+  "WebUIReloadButton",
+  // Playwright disables these, but Chromium reads only the last such list.
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "ThirdPartyStoragePartitioning",
+];
+
+/** The flags that turn off what no test needs. */
+export const LEAN_FLAGS: readonly string[] = [
+  "--disable-gpu",
+  "--disable-quic",
+  `--disable-features=${DISABLED_FEATURES.join()}`,
+];
+
 /** @param flags more flags for Chromium */
 export function launch(flags: readonly string[] = []): Promise<Browser> {
   return chromium.launch({
-    executablePath: chromiumPath ?? "",
+    executablePath: shellPath ?? chromiumPath ?? "",
     // Chromium's sandbox does not work for root.
     chromiumSandbox: process.getuid?.() !== 0,
-    args: ["--disable-gpu", "--disable-quic", ...flags],
+    args: [...LEAN_FLAGS, ...flags],
   });
 }
 
@@ -69,6 +110,11 @@ export async function open(
 }
 
 const axePath = createRequire(import.meta.url).resolve("axe-core/axe.min.js");
+const AXE_OPTIONS: RunOptions = {
+  runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
+  // Describing the elements that pass takes about as long as checking them.
+  resultTypes: ["violations"],
+};
 
 /**
  * What axe finds wrong by WCAG 2.2 AA, one line each, and whether the page needs a scroll bar
@@ -78,10 +124,10 @@ export async function axe(page: Page): Promise<string[]> {
   if (!(await page.evaluate<boolean>("'axe' in globalThis"))) {
     await page.evaluate(readFileSync(axePath, "utf8"));
   }
-  const results = await page.evaluate<AxeResults>(
-    `axe.run(document, { runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"] })`,
+  const violations = await page.evaluate<Result[]>(
+    `axe.run(document, ${JSON.stringify(AXE_OPTIONS)}).then(({ violations }) => violations)`,
   );
-  const found = results.violations.flatMap(({ id, nodes }) =>
+  const found = violations.flatMap(({ id, nodes }) =>
     nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)} ${failureSummary ?? ""}`),
   );
   const excess = await page.evaluate<number>("document.documentElement.scrollWidth - innerWidth");

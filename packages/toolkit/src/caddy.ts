@@ -27,13 +27,13 @@ const START_MS = 60_000;
 export interface CaddyOptions {
   /** The port of the server's option `publicListen`, on loopback. */
   readonly publicPort: number;
-  /** The name in the certificate. Default `localhost`; the server must allow any other. */
+  /** The names, as in `VC_ALLOWED_HOSTS`. Default `localhost`; the server must allow any other. */
   readonly host?: string;
 }
 
 export interface Caddy extends AsyncDisposable {
   readonly port: number;
-  /** `host:port`, for `https://` and `wss://`. */
+  /** The first name and the port, for `https://` and `wss://`. */
   readonly address: string;
   /** The certificate of its authority, in PEM format. */
   readonly ca: string;
@@ -46,7 +46,11 @@ export async function startCaddy({ publicPort, host = "localhost" }: CaddyOption
   const [port = 0, plainPort = 0] = await freePorts(2);
   writeFileSync(join(dir, "Caddyfile"), caddyfileFor(port, plainPort));
   const settings = { VC_ALLOWED_HOSTS: host, VC_PUBLIC_LISTEN: `${LOOPBACK}:${publicPort}` };
-  const [program, ...words] = tiedCommand("caddy", ["run", "--config", "Caddyfile"]);
+  const [program, ...words] = tiedCommand(shipped("vclock-caddy"), [
+    "run",
+    "--config",
+    "Caddyfile",
+  ]);
   const child = spawn(program, words, {
     cwd: dir,
     env: { PATH, HOME: dir, XDG_DATA_HOME: dir, ...settings },
@@ -60,14 +64,15 @@ export async function startCaddy({ publicPort, host = "localhost" }: CaddyOption
     await ended;
     rmSync(dir, { recursive: true, force: true });
   };
+  const [servername] = host.split(",");
   const deadline = performance.now() + START_MS;
   for (;;) {
     try {
       const ca = readFileSync(join(dir, "caddy/pki/authorities/local/root.crt"), "utf8");
-      const socket = connect({ host: LOOPBACK, port, servername: host, ca });
+      const socket = connect({ host: LOOPBACK, port, servername, ca });
       await once(socket, "secureConnect");
       socket.destroy();
-      return { port, address: `${host}:${port}`, ca, stop, [Symbol.asyncDispose]: stop };
+      return { port, address: `${servername}:${port}`, ca, stop, [Symbol.asyncDispose]: stop };
     } catch (cause) {
       if (child.exitCode !== null || performance.now() > deadline) {
         await stop();
@@ -80,7 +85,6 @@ export async function startCaddy({ publicPort, host = "localhost" }: CaddyOption
 
 /** The shipped file, unchanged, after the global options that keep Caddy on this machine. */
 function caddyfileFor(port: number, plainPort: number): string {
-  const shipped = fileURLToPath(new URL("../../../deploy/vm/Caddyfile", import.meta.url));
   const options = [
     "admin off",
     "local_certs",
@@ -90,5 +94,9 @@ function caddyfileFor(port: number, plainPort: number): string {
     `http_port ${plainPort}`,
     `https_port ${port}`,
   ];
-  return `{\n${options.join("\n")}\n}\n${readFileSync(shipped, "utf8")}`;
+  return `{\n${options.join("\n")}\n}\n${readFileSync(shipped("Caddyfile"), "utf8")}`;
+}
+
+function shipped(file: string): string {
+  return fileURLToPath(new URL(`../../../deploy/vm/${file}`, import.meta.url));
 }

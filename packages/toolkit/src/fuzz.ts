@@ -80,11 +80,13 @@ export async function fuzz(parse: Parse, options: FuzzOptions): Promise<void> {
   for (const sample of samples) {
     await parse(sample);
     for (const { 0: word, index } of sample.matchAll(/"[^"]{0,80}"|\w+/g)) {
-      const [before, after] = [sample.slice(0, index), sample.slice(index + word.length)];
+      const before = sample.slice(0, index);
+      const after = sample.slice(index + word.length);
       for (const misfit of MISFITS) await guarded(before + misfit + after);
     }
     for (let at = 0; at <= sample.length; at += 1) {
-      const [before, after] = [sample.slice(0, at), sample.slice(at)];
+      const before = sample.slice(0, at);
+      const after = sample.slice(at);
       await guarded(before);
       const parts = [1, 2, 3 + below(10)].map((length) => after.slice(0, length));
       for (const repeated of new Set([...parts, ...fragments, pick(AWKWARD)])) {

@@ -37,10 +37,13 @@ export const skipped: string =
 export const OLD_NATS = "nats-server-2.9";
 
 /**
- * How many servers the site of a test has: three in a long run, as in production, and otherwise
- * one, which needs no election. NATS 2.9 must not run as a cluster.
+ * How many servers a site has if its test depends on the replication of NATS: three in a long run,
+ * as in production, and otherwise one, which needs no election. NATS 2.9 must not run as a cluster.
  */
-export const SITE_SERVERS: number = process.env["LONG"] && isNatsFrom(10) ? 3 : 1;
+export const CLUSTER_SERVERS: number = process.env["LONG"] && isNatsFrom(10) ? 3 : 1;
+
+/** How many servers the site of any other test has. */
+export const SITE_SERVERS: number = process.env["FULL"] ? CLUSTER_SERVERS : 1;
 
 const READY_MS = 30_000;
 
@@ -93,7 +96,7 @@ export class NatsCluster {
    */
   static async start({ count = 1, ...setup }: NatsSetup = {}): Promise<NatsCluster> {
     const { program = "nats-server", text = "" } = setup;
-    const version = programVersion(program) ?? "";
+    const version = (program === "nats-server" ? natsVersion : programVersion(program)) ?? "";
     const folder = await mkdtemp(join(tmpdir(), "vclock-nats-"));
     const [leafPort = 0, ...ports] = await freePorts(1 + 2 * count);
     const leafLink = await TcpLink.open({ host: LOOPBACK, port: leafPort });

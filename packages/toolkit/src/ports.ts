@@ -1,6 +1,6 @@
 /** Ports of this machine for servers that a test or a command starts. */
 import { randomInt } from "node:crypto";
-import { createServer } from "node:net";
+import { createServer, type Server } from "node:net";
 
 /** Servers that are started for a test listen here, where no other machine reaches them. */
 export const LOOPBACK = "127.0.0.1";
@@ -10,13 +10,42 @@ export const LOOPBACK = "127.0.0.1";
  * take a port between the moment it was found free and the moment a server listens there.
  */
 const FIRST = 10_100;
-const LAST = 32_000;
+const BLOCKS = 438;
+const BLOCK_PORTS = 50;
 
 /**
- * Each process starts somewhere else, so that test files that run at the same time do not get the
- * same ports.
+ * A port looks free until its server has started, and while a test has stopped it. So each process
+ * of a test run claims its latest blocks of ports, by listening on the first port of each.
  */
-let last = randomInt(FIRST, LAST);
+const claims: Server[] = [];
+const CLAIMS_MAX = 4;
+
+/** @returns false if another process has the block that begins at this port */
+function claim(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const server = createServer((socket) => socket.destroy()).unref();
+    server.once("error", () => resolve(false));
+    server.listen({ host: LOOPBACK, port, exclusive: true }, () => {
+      claims.push(server);
+      if (claims.length > CLAIMS_MAX) claims.shift()?.close();
+      resolve(true);
+    });
+  });
+}
+
+/** The ports to try, without end. Outside tests it claims nothing. */
+export async function* portsFrom(offset: number): AsyncGenerator<number, never> {
+  let skipped = offset % BLOCK_PORTS;
+  for (let block = Math.floor(offset / BLOCK_PORTS); ; block = (block + 1) % BLOCKS) {
+    const first = FIRST + block * BLOCK_PORTS;
+    if (process.env["VITEST"] !== undefined && !(await claim(first))) continue;
+    for (let port = first + 1 + skipped; port < first + BLOCK_PORTS; port++) yield port;
+    skipped = 0;
+  }
+}
+
+/** Each process starts somewhere else. */
+const candidates = portsFrom(randomInt(BLOCKS * BLOCK_PORTS));
 
 /**
  * Ports on which nothing listens, all different. No later call of this process returns them again
@@ -25,8 +54,7 @@ let last = randomInt(FIRST, LAST);
 export async function freePorts(count: number): Promise<number[]> {
   const found: number[] = [];
   while (found.length < count) {
-    last = last < LAST ? last + 1 : FIRST;
-    const port = last;
+    const { value: port } = await candidates.next();
     if ((await listenError({ host: LOOPBACK, port })) === undefined) found.push(port);
   }
   return found;

@@ -15,7 +15,10 @@ export function closest(word: string, candidates: readonly string[]): string | u
   for (const candidate of candidates) {
     const errors = distance(word, candidate);
     const errorsMax = Math.max(1, Math.ceil(candidate.length / 3));
-    if (errors <= errorsMax && errors < least) [best, least] = [candidate, errors];
+    if (errors <= errorsMax && errors < least) {
+      best = candidate;
+      least = errors;
+    }
   }
   return best;
 }

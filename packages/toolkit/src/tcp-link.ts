@@ -124,7 +124,7 @@ export class TcpLink {
   }
 
   /** Calls {@link disconnect} again and again. `undefined` ends that. */
-  cutEvery(intervalMs: number | undefined): void {
+  disconnectEvery(intervalMs: number | undefined): void {
     clearInterval(this.#cuts);
     if (intervalMs !== undefined) this.#cuts = setInterval(() => this.disconnect(), intervalMs);
   }
@@ -135,7 +135,7 @@ export class TcpLink {
   }
 
   async close(): Promise<void> {
-    this.cutEvery(undefined);
+    this.disconnectEvery(undefined);
     this.disconnect();
     this.#server.close();
     await once(this.#server, "close");

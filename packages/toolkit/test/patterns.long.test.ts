@@ -14,6 +14,12 @@ const LIMITS = {
   seedingTimeout: null,
 };
 
+/**
+ * Patterns that have passed, and take long to check. The verdict depends only on the pattern, so
+ * only a full run repeats it. Add a pattern only after this test has passed with it in the source.
+ */
+const KNOWN = readFileSync(join(import.meta.dirname, "linear-patterns.txt"), "utf8").split(/\r?\n/);
+
 function sourceFiles(): string[] {
   const packages = ["apps", "packages"].flatMap((group) =>
     readdirSync(join(ROOT, group)).map((name) => `${group}/${name}`),
@@ -50,9 +56,13 @@ it("finds none in the source", async () => {
   }
   expect(literals.length).toBeGreaterThan(200);
   const faults: string[] = [];
+  const linear = new Set(process.env["FULL"] ? [] : KNOWN);
   for (const { file, pattern, flags } of literals) {
+    const literal = `/${pattern}/${flags}`;
+    if (linear.has(literal)) continue;
     const fault = await faultOf(pattern, flags);
-    if (fault !== undefined) faults.push(`${file}: /${pattern}/${flags} ${fault}`);
+    if (fault === undefined) linear.add(literal);
+    else faults.push(`${file}: ${literal} ${fault}`);
   }
   expect(faults).toEqual([]);
 }, 900_000);

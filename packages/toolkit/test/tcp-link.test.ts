@@ -186,13 +186,13 @@ test("a limit slows all connections down together, and the end of a stream waits
 
 test("periodic cuts reset each new connection, and lose the bytes that wait", async () => {
   link.limit(100);
-  link.cutEvery(30);
+  link.disconnectEvery(30);
   for (let round = 0; round < 2; round++) {
     const client = await connectClient();
     client.socket.write("a".repeat(100_000));
     await eventually(() => expect(client.closed).toBe(true));
   }
-  link.cutEvery(undefined);
+  link.disconnectEvery(undefined);
   link.limit(Infinity);
   (await connectClient()).socket.write("b");
   await eventually(() => expect(received).toMatch(/^a{0,9999}b$/));

@@ -137,7 +137,8 @@ export class Execution {
 
   /** The causal order of two events. O(1) where clocks name all hosts, else O(log hosts). */
   compare(a: TraceEvent, b: TraceEvent): CausalOrder {
-    const [first, second] = [this.#id(a), this.#id(b)];
+    const first = this.#id(a);
+    const second = this.#id(b);
     if (first === second) return "equal";
     if (this.index.knows(second, first)) return "before";
     return this.index.knows(first, second) ? "after" : "concurrent";
@@ -243,7 +244,8 @@ export class Execution {
    * `b`; for equal events that one event. O(entries of the events in between).
    */
   path(a: TraceEvent, b: TraceEvent): TraceEvent[] | undefined {
-    const [from, to] = [this.#id(a), this.#id(b)];
+    const from = this.#id(a);
+    const to = this.#id(b);
     if (from === to) return [this.#event(from)];
     if (!this.index.knows(to, from)) return undefined;
     return shortestPath(this.index, this.#sorted(), from, to).map((id) => this.#event(id));

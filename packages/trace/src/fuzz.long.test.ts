@@ -7,6 +7,8 @@ import { decodeFile } from "./read/file-decoder.js";
 
 vi.setConfig({ testTimeout: 300_000 });
 
+const rounds = process.env["FULL"] === undefined ? 10 : 25;
+
 /**
  * A log, and a part of which a long log has many. No log names its own pattern, since that may be
  * as slow as it likes.
@@ -27,7 +29,7 @@ const LOGS = {
 } as const;
 
 it.each(Object.entries(LOGS))("a log in the format %s survives fuzzing", async (_, [log, part]) => {
-  await fuzz(readLog, { samples: [log], fragments: [part], rounds: 25 });
+  await fuzz(readLog, { samples: [log], fragments: [part], rounds });
 });
 
 it("a log that comes in small chunks survives fuzzing", async () => {
@@ -36,7 +38,7 @@ it("a log that comes in small chunks survives fuzzing", async () => {
     for (let at = 0; at < text.length; at += 7) reader.push(text.slice(at, at + 7));
     reader.end();
   };
-  await fuzz(read, { samples: [LOGS.shiviz[0]], rounds: 25 });
+  await fuzz(read, { samples: [LOGS.shiviz[0]], rounds });
 });
 
 it("the encoding of a file survives fuzzing", async () => {

@@ -7,6 +7,8 @@ import { describe, expect, it } from "vitest";
 import { largeExecution } from "../test/support/drawings.js";
 import { ExecutionBuilder, readLog, textLines, toShiViz, toSvg, windowOf } from "./index.js";
 
+const HOSTS = process.env["FULL"] === undefined ? 3 : 30;
+
 describe("large executions", { timeout: 300_000 }, () => {
   it("of 70,000 hosts", () => {
     const builder = new ExecutionBuilder();
@@ -17,14 +19,14 @@ describe("large executions", { timeout: 300_000 }, () => {
   });
 
   it("of 200,000 events are written, read and checked", () => {
-    const execution = largeExecution(30, 200_000);
+    const execution = largeExecution(HOSTS, 200_000);
     const { executions, violations, totals } = readLog(toShiViz(execution));
     expect([violations, totals.events]).toEqual([[], 200_000]);
     expect(executions[0]?.hosts.toSorted()).toEqual(execution.hosts.toSorted());
   });
 
   it("of 50,000 events are drawn", () => {
-    const execution = largeExecution(30, 50_000);
+    const execution = largeExecution(HOSTS, 50_000);
     expect(toSvg(execution).match(/<circle/g)).toHaveLength(50_000);
     expect([...textLines(execution, { columns: 120, fold: false })].length).toBeGreaterThan(50_000);
   });

@@ -69,7 +69,8 @@ export async function endUserNamed(
   claimsJson = "{}",
 ): Promise<User> {
   const colon = name.indexOf(":");
-  const [issuer, subject] = [name.slice(0, colon), name.slice(colon + 1)];
+  const issuer = name.slice(0, colon);
+  const subject = name.slice(colon + 1);
   if (issuerOf(document, issuer) === undefined) {
     const hint = advice`To see all issuers:  ${vc("access list")}`;
     throw new UsageError(`There is no issuer ${JSON.stringify(issuer)}.`, hint);

@@ -15,6 +15,7 @@ export function toBackupError(error: unknown, what: string): CliError {
   if (error instanceof CliError) return error;
   const { message, code, hint } = error as Error & { code?: string; hint?: string };
   if (typeof code !== "string") throw error;
-  const known = code === "ENOSPC" ? "The disk is full." : undefined;
-  return new BackupError(`${what}: ${message}`, hint ?? known, { cause: error });
+  // deploy/vm/vclock-backup looks for this sentence.
+  const known = code === "ENOSPC" || code === "VC_STORE_FULL" ? "The disk is full." : undefined;
+  return new BackupError(`${what}: ${message}`, known ?? hint, { cause: error });
 }

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { advice, vc } from "../cli/hint.js";
 import { checkName, formatAddress, type ServerAddress } from "../settings/address.js";
 import type { Credentials } from "../settings/credentials.js";
-import { httpGet } from "../settings/http.js";
+import { httpGet, httpJson } from "../settings/http.js";
 import {
   ExitCode,
   ignoringErrors,
@@ -39,6 +39,8 @@ export interface FetchOptions {
   readonly signal: AbortSignal;
   /** Receives the server's name, and how much has arrived. */
   readonly progress: (server: string, bytes: number) => void;
+  /** Receives a problem that does not affect the backup itself. */
+  readonly warn: (message: string) => void;
 }
 
 /**
@@ -55,11 +57,28 @@ export async function fetchBackup(
 ): Promise<SavedBackup> {
   const isNew = claimFolder(dir);
   try {
-    return await save(await firstAnswer(sources, options), dir, options);
+    const { source, response } = await firstAnswer(sources, options);
+    const saved = await save(response, dir, options);
+    await confirm(source, options);
+    return saved;
   } catch (error) {
     if (isNew) ignoringErrors(() => rmdirSync(dir));
     throw options.signal.aborted ? interrupted() : error;
   }
+}
+
+/** Reports to the server that the backup is saved, for its metrics. */
+async function confirm(
+  { name, host, port }: ServerAddress,
+  { credentials, timeoutMs, signal, warn }: FetchOptions,
+): Promise<void> {
+  const target = { host, port, path: `${PATH}/saved` };
+  const options = { credentials, silenceMs: timeoutMs, signal };
+  const { status, failure } = await httpJson("POST", target, options);
+  // Older servers have no such route.
+  if (status === 200 || status === 404) return;
+  const why = failure ?? `HTTP status ${status}`;
+  warn(`The backup is complete, but the metrics of ${name} may not show it: ${why}.`);
 }
 
 /** @returns whether it was created */
@@ -80,7 +99,7 @@ function claimFolder(dir: string): boolean {
 async function firstAnswer(
   sources: readonly ServerAddress[],
   { credentials, timeoutMs, signal }: FetchOptions,
-): Promise<IncomingMessage> {
+): Promise<{ source: ServerAddress; response: IncomingMessage }> {
   const failures: string[] = [];
   for (const source of sources) {
     const { name, host, port } = source;
@@ -93,7 +112,7 @@ async function firstAnswer(
       failures.push(`${name} at ${formatAddress(source)}: ${(error as Error).message}`);
       continue;
     }
-    if (response.statusCode === 200) return response;
+    if (response.statusCode === 200) return { source, response };
     const refusal = await refusalOf(response, name);
     // If this server is only unavailable, try the next one.
     if (refusal.exitCode !== ExitCode.unavailable || sources.length === 1) throw refusal;

@@ -6,9 +6,11 @@
  * for reading: the system reports an error there once the reader is gone. If Node's internals
  * change, the command ends at its next write instead.
  */
-import { constants, fstatSync, openSync } from "node:fs";
+import { constants, openSync } from "node:fs";
 import { Socket } from "node:net";
 import { constants as system } from "node:os";
+
+import { statAny } from "@vclock/toolkit/stat";
 
 import type { Ui } from "./ui.js";
 
@@ -61,7 +63,7 @@ export async function whileRead<T>(
 /** @returns a function that stops waiting for that */
 function whenReaderGone(listener: () => void): () => void {
   try {
-    const status = fstatSync(STDOUT);
+    const status = statAny(STDOUT);
     if (status.isFIFO()) return watchPipe(listener);
     if (status.isSocket()) return watchSocket(listener);
   } catch {

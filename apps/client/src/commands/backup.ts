@@ -58,14 +58,16 @@ export default class Backup extends VcCommand {
     this.asked = settings;
     const beganAt = performance.now();
     const dir = resolve(args.folder);
-    const saved = await this.fetch(settings, flags["http-ports"], dir);
+    const warnings: string[] = [];
+    const saved = await this.fetch(settings, flags["http-ports"], dir, warnings);
+    if (saved.unknownFormat !== undefined) warnings.push(unverified(saved));
     const took = duration(performance.now() - beganAt);
     const { view } = this.ui;
     const restore = view.err.bold(commandLine(view.call, "restore", [dir]));
     this.print({
       document: saved,
       text: `saved ${saved.server} in ${saved.path}`,
-      notes: saved.unknownFormat === undefined ? [] : [view.err.yellow(unverified(saved))],
+      notes: warnings.map((warning) => view.err.yellow(warning)),
       remarks: [
         view.err.dim(`${byteCount(saved.bytes)} · ${took}`),
         `To restore it, stop all servers. Then:  ${restore}`,
@@ -77,6 +79,7 @@ export default class Backup extends VcCommand {
     settings: Settings,
     adminPorts: readonly string[] | undefined,
     dir: string,
+    warnings: string[],
   ): Promise<SavedBackup> {
     const { security, timeoutMs } = settings;
     const credentials = readCredentials(security);
@@ -89,6 +92,7 @@ export default class Backup extends VcCommand {
         timeoutMs,
         signal: this.interruptSignal(),
         progress: (name, bytes) => progress.update(`copying ${name}: ${byteCount(bytes)}`),
+        warn: (message) => void warnings.push(message),
       });
     } catch (error) {
       throw await ifDown(error, settings);

@@ -1,7 +1,8 @@
-import { createReadStream, statSync } from "node:fs";
+import { createReadStream } from "node:fs";
 
 import * as Flags from "@oclif/core/flags";
 import { untilStopped } from "@vclock/toolkit/parallel";
+import { statAny } from "@vclock/toolkit/stat";
 import { count } from "@vclock/toolkit/text";
 
 import { examples, EXIT, REQUEST_EXITS } from "../cli/about.js";
@@ -165,9 +166,9 @@ function openSource(file: string): Source {
     return { name: "standard input", open: () => stdin, size: undefined, close };
   }
   try {
-    const status = statSync(file);
+    const status = statAny(file);
     if (status.isDirectory()) throw new Error("it is a folder");
-    const size = status.isFile() ? status.size : undefined;
+    const size = status.isFile() ? Number(status.size) : undefined;
     return { name: file, open: () => createReadStream(file, { highWaterMark: CHUNK_BYTES }), size };
   } catch (error) {
     throw cannotRead(file, error);

@@ -107,7 +107,8 @@ function links(up: readonly UpServer[], isProtected: boolean, pages: Pages): Fin
   );
   if (broken.length === 0) return [finding.ok("links", "The servers are connected")];
   const hints = broken.flatMap(({ name, peer }) => {
-    const [given, own] = [addressOf(peer, name, pages), addressOf(peer, peer, pages)];
+    const given = addressOf(peer, name, pages);
+    const own = addressOf(peer, peer, pages);
     if (given === undefined || own === undefined || given === own) return [];
     return `${name} has the address ${given} for ${peer}, but ${peer} itself has ${own}. If the first is wrong, start ${name} again with the right list.`;
   });

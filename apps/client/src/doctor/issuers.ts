@@ -1,4 +1,4 @@
-/** Checks that the keys of each issuer in the access file can be loaded from this machine. */
+/** Checks each issuer in the access file: its prefixes, and that this machine can load its keys. */
 import { resolve } from "node:path";
 
 import type { IssuerEntry } from "@vclock/server/access";
@@ -9,14 +9,20 @@ import { findingsOf, type Finding } from "../status/finding.js";
 const finding = findingsOf("machine");
 
 /** @param folder of the access file */
-export function checkIssuers(
+export async function checkIssuers(
   issuers: Readonly<Record<string, IssuerEntry>>,
   folder: string,
 ): Promise<Finding[]> {
-  return Promise.all(Object.entries(issuers).map(([name, entry]) => check(name, entry, folder)));
+  const { prefixWarnings } = await import("@vclock/server/internal/issuers");
+  const entries = Object.entries(issuers);
+  const ofKeys = await Promise.all(entries.map(([name, entry]) => checkKeys(name, entry, folder)));
+  const ofPrefixes = entries
+    .flatMap(([name, entry]) => prefixWarnings(name, entry))
+    .map(({ message, hint }) => finding.warning("issuer", message, hint));
+  return [...ofKeys, ...ofPrefixes];
 }
 
-async function check(name: string, entry: IssuerEntry, folder: string): Promise<Finding> {
+async function checkKeys(name: string, entry: IssuerEntry, folder: string): Promise<Finding> {
   const { download, IssuerError, KeySet, readKeyFile } =
     await import("@vclock/server/internal/issuers");
   const { jwks, keyFile = "" } = entry;

@@ -28,7 +28,8 @@ export async function checkPages(
   credentials: Credentials,
 ): Promise<readonly PageReport[]> {
   const checks = ports.flatMap((port, i) => {
-    const [server, state] = [servers[i], states[i]];
+    const server = servers[i];
+    const state = states[i];
     if (server === undefined || state?.up !== true || port === undefined) return [];
     return [checkPage({ ...server, port }, state, isGiven, credentials)];
   });

@@ -46,7 +46,8 @@ export async function withSnapshot(
       const conflicts = await collect(changes, spool, options);
       if (signal.aborted) throw interrupted();
       if (conflicts === undefined) continue;
-      const [token, keys] = [changes.token ?? "", spool.size];
+      const token = changes.token ?? "";
+      const keys = spool.size;
       const header = { vclock: "export", version: 1, prefix, token, keys, conflicts } as const;
       await use(spool.lines(`${JSON.stringify(header)}\n`));
       return header;

@@ -67,7 +67,8 @@ export class Spool {
   *lines(header: string): Generator<string, void> {
     yield header;
     this.#flush();
-    let [from, to] = [0, 0];
+    let from = 0;
+    let to = 0;
     for (const key of [...this.#places.keys()].sort()) {
       const { at, bytes } = this.#places.get(key) as Place;
       if (at !== to || to - from >= READ_BYTES) {

@@ -5,6 +5,7 @@
  */
 import {
   closeSync,
+  existsSync,
   fchmodSync,
   fchownSync,
   fsyncSync,
@@ -19,6 +20,7 @@ import {
 import { dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
+import { statAny } from "@vclock/toolkit/stat";
 import { shellWord } from "@vclock/toolkit/text";
 
 import { CliError, ConfigError, FileError } from "../cli/errors.js";
@@ -137,8 +139,7 @@ export async function replaceFiles(
  */
 export async function saveBytes(path: string, bytes: Uint8Array): Promise<void> {
   try {
-    const present = statSync(path, { throwIfNoEntry: false });
-    if (present !== undefined && !present.isFile()) writeFileSync(path, bytes);
+    if (existsSync(path) && !statAny(path).isFile()) writeFileSync(path, bytes);
     else await replaceFiles([[path, bytes, 0o666 & ~process.umask()]]);
   } catch (cause) {
     const { message, path: named } = cause as NodeJS.ErrnoException;

@@ -8,7 +8,7 @@ import type { Access, Client, Storable } from "@vclock/sdk";
 import { forEachParallel } from "@vclock/toolkit/parallel";
 
 import type { Applied } from "../cli/errors.js";
-import { Copies } from "./copies.js";
+import { Duplicates } from "./duplicates.js";
 import { fileValueOf } from "../values/json-value.js";
 import {
   type FileVersion,
@@ -69,7 +69,7 @@ export class Importer {
   readonly #queue = new KeyQueue();
   /** Where each key was first in the file. */
   readonly #lines = new Map<string, number>();
-  #copies: Copies | undefined;
+  #duplicates: Duplicates | undefined;
   readonly #writes = new Writes();
 
   constructor(client: Client, existing: Existing) {
@@ -83,7 +83,7 @@ export class Importer {
 
   /** How many of the written keys are in conflict, with values of the file or of others. */
   get conflicts(): number {
-    return this.#copies?.conflicts.size ?? 0;
+    return this.#duplicates?.conflicts.size ?? 0;
   }
 
   get done(): number {
@@ -113,7 +113,7 @@ export class Importer {
         await forEachParallel(part(), AT_ONCE, signal, (record) =>
           this.#queue.run(record.key, () => this.#import(record)),
         );
-        await repeated(async () => this.#copies?.remove());
+        await repeated(async () => this.#duplicates?.remove());
       }
     } finally {
       await all.return?.();
@@ -190,7 +190,7 @@ export class Importer {
   async #startReader(key: string): Promise<Access> {
     const { clock, context } = await this.#client.read(key);
     this.#before ??= context;
-    this.#copies ??= new Copies(this.#client, clock);
+    this.#duplicates ??= new Duplicates(this.#client, clock);
     return this.#client.session(clock);
   }
 
@@ -207,7 +207,7 @@ export class Importer {
     const updates = given.map(({ stored, expiresMs }) =>
       this.#writes.run(this.#client.update(key, stored, { context, ttlMs: timeLeft(expiresMs) })),
     );
-    for (const written of await Promise.all(updates)) this.#copies?.add(written);
+    for (const written of await Promise.all(updates)) this.#duplicates?.add(written);
     this.#begun.delete(key);
   }
 }

@@ -2,12 +2,12 @@
  * What users give to the commands for keys: values, amounts and context tokens.
  */
 import { isUtf8 } from "node:buffer";
-import { fstatSync } from "node:fs";
 import type { Readable } from "node:stream";
 import { isatty } from "node:tty";
 
 import type { CausalContext } from "@vclock/clock";
 import type { Data } from "@vclock/sdk";
+import { statAny } from "@vclock/toolkit/stat";
 
 import { UsageError, FileError, COPY_TOKEN } from "../cli/errors.js";
 import { parseJsonValue } from "../values/value.js";
@@ -64,7 +64,7 @@ async function readAll(stdin: Readable): Promise<Uint8Array> {
  *   empty value
  */
 export function standardInput(): NodeJS.ReadStream & { fd: 0 } {
-  if (!isatty(0) && fstatSync(0).isDirectory())
+  if (!isatty(0) && statAny(0).isDirectory())
     throw new FileError("Cannot read standard input: it is a folder.");
   return process.stdin;
 }

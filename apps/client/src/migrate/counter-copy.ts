@@ -64,7 +64,8 @@ export class CounterCopy {
   ): Promise<"copied" | "deleted" | "conflict" | "same" | "changed" | "absent" | undefined> {
     const known = this.#record.counterOf(key);
     if (known === undefined && !beginsWith(key, this.#prefixes)) return undefined;
-    const [total, present] = [numberIn(source), numberIn(versions.map(asNumber))];
+    const total = numberIn(source);
+    const present = numberIn(versions.map(asNumber));
     if (total === undefined) return undefined;
     if (present === undefined) {
       // When this conflict is resolved, the site gets what the cluster has counted meanwhile.

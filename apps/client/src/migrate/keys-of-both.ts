@@ -7,7 +7,8 @@ export async function* keysOfBoth(
 ): AsyncGenerator<string, void> {
   let [one, other] = await Promise.all([a.next(), b.next()]);
   for (;;) {
-    const [first, second] = [keyOf(one), keyOf(other)];
+    const first = keyOf(one);
+    const second = keyOf(other);
     if (first === undefined && second === undefined) return;
     const order = compare(first, second);
     yield (order <= 0 ? first : second) as string;

@@ -9,7 +9,7 @@ import { forEachParallel } from "@vclock/toolkit/parallel";
 
 import { interrupted } from "../cli/errors.js";
 import { contextOfAll } from "../keys/context-of-all.js";
-import { copiesOf } from "../import/copies.js";
+import { duplicatesOf } from "../import/duplicates.js";
 import { CounterCopy } from "./counter-copy.js";
 import { type DottedVersion, difference, unrecorded } from "./difference.js";
 import { timeLeft, toFileVersion } from "../values/file-version.js";
@@ -203,7 +203,7 @@ export class Migration {
     const { missing, outdated: old, isSame } = difference(source, target, record, isReported);
     // An update that seemed to have failed can arrive after its retry.
     const own = found.map(({ dot }) => dot).filter((dot) => record.hasWritten(dot));
-    const outdated = [...old, ...copiesOf(found, own)];
+    const outdated = [...old, ...duplicatesOf(found, own)];
     const context = CausalContext.of(VersionVector.empty, outdated);
     if (missing.length > 0) {
       if (missing.some(({ stored }) => Number.isSafeInteger(stored))) {

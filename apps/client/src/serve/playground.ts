@@ -30,7 +30,7 @@ interface Connection {
   readonly ends: readonly [string, string];
   /** What the first one dials, and what the second one dials. */
   readonly links: readonly [TcpLink, TcpLink];
-  isCut: boolean;
+  isDisconnected: boolean;
 }
 
 export class Playground {
@@ -50,7 +50,7 @@ export class Playground {
         const link = ({ listen: { host, port } }: ServerPlan): Promise<TcpLink> =>
           TcpLink.open({ host: WILDCARDS[host] ?? host, port });
         const links = await Promise.all([link(to), link(from)]);
-        return { ends: [from.name, to.name], links, isCut: false };
+        return { ends: [from.name, to.name], links, isDisconnected: false };
       }),
     );
     const linked = plans.map((plan): ServerPlan => {
@@ -69,7 +69,9 @@ export class Playground {
     const { type, id } = request;
     try {
       await this.#act(request, servers);
-      const cuts = this.#connections.filter(({ isCut }) => isCut).map(({ ends }) => ends);
+      const cuts = this.#connections
+        .filter(({ isDisconnected }) => isDisconnected)
+        .map(({ ends }) => ends);
       return { type, id, state: { cuts, servers: servers.states() } };
     } catch (error) {
       return { type, id, error: error instanceof Error ? error.message : String(error) };
@@ -83,16 +85,16 @@ export class Playground {
 
   async #act({ action, servers: names }: PlaygroundRequest, servers: Supervisor): Promise<void> {
     const [a = "", b = ""] = names;
-    if (action === "cut" || action === "heal") this.#cut(a, b, action === "cut");
+    if (action === "cut" || action === "heal") this.#setDisconnected(a, b, action === "cut");
     else if (action === "pause" || action === "resume") await servers.pause(a, action === "pause");
     else if (action === "restart") await servers.restart(a);
   }
 
-  #cut(a: string, b: string, isCut: boolean): void {
+  #setDisconnected(a: string, b: string, isDisconnected: boolean): void {
     const connection = between(this.#connections, a, b);
     if (connection === undefined) throw new Error(`there is no connection between ${a} and ${b}`);
-    connection.isCut = isCut;
-    for (const link of connection.links) link.set(isCut ? "reset" : "pass");
+    connection.isDisconnected = isDisconnected;
+    for (const link of connection.links) link.set(isDisconnected ? "reset" : "pass");
   }
 }
 

@@ -57,7 +57,8 @@ describe("the plan", () => {
     const allow = (origin: string) =>
       planServers(resolveSettings({ "allow-origin": [origin] }, {}, "/"), flags);
     const origin = "https://app.example";
-    expect(allow(origin)[0]?.options.allowedOrigins).toEqual([origin]);
+    for (const each of [origin, "capacitor://localhost", "moz-extension://*"])
+      expect(allow(each)[0]?.options.allowedOrigins).toEqual([each]);
     for (const wrong of ["*", "app.example", `${origin}/`]) {
       expect(() => allow(wrong)).toThrow(/is not an origin/);
     }

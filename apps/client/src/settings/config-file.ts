@@ -6,10 +6,11 @@
  * { "cluster": "shop", "servers": ["localhost:9990", { "name": "b", "host": "10.0.0.2", "port": 9990 }],
  *   "server": "b", "consistency": "quorum", "timeoutMs": 3000 }
  */
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 import { decodeFile, NotUtf8Error } from "@vclock/trace";
+import { statAny } from "@vclock/toolkit/stat";
 import { list } from "@vclock/toolkit/text";
 
 import { ConfigError } from "../cli/errors.js";
@@ -27,7 +28,7 @@ export function findConfigFile(dir: string): string | undefined {
 /** True also for a file that this user cannot open: reading it then reports why. */
 function exists(path: string): boolean {
   try {
-    statSync(path);
+    statAny(path);
     return true;
   } catch (error) {
     return !isMissing(error);

@@ -70,7 +70,8 @@ export function securityOf(pick: Pick, dir: string): Security {
     const [cert, key] = fields.map(file);
     if ((cert === undefined) === (key === undefined)) return { cert, key };
     const { source } = (cert ?? key) as NamedFile;
-    const [a, b] = [SETTINGS[fields[0]], SETTINGS[fields[1]]];
+    const a = SETTINGS[fields[0]];
+    const b = SETTINGS[fields[1]];
     throw new ConfigError(
       `${source} also needs the ${cert === undefined ? "certificate" : "key"}`,
       `Give both: --${a.flag} and --${b.flag}, ${a.variable} and ${b.variable}, or ${fields.join(" and ")} in vclock.json.`,

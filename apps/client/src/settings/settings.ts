@@ -85,8 +85,10 @@ export function serversToAsk({ server, servers }: Settings): readonly ServerAddr
 }
 
 function limitsOf(pick: PickSetting): Pick<ServerOptions, "limits" | "tuning"> {
-  const [clients, bytes] = [pick("maxClients"), pick("maxBufferBytes")];
-  const [watches, requests] = [pick("maxWatches"), pick("maxRequests")];
+  const clients = pick("maxClients");
+  const bytes = pick("maxBufferBytes");
+  const watches = pick("maxWatches");
+  const requests = pick("maxRequests");
   return {
     limits: {
       ...(clients && { clientsMax: clients.value }),

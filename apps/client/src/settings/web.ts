@@ -2,6 +2,7 @@
 import { isIP } from "node:net";
 
 import { parseAddress } from "@vclock/protocol/internal";
+import { isOrigin } from "@vclock/server/internal/origins";
 
 import { ConfigError, UsageError } from "../cli/errors.js";
 import type { Pick, Picked } from "./layers.js";
@@ -26,12 +27,12 @@ export function webSettingsOf(pick: Pick): WebSettings {
 }
 
 function checkOrigins({ value, source }: Picked<"allowedOrigins">): readonly string[] {
-  const wrong = value.find((origin) => !URL.canParse(origin) || new URL(origin).origin !== origin);
+  const wrong = value.find((origin) => !isOrigin(origin));
   if (wrong === undefined) return value;
   const Failure = source.startsWith("--") ? UsageError : ConfigError;
   throw new Failure(
     `${source}: ${JSON.stringify(wrong)} is not an origin`,
-    "An origin is a URL without a path, such as https://app.example.",
+    "An origin is a URL without a path, such as https://app.example or capacitor://localhost.",
   );
 }
 

@@ -55,7 +55,8 @@ function checkSite(
   const [one] = reports;
   if (one === undefined) return [unknownParts(name)];
   const { gaps } = coverOf(reports);
-  const [full, lost] = [fullStore(reports), lostNats(reports)];
+  const full = fullStore(reports);
+  const lost = lostNats(reports);
   const checkParts = (): Finding[] => {
     if (gaps.length === 0)
       return [finding.ok("parts", `Workers serve all ${one.parts} parts of site ${name}`)];

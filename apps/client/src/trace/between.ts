@@ -58,7 +58,8 @@ export function nameOf({ host, index }: EventName): string {
 }
 
 function explain({ execution, a, b, order, path }: Omit<Between, "text">): string {
-  const [nameA, nameB] = [withDot(a), withDot(b)];
+  const nameA = withDot(a);
+  const nameB = withDot(b);
   if (order === "equal") return `Both are the same event: ${nameA}.`;
   if (order === "concurrent") {
     const seen = (event: TraceEvent, { host }: TraceEvent): string => {
@@ -123,7 +124,8 @@ function hintFor(name: EventName, executions: readonly Execution[]): string {
     if (update !== undefined)
       return `This is the dot of an update. Its event is ${nameOf(update)}.`;
     const events = execution.eventsOf(host);
-    const [first, last] = [events[0], events.at(-1)];
+    const first = events[0];
+    const last = events.at(-1);
     if (first !== undefined && last !== undefined) {
       return `The events of ${escapeInLine(host)} are ${nameOf(first)} to ${nameOf(last)}.`;
     }

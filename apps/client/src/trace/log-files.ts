@@ -35,7 +35,8 @@ export class LogFiles {
 
   /** `line 3`, `lines 3–5` or `run.log, line 3` */
   words(line: number, lastLine: number = line): string {
-    const [from, to] = [this.place(line), this.place(lastLine)];
+    const from = this.place(line);
+    const to = this.place(lastLine);
     const lines = line === lastLine ? `line ${from.line}` : `lines ${from.line}–${to.line}`;
     return from.file === undefined ? lines : `${from.file}, ${lines}`;
   }

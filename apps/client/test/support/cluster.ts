@@ -54,8 +54,8 @@ export class Commands {
 }
 
 /**
- * The cluster that all test files share; it starts when the first one asks. Use keys of your own,
- * and leave the servers running.
+ * The cluster that the test files of this worker share, one after another; it starts when the first
+ * one asks. Use keys of your own, and leave the servers running.
  */
 export async function sharedCluster(): Promise<Commands & { readonly page: string }> {
   const answer = await new Promise<string>((resolve, reject) => {
@@ -63,7 +63,8 @@ export async function sharedCluster(): Promise<Commands & { readonly page: strin
     openSocket(inject("sharedCluster"), "127.0.0.1")
       .on("data", (chunk: Buffer) => (text += chunk.toString()))
       .on("end", () => resolve(text))
-      .on("error", reject);
+      .on("error", reject)
+      .write(process.env["VITEST_POOL_ID"] ?? "1");
   });
   const [admin, ...ports] = answer.split(" ");
   return Object.assign(new Commands(ports), { page: `http://localhost:${admin}/` });

@@ -1,6 +1,6 @@
 /**
- * Starts a cluster for all test files when the first one asks for it (see `sharedCluster`), and
- * stops it after the last.
+ * Starts a cluster for the test files of each worker when the first one asks for it (see
+ * `sharedCluster`), and stops it after the last.
  */
 import { type AddressInfo, createServer } from "node:net";
 
@@ -9,7 +9,8 @@ import type { TestProject } from "vitest/node";
 declare module "vitest" {
   interface ProvidedContext {
     /**
-     * The port that tells the ports of the cluster: that of its page, then those of the servers.
+     * The port that answers a worker's number with the ports of its cluster: that of its page, then
+     * those of the servers.
      */
     sharedCluster: number;
   }
@@ -24,15 +25,18 @@ export default async function setup({ provide }: TestProject): Promise<() => Pro
     await serving.event("ready");
     return { words: [admin, ...ports].join(" "), serving };
   };
-  let started: ReturnType<typeof start> | undefined;
+  const clusters = new Map<string, ReturnType<typeof start>>();
   const server = createServer((socket) => {
-    started ??= start();
-    void started.then(({ words }) => socket.end(words));
+    socket.setEncoding("utf8").once("data", (worker: string) => {
+      const cluster = clusters.get(worker) ?? start();
+      clusters.set(worker, cluster);
+      void cluster.then(({ words }) => socket.end(words));
+    });
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   provide("sharedCluster", (server.address() as AddressInfo).port);
   return async () => {
     server.close();
-    await (await started)?.serving.stop();
+    for (const cluster of clusters.values()) await (await cluster).serving.stop();
   };
 }

@@ -58,7 +58,8 @@ export class TestPage {
 /** Waits until an element has a string. */
 export async function says(locator: Locator, text: string | RegExp): Promise<void> {
   const first = locator.first();
-  await expect.poll(() => first.textContent({ timeout: 1_000 }).catch(() => "")).toMatch(text);
+  const shown = () => first.textContent({ timeout: 1_000 }).catch(() => "");
+  await expect.poll(shown, { interval: 100 }).toMatch(text);
 }
 
 export function button(page: Page, name: string | RegExp): Locator {

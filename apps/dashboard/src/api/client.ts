@@ -234,7 +234,11 @@ async function write(
   throw new ApiError(result.detail, result.code, result.applied);
 }
 
-export async function switchWire(action: "cut" | "heal", a: string, b: string): Promise<void> {
+export async function switchConnection(
+  action: "cut" | "heal",
+  a: string,
+  b: string,
+): Promise<void> {
   await post(`/api/playground/${action}`, { a, b });
 }
 

@@ -33,7 +33,8 @@ export async function* eventsOf(
     else if (line.startsWith("data: ")) data.push(line.slice(6));
     else if (line === "") {
       if (data.length > 0) yield { event, data: data.join("\n") };
-      [event, data] = ["message", []];
+      event = "message";
+      data = [];
     }
   }
 }

@@ -12,7 +12,7 @@ import {
   serverOf,
   ShortName,
 } from "../ui/hosts.js";
-import { type ClockTable, clockTable, isHidden, knownOf, lagOf, wiresOf } from "./model.js";
+import { type ClockTable, clockTable, isHidden, knownOf, lagOf, connectionsOf } from "./model.js";
 import type { RateMeter } from "./rates.js";
 import { KeyCounts, ServerCards } from "./server-card.js";
 import { ServerMap } from "./server-map.js";
@@ -70,12 +70,12 @@ function Names({ members }: { members: readonly Member[] }) {
 
 function Connections() {
   const cluster = useCluster();
-  const wires = wiresOf(cluster);
+  const connections = connectionsOf(cluster);
   const { isOld } = cluster;
-  const missing = wires.filter(({ isUp }) => !isUp).map(({ a, b }) => `${a} and ${b}`);
+  const missing = connections.filter(({ isUp }) => !isUp).map(({ a, b }) => `${a} and ${b}`);
   return (
     <div class={isOld === true ? "stack old" : "stack"}>
-      <ServerMap wires={wires} />
+      <ServerMap connections={connections} />
       <p class={missing.length === 0 || isOld === true ? "faint small" : "note warn"} role="status">
         {isOld === true
           ? "These are the last known connections."
@@ -113,7 +113,8 @@ function Clocks({ table: { nodes, newest } }: { table: ClockTable }) {
   if (nodes.length === 0) {
     return <p class="faint">All clocks are empty: no update has been written yet.</p>;
   }
-  const [servers, ids] = [serverNames(cluster), nodeNames(cluster, nodes)];
+  const servers = serverNames(cluster);
+  const ids = nodeNames(cluster, nodes);
   const headings = cluster.members.map(({ name }) => (
     <>
       at <ShortName name={name} short={servers.get(name)} />

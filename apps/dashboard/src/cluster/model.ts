@@ -12,7 +12,7 @@ export function pulseOf({ members }: Cluster): string {
 }
 
 /** Two servers, and whether they are connected. */
-export interface Wire {
+export interface PeerConnection {
   readonly a: string;
   readonly b: string;
   readonly isUp: boolean;
@@ -22,15 +22,15 @@ export interface Wire {
  * All pairs of members. A pair is connected if at least one of the two answers, and each that
  * answers reports the connection.
  */
-export function wiresOf({ members }: Cluster): Wire[] {
-  const wires: Wire[] = [];
+export function connectionsOf({ members }: Cluster): PeerConnection[] {
+  const connections: PeerConnection[] = [];
   for (const [i, a] of members.entries()) {
     for (const b of members.slice(i + 1)) {
       const said = [says(a, b.name), says(b, a.name)].filter((up) => up !== undefined);
-      wires.push({ a: a.name, b: b.name, isUp: said.length > 0 && said.every(Boolean) });
+      connections.push({ a: a.name, b: b.name, isUp: said.length > 0 && said.every(Boolean) });
     }
   }
-  return wires;
+  return connections;
 }
 
 function says({ status }: Member, peer: string): boolean | undefined {

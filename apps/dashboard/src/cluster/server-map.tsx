@@ -2,7 +2,7 @@
 import type { ComponentChild } from "preact";
 import { useCluster } from "../api/live.js";
 import { hostClass, serverNames } from "../ui/hosts.js";
-import type { Wire } from "./model.js";
+import type { PeerConnection } from "./model.js";
 
 const RADIUS = 100;
 const SERVER_RADIUS = 27;
@@ -18,12 +18,12 @@ const LETTER_WIDTH = 0.6;
 const FONT = 15;
 
 interface Props<W> {
-  readonly wires: readonly W[];
+  readonly connections: readonly W[];
   /** What stands in the middle of a connection. */
-  readonly middle?: (wire: W) => ComponentChild;
+  readonly middle?: (connection: W) => ComponentChild;
 }
 
-export function ServerMap<W extends Wire>({ wires, middle }: Props<W>) {
+export function ServerMap<W extends PeerConnection>({ connections, middle }: Props<W>) {
   const cluster = useCluster();
   const { members } = cluster;
   /** Where a server stands, the first at the top. */
@@ -33,18 +33,19 @@ export function ServerMap<W extends Wire>({ wires, middle }: Props<W>) {
     return { x: RADIUS * Math.cos(angle), y: RADIUS * Math.sin(angle) };
   };
   const lowest = Math.max(...members.map(({ name }) => spot(name).y));
-  const [top, height] = [-RADIUS - MARGIN, RADIUS + lowest + 2 * MARGIN];
+  const top = -RADIUS - MARGIN;
+  const height = RADIUS + lowest + 2 * MARGIN;
   const names = serverNames(cluster);
   const longest = Math.max(...[...names.values()].map((name) => name.length));
   const isInside = longest <= INSIDE_MAX;
   const font = Math.min(FONT, NAME_WIDTH / (LETTER_WIDTH * longest));
   return (
     <div class="map">
-      <svg class="wires" viewBox={`${-HALF} ${top} ${2 * HALF} ${height}`} aria-hidden="true">
-        {wires.map(({ a, b, isUp }) => (
+      <svg class="connections" viewBox={`${-HALF} ${top} ${2 * HALF} ${height}`} aria-hidden="true">
+        {connections.map(({ a, b, isUp }) => (
           <line
             key={`${a} ${b}`}
-            class={isUp ? "wire" : "wire bad"}
+            class={isUp ? "connection" : "connection bad"}
             x1={spot(a).x}
             y1={spot(a).y}
             x2={spot(b).x}
@@ -70,13 +71,18 @@ export function ServerMap<W extends Wire>({ wires, middle }: Props<W>) {
       </svg>
       {middle === undefined
         ? null
-        : wires.map((wire) => {
-            const [p, q] = [spot(wire.a), spot(wire.b)];
+        : connections.map((connection) => {
+            const p = spot(connection.a);
+            const q = spot(connection.b);
             const left = `${(((p.x + q.x) / 2 + HALF) / (2 * HALF)) * 100}%`;
             const below = `${(((p.y + q.y) / 2 - top) / height) * 100}%`;
             return (
-              <div key={`${wire.a} ${wire.b}`} class="middle" style={{ left, top: below }}>
-                {middle(wire)}
+              <div
+                key={`${connection.a} ${connection.b}`}
+                class="middle"
+                style={{ left, top: below }}
+              >
+                {middle(connection)}
               </div>
             );
           })}

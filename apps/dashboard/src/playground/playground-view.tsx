@@ -1,8 +1,8 @@
 /** A cluster to play with: cut connections, pause servers, write on both sides of a partition. */
-import { switchWire } from "../api/client.js";
+import { switchConnection } from "../api/client.js";
 import { useCluster } from "../api/live.js";
 import type { Cluster, PlaygroundState } from "../api/types.js";
-import { clockTable, newestOf, wiresOf } from "../cluster/model.js";
+import { clockTable, newestOf, connectionsOf } from "../cluster/model.js";
 import { ServerMap } from "../cluster/server-map.js";
 import type { Held } from "../keys/model.js";
 import { useHeld } from "../keys/use-reading.js";
@@ -25,7 +25,7 @@ export function PlaygroundView({ playground }: { playground: PlaygroundState }) 
   const { nodes, newest } = clockTable(fresh);
   const heal = () =>
     task.run(async () => {
-      for (const [a, b] of playground.cuts) await switchWire("heal", a, b);
+      for (const [a, b] of playground.cuts) await switchConnection("heal", a, b);
     });
   return (
     <>
@@ -76,21 +76,21 @@ interface MapProps {
 
 /** The servers and their connections, each with a button that cuts or restores it. */
 function PlaygroundMap({ playground: { cuts }, task, heal }: MapProps) {
-  const wires = wiresOf(useCluster()).map(({ a, b, isUp }) => {
-    const isCut = cuts.some((ends) => ends.includes(a) && ends.includes(b));
-    return { a, b, isCut, isUp: isUp && !isCut };
+  const connections = connectionsOf(useCluster()).map(({ a, b, isUp }) => {
+    const isDisconnected = cuts.some((ends) => ends.includes(a) && ends.includes(b));
+    return { a, b, isDisconnected, isUp: isUp && !isDisconnected };
   });
   return (
     <div class="stack">
       <ServerMap
-        wires={wires}
-        middle={({ a, b, isCut }) => (
+        connections={connections}
+        middle={({ a, b, isDisconnected }) => (
           <Button
-            look={isCut ? "main small" : "small"}
-            aria-label={`${isCut ? "Restore" : "Cut"} the connection between ${a} and ${b}`}
-            onClick={() => task.run(() => switchWire(isCut ? "heal" : "cut", a, b))}
+            look={isDisconnected ? "main small" : "small"}
+            aria-label={`${isDisconnected ? "Restore" : "Cut"} the connection between ${a} and ${b}`}
+            onClick={() => task.run(() => switchConnection(isDisconnected ? "heal" : "cut", a, b))}
           >
-            {isCut ? "Restore" : "Cut"}
+            {isDisconnected ? "Restore" : "Cut"}
           </Button>
         )}
       />

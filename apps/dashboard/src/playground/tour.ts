@@ -65,14 +65,14 @@ export const STEPS: readonly Step[] = [
     title: "Cut off a server",
     text: ({ away }) =>
       `Cut all connections of ${away}. All servers keep running, but ${away} and the others no longer exchange updates.`,
-    isDone: ({ playground, cluster }, { away }) => isCutOff(playground, cluster, away),
+    isDone: ({ playground, cluster }, { away }) => isIsolated(playground, cluster, away),
     seen: "This is a partition: both sides still accept updates.",
   },
   {
     title: "Write on both sides",
     text: ({ home, away }) =>
       `Write “green” at ${home} and “red” at ${away}. Neither writer can see the other's update. Which one came first?`,
-    needs: ({ playground, cluster }, { away }) => isCutOff(playground, cluster, away),
+    needs: ({ playground, cluster }, { away }) => isIsolated(playground, cluster, away),
     isDone: ({ held }, { home, away }) => areConcurrent(held, home, away),
     seen: "Neither update came first: they are concurrent. Until the servers reconnect, each side's clock lacks the other's update (in amber).",
   },
@@ -113,7 +113,7 @@ function isEverywhere(held: readonly Held[]): boolean {
   return held.every(({ reading }) => reading !== undefined) && !isSplit(held);
 }
 
-function isCutOff({ cuts }: PlaygroundState, { members }: Cluster, away: string): boolean {
+function isIsolated({ cuts }: PlaygroundState, { members }: Cluster, away: string): boolean {
   return members.every(
     ({ name }) => name === away || cuts.some((ends) => ends.includes(name) && ends.includes(away)),
   );

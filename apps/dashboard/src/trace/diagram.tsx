@@ -49,7 +49,8 @@ export function Diagram(props: DiagramProps) {
   const [from, to] = geometry.rows(sight.top, sight.top + sight.height);
   const items = layout.items.filter(({ row }) => row >= from && row <= to);
   const edges = layout.edges.filter((edge) => edge.to.row >= from && edge.from.row <= to);
-  const [top, bottom] = [geometry.y(from) - row, Math.min(height, geometry.y(to) + row)];
+  const top = geometry.y(from) - row;
+  const bottom = Math.min(height, geometry.y(to) + row);
   const way = path.flatMap((event) => layout.itemOf(event) ?? []);
   const onPath = new Set(path);
   const timed = useMemo(() => timedEvents(picture), [picture]);

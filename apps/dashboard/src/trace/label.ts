@@ -1,6 +1,6 @@
 /** What stands beside an event: as much of its text as fits, and its time if there is room. */
 import { showControls, type TraceEvent } from "@vclock/trace";
-import { cutEnd, cutMiddle } from "../ui/short-names.js";
+import { truncateEnd, truncateMiddle } from "../ui/short-names.js";
 
 /** A key is not shortened further to make room for what follows it. */
 const KEY_MIN = 12;
@@ -40,10 +40,10 @@ function shorten(
   let text = whole.replace(/^conflict on (.*) resolved$/s, "resolved $1");
   for (const [name, short] of names) if (name !== short) text = text.replaceAll(name, short);
   if (text.length <= lengthMax) return text;
-  if (key === "" || !text.includes(key)) return cutMiddle(text, lengthMax);
+  if (key === "" || !text.includes(key)) return truncateMiddle(text, lengthMax);
   const keyMax = Math.max(KEY_MIN, key.length - Math.max(0, text.length - lengthMax));
-  return cutEnd(
-    text.replace(key, () => cutMiddle(key, keyMax)),
+  return truncateEnd(
+    text.replace(key, () => truncateMiddle(key, keyMax)),
     lengthMax,
   );
 }

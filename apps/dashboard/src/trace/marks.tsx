@@ -16,8 +16,10 @@ interface Drawn {
 
 export function Arrow({ edge, geometry, colour }: Drawn & { edge: LayoutEdge }) {
   const { from, to, isDirect } = edge;
-  const [x1, y1] = [geometry.x(from.column), geometry.y(from.row)];
-  const [x2, y2] = [geometry.x(to.column), geometry.y(to.row)];
+  const x1 = geometry.x(from.column);
+  const y1 = geometry.y(from.row);
+  const x2 = geometry.x(to.column);
+  const y2 = geometry.y(to.row);
   const d = `M${x1} ${y1}L${x2} ${y2}${head(x1, y1, x2, y2, geometry.radius)}`;
   return <path class={`arrow ${colour} ${isDirect ? "" : "via"}`} d={d} />;
 }
@@ -61,7 +63,8 @@ export class EventMark extends Component<MarkProps> {
   override render() {
     const { item, geometry, colour, mark, atMs, isCursor, isDim, point, choose } = this.props;
     const { event } = item;
-    const [x, y] = [geometry.x(item.column), geometry.y(item.row)];
+    const x = geometry.x(item.column);
+    const y = geometry.y(item.row);
     const { radius: r } = geometry;
     const kind = event.fields["kind"] ?? "";
     const name = mark === undefined ? "" : `${mark}  `;

@@ -12,7 +12,7 @@ export interface Route {
   readonly view: View | undefined;
   /** Of the views *keys* and *trace*: the key. */
   readonly key: string | undefined;
-  /** Of the view *keys*: what all keys of a branch begin with. */
+  /** Of the view *keys*: what all keys of a branch start with. */
   readonly prefix?: string;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { commonPrefix, cutEnd, cutMiddle, shortNames } from "./short-names.js";
+import { commonPrefix, truncateEnd, truncateMiddle, shortNames } from "./short-names.js";
 
 describe("shortNames", () => {
   it.each([
@@ -44,10 +44,10 @@ describe("commonPrefix", () => {
 
 describe("a text that is cut", () => {
   it("keeps both ends, or its beginning, and whole characters", () => {
-    expect(cutMiddle("update config/eu/mode", 12)).toBe("update…/mode");
-    expect(cutMiddle("short", 5)).toBe("short");
-    expect(cutMiddle("12😀😀34", 5)).toBe("12…34");
-    expect(cutMiddle("1😀😀😀😀2", 6)).toBe("1😀…2");
-    expect(cutEnd("12😀😀34", 4)).toBe("12…");
+    expect(truncateMiddle("update config/eu/mode", 12)).toBe("update…/mode");
+    expect(truncateMiddle("short", 5)).toBe("short");
+    expect(truncateMiddle("12😀😀34", 5)).toBe("12…34");
+    expect(truncateMiddle("1😀😀😀😀2", 6)).toBe("1😀…2");
+    expect(truncateEnd("12😀😀34", 4)).toBe("12…");
   });
 });

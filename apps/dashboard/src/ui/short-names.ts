@@ -24,8 +24,8 @@ export function shortNames(
     (name) => without(name, 0, tail),
     (name) => without(name, head, 0),
     (name) => without(name, head, tail),
-    (name) => cutMiddle(without(name, head, tail), lengthMax),
-    (name, at) => cutEnd(`${at + 1} ${name}`, lengthMax),
+    (name) => truncateMiddle(without(name, head, tail), lengthMax),
+    (name, at) => truncateEnd(`${at + 1} ${name}`, lengthMax),
   ];
   const tried = ways.map((way) => all.map(way));
   const short = tried.find(
@@ -36,17 +36,18 @@ export function shortNames(
 }
 
 /** Shortens a text at its end. */
-export function cutEnd(text: string, lengthMax: number): string {
+export function truncateEnd(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return text;
   return `${text.slice(0, splits(text, lengthMax - 1) ? lengthMax - 2 : lengthMax - 1)}…`;
 }
 
 /** Shortens a text in its middle: names of keys and servers often differ only at their ends. */
-export function cutMiddle(text: string, lengthMax: number): string {
+export function truncateMiddle(text: string, lengthMax: number): string {
   if (text.length <= lengthMax) return text;
   const kept = Math.max(0, lengthMax - 1);
   const tail = Math.floor(kept / 2);
-  const [from, to] = [kept - tail, text.length - tail];
+  const from = kept - tail;
+  const to = text.length - tail;
   const head = text.slice(0, splits(text, from) ? from - 1 : from);
   return `${head}…${text.slice(splits(text, to) ? to + 1 : to)}`;
 }

@@ -21,7 +21,8 @@ export function align<T>(
   keyOf: (item: T) => string = String,
 ): readonly Stretch<T>[] {
   const stretches: Stretch<T>[] = [];
-  let [a, b] = [0, 0];
+  let a = 0;
+  let b = 0;
   for (const { removed, added, count } of changesOf(first.map(keyOf), second.map(keyOf))) {
     if (count === 0) continue;
     const replaced = added && stretches.at(-1)?.isSame === false ? stretches.pop() : undefined;
@@ -42,7 +43,8 @@ function changesOf(
   second: readonly string[],
 ): readonly { count: number; removed?: boolean; added?: boolean }[] {
   const [start, end] = commonEnds(first, second);
-  const [a, b] = [first.slice(start, first.length - end), second.slice(start, second.length - end)];
+  const a = first.slice(start, first.length - end);
+  const b = second.slice(start, second.length - end);
   const changes = diffArrays(a, b, { maxEditLength: EDITS_MAX }) ?? [
     { removed: true, count: a.length },
     { added: true, count: b.length },

@@ -241,11 +241,11 @@ class Merger {
         next !== undefined &&
         (areVariants(item, next) || (replacing.has(item) && areRivals(item, next)));
       const options = isPair ? [item, next] : [item];
-      const twins = isPair ? [] : different.filter((other) => isSameElsewhere(other, item));
-      const isRepeated = twins.some(
-        (twin) => different.indexOf(twin) < i && !twin.owners.includes(BASE),
+      const duplicates = isPair ? [] : different.filter((other) => isSameElsewhere(other, item));
+      const isRepeated = duplicates.some(
+        (duplicate) => different.indexOf(duplicate) < i && !duplicate.owners.includes(BASE),
       );
-      const isMoved = twins.length > 0;
+      const isMoved = duplicates.length > 0;
       const at = this.#ask(path, options, show, { isMoved, isRepeated, areItems: isPair });
       options.forEach((option, number) => places.set(option, [at, number]));
     });
@@ -328,7 +328,8 @@ function zip<D>(first: readonly Item<D>[], second: readonly Item<D>[]): readonly
   let done = 0;
   const shorter = Math.min(first.length, second.length, CHOICES_MAX);
   for (let i = 0; i < shorter; i++) {
-    const [a, b] = [first[i], second[i]];
+    const a = first[i];
+    const b = second[i];
     if (a === undefined || b === undefined || !areVariants(a, b)) continue;
     items.push(...first.slice(done, i), ...second.slice(done, i), a, b);
     done = i + 1;

@@ -8,7 +8,7 @@
  */
 import { Random } from "@vclock/simulation";
 import { type FrameFaults, NO_FRAME_FAULTS } from "../cluster/frames.js";
-import type { CutStyle } from "../cluster/network.js";
+import type { DisconnectStyle } from "../cluster/network.js";
 import { everyServer, type Position } from "../scenario/types.js";
 import {
   type ChaosSchedule,
@@ -91,7 +91,9 @@ function drawFaults(options: DrawOptions, durationMs: number): readonly Fault[] 
   random.fork();
   const chosen = (track: readonly FaultKind[]): readonly FaultKind[] =>
     track.filter((kind) => kinds.includes(kind));
-  const [network, process, disk] = [random.fork(), random.fork(), random.fork()];
+  const network = random.fork();
+  const process = random.fork();
+  const disk = random.fork();
   const intruder = random.fork();
   const quiet = chosen(DISK).length > 0 && servers > 1 ? quietTimes(durationMs) : [];
   const busy: Track = { durationMs, quiet, servers };
@@ -274,7 +276,7 @@ function drawTuning(random: Random): Readonly<Record<string, number>> {
   return tuning;
 }
 
-function drawStyle(random: Random): CutStyle {
+function drawStyle(random: Random): DisconnectStyle {
   return random.pick(["silent", "reset", "swallow"]);
 }
 

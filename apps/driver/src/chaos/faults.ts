@@ -1,5 +1,5 @@
 /** Injects the faults of a schedule. */
-import { cutsBetween } from "../cluster/network.js";
+import { directionsBetween } from "../cluster/network.js";
 import { type Position, serverName } from "../scenario/types.js";
 import { alone, type ChaosContext, type FaultHandler } from "./context.js";
 import { emptyDisk, restoreDisk } from "./disk-faults.js";
@@ -43,18 +43,18 @@ const pause: FaultHandler<"pause"> = ({ server, forMs }, context) =>
   });
 
 const partition: FaultHandler<"partition"> = ({ groups, how, forMs }, context) =>
-  undoAfter(forMs, context, context.network.cut(cutsBetween(groups), how));
+  undoAfter(forMs, context, context.network.disconnect(directionsBetween(groups), how));
 
 const partialPartition: FaultHandler<"partial-partition"> = (fault, context) =>
-  undoAfter(fault.forMs, context, context.network.cut(bothWays(fault.between), fault.how));
+  undoAfter(fault.forMs, context, context.network.disconnect(bothWays(fault.between), fault.how));
 
 const oneWay: FaultHandler<"one-way"> = ({ from, to, how, forMs }, context) =>
-  undoAfter(forMs, context, context.network.cut([{ from: [from], to }], how));
+  undoAfter(forMs, context, context.network.disconnect([{ from: [from], to }], how));
 
 const flap: FaultHandler<"flap"> = async ({ between, how, forMs, everyMs }, context) => {
   const untilMs = performance.now() + forMs;
   while (performance.now() < untilMs && !context.ending.aborted) {
-    await undoAfter(everyMs, context, context.network.cut(bothWays(between), how));
+    await undoAfter(everyMs, context, context.network.disconnect(bothWays(between), how));
     await context.sleep(everyMs);
   }
   return undefined;
@@ -131,5 +131,5 @@ async function undoAfter(forMs: number, { sleep }: ChaosContext, undo: () => voi
 }
 
 function bothWays([a, b]: readonly [Position, Position]) {
-  return cutsBetween([[a], [b]]);
+  return directionsBetween([[a], [b]]);
 }

@@ -3,7 +3,7 @@
  * Servers are positions from 0.
  */
 import type { FrameFaults } from "../cluster/frames.js";
-import type { Cut, CutStyle } from "../cluster/network.js";
+import type { Direction, DisconnectStyle } from "../cluster/network.js";
 import type { Position } from "../scenario/types.js";
 
 /** What each kind of fault has. `forMs` is the time until it is undone. */
@@ -13,11 +13,20 @@ interface FaultFields {
   /** `downMs` is by position. */
   "kill-all": { downMs: readonly number[] };
   pause: { forMs: number; server: Position };
-  partition: { forMs: number; groups: readonly (readonly Position[])[]; how: CutStyle };
-  "partial-partition": { forMs: number; between: readonly [Position, Position]; how: CutStyle };
-  "one-way": { forMs: number; from: Position; to: readonly Position[]; how: CutStyle };
+  partition: { forMs: number; groups: readonly (readonly Position[])[]; how: DisconnectStyle };
+  "partial-partition": {
+    forMs: number;
+    between: readonly [Position, Position];
+    how: DisconnectStyle;
+  };
+  "one-way": { forMs: number; from: Position; to: readonly Position[]; how: DisconnectStyle };
   /** The connection is cut for `everyMs`, and then healed for as long, again and again. */
-  flap: { forMs: number; between: readonly [Position, Position]; how: CutStyle; everyMs: number };
+  flap: {
+    forMs: number;
+    between: readonly [Position, Position];
+    how: DisconnectStyle;
+    everyMs: number;
+  };
   delay: FrameFields;
   reorder: FrameFields;
   drop: FrameFields;
@@ -37,7 +46,7 @@ interface FaultFields {
   intruder: { forMs: number; server: Position; as: Position };
 }
 
-type FrameFields = Cut & { forMs: number; faults: FrameFaults };
+type FrameFields = Direction & { forMs: number; faults: FrameFaults };
 
 export type FaultKind = keyof FaultFields;
 

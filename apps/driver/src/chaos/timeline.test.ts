@@ -28,7 +28,7 @@ function contextWith(did: string[]): ChaosContext {
   };
   const part = {
     network: {
-      cut: (...details: unknown[]) => act("cut", ...details),
+      disconnect: (...details: unknown[]) => act("disconnect", ...details),
       disturb: (...details: unknown[]) => act("disturb", ...details),
     },
     signal: new AbortController().signal,
@@ -90,7 +90,7 @@ test("a schedule from a file has the same effect as the drawn one", async () => 
 test("each fault begins at its time, and is undone", async () => {
   const schedule = draw(["partition"]);
   const { did, journal } = await play(schedule, "journal");
-  const begun = did.filter((line) => line.includes("cut"));
+  const begun = did.filter((line) => line.includes("disconnect"));
   const starts = begun.filter((line) => !line.includes("end of"));
   expect(starts.map((line) => Number(line.split(" ")[0]))).toEqual(
     schedule.faults.map(({ atMs }) => atMs),

@@ -77,7 +77,7 @@ describe("cutting", () => {
     expect(out.at(-1)).toBe("three");
   });
 
-  test("lost frames vanish completely, also when they began before", () => {
+  test("lost frames vanish completely, even when they began before", () => {
     const { filter, out, tally } = bench({});
     const bytes = stream("one", "two");
     filter.push(bytes.subarray(0, 5), false);

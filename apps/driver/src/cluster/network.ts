@@ -5,24 +5,24 @@ import { everyServer, type Position } from "../scenario/types.js";
 import { type FrameFaults, FrameFilter, type FrameSetup, NO_FRAME_FAULTS } from "./frames.js";
 
 /** Everything that the servers `from` send to the servers `to`. */
-export interface Cut {
+export interface Direction {
   readonly from: readonly Position[];
   readonly to: readonly Position[];
 }
 
-/** The cuts that keep each group from reaching the others. */
-export function cutsBetween(groups: readonly (readonly Position[])[]): Cut[] {
+/** The directions from each group to the others. */
+export function directionsBetween(groups: readonly (readonly Position[])[]): Direction[] {
   return groups.flatMap((from) => groups.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
 /**
- * What a cut does: bytes vanish, connections are reset, or whole frames vanish while connections
- * survive.
+ * What a disconnect does: bytes vanish, connections are reset, or whole frames vanish while
+ * connections survive.
  */
-export type CutStyle = "silent" | "reset" | "swallow";
+export type DisconnectStyle = "silent" | "reset" | "swallow";
 
-/** Where several cuts meet, the first of these wins. */
-const STYLES: readonly (readonly [CutStyle, Delivery])[] = [
+/** Where several disconnects meet, the first of these wins. */
+const STYLES: readonly (readonly [DisconnectStyle, Delivery])[] = [
   ["reset", "reset"],
   ["silent", "drop"],
   ["swallow", "swallow"],
@@ -38,8 +38,8 @@ interface PeerLink {
 export class Network {
   readonly #links: PeerLink[] = [];
   readonly #paused = new Set<Position>();
-  readonly #cuts = new Set<Cut & { readonly how: CutStyle }>();
-  readonly #faults = new Set<Cut & { readonly faults: FrameFaults }>();
+  readonly #disconnects = new Set<Direction & { readonly how: DisconnectStyle }>();
+  readonly #faults = new Set<Direction & { readonly faults: FrameFaults }>();
 
   private constructor() {}
 
@@ -79,24 +79,24 @@ export class Network {
   }
 
   /**
-   * Adds cuts to those that exist.
+   * Adds disconnects to those that exist.
    *
    * @returns a function that undoes only these
    */
-  cut(cuts: readonly Cut[], how: CutStyle): () => void {
-    const added = cuts.map((each) => ({ ...each, how }));
-    for (const each of added) this.#cuts.add(each);
+  disconnect(directions: readonly Direction[], how: DisconnectStyle): () => void {
+    const added = directions.map((each) => ({ ...each, how }));
+    for (const each of added) this.#disconnects.add(each);
     this.#apply();
     return () => {
-      for (const each of added) this.#cuts.delete(each);
+      for (const each of added) this.#disconnects.delete(each);
       this.#apply();
     };
   }
 
-  /** Replaces all cuts by these. */
-  partition(cuts: readonly Cut[], how: CutStyle): void {
-    this.#cuts.clear();
-    this.cut(cuts, how);
+  /** Replaces all disconnects by these. */
+  partition(directions: readonly Direction[], how: DisconnectStyle): void {
+    this.#disconnects.clear();
+    this.disconnect(directions, how);
   }
 
   /**
@@ -104,15 +104,15 @@ export class Network {
    *
    * @returns a function that ends only these
    */
-  disturb(where: Cut, faults: FrameFaults): () => void {
+  disturb(where: Direction, faults: FrameFaults): () => void {
     const added = { ...where, faults };
     this.#faults.add(added);
     return () => void this.#faults.delete(added);
   }
 
-  /** Undoes all cuts and ends all frame faults. */
+  /** Undoes all disconnects and ends all frame faults. */
   heal(): void {
-    this.#cuts.clear();
+    this.#disconnects.clear();
     this.#faults.clear();
     this.#apply();
   }
@@ -138,13 +138,13 @@ export class Network {
   }
 
   #delivery(from: Position, to: Position): Delivery {
-    const cuts = [...this.#cuts].filter((each) => affects(each, from, to));
-    const found = STYLES.find(([style]) => cuts.some(({ how }) => how === style));
+    const disconnects = [...this.#disconnects].filter((each) => affects(each, from, to));
+    const found = STYLES.find(([style]) => disconnects.some(({ how }) => how === style));
     if (found !== undefined) return found[1];
     return this.#paused.has(from) || this.#paused.has(to) ? "hold" : "pass";
   }
 }
 
-function affects(cut: Cut, from: Position, to: Position): boolean {
-  return cut.from.includes(from) && cut.to.includes(to);
+function affects(direction: Direction, from: Position, to: Position): boolean {
+  return direction.from.includes(from) && direction.to.includes(to);
 }

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { Flags, type Interfaces } from "@oclif/core";
+import { statAny } from "@vclock/toolkit/stat";
 import { columns, shellWord } from "@vclock/toolkit/text";
 import { drawSchedule } from "../chaos/draw.js";
 import { FAULT_KINDS, isFaultKind, KIND_NAMES } from "../chaos/kinds.js";
@@ -180,9 +181,8 @@ function drawn(flags: ChaosFlags): ChaosSchedule {
 }
 
 function readSchedule(given: string): ChaosSchedule {
-  const file = statSync(given, { throwIfNoEntry: false })?.isDirectory()
-    ? join(given, FILES.schedule)
-    : given;
+  const file =
+    existsSync(given) && statAny(given).isDirectory() ? join(given, FILES.schedule) : given;
   return parseChaosSchedule(readText(file, `--replay: cannot read ${given}`), file);
 }
 

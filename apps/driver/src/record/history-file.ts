@@ -1,10 +1,11 @@
-import { closeSync, openSync, rmSync, statSync, writeSync } from "node:fs";
+import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import {
   formatHeader,
   formatOperation,
   type History,
   type HistoryOperation,
 } from "@vclock/checker";
+import { statAny } from "@vclock/toolkit/stat";
 import { orUsageError } from "../errors.js";
 
 const BUFFER_CHARACTERS_MAX = 65_536;
@@ -40,7 +41,7 @@ export class HistoryFile {
   /** Removes the file, unless it is something else, such as a pipe. */
   discard(): void {
     this.close();
-    if (statSync(this.path).isFile()) rmSync(this.path);
+    if (statAny(this.path).isFile()) rmSync(this.path);
   }
 
   #flush(): void {

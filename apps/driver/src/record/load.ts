@@ -1,8 +1,9 @@
 /** Starts the command that is recorded. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { accessSync, constants, statSync } from "node:fs";
+import { accessSync, constants } from "node:fs";
 import { constants as osConstants } from "node:os";
 import { delimiter, join } from "node:path";
+import { statAny } from "@vclock/toolkit/stat";
 import { shellWord } from "@vclock/toolkit/text";
 import { Reaper } from "../cluster/reaper.js";
 import { UsageError } from "../errors.js";
@@ -87,7 +88,7 @@ export function checkStartable(command: string, path: string | undefined): void 
 
 function whyNot(file: string): string | undefined {
   try {
-    if (!statSync(file).isFile()) return "it is not a file";
+    if (!statAny(file).isFile()) return "it is not a file";
   } catch {
     return "there is no such file";
   }

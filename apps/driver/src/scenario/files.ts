@@ -1,7 +1,9 @@
 /** Finds and reads scenario files. */
-import { readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+
+import { statAny } from "@vclock/toolkit/stat";
 import { type Problem, ScenarioSyntaxError, UsageError } from "../errors.js";
 import { readText } from "../files.js";
 import { parseScenario } from "./parse.js";
@@ -51,7 +53,7 @@ function yamlFiles(folder: string): readonly string[] {
 }
 
 function expanded(path: string): readonly string[] {
-  const folder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  const folder = existsSync(path) && statAny(path).isDirectory();
   if (!folder) return [path];
   const files = yamlFiles(path);
   if (files.length === 0) throw new UsageError(`${path}: this folder has no .yaml file`);

@@ -1,6 +1,6 @@
 /** Schemas for partitions and for the conditions that a step can wait for. */
 import * as v from "valibot";
-import { cutsBetween } from "../cluster/network.js";
+import { directionsBetween } from "../cluster/network.js";
 import * as s from "../yaml/schemas.js";
 import type { Schema } from "../yaml/schemas.js";
 import { counts, label, server, someServers } from "./fields.js";
@@ -29,7 +29,7 @@ function apart(servers: number): Schema<Links> {
     }
     return false;
   });
-  return s.to(checked, (groups) => ({ cuts: cutsBetween(groups), groups }));
+  return s.to(checked, (groups) => ({ cuts: directionsBetween(groups), groups }));
 }
 
 function oneWay(servers: number): Schema<Links> {

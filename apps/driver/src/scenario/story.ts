@@ -32,7 +32,7 @@ export function describeStep(step: Step): string {
     case "resolve":
       return `${serverName(step.server)}: resolve ${step.key} to ${showValue(step.value)}${how(step)}`;
     case "keys":
-      return `${serverName(step.server)}: list the keys${step.prefix === "" ? "" : ` that begin with ${step.prefix}`}`;
+      return `${serverName(step.server)}: list the keys${step.prefix === "" ? "" : ` that start with ${step.prefix}`}`;
     case "status":
       return `${serverName(step.server)}: show the status`;
     case "pause":

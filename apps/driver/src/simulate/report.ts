@@ -150,8 +150,8 @@ export function simulationJunit(outcome: SimulationOutcome, flags: readonly stri
   const cases = failures.map((failed): JUnitCase => {
     const { seed, failure } = failed;
     const text = failedSeedReport(failed, flags, painter(false));
-    const told = { message: failure.message, type: failure.rule, text };
-    return { name: `seed ${seed}`, elapsedMs: 0, outcome: "failed", failure: told };
+    const reported = { message: failure.message, type: failure.rule, text };
+    return { name: `seed ${seed}`, elapsedMs: 0, outcome: "failed", failure: reported };
   });
   return junitDocument([{ ...all, outcome: "failed", failure: summary }, ...cases], elapsedMs);
 }

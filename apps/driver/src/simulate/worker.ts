@@ -10,29 +10,29 @@ import { simulationOptions } from "./system.js";
 /** Attempts between two reports. */
 const PROGRESS_EVERY = 25;
 
-function work(job: Job, options: SimulationOptions, tell: (report: Report) => void): void {
+function work(job: Job, options: SimulationOptions, send: (report: Report) => void): void {
   const { seed } = job;
   if (job.type === "run") {
     const { run, failure } = examine(seed, options);
-    tell({ type: "ran", seed, statistics: run?.result.statistics, failure });
+    send({ type: "ran", seed, statistics: run?.result.statistics, failure });
     return;
   }
   const evidence = gatherEvidence(seed, job.failure, options, ({ attempts, best }) => {
     if (attempts % PROGRESS_EVERY === 0) {
-      tell({ type: "shrinking", seed, attempts, actions: best.actions.length });
+      send({ type: "shrinking", seed, attempts, actions: best.actions.length });
     }
   });
-  tell({ type: "shrunk", seed, evidence });
+  send({ type: "shrunk", seed, evidence });
 }
 
 async function main(port: MessagePort, settings: ThreadSettings): Promise<void> {
-  const tell = (report: Report): void => port.postMessage(report);
+  const send = (report: Report): void => port.postMessage(report);
   try {
     const options = await simulationOptions(settings);
-    port.on("message", (job: Job) => work(job, options, tell));
-    tell({ type: "ready" });
+    port.on("message", (job: Job) => work(job, options, send));
+    send({ type: "ready" });
   } catch (error) {
-    tell({ type: "broken", message: reason(error) });
+    send({ type: "broken", message: reason(error) });
   }
 }
 

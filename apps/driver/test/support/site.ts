@@ -14,6 +14,7 @@ import { NatsCluster } from "@vclock/toolkit/nats";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { serverCommand, ServerProcess } from "@vclock/toolkit/server-process";
 import { type Address, TcpLink } from "@vclock/toolkit/tcp-link";
+import { vi } from "vitest";
 import { type Clients, connectClients, keyNames } from "../../src/chaos/clients.js";
 import { readOperation } from "../../src/chaos/load.js";
 import { HistoryFile } from "../../src/record/history-file.js";
@@ -86,8 +87,8 @@ export class SiteWorker {
   }
 
   /** Cuts the worker off from NATS, or lets it connect again. */
-  cut(isCut: boolean): void {
-    for (const link of this.links) link.set(isCut ? "drop" : "pass");
+  disconnect(isDisconnected: boolean): void {
+    for (const link of this.links) link.set(isDisconnected ? "drop" : "pass");
   }
 }
 
@@ -153,9 +154,10 @@ export class SitesUnderLoad {
           operation === "update" && outcome === "ok" && server === (worker ?? server),
       ).length;
     const goal = succeeded() + count;
-    await eventually(() => {
+    const check = (): void => {
       if (succeeded() < goal) throw new Error(`${goal - succeeded()} operations are missing`);
-    }, MORE_MS);
+    };
+    await vi.waitFor(check, { timeout: MORE_MS, interval: 100 });
   }
 
   /** Waits until so many further operations have ended, whatever their outcome. */

@@ -16,7 +16,7 @@ import { Recent } from "./recent.js";
 import type { Guarded } from "./rules.js";
 import { readKeyFile } from "./sign-in/key-file.js";
 import { Keyring } from "./sign-in/keyring.js";
-import { isEndUser } from "./subject.js";
+import { isEndUser, prefixWarnings } from "./subject.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import { UserLimits } from "./user-limits.js";
 
@@ -95,6 +95,20 @@ export class Access {
       },
       log,
     });
+    this.#warnOfPrefixes(this.#file.value);
+    this.#file.onChange((list) => this.#warnOfPrefixes(list));
+  }
+
+  /** Whether the access file cannot be reloaded. */
+  get isStale(): boolean {
+    return this.#file?.isStale === true;
+  }
+
+  #warnOfPrefixes({ issuers }: AccessList): void {
+    for (const [issuer, entry] of issuers) {
+      for (const { prefix, message, hint } of prefixWarnings(issuer, entry))
+        this.#parts.log.warn({ event: "literal-prefix", issuer, prefix }, `${message} ${hint}`);
+    }
   }
 
   /**

@@ -10,7 +10,8 @@ import { isSubject, prefixesOf, withSubject } from "./subject.js";
  */
 export function prefixesOwnedBy({ issuers }: AccessList, name: string): string[] | undefined {
   const [issuer = "", ...rest] = name.split(":");
-  const [entry, subject] = [issuers.get(issuer), rest.join(":")];
+  const entry = issuers.get(issuer);
+  const subject = rest.join(":");
   if (entry === undefined || !isSubject(subject, prefixesOf(entry))) return undefined;
   const personal = prefixesOf(entry).filter((prefix) => prefix.includes("{sub}"));
   const own = new Set(personal.map((prefix) => withSubject(prefix, subject)));

@@ -122,7 +122,9 @@ export class Session {
    * @returns how many milliseconds it has to wait, or the reply if the user may not make it
    */
   admit(request: ClientRequest): number | ErrorReply {
-    const [user, caller, access] = [this.#user, this.#caller, this.#access];
+    const user = this.#user;
+    const caller = this.#caller;
+    const access = this.#access;
     if (user === UNRESTRICTED || caller === undefined) return 0;
     const waitMs = access.limits.waitMs(user);
     const isTooLate = waitMs > 0 && "timeoutMs" in request && waitMs >= request.timeoutMs;
@@ -142,7 +144,9 @@ export class Session {
    * @returns the reply if the user is above its rate, or may write nothing
    */
   admitUpload(piece: Answerable): ErrorReply | undefined {
-    const [user, caller, access] = [this.#user, this.#caller, this.#access];
+    const user = this.#user;
+    const caller = this.#caller;
+    const access = this.#access;
     if (user === UNRESTRICTED || caller === undefined) return undefined;
     if (access.limits.waitMs(user) > DELAY_MS_MAX) return this.#overload(piece);
     access.limits.requested(user);

@@ -17,6 +17,8 @@ export type Claims = Readonly<Record<string, unknown>>;
 export const LONGEST_SUBJECT: string = "x".repeat(190);
 
 const PLACEHOLDER = /\{(?:sub|claim:([^{}\s]{1,200}))\}/;
+/** A mistake in or around a placeholder, such as `{email}` or a second `{sub}`. */
+const BAD_PLACEHOLDER = /\{(?:\w+\}|claim:)/;
 const LIKE_A_CLAIM = /\{(?:\w+(?:[.:][a-z_]\w*)*\}|https?:\/\/|claim:)/i;
 
 /** A prefix, cut at its placeholder. */
@@ -38,16 +40,37 @@ function templatesOf(prefixes: readonly string[]): Template[] {
   return prefixes.flatMap((prefix) => templateOf(prefix) ?? []);
 }
 
+function textsAroundPlaceholder(prefix: string): string[] {
+  const template = templateOf(prefix);
+  return template === undefined ? [prefix] : [template.stem, template.rest];
+}
+
 /**
- * Whether a prefix has no placeholder, or one between some text and a separator. The name of a
- * claim alone is refused: as plain text, `{email}` would be shared by all. A tag such as
- * `{order:7}` is fine.
+ * Whether a prefix has no placeholder, or one between some text and a separator. A single word in
+ * braces is refused: as plain text, `{email}` would be shared by all. A tag such as `{order:7}` or
+ * `{app:config}` is fine.
  */
 export function isTemplate(prefix: string): boolean {
   const template = templateOf(prefix);
-  const texts = template === undefined ? [prefix] : [template.stem, template.rest];
-  if (texts.some((text) => LIKE_A_CLAIM.test(text))) return false;
+  if (textsAroundPlaceholder(prefix).some((text) => BAD_PLACEHOLDER.test(text))) return false;
   return template === undefined || (template.stem !== "" && /^[/:}]/.test(template.rest));
+}
+
+/**
+ * Warnings for the prefixes of an issuer in which plain text looks like the name of a claim, such
+ * as `orgs/{app_metadata.org}/`. They are valid, because a tag can look the same.
+ */
+export function prefixWarnings(
+  issuer: string,
+  entry: Permissions,
+): { readonly prefix: string; readonly message: string; readonly hint: string }[] {
+  return [...new Set(prefixesOf(entry))]
+    .filter((prefix) => textsAroundPlaceholder(prefix).some((text) => LIKE_A_CLAIM.test(text)))
+    .map((prefix) => ({
+      prefix,
+      message: `The prefix ${JSON.stringify(prefix)} of issuer ${issuer} has literal text in braces, which is the same for all users.`,
+      hint: "If you mean a claim, write {claim:NAME}.",
+    }));
 }
 
 /** Whether a value can stand for a claim in all of these prefixes. */

@@ -152,6 +152,36 @@ it.runIf(process.getuid?.() === 0)("gives the data to the owner of the old data"
     expect(statSync(path).uid).toBe(1234);
 });
 
+it.runIf(process.getuid?.() === 0).each([
+  ["the old data", "s2", "s2"],
+  ["what an interrupted attempt set aside", "s2.set-aside-2001", "s2"],
+  ["the nearest folder", "home", "home/new/data/s2"],
+])("gives all that it creates to the owner of %s", async (_, present, target) => {
+  const { source } = await folders();
+  const dir = await freshDir();
+  await write(source, "blue");
+  writeFileSync(join(source, "protected"), "");
+  await write(join(dir, present), "red");
+  writeFileSync(join(dir, present, "issuer-keys.json"), "{}", { mode: 0o600 });
+  const paths = (): string[] =>
+    readdirSync(dir, { recursive: true, encoding: "utf8" }).map((name) => join(dir, name));
+  for (const path of paths()) chownSync(path, 1234, 5678);
+  const isNew = present === "home";
+  const others = isNew ? [join(dir, "home/other/s1")] : [];
+  await restoreData({ source, dataDir: join(dir, target), others }, () => undefined);
+  for (const path of paths()) expect(statSync(path), path).toMatchObject({ uid: 1234, gid: 5678 });
+  expect(existsSync(join(dir, target, "issuer-keys.json"))).toBe(!isNew);
+});
+
+it("does not copy a file that the old data only links to", async () => {
+  const task = await folders();
+  await write(task.source, "blue");
+  await write(task.dataDir, "red");
+  symlinkSync(join(task.source, "data.mdb"), join(task.dataDir, "issuer-keys.json"));
+  await restoreData(task, () => undefined);
+  expect(existsSync(join(task.dataDir, "issuer-keys.json"))).toBe(false);
+});
+
 it.each(["the backup", "the server", "another server", "what an interrupted attempt set aside"])(
   "protects all servers if %s was protected",
   async (where) => {

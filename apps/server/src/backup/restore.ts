@@ -5,8 +5,8 @@
 import { existsSync, realpathSync, statSync } from "node:fs";
 import {
   chmod,
-  chown,
   copyFile,
+  lstat,
   mkdir,
   open,
   readdir,
@@ -25,11 +25,13 @@ import {
   followLink,
   listSetAside,
   ISSUER_KEYS,
+  LAST_BACKUP,
   PROTECTED,
   RESTORED,
   setAside,
 } from "../incarnation/data-dir.js";
 import { DataDirectoryError, messageOf } from "../errors/errors.js";
+import { giveTo, makeParents, type Owner, ownerOf } from "./owner.js";
 
 export interface RestoreTask {
   /** The server's folder in the backup. */
@@ -50,6 +52,11 @@ export type RestoreStep =
 
 /** Added to the name of the data directory until the copy is complete and checked. */
 const UNFINISHED = ".restoring";
+/**
+ * The files that are taken from the old data. With the cached keys, users can sign in while their
+ * issuer is down.
+ */
+const KEPT = [ISSUER_KEYS, LAST_BACKUP];
 
 /**
  * Restores a backup while the servers are stopped. It only reads the backup. A data directory that
@@ -72,17 +79,17 @@ export async function restoreData(
   const copied = place + UNFINISHED;
   await rm(copied, { recursive: true, force: true });
   try {
-    await copyChecked(source, copied, [RESTORED, ...markers], dataDir);
-    // With the cached keys, users can sign in while their issuer is down. A failure to copy them is
-    // harmless.
-    await copyFile(join(place, ISSUER_KEYS), join(copied, ISSUER_KEYS)).catch(() => undefined);
+    const old = await latestOf(dataDir);
+    const owner = ownerOf(old);
+    await copyChecked(source, copied, [RESTORED, ...markers], owner);
+    for (const name of KEPT) await keep(join(old, name), join(copied, name), owner);
     for (const from of all) {
       const to = existsSync(from) ? await setAside(followLink(from), new Date()) : undefined;
       if (to !== undefined) report({ type: "set-aside", from, to });
       // Creates an empty store if a symbolic link needs a target, or a marker file needs a store
       // beside it.
       if (from !== dataDir && (isProtected || followLink(from) !== resolve(from))) {
-        await prepareStore(followLink(from), markers, to ?? dirname(from));
+        await prepareStore(followLink(from), markers, ownerOf(to ?? (await latestOf(from))));
       }
     }
     await rename(copied, place);
@@ -111,10 +118,26 @@ function checkUnused(directory: string, source: string): void {
   }
 }
 
-/** An interrupted restore may have set the directory aside already. */
+/** Where the old data is, if there is any. An interrupted restore may have set it aside already. */
+async function latestOf(directory: string): Promise<string> {
+  if (existsSync(directory)) return directory;
+  return (await listSetAside(directory)).at(-1) ?? directory;
+}
+
 async function wasProtected(directory: string): Promise<boolean> {
-  const latest = existsSync(directory) ? directory : (await listSetAside(directory)).at(-1);
-  return latest !== undefined && existsSync(join(latest, PROTECTED));
+  return existsSync(join(await latestOf(directory), PROTECTED));
+}
+
+async function keep(source: string, target: string, owner: Owner): Promise<void> {
+  try {
+    // A link could lead to a file that only root may read.
+    if (!(await lstat(source)).isFile()) return;
+    await copyFile(source, target);
+  } catch {
+    // The old data may be missing or damaged, and the server works without this file.
+    return;
+  }
+  await giveTo(owner, target);
 }
 
 /**
@@ -125,10 +148,10 @@ async function copyChecked(
   source: string,
   target: string,
   markers: readonly string[],
-  dataDir: string,
+  owner: Owner,
 ): Promise<void> {
   try {
-    await mkdir(dirname(target), { recursive: true });
+    await makeParents(owner, target);
     await mkdir(target, { mode: 0o700 });
     for (const name of await readdir(source)) {
       if (!statSync(join(source, name)).isFile()) continue;
@@ -136,7 +159,7 @@ async function copyChecked(
       await chmod(join(target, name), 0o600);
     }
     if (!existsSync(join(target, "data.mdb"))) throw new Error("it has no data.mdb");
-    await prepareStore(target, markers, existsSync(dataDir) ? dataDir : dirname(dataDir));
+    await prepareStore(target, markers, owner);
   } catch (cause) {
     const isBad = cause instanceof StoreDirectoryError;
     const problem = isBad ? cause.problem : messageOf(cause);
@@ -152,13 +175,13 @@ async function copyChecked(
  * Checks the store in a directory, or creates an empty one, and makes it durable.
  *
  * @param markers names of empty files to add
- * @param owned belongs to the user that the server runs as. Root gives the store to that user
  */
 async function prepareStore(
   directory: string,
   markers: readonly string[],
-  owned: string,
+  owner: Owner,
 ): Promise<void> {
+  await makeParents(owner, directory);
   const store = await openLmdbStore({ directory });
   try {
     await store.updateFormat();
@@ -166,10 +189,9 @@ async function prepareStore(
     await store.close();
   }
   for (const marker of markers) await writeFile(join(directory, marker), "");
-  const { uid, gid } = statSync(owned);
   const files = (await readdir(directory)).map((name) => join(directory, name));
   for (const path of [...files, directory]) {
-    if (process.getuid?.() === 0) await chown(path, uid, gid);
+    await giveTo(owner, path);
     await sync(path);
   }
 }

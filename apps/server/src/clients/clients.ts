@@ -33,6 +33,8 @@ import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { Admission } from "./admission.js";
 import type { Client } from "./client.js";
 import { failure, tooLarge } from "../errors/failure.js";
+import type { Holder } from "./memory-budget.js";
+import { isOfLaterDevice, withFinalQuota } from "./old-devices.js";
 import { Pool } from "./pool.js";
 import { SharedFrames } from "./shared-frames.js";
 
@@ -65,14 +67,23 @@ interface Connected {
   readonly quiet: Quiet;
   /** The user whose connection limit it counts against. */
   user: User;
-  /** Whether memory is reserved for a long request that is arriving. */
-  isSending: boolean;
+  /** The long request that is arriving, if there is one. */
+  arriving: Arriving | undefined;
   /** The request that was answered last. */
   answered: number | undefined;
   /** Whether it was notified that it is dismissed. */
   isNotified: boolean;
   /** Whether it has asked for changes as a device does. */
   isDevice: boolean;
+  /** Whether it is a device that can wait at a quota. */
+  isLaterDevice: boolean;
+}
+
+interface Arriving extends Holder {
+  /** Whether memory is reserved for all of it. */
+  hasMemory: boolean;
+  /** When its latest part arrived, or this server last kept it waiting. */
+  activeAtMs: number;
 }
 
 /** How long sending the last replies may take. */
@@ -123,10 +134,11 @@ export class Clients {
       balance,
       quiet: new Quiet(),
       user,
-      isSending: false,
+      arriving: undefined,
       answered: undefined,
       isNotified: false,
       isDevice: false,
+      isLaterDevice: false,
     };
     this.#all.add(connected);
     this.pool.take(user.name, 1);
@@ -187,7 +199,7 @@ export class Clients {
   }
 
   #receive(connected: Connected, body: Uint8Array): void {
-    connected.isSending = false;
+    this.#endArrival(connected);
     connected.quiet.heard();
     const piece = decodePiece("piece", body);
     if (piece === undefined) this.#submit(connected, body);
@@ -223,6 +235,7 @@ export class Clients {
     const request = decodeClientRequest(body);
     const { id } = request;
     connected.isDevice ||= request.type === "changes" && request.device !== undefined;
+    connected.isLaterDevice ||= isOfLaterDevice(request);
     // The replies to two requests with one id could not be told apart.
     if (client.waiting.get(id) !== undefined) throw new Error(`request id ${id} is already in use`);
     this.#parts.admission.submit(client, request, body.length);
@@ -235,9 +248,10 @@ export class Clients {
       const site = JSON.stringify(this.#parts.site?.());
       reply = { ...reply, site, release: RELEASE, format: JSON.stringify(this.#parts.format?.()) };
     }
+    const understood = connected.isLaterDevice ? reply : withFinalQuota(request, reply);
     let sent = reply;
     try {
-      connection.send(this.#frames.encode(replyFor(reply, guest.capabilities)));
+      connection.send(this.#frames.encode(replyFor(understood, guest.capabilities)));
     } catch (error) {
       sent = tooLarge(this.#parts.server, request, reply, messageOf(error));
       connection.send(encodeClientReply(sent));
@@ -287,16 +301,19 @@ export class Clients {
   }
 
   /** Continues or pauses reading from a client, depending on its own and all clients' memory. */
-  #balance({ client, connection, isSending, balance }: Connected): void {
+  #balance(connected: Connected): void {
+    const { client, connection, arriving, balance } = connected;
     if (connection.isClosed) return;
     const { admission, limits } = this.#parts;
+    const isSending = arriving?.hasMemory === true;
+    if (arriving !== undefined && connection.isHeld) arriving.activeAtMs = performance.now();
     admission.hold(client, connection.undrainedBytes + (isSending ? this.#frameBytesMax : 0));
     const hasEnough =
       client.waiting.size - client.delayed >= limits.requestsPerClientMax ||
       connection.bufferedBytes > limits.clientBufferPauseBytes;
     if (hasEnough || (!isSending && !this.#isWithinShare(client))) {
       connection.hold();
-    } else if (isSending || this.#hasRoom(client)) {
+    } else if (isSending || this.#hasRoom(connected)) {
       connection.release();
     } else {
       connection.hold();
@@ -312,8 +329,13 @@ export class Clients {
     return requestBytes + heldBytes <= this.#parts.admission.memory.share;
   }
 
-  #hasRoom({ session, requestBytes, heldBytes }: Client): boolean {
-    return this.#parts.admission.memory.hasRoomFor(session.account, requestBytes + heldBytes === 0);
+  #hasRoom({ client, arriving }: Connected): boolean {
+    const { memory } = this.#parts.admission;
+    const { account } = client.session;
+    const isUrgent = client.requestBytes + client.heldBytes === 0;
+    return arriving === undefined
+      ? memory.hasRoomFor(account, isUrgent)
+      : memory.hasRoomForUpload(account, isUrgent);
   }
 
   /**
@@ -321,9 +343,36 @@ export class Clients {
    * simultaneous requests cannot block each other.
    */
   #makeRoom(connected: Connected): void {
-    if (connected.isSending) return;
-    connected.isSending = this.#isWithinShare(connected.client) && this.#hasRoom(connected.client);
+    if (connected.connection.isClosed) return;
+    connected.arriving ??= this.#beginArrival(connected);
+    const { arriving, client } = connected;
+    arriving.activeAtMs = performance.now();
+    if (arriving.hasMemory) return;
+    arriving.hasMemory = this.#isWithinShare(client) && this.#hasRoom(connected);
     this.#balance(connected);
+  }
+
+  #beginArrival({ client, connection }: Connected): Arriving {
+    const { admission, limits } = this.#parts;
+    const arriving: Arriving = {
+      user: client.session.account,
+      hasMemory: false,
+      activeAtMs: 0,
+      expelIfStalled() {
+        // More patient than with HTTP, because a disconnect also fails the client's other requests.
+        const isSilent = performance.now() > arriving.activeAtMs + limits.stallMs;
+        if (arriving.hasMemory && isSilent && !connection.isHeld)
+          connection.destroy("did not finish its request");
+      },
+    };
+    admission.memory.holders.set(arriving, arriving);
+    return arriving;
+  }
+
+  #endArrival(connected: Connected): void {
+    if (connected.arriving === undefined) return;
+    this.#parts.admission.memory.holders.delete(connected.arriving);
+    connected.arriving = undefined;
   }
 
   #gone(connected: Connected, { reason, fault }: Closed): void {
@@ -333,6 +382,7 @@ export class Clients {
     this.#all.delete(connected);
     this.pool.take(client.session.account, -1);
     access.limits.disconnected(connected.user);
+    this.#endArrival(connected);
     admission.memory.leave(connected.balance);
     admission.close(client);
     if (fault === undefined) {

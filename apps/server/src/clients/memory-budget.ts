@@ -12,6 +12,8 @@ export const SMALL_BYTES = 16_384;
 /** How slow a client may be while others wait. */
 export const PATIENCE_MS = 2_000;
 const CHECK_EVERY_MS = 250;
+/** The long requests of one user can take this many times the budget. */
+const UPLOAD_BUDGETS = 1.25;
 
 /** A client that holds memory, and can be disconnected if it is too slow. */
 export interface Holder {
@@ -40,6 +42,14 @@ export class MemoryBudget extends Pool {
    */
   override hasRoomFor(user: string, isUrgent = false): boolean {
     return (isUrgent && this.used < 2 * this.max) || super.hasRoomFor(user);
+  }
+
+  /**
+   * Whether the rest of a long request may be read. Its sender decides how long that takes, so even
+   * urgent ones leave most of the reserve to other users.
+   */
+  hasRoomForUpload(user: string, isUrgent: boolean): boolean {
+    return this.hasRoomFor(user, isUrgent && this.used < UPLOAD_BUDGETS * this.max);
   }
 
   override take(user: string, bytes: number): void {

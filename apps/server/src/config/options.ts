@@ -6,6 +6,7 @@ import * as v from "valibot";
 import * as check from "./checks.js";
 import { InvalidOptionsError } from "../errors/errors.js";
 import { DEFAULT_LIMITS, type Limits } from "./limits.js";
+import { isOrigin } from "./origins.js";
 import { LOG_LEVELS, type Log, type LogFormat, type LogLevel } from "../log/log.js";
 import { parseParts, type SiteSettings } from "./site-options.js";
 
@@ -184,7 +185,6 @@ const MEMBER = v.pipe(
   ),
 );
 
-const isOrigin = (url: string): boolean => URL.canParse(url) && new URL(url).origin === url;
 const ORIGINS = check.strings(isOrigin, "an origin such as https://app.example", "not a list");
 const HOSTS = check.strings(check.isHostName, "a host name such as kv.example", "not an array");
 const PROXIES = check.strings(check.isAddressRange, "an IP address or range", "not an array");

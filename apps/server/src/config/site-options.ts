@@ -64,7 +64,8 @@ export function rangeOf(parts: string | undefined, count: number): PartRange {
 /** @throws InvalidOptionsError if the text names no parts of any site */
 export function parseParts(parts: string): readonly [sign: "/" | "-", one: number, other: number] {
   const [, a, sign, b] = /^(\d{1,4})([/-])(\d{1,4})$/.exec(parts) ?? [];
-  const [one, other] = [Number(a), Number(b)];
+  const one = Number(a);
+  const other = Number(b);
   if ((sign === "-" || (sign === "/" && one > 0)) && one <= other) return [sign, one, other];
   throw new InvalidOptionsError(
     `site.parts: ${JSON.stringify(parts)} is neither a share such as 2/8 nor a range such as 0-15`,

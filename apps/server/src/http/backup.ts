@@ -5,6 +5,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import type { LastBackup } from "../backup/last-backup.js";
 import type { OpenedStore } from "../incarnation/data-dir.js";
 import { messageOf } from "../errors/errors.js";
 import type { Log } from "../log/log.js";
@@ -14,6 +15,7 @@ import type { WorkerStatus } from "../telemetry/site-status.js";
 export interface BackupParts {
   readonly name: string;
   readonly store: () => OpenedStore | undefined;
+  readonly lastBackup: LastBackup | undefined;
   /** Whether the server has an access file. */
   readonly isProtected: boolean;
   readonly status: () => WorkerStatus;
@@ -26,6 +28,8 @@ const STALLED_MS = 60_000;
 export class Backup {
   readonly #parts: BackupParts;
   #isBusy = false;
+  /** Whether a complete copy was sent since the start. */
+  #hasSent = false;
 
   constructor(parts: BackupParts) {
     this.#parts = parts;
@@ -73,6 +77,19 @@ export class Backup {
   }
 
   /**
+   * Records that a client has saved its copy.
+   * @throws HttpError if this server has sent none
+   */
+  confirm(): { readonly savedAt: string } {
+    const { name, lastBackup } = this.#parts;
+    if (lastBackup === undefined || !this.#hasSent)
+      throw HttpError.badRequest(`${name} has sent no backup since it started`);
+    const now = new Date();
+    lastBackup.record(now);
+    return { savedAt: now.toISOString() };
+  }
+
+  /**
    * Withholds the last piece if the server has stopped serving meanwhile, so that the copy is seen
    * to be incomplete.
    */
@@ -83,6 +100,7 @@ export class Backup {
       last = piece;
     }
     if (!this.#isServing()) throw new Error("this server does not have all data any more");
+    this.#hasSent = true;
     if (last !== undefined) yield last;
   }
 

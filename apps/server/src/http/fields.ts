@@ -4,6 +4,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { CausalContext } from "@vclock/clock";
 import { checkKey, type Consistency, TTL_MS_MAX } from "@vclock/protocol";
 import { messageOf } from "../errors/errors.js";
+import { BodyBuffer } from "./body-buffer.js";
 import type { HttpClient } from "./http-client.js";
 import { HttpError } from "./http-error.js";
 
@@ -136,23 +137,31 @@ export async function readBytes(
   valueBytesMax: number,
 ): Promise<Buffer> {
   const bytesMax = Math.ceil((valueBytesMax * 4) / 3) + BODY_SLACK_BYTES;
-  await client.reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax), bytesMax));
+  const length = request.headers["content-length"];
+  const expectedBytes = length === undefined ? undefined : Math.min(Number(length), bytesMax);
+  await client.reserve(expectedBytes ?? bytesMax);
   if (request.errored) throw request.errored;
-  const chunks: Buffer[] = [];
+  const body = new BodyBuffer(expectedBytes, bytesMax);
   let bytes = 0;
-  request.on("data", (chunk: Buffer) => {
+  const collect = (chunk: Buffer): void => {
     bytes += chunk.length;
     // Read to the end, so that the sender gets the error. The server closes slow connections after
     // seconds.
-    if (bytes <= bytesMax) chunks.push(chunk);
-  });
+    if (bytes <= bytesMax) body.append(chunk);
+  };
+  request.on("data", collect);
   // An async iterator over the request would cost as much as the rest of its route.
-  await once(request, "end");
+  try {
+    await once(request, "end");
+  } finally {
+    // The request can outlive its share of the budget, and must not keep the body alive.
+    request.off("data", collect);
+  }
   if (bytes > bytesMax) {
     const mebibytes = Number((valueBytesMax / MEBIBYTE).toFixed(2));
     throw new HttpError(413, "too-large", `Value too large: at most ${mebibytes} MiB`);
   }
-  return Buffer.concat(chunks);
+  return body.bytes;
 }
 
 /** @throws HttpError when the body is too long for such a value, or no JSON object */

@@ -8,6 +8,7 @@ import type { Access, Asker, Caller } from "../access/access.js";
 import { type Guarded, isAllowed } from "../access/rules.js";
 import { spaceFor } from "../access/spaces.js";
 import { denial } from "../access/visible.js";
+import type { Complaints } from "../telemetry/complaints.js";
 import type { Proxies } from "../trust/proxies.js";
 import { certificateName, ipOf } from "../trust/tls.js";
 import type { Guard } from "./guard.js";
@@ -19,11 +20,30 @@ export class Gate {
   readonly #guard: Guard;
   readonly #access: Access;
   readonly #proxies: Proxies;
+  readonly #complaints: Complaints;
 
-  constructor(guard: Guard, access: Access, proxies: Proxies) {
+  constructor(guard: Guard, access: Access, proxies: Proxies, complaints: Complaints) {
     this.#guard = guard;
     this.#access = access;
     this.#proxies = proxies;
+    this.#complaints = complaints;
+  }
+
+  /**
+   * Checks the host and the origin of a request for the public API or a WebSocket. It logs a
+   * rejected origin, because a browser hides the response from its page.
+   *
+   * @throws HttpError
+   */
+  checkOrigin(request: IncomingMessage): void {
+    const { origin } = request.headers;
+    try {
+      this.#guard.checkProgram(request.headers);
+    } catch (error) {
+      if (origin !== undefined && !this.#guard.isAllowed(origin))
+        this.#complaints.rejectedOrigin(origin, this.#addressOf(request));
+      throw error;
+    }
   }
 
   /**
@@ -32,7 +52,8 @@ export class Gate {
    * @returns the user, who may do it with some keys at least; see {@link checkKey}. A promise only
    *   if a JWT has to be verified
    */
-  enter({ headers, socket }: IncomingMessage, route: Guarded): Asker | Promise<Asker> {
+  enter(request: IncomingMessage, route: Guarded): Asker | Promise<Asker> {
+    const { headers, socket } = request;
     this.#guard.checkVisit(headers);
     const { authorization } = headers;
     const token = authorization === undefined ? undefined : BEARER.exec(authorization)?.[1];
@@ -42,7 +63,7 @@ export class Gate {
     if (token !== undefined && token.length > JWT_BYTES_MAX) {
       throw HttpError.unauthorized(`The token is too long: at most ${JWT_BYTES_MAX} characters.`);
     }
-    const address = this.#proxies.clientOf({ headers, socket }) ?? ipOf(socket);
+    const address = this.#addressOf(request);
     const caller = { token, certificate: certificateName(socket), address };
     const verifying = this.#access.verify(token);
     if (verifying === undefined) return this.#admit(caller, route);
@@ -57,6 +78,10 @@ export class Gate {
   checkKey(asker: Asker, route: Guarded, key: unknown): void {
     // The admission step checks the role in a space.
     if (typeof key === "string" && !spaceFor(asker.user, key)) this.#demand(asker, route, key);
+  }
+
+  #addressOf(request: IncomingMessage): string {
+    return this.#proxies.clientOf(request) ?? ipOf(request.socket);
   }
 
   #demand(asker: Asker, route: Guarded, key?: string): void {

@@ -11,6 +11,7 @@ import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
 import { isHostName } from "../config/checks.js";
 import type { Settings } from "../config/options.js";
+import { wildcardOf } from "../config/origins.js";
 import type { Certificates } from "../trust/tls.js";
 import { HttpError } from "./http-error.js";
 
@@ -34,7 +35,7 @@ export class Guard {
 
   /** Whether pages of this origin may use the public API. */
   isAllowed(origin: string): boolean {
-    return this.#origins.has(origin);
+    return this.#origins.has(origin) || this.#origins.has(wildcardOf(origin) ?? origin);
   }
 
   /**

@@ -4,6 +4,7 @@
  * connections, so a crowd at the public port does not keep out monitoring and backups.
  */
 import type { Pool } from "../clients/pool.js";
+import { mayTrustPrivateAuthority } from "../trust/default-authorities.js";
 import { HEALTH } from "./health.js";
 import { type Family, type Route, text } from "./router.js";
 import { FAMILIES, HttpServer } from "./server.js";
@@ -61,7 +62,6 @@ export class HttpPorts {
  * domain names and email addresses, which have a dot.
  */
 function mayCertificateNameUser({ settings, access }: HttpParts): boolean {
-  const hasOwnAuthority =
-    settings.tls?.ca !== undefined || Boolean(process.env["NODE_EXTRA_CA_CERTS"]);
+  const hasOwnAuthority = settings.tls?.ca !== undefined || mayTrustPrivateAuthority();
   return access.userNames.some((name) => hasOwnAuthority || name.includes("."));
 }

@@ -2,16 +2,17 @@
  * A port that speaks HTTP: its connections, their limits, and which family of routes gets a
  * request.
  */
-import { createServer, IncomingMessage, type Server } from "node:http";
+import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { Socket } from "node:net";
-import { WEBSOCKET_PATH } from "@vclock/protocol/internal";
 import type { Address } from "../config/options.js";
 import { messageOf } from "../errors/errors.js";
-import { FrontDoor } from "../net/acceptor.js";
+import { Acceptor } from "../net/acceptor.js";
 import { HEALTH } from "./health.js";
 import { HttpError } from "./http-error.js";
 import { PAGE_API } from "./page/api.js";
 import { FILES } from "./page/files.js";
+import { Pipelines } from "./pipelines.js";
+import { keepBackpressure, Request } from "./request.js";
 import { type Family, respond, Response } from "./router.js";
 import type { Services } from "./services.js";
 import { PUBLIC_API } from "./v1/api.js";
@@ -25,7 +26,7 @@ const CONNECTIONS_MAX = 1_024;
  * Connections that have sent nothing yet, or are in their TLS handshake. After a restart, thousands
  * of devices connect within seconds.
  */
-const STRANGERS_MAX = 512;
+const UNIDENTIFIED_MAX = 512;
 /** How long a connection may take to send the headers of a request. */
 const REQUEST_MS = 5_000;
 /** How long a whole request may take to arrive: a long value over a slow network. */
@@ -56,28 +57,12 @@ const UNREADABLE: Readonly<Record<string, readonly [status: string, message: str
 };
 const NOT_HTTP = ["400 Bad Request", "This is not an HTTP request."] as const;
 
-/**
- * Once a server handles upgrades, Node gives it every request that offers one, such as `h2c` from
- * Java's client. Node decides by the property `upgrade`, so overriding it keeps requests for other
- * paths ordinary.
- */
-class Request extends IncomingMessage {
-  declare private offersUpgrade: boolean;
-
-  get upgrade(): boolean {
-    return this.offersUpgrade && (this.url === WEBSOCKET_PATH || this.method === "CONNECT");
-  }
-
-  set upgrade(offers: boolean) {
-    this.offersUpgrade = offers;
-  }
-}
-
 export class HttpServer {
   readonly #services: Services;
   readonly #families: readonly Family[];
   readonly #server: Server<typeof IncomingMessage, typeof Response>;
-  readonly #door: FrontDoor;
+  readonly #acceptor: Acceptor;
+  readonly #pipelines: Pipelines;
   /** All connections, the oldest first, with the responses that they wait for. */
   readonly #connections = new Map<Socket, Response[]>();
 
@@ -85,6 +70,7 @@ export class HttpServer {
   constructor(services: Services, families: readonly Family[], asksForCertificate: () => boolean) {
     this.#services = services;
     this.#families = families;
+    this.#pipelines = new Pipelines(services.settings.limits.clientBytesMax);
     this.#server = createServer<typeof IncomingMessage, typeof Response>(
       {
         IncomingMessage: Request,
@@ -99,14 +85,14 @@ export class HttpServer {
     this.#server.on("connection", (socket) => this.#accept(socket));
     this.#server.on("upgrade", (request, _, head) => void this.#upgrade(request, head));
     this.#server.on("clientError", (error, socket) => this.#reject(error, socket as Socket));
-    this.#door = new FrontDoor({
+    this.#acceptor = new Acceptor({
       trust: services.trust,
       log: services.log,
       asksForCertificate,
       server: this.#server,
       requiresTls: REQUIRES_TLS,
       patienceMs: REQUEST_MS,
-      strangersMax: STRANGERS_MAX,
+      unidentifiedMax: UNIDENTIFIED_MAX,
       awaitsHello: false,
       onRejected: (reason, remote, message) => {
         // Browsers open connections that they do not use.
@@ -117,11 +103,11 @@ export class HttpServer {
 
   /** @throws ListenError */
   listen(address: Required<Address>, name: string): Promise<number> {
-    return this.#door.listen(address, name);
+    return this.#acceptor.listen(address, name);
   }
 
   close(): void {
-    this.#door.close();
+    this.#acceptor.close();
     this.#server.closeAllConnections();
   }
 
@@ -133,7 +119,11 @@ export class HttpServer {
       if (expendable !== undefined) this.#connections.delete(expendable.destroy());
     }
     this.#connections.set(socket, []);
-    socket.once("close", () => this.#connections.delete(socket));
+    keepBackpressure(socket);
+    socket.once("close", () => {
+      this.#connections.delete(socket);
+      this.#pipelines.remove(socket);
+    });
   }
 
   #receive(request: IncomingMessage, response: Response): void {
@@ -145,6 +135,7 @@ export class HttpServer {
       request.socket.destroy();
       return;
     }
+    if (response.socket === null) this.#pipelines.add(request, response);
     const { method = "", url = "/" } = request;
     const path = url.includes("?") ? url.slice(0, url.indexOf("?")) : url;
     const family = this.#families.findLast(({ owns }) => owns(path)) as Family;
@@ -154,8 +145,8 @@ export class HttpServer {
 
   /** Passes on a request for a WebSocket, which then counts as a client of the client port. */
   async #upgrade(request: IncomingMessage, head: Buffer): Promise<void> {
-    const { socket, headers } = request;
-    const { guard, isStopping, upgrade } = this.#services;
+    const { socket } = request;
+    const { gate, isStopping, upgrade } = this.#services;
     const refuse = (status: string, message: string): void =>
       void socket.end(rawResponse(status, message), () => socket.destroy());
     // The event `close` follows.
@@ -164,7 +155,7 @@ export class HttpServer {
     if (this.#connections.get(socket)?.length !== 0) return void socket.destroy();
     if (isStopping()) return refuse("503 Service Unavailable", "This server is stopping.");
     try {
-      guard.checkProgram(headers);
+      gate.checkOrigin(request);
       this.#connections.delete(socket);
       await upgrade(request, head);
     } catch (error) {

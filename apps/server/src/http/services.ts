@@ -28,7 +28,7 @@ import { Streams } from "./stream.js";
 import { KnownKeys } from "./v1/known-keys.js";
 
 /** What the HTTP port gets from its server. */
-export interface HttpParts extends Pick<BackupParts, "store" | "log"> {
+export interface HttpParts extends Pick<BackupParts, "store" | "lastBackup" | "log"> {
   readonly settings: Settings;
   readonly access: Access;
   readonly trust: Trust;
@@ -90,7 +90,7 @@ export function createServices(parts: HttpParts): Services {
   return {
     ...parts,
     guard,
-    gate: new Gate(guard, access, trust.proxies),
+    gate: new Gate(guard, access, trust.proxies, parts.complaints),
     changes: new Streams(access, settings.limits.clientsMax, "streams of changes are open"),
     events: new Streams(access, PAGES_MAX, "pages are open. Close one first"),
     describe,

@@ -15,6 +15,8 @@ export const RESTORED = "restored";
 export const PROTECTED = "protected";
 /** The file of a data directory with the last keys of the issuers. */
 export const ISSUER_KEYS = "issuer-keys.json";
+/** The file of a data directory with the time of the last backup. */
+export const LAST_BACKUP = "last-backup";
 
 /** A store and, if it is on a disk, its format, what a crash has damaged, and how to copy it. */
 export type OpenedStore = Store & {

@@ -78,8 +78,8 @@ export interface LoopParts<I = Input> {
 const SLEEP_MAX_MS = 2 ** 31 - 1;
 
 /**
- * The replica is not told of smaller changes of the wall clock: two clocks cannot be read at the
- * same instant.
+ * The replica is not notified of smaller changes of the wall clock: two clocks cannot be read at
+ * the same instant.
  */
 const WALL_GRAIN_MS = 20;
 
@@ -204,11 +204,15 @@ export class Loop<I extends { readonly type: string } = Input> {
     const wall = this.#parts.wall?.();
     if (wall === undefined) return nowMs;
     const { timeMs, leadMs, stampLeadMs } = wall;
-    const told = this.#wall;
-    const hasJumped = differ(timeMs - nowMs, told.epochMs);
-    if (!hasJumped && !differ(leadMs, told.leadMs) && !differ(stampLeadMs, told.stampLeadMs))
+    const reported = this.#wall;
+    const hasJumped = differ(timeMs - nowMs, reported.epochMs);
+    if (
+      !hasJumped &&
+      !differ(leadMs, reported.leadMs) &&
+      !differ(stampLeadMs, reported.stampLeadMs)
+    )
       return nowMs;
-    this.#wall = { epochMs: hasJumped ? timeMs - nowMs : told.epochMs, leadMs, stampLeadMs };
+    this.#wall = { epochMs: hasJumped ? timeMs - nowMs : reported.epochMs, leadMs, stampLeadMs };
     this.#isWallNew = true;
     return nowMs;
   }

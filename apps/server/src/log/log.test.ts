@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { openLog, RateLimit } from "./log.js";
+import { loadFormat, openLog, RateLimit } from "./log.js";
 
 describe("openLog", () => {
   it("numbers the lines of each server from 1", () => {
     const lines: string[] = [];
     const write = (line: string) => void lines.push(line);
-    const { log } = openLog({ name: "s1", level: "info", format: "json", write });
+    const { log } = openLog({ name: "s1", level: "info", write });
     log.info({ event: "first" }, "one");
     log.debug("not written, not counted");
     log.warn({ event: "second" }, "two");
@@ -15,10 +15,15 @@ describe("openLog", () => {
     ]);
   });
 
-  it("writes one line of plain words for a terminal", () => {
+  it("writes one line of plain words for a terminal", async () => {
     const lines: string[] = [];
     const write = (line: string) => void lines.push(line);
-    const { log } = openLog({ name: "s1", level: "info", format: "pretty", write });
+    const { log } = openLog({
+      name: "s1",
+      level: "info",
+      format: await loadFormat("pretty"),
+      write,
+    });
     log.info({ event: "peer-connected", peer: "s2" }, "connected to s2");
     expect(lines).toHaveLength(1);
     expect(lines[0]).toMatch(
@@ -26,12 +31,16 @@ describe("openLog", () => {
     );
   });
 
-  describe("with control characters from a client", () => {
+  describe("with control characters from a client", async () => {
     const who = "x\n[12:00:00.000] INFO: forged\r\u001b[2J\u009b\u202e\u2028";
+    const formats = { json: await loadFormat("json"), pretty: await loadFormat("pretty") };
     function lineOf(format: "json" | "pretty", fields: object): string {
       let written = "";
       const write = (line: string) => void (written += line);
-      openLog({ name: "s1", level: "info", format, write }).log.warn(fields, `rejected ${who}`);
+      openLog({ name: "s1", level: "info", format: formats[format], write }).log.warn(
+        fields,
+        `rejected ${who}`,
+      );
       return written;
     }
 

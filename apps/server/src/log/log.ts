@@ -5,7 +5,6 @@
  * lines, but never delays requests.
  */
 import { destination as openDestination, pino, type DestinationStream, type Logger } from "pino";
-import { prettyFactory } from "pino-pretty";
 
 export type Log = Logger;
 
@@ -17,7 +16,8 @@ export interface LogOptions {
   /** Appears in every line as `server`. */
   readonly name: string;
   readonly level: LogLevel;
-  readonly format: LogFormat;
+  /** From `loadFormat`. By default, lines are JSON. */
+  readonly format?: (line: string) => string;
   /** Takes whole lines; standard error by default. */
   readonly write?: (line: string) => void;
 }
@@ -39,9 +39,19 @@ const LOG_BUFFER_BYTES_MAX = 4 << 20;
  * are few lines.
  */
 export function openLog(options: LogOptions): OpenLog {
-  const { name, level, format } = options;
+  const { name, level, format = escapeControls } = options;
   const { write, flush } =
     options.write === undefined ? standardError() : { write: options.write, flush: nothing };
+  const stream: DestinationStream = { write: (line) => write(format(line)) };
+  let lines = 0;
+  const log = pino({ level, base: { server: name }, mixin: () => ({ n: (lines += 1) }) }, stream);
+  return { log, flush };
+}
+
+/** Loading `pino-pretty` takes a tenth of a start, and a server that logs JSON never needs it. */
+export async function loadFormat(name: LogFormat): Promise<(line: string) => string> {
+  if (name === "json") return escapeControls;
+  const { prettyFactory } = await import("pino-pretty");
   const pretty = prettyFactory({
     colorize: process.stderr.isTTY && process.env["NO_COLOR"] === undefined,
     singleLine: true,
@@ -49,12 +59,7 @@ export function openLog(options: LogOptions): OpenLog {
     ignore: "server,n,event",
     messageFormat: "{server} {n} {msg}",
   });
-  const stream: DestinationStream = {
-    write: (line) => write(format === "json" ? escapeControls(line) : pretty(forTerminal(line))),
-  };
-  let lines = 0;
-  const log = pino({ level, base: { server: name }, mixin: () => ({ n: (lines += 1) }) }, stream);
-  return { log, flush };
+  return (line) => pretty(forTerminal(line));
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Accepts the connections of a port, and detects TLS by the first byte.
  *
- * Connections that have not identified themselves yet ("strangers") are limited in time and number,
+ * Connections that have not identified themselves yet are limited in time and number,
  * TLS handshakes included.
  */
 import { once } from "node:events";
@@ -17,7 +17,7 @@ import { plainReason } from "../trust/certificate-fault.js";
 import type { Certificates } from "../trust/tls.js";
 import type { Trust } from "../trust/trust.js";
 
-export interface FrontDoorOptions {
+export interface AcceptorOptions {
   /** Gets the sockets that are ready, plain or TLS, as if it had accepted them itself. */
   readonly server: Server;
   readonly trust: Trust;
@@ -30,10 +30,10 @@ export interface FrontDoorOptions {
   /**
    * The most connections that have not identified themselves. Beyond that, the oldest is closed.
    */
-  readonly strangersMax: number;
+  readonly unidentifiedMax: number;
   /**
-   * Whether a connection stays a stranger until {@link FrontDoor.met}. Otherwise its first byte of
-   * content is enough.
+   * Whether a connection stays unidentified until {@link Acceptor.identified}. Otherwise its first
+   * byte of content is enough.
    */
   readonly awaitsHello: boolean;
   /** Called for each connection that is rejected here. */
@@ -43,7 +43,7 @@ export interface FrontDoorOptions {
 
 export type Rejection = "tls" | "hello-timeout" | "too-many-strangers";
 
-interface Stranger {
+interface Unidentified {
   readonly socket: Socket;
   readonly remote: string;
   readonly timer: NodeJS.Timeout;
@@ -74,8 +74,8 @@ const LISTEN_FAULTS: Readonly<Record<string, string>> = {
   ENOTFOUND: "unknown host name",
 };
 
-export class FrontDoor {
-  readonly #options: FrontDoorOptions;
+export class Acceptor {
+  readonly #options: AcceptorOptions;
   readonly #serve: (socket: Socket) => void;
   /**
    * Two servers, because Node decides at the creation of a TLS server whether it asks for client
@@ -86,16 +86,16 @@ export class FrontDoor {
    * By the addresses of both ends, which a TLS socket shares with the socket below it. The oldest
    * come first.
    */
-  readonly #strangers = new Map<string, Stranger>();
+  readonly #unidentified = new Map<string, Unidentified>();
 
-  constructor(options: FrontDoorOptions) {
+  constructor(options: AcceptorOptions) {
     this.#options = options;
     const { server, trust } = options;
     const listeners = server.listeners("connection");
     server.removeAllListeners("connection");
     server.on("connection", (socket) => this.#accept(socket));
     this.#serve = (socket) => {
-      if (!options.awaitsHello) this.met(socket);
+      if (!options.awaitsHello) this.identified(socket);
       for (const listener of listeners) listener.call(server, socket);
     };
     this.#tls = trust.certificates && {
@@ -128,15 +128,15 @@ export class FrontDoor {
     return (server.address() as AddressInfo).port;
   }
 
-  /** Stops counting a connection as a stranger: it has identified itself. */
-  met(socket: Socket): void {
+  /** Stops counting a connection as unidentified: it has identified itself. */
+  identified(socket: Socket): void {
     this.#remove(keyOf(socket));
   }
 
   /** Stops accepting, and closes connections that have not identified themselves. */
   close(): void {
     this.#options.server.close();
-    for (const { socket } of this.#strangers.values()) socket.destroy();
+    for (const { socket } of this.#unidentified.values()) socket.destroy();
   }
 
   #accept(socket: Socket): void {
@@ -146,18 +146,18 @@ export class FrontDoor {
     this.expect(socket);
   }
 
-  /** Counts a connection as a stranger until {@link met}. */
+  /** Counts a connection as unidentified until {@link identified}. */
   expect(socket: Socket, remote: string = addressOf(socket) ?? UNKNOWN): void {
-    const { patienceMs, strangersMax } = this.#options;
+    const { patienceMs, unidentifiedMax } = this.#options;
     const key = keyOf(socket);
     const timer = setTimeout(
       () => this.#expel(key, "hello-timeout", "sent no hello in time"),
       patienceMs,
     );
-    this.#strangers.set(key, { socket, remote, timer });
+    this.#unidentified.set(key, { socket, remote, timer });
     socket.once("close", () => this.#remove(key));
-    const [oldest] = this.#strangers.keys();
-    if (this.#strangers.size > strangersMax && oldest !== undefined) {
+    const [oldest] = this.#unidentified.keys();
+    if (this.#unidentified.size > unidentifiedMax && oldest !== undefined) {
       this.#expel(oldest, "too-many-strangers", "too many connections without a hello");
     }
   }
@@ -201,17 +201,17 @@ export class FrontDoor {
   }
 
   #expel(key: string, reason: Rejection, message: string): void {
-    const stranger = this.#remove(key);
-    if (stranger === undefined) return;
-    this.#options.onRejected(reason, stranger.remote, message);
-    stranger.socket.destroy();
+    const connection = this.#remove(key);
+    if (connection === undefined) return;
+    this.#options.onRejected(reason, connection.remote, message);
+    connection.socket.destroy();
   }
 
-  #remove(key: string): Stranger | undefined {
-    const stranger = this.#strangers.get(key);
-    clearTimeout(stranger?.timer);
-    this.#strangers.delete(key);
-    return stranger;
+  #remove(key: string): Unidentified | undefined {
+    const connection = this.#unidentified.get(key);
+    clearTimeout(connection?.timer);
+    this.#unidentified.delete(key);
+    return connection;
   }
 }
 

@@ -143,6 +143,11 @@ export class Connection {
     return this.#writer.isFull ? this.bufferedBytes : 0;
   }
 
+  /** Whether reading is paused; see {@link hold}. */
+  get isHeld(): boolean {
+    return this.#held;
+  }
+
   get isClosed(): boolean {
     return this.#closed !== undefined;
   }

@@ -18,7 +18,7 @@ import type { Limits } from "../config/limits.js";
 import type { Log } from "../log/log.js";
 import type { RefusalReason } from "../telemetry/metrics/metrics.js";
 import type { Address } from "../config/options.js";
-import { FrontDoor } from "./acceptor.js";
+import { Acceptor } from "./acceptor.js";
 import { Introduction } from "./introduction.js";
 import { certificateName, ipOf } from "../trust/tls.js";
 import type { Trust, Trusted } from "../trust/trust.js";
@@ -46,19 +46,19 @@ const REQUIRES_TLS = encodeHello(TLS_REQUIRED);
 
 export class Listener {
   readonly #parts: ListenerParts;
-  readonly #door: FrontDoor;
+  readonly #acceptor: Acceptor;
   #closing = false;
 
   constructor(parts: ListenerParts) {
     this.#parts = parts;
     const { trust, limits, complaints, log } = parts;
-    this.#door = new FrontDoor({
+    this.#acceptor = new Acceptor({
       server: createServer({ noDelay: true }, (socket) => this.#accept(socket)),
       trust,
       asksForCertificate: () => true,
       requiresTls: REQUIRES_TLS,
       patienceMs: limits.helloTimeoutMs,
-      strangersMax: limits.strangersMax,
+      unidentifiedMax: limits.strangersMax,
       awaitsHello: true,
       onRejected: (reason, remote, message) => complaints.of(reason, remote, message),
       log,
@@ -72,45 +72,45 @@ export class Listener {
    * @throws ListenError
    */
   listen(address: Required<Address>): Promise<number> {
-    return this.#door.listen(address, "port");
+    return this.#acceptor.listen(address, "port");
   }
 
   /** Stops accepting, and closes connections without a hello. */
   close(): void {
     this.#closing = true;
-    this.#door.close();
+    this.#acceptor.close();
   }
 
   /** Takes over a request for a WebSocket. Only clients may use one. */
   upgrade(request: IncomingMessage, head: Buffer): Promise<void> {
     const client = this.#parts.trust.proxies.clientOf(request);
-    this.#door.expect(request.socket, client);
+    this.#acceptor.expect(request.socket, client);
     return openTunnel(request, head, client, (tunnel) => this.#accept(request.socket, tunnel));
   }
 
   #accept(socket: Socket, tunnel?: Tunnel): void {
     const { access, limits, complaints, trust, self } = this.#parts;
     const introduction = new Introduction(socket, tunnel ? undefined : trust.secrets, self);
-    let greeted = false;
+    let hasHello = false;
     const connection = new Connection({
       socket,
       tunnel,
       stallMs: limits.stallMs,
       onFrame: (body) => {
-        if (greeted) throw new Error("sent a frame before its hello was answered");
+        if (hasHello) throw new Error("sent a frame before its hello was answered");
         const heard = introduction.hear(body);
         if (heard === undefined) return;
         if (heard.type === "answer") {
           connection.send(heard.frame);
           return;
         }
-        greeted = true;
+        hasHello = true;
         const answer = (jwt?: Jwt): void => {
           if (connection.isClosed) return;
-          this.#door.met(socket);
+          this.#acceptor.identified(socket);
           introduction.jwt = jwt;
           if (heard.type === "refusal") this.#refuse(connection, heard, undefined);
-          else this.#greet(connection, heard, introduction, tunnel);
+          else this.#answerHello(connection, heard, introduction, tunnel);
         };
         // Meanwhile, the limits for connections without a hello apply.
         const verifying = access.verify(introduction.client?.token);
@@ -123,7 +123,12 @@ export class Listener {
     });
   }
 
-  #greet(connection: Connection, hello: Hello, introduction: Introduction, tunnel?: Tunnel): void {
+  #answerHello(
+    connection: Connection,
+    hello: Hello,
+    introduction: Introduction,
+    tunnel?: Tunnel,
+  ): void {
     const { self } = this.#parts;
     const verdict = judgeCaller(self(), hello, tunnel === undefined);
     if (verdict.type === "refuse") {

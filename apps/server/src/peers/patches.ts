@@ -115,7 +115,8 @@ function diff(base: Buffer, target: Uint8Array): Plain[] {
  * as a loop.
  */
 function sharedLength(a: Buffer, b: Uint8Array): number {
-  let [equal, most] = [0, Math.min(a.length, b.length)];
+  let equal = 0;
+  let most = Math.min(a.length, b.length);
   while (equal < most) {
     const end = Math.ceil((equal + most) / 2);
     if (a.compare(b, equal, end, equal, end) === 0) equal = end;

@@ -8,7 +8,7 @@ import type { VersionVector } from "@vclock/clock";
 import { SnapshotGoneError } from "@vclock/nats";
 import type { Batch } from "@vclock/replica";
 import { inspectCut, inspectIdentity } from "@vclock/replica/inspect";
-import { Filling, storeRecords } from "@vclock/replica/internal";
+import { StoreFiller, storeRecords } from "@vclock/replica/internal";
 import { type PartRange, storedParts } from "@vclock/replica/site";
 import { SiteFailedError } from "../errors/errors.js";
 import {
@@ -157,16 +157,16 @@ async function fill(
   if (target) await rm(target, { recursive: true, force: true });
   const filled = await openStore(target, config.holdFormat);
   try {
-    const filling = new Filling(filled, config);
+    const filler = new StoreFiller(filled, config);
     const write = async (batches: Iterable<Batch>): Promise<void> => {
       for (const batch of batches) await filled.write(batch);
     };
     for (const [source, wanted] of sources) {
-      await write(filling.begin(wanted));
+      await write(filler.begin(wanted));
       const records = source === OWN ? storeRecords(present) : source.records();
-      for await (const record of records) await write(filling.add(record));
+      for await (const record of records) await write(filler.add(record));
     }
-    await write(filling.finish());
+    await write(filler.finish());
     await complete?.(filled);
   } catch (error) {
     await filled.close();

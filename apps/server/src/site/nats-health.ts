@@ -21,7 +21,8 @@ export class NatsHealth {
 
   /** `undefined` before the first answer. */
   get latest(): SiteHealth | undefined {
-    const [health, { refusal }] = [this.#latest, this.#site];
+    const health = this.#latest;
+    const { refusal } = this.#site;
     return health && refusal ? { ...health, warnings: [refusal, ...health.warnings] } : health;
   }
 

@@ -54,7 +54,7 @@ export interface Asked<R extends ClientRequest = ClientRequest> {
 type Range = Pick<PartRange, "first" | "last">;
 
 /** The reply of a worker, and the parts that it serves. */
-export interface Told<R extends ClientRequest = ClientRequest> extends Range {
+export interface PartReply<R extends ClientRequest = ClientRequest> extends Range {
   readonly reply: ReplyOf<R["type"]>;
 }
 
@@ -110,7 +110,7 @@ export class Workers {
   }
 
   /** Asks a worker that has a part. @throws FailedRequest */
-  async ask<R extends ClientRequest>(part: number, asked: Asked<R>): Promise<Told<R>> {
+  async ask<R extends ClientRequest>(part: number, asked: Asked<R>): Promise<PartReply<R>> {
     const { askOwn } = this.#parts;
     const { signal, at, untilMs, user, storageBytes } = asked;
     for (;;) {
@@ -136,15 +136,15 @@ export class Workers {
    * Asks workers that together have all parts. The ranges of some may overlap.
    * @throws FailedRequest
    */
-  async askAll<R extends ClientRequest>(asked: Asked<R>): Promise<readonly Told<R>[]> {
-    const told = await Promise.all(this.#starts.map((part) => this.ask(part, asked)));
+  async askAll<R extends ClientRequest>(asked: Asked<R>): Promise<readonly PartReply<R>[]> {
+    const responses = await Promise.all(this.#starts.map((part) => this.ask(part, asked)));
     for (;;) {
-      const { starts, next } = coverOf(told);
+      const { starts, next } = coverOf(responses);
       if (next >= this.range.count) {
         this.#starts = starts;
-        return told;
+        return responses;
       }
-      told.push(await this.ask(next, asked));
+      responses.push(await this.ask(next, asked));
     }
   }
 
@@ -190,20 +190,23 @@ function successful<R extends ClientRequest>({
   reply,
   first,
   last,
-}: Omit<WorkerReply, "type">): Told<R> {
+}: Omit<WorkerReply, "type">): PartReply<R> {
   if (reply.type === "errorReply") throw new FailedRequest(reply);
-  return { reply: reply as Told<R>["reply"], first, last };
+  return { reply: reply as PartReply<R>["reply"], first, last };
 }
 
 /**
  * Covers the parts from 0 with the workers' ranges. `starts` has a part of each range that is
  * needed, and `next` is the first part that none covers.
  */
-function coverOf(told: readonly Range[]): { readonly starts: number[]; readonly next: number } {
+function coverOf(responses: readonly Range[]): {
+  readonly starts: number[];
+  readonly next: number;
+} {
   const starts: number[] = [];
   let next = 0;
   for (;;) {
-    const lasts = told.filter((range) => hasPart(range, next)).map(({ last }) => last);
+    const lasts = responses.filter((range) => hasPart(range, next)).map(({ last }) => last);
     if (lasts.length === 0) return { starts, next };
     starts.push(next);
     next = Math.max(...lasts) + 1;

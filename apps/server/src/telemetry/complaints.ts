@@ -3,6 +3,8 @@ import { networkOf } from "../config/network.js";
 import { RateLimit, type Log } from "../log/log.js";
 import type { Metrics, RefusalReason } from "./metrics/metrics.js";
 
+const LOGGED_ORIGIN_LENGTH_MAX = 200;
+
 /**
  * Logs and counts rejected and faulty connections, and denied operations: a few lines of each kind
  * and address at a time.
@@ -34,6 +36,14 @@ export class Complaints {
     this.#metrics.denied(operation);
     const event = { event: "denied", operation, remote, user };
     this.#warn(`denied ${operation}`, event, `denied ${operation} to ${user} at ${remote}`);
+  }
+
+  /** @param header the request's `Origin` */
+  rejectedOrigin(header: string, remote: string): void {
+    const origin = header.slice(0, LOGGED_ORIGIN_LENGTH_MAX);
+    const event = { event: "origin-rejected", origin, remote };
+    const hint = "If it is your app, add it to --allow-origin or VC_ALLOWED_ORIGINS";
+    this.#warn("origin", event, `rejected ${JSON.stringify(origin)} at ${remote}. ${hint}`);
   }
 
   #warn(kind: string, event: { readonly remote: string }, message: string): void {

@@ -51,6 +51,11 @@ export class WatchedFiles<T> {
     return this.#value;
   }
 
+  /** Whether the files are unreadable or invalid now, so that the value is an earlier one. */
+  get isStale(): boolean {
+    return this.#problem !== undefined;
+  }
+
   /** Calls back after each change. */
   onChange(listener: (value: T) => void): void {
     this.#listeners.push(listener);

@@ -1,4 +1,4 @@
-/** Servers' second ports, and requests to them as the page makes them. */
+/** Servers' HTTP ports, and requests to them as the page makes them. */
 import { request } from "node:http";
 import { freePorts } from "@vclock/toolkit/ports";
 import type { Member, ServerOptions } from "../../src/config/options.js";
@@ -13,7 +13,7 @@ export const ROUTE_NEEDS: Readonly<Record<string, Need>> = Object.fromEntries(
   FAMILIES.flatMap(({ routes }) => routes.map(({ name, need }) => [name, need])),
 );
 
-/** Three servers that know each other's second ports. */
+/** Three servers that know each other's HTTP ports. */
 export async function three(
   options: Readonly<Record<string, Partial<ServerOptions>>> = {},
 ): Promise<RunningServer[]> {

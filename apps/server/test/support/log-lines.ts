@@ -9,5 +9,5 @@ export interface LogLine {
 export function collectLog(name: string): { readonly log: Log; readonly lines: LogLine[] } {
   const lines: LogLine[] = [];
   const write = (line: string) => void lines.push(JSON.parse(line) as LogLine);
-  return { log: openLog({ name, level: "debug", format: "json", write }).log, lines };
+  return { log: openLog({ name, level: "debug", write }).log, lines };
 }

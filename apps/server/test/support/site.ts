@@ -7,7 +7,14 @@ import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nanos } from "@nats-io/transport-node";
 import { connectSite, initSite, type NatsOptions } from "@vclock/nats";
 import { partOf } from "@vclock/replica/site";
-import { NatsCluster, natsVersion, SITE_SERVERS, skipped } from "@vclock/toolkit/nats";
+import { isStoreOpen } from "@vclock/store-lmdb";
+import {
+  CLUSTER_SERVERS,
+  NatsCluster,
+  natsVersion,
+  SITE_SERVERS,
+  skipped,
+} from "@vclock/toolkit/nats";
 import { freePorts } from "@vclock/toolkit/ports";
 import { onTestFinished } from "vitest";
 import type { ServerOptions } from "../../src/config/options.js";
@@ -40,6 +47,11 @@ export class TestSite {
    */
   static async start(settings: object = {}, connection: Connection = {}): Promise<TestSite> {
     return TestSite.on(await NatsCluster.start({ count: SITE_SERVERS, settings }), connection);
+  }
+
+  /** For tests in which it matters that NATS replicates and elects leaders. */
+  static async clustered(settings: object = {}): Promise<TestSite> {
+    return TestSite.on(await NatsCluster.start({ count: CLUSTER_SERVERS, settings }));
   }
 
   /** Creates the site on these servers, with a replica on each. */
@@ -84,6 +96,13 @@ export class TestSite {
     const worker = await startMember(name, await this.options(name, parts, more));
     await worker.untilServing();
     return worker;
+  }
+
+  /** Why a worker has ended. It also waits for the store, which a failed worker closes later. */
+  async closed(worker: RunningServer): Promise<unknown> {
+    const reason = await worker.closed;
+    await waitFor("the store to close", () => !isStoreOpen(join(this.dir, worker.name)));
+    return reason;
   }
 
   /**

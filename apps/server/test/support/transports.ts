@@ -12,6 +12,7 @@ import { startMember } from "./cluster.js";
 import { alone, OURS, value } from "./http.js";
 import { RawConnection, socketUrl } from "./raw-connection.js";
 import { hasNats, keys, TestSite } from "./site.js";
+import { pause } from "./wait-for.js";
 
 export const HOSTS = hasNats ? (["server", "worker"] as const) : (["server"] as const);
 /** The transports that carry frames. */
@@ -232,11 +233,12 @@ export class Caller {
     if (socket === undefined) throw new Error(`${this.transport} has no socket`);
     const terms = defaults({ timeoutMs: PATIENT_MS });
     const id = socket.post({ ...terms, returnVersions: false, ...request });
+    const start = performance.now();
     while (!this.#left.signal.aborted) {
       const reply = socket.takeReplies().get(id);
       if (reply !== undefined)
         return reply.type === "errorReply" ? (reply.reason ?? reply.code) : "ok";
-      await new Promise((resolve) => setTimeout(resolve, 5));
+      await pause(start);
     }
     return "left";
   }

@@ -41,6 +41,12 @@ export function Notices({ session: { local, files } }: { session: Session }): Re
           Downloading: {(progress.bytes / 1_000_000).toFixed(1)} MB <progress />
         </label>
       )}
+      {error?.detail === "outdated" && (
+        <p className="notice" role="alert">
+          This app was updated in another tab.
+          <button onClick={() => location.reload()}>Reload</button>
+        </p>
+      )}
       {isFull && (
         <p className="notice" role="alert">
           Your storage is full. Your changes wait on this device until you remove some photos.

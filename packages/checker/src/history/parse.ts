@@ -62,7 +62,7 @@ export class HistoryParser {
   #before: VersionVector | undefined;
   #others: boolean | undefined;
   #sites: boolean | undefined;
-  #cutOff: HistoryProblem | undefined;
+  #truncation: HistoryProblem | undefined;
 
   /**
    * Takes the next line, with or without its line feed.
@@ -74,7 +74,7 @@ export class HistoryParser {
     const line = this.#line === 1 && text.startsWith("\uFEFF") ? text.slice(1) : text;
     // Trimming copies the line, so a line that is too long stays as it is.
     if (line.length <= LINE_LENGTH_MAX && line.trim() === "") return;
-    this.#cutOff = undefined;
+    this.#truncation = undefined;
     const record = this.#record(line);
     if (record !== undefined) this.#take(record);
     if (this.#problems.length >= PROBLEMS_MAX) throw new HistorySyntaxError(this.#problems);
@@ -86,8 +86,8 @@ export class HistoryParser {
    * @throws {HistorySyntaxError}
    */
   end(): ParsedHistory {
-    if (this.#cutOff !== undefined) {
-      const { line, field, expected } = this.#cutOff;
+    if (this.#truncation !== undefined) {
+      const { line, field, expected } = this.#truncation;
       this.#problems.pop();
       this.#problems.push({
         line,
@@ -124,7 +124,7 @@ export class HistoryParser {
         field: undefined,
         expected: `expected JSON: ${reason(error)}`,
       });
-      if (!text.trimEnd().endsWith("}")) this.#cutOff = this.#problems.at(-1);
+      if (!text.trimEnd().endsWith("}")) this.#truncation = this.#problems.at(-1);
       return undefined;
     }
     if (typeof value === "object" && value !== null && !Array.isArray(value)) {

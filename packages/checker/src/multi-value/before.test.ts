@@ -74,7 +74,7 @@ test("versions of one server that were there before need not supersede one anoth
   expect(broken(text, BEFORE)).toEqual([]);
 });
 
-test("a closed id's version that was there before may have gone before", () => {
+test("a finalised id's version that was there before may have gone before", () => {
   const before = VersionVector.fromJSON({ "s1~a": 5 });
   const text = (clock: string): string => `
     c1 read k=old@s1~a:4 0-1 clock=${clock}

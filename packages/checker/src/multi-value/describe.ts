@@ -35,8 +35,8 @@ function result(operation: HistoryOperation): string {
   const { value, dot, context, seen } = operation;
   const written = operation.operation === "update" ? ` = ${showValue(value)}` : "";
   const given = context === undefined ? "" : ` with ${context.toString()}`;
-  const told = dot === undefined ? "" : ` → ${formatDot(dot)}`;
-  return `${written}${given}${told}${seen === undefined ? "" : `, seen ${seen.toString()}`}`;
+  const reported = dot === undefined ? "" : ` → ${formatDot(dot)}`;
+  return `${written}${given}${reported}${seen === undefined ? "" : `, seen ${seen.toString()}`}`;
 }
 
 function showShown(

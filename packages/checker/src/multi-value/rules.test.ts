@@ -29,14 +29,14 @@ const CLEAN: readonly { name: string; text: string; options?: CheckOptions }[] =
            c3 read k=b@s1:1 4-5 clock=s1:1`,
   },
   {
-    name: "a closed id leaves the clocks",
+    name: "a finalised id leaves the clocks",
     options: { lostDisks: true },
     text: `c1 update k=a 0-1 dot=s1~a:1 context=none seen=s1~a:1 clock=s1~a:1 all
            c2 update k=b 2-3 dot=s2~a:1 context=s1~a:1 seen=s1~a:1,s2~a:1 clock=s1~a:1,s2~a:1 all
            c2 read k=b@s2~a:1 4-5 clock=s2~a:1 after=s1~a:1,s2~a:1 quorum final`,
   },
   {
-    name: "what a delete by a closed id removed is covered, though its clock has no entry of it",
+    name: "what a delete by a finalised id removed is covered, though its clock has no entry of it",
     options: { lostDisks: true },
     text: `c1 update k=a 0-1 dot=s2~a:1 context=none seen=s2~a:1 clock=s2~a:1
            c2 delete k 2-3 dot=s1~a:1 context=s2~a:1 seen=s1~a:1,s2~a:1 clock=s1~a:1,s2~a:1
@@ -98,7 +98,7 @@ describe("rules", () => {
     });
   }
 
-  test("a closed id is no excuse when no server took a new id", () => {
+  test("a finalised id is no excuse when no server took a new id", () => {
     const [, closed] = CLEAN;
     const options = { lostDisks: false, newIds: false };
     const verdict = checkHistory(compactHistory(closed?.text ?? ""), options);

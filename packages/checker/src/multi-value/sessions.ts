@@ -44,12 +44,13 @@ export function noteLeftOut(
 
 /** Whether all requests carry a clock, from the time that the session first got one. */
 function isTokenSession(operations: readonly HistoryOperation[]): boolean {
-  let toldAt = Number.POSITIVE_INFINITY;
+  let reportedAt = Number.POSITIVE_INFINITY;
   let carries = false;
   for (const { start, end, outcome, clock, after } of operations) {
-    if (toldAt < start && after === undefined) return false;
+    if (reportedAt < start && after === undefined) return false;
     if (after !== undefined) carries = true;
-    if (outcome === "ok" && clock !== undefined && end !== undefined && end < toldAt) toldAt = end;
+    if (outcome === "ok" && clock !== undefined && end !== undefined && end < reportedAt)
+      reportedAt = end;
   }
   return carries;
 }

@@ -12,7 +12,7 @@ export function describeOperation({
   version,
 }: TransactionOperation): string {
   const shown = value === undefined ? "?" : (JSON.stringify(value) ?? "?");
-  const text = `${operation} ${cut(key, VALUE_MAX)}=${cut(shown, VALUE_MAX)}`;
+  const text = `${operation} ${truncate(key, VALUE_MAX)}=${truncate(shown, VALUE_MAX)}`;
   return version === undefined ? text : `${text} (version ${version})`;
 }
 
@@ -30,9 +30,9 @@ export function describeTransaction(transaction: HistoryTransaction, session: st
     parts.push(part);
   }
   const body = transaction.operations.length === 1 ? parts.join("") : `[${parts.join(", ")}]`;
-  return `session ${cut(session, VALUE_MAX)}: ${body}`;
+  return `session ${truncate(session, VALUE_MAX)}: ${body}`;
 }
 
-function cut(text: string, max: number): string {
+function truncate(text: string, max: number): string {
   return text.length <= max ? text : `${text.slice(0, max - 1)}…`;
 }

@@ -1,3 +1,3 @@
-/** How many random cases a test tries: ten times as many with `LONG=1`. */
+/** How many random cases a test tries: ten times as many with `FULL=1`. */
 export const cases = (count: number): number =>
-  process.env["LONG"] === undefined ? count : 10 * count;
+  process.env["FULL"] === undefined ? count : 10 * count;

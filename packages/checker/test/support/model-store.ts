@@ -108,12 +108,14 @@ export class ModelStore {
   readonly #operations: HistoryOperation[] = [];
   #now = 1;
   #values = 0;
-  #lives = 0;
+  #incarnations = 0;
 
   constructor(random: Random, options: ModelOptions) {
     this.#random = random;
     this.#options = options;
-    this.#servers = Array.from({ length: options.servers }, (_, i) => this.#life(`s${i + 1}`));
+    this.#servers = Array.from({ length: options.servers }, (_, i) =>
+      this.#incarnation(`s${i + 1}`),
+    );
     this.#clients = Array.from({ length: options.sessions }, (_, i) => ({
       name: `c${i + 1}`,
       kind: random.pick(options.sessionKinds),
@@ -135,9 +137,9 @@ export class ModelStore {
     return { servers: this.#options.servers, operations: this.#operations };
   }
 
-  #life(name: string): Server {
-    this.#lives++;
-    return new Server(name, nodeId(`${name}~${this.#lives}`));
+  #incarnation(name: string): Server {
+    this.#incarnations++;
+    return new Server(name, nodeId(`${name}~${this.#incarnations}`));
   }
 
   #act(): void {
@@ -306,12 +308,12 @@ export class ModelStore {
     this.#close();
   }
 
-  /** The disk is gone: a new life pulls from all the others. */
+  /** The disk is gone: a new incarnation pulls from all the others. */
   #loseDisk(): void {
     if (this.#servers.length < 2) return;
     const at = this.#random.below(this.#servers.length);
     const old = this.#servers[at] as Server;
-    const fresh = this.#life(old.name);
+    const fresh = this.#incarnation(old.name);
     for (const peer of this.#servers) if (peer !== old) fresh.pull(peer, Number.MAX_VALUE);
     this.#servers[at] = fresh;
     this.#retired.push({ id: old.id, at: this.#now });

@@ -236,7 +236,7 @@ export const CAUSAL_EXAMPLES: readonly RuleExample[] = [
   },
   {
     rule: "survival",
-    name: "a closed id is no excuse for a version that nothing can have superseded",
+    name: "a finalised id is no excuse for a version that nothing can have superseded",
     options: { lostDisks: true },
     wrong: `c1 update k=a 0-1 dot=s1~a:1 context=none seen=s1~a:1 quorum
             c2 delete k 2- unknown context=s2~a:1

@@ -247,7 +247,7 @@ export const VALUE_EXAMPLES: readonly RuleExample[] = [
   },
   {
     rule: "same-clock-same-values",
-    name: "an unanswered delete of a closed id is in all cuts once it is in one",
+    name: "an unanswered delete of a finalised id is in all cuts once it is in one",
     options: { lostDisks: true },
     wrong: `c1 update k=a 0-1 dot=s1:1 context=none seen=s1:1
             c2 delete k 2- unknown context=s1:1
@@ -291,7 +291,7 @@ export const VALUE_EXAMPLES: readonly RuleExample[] = [
   },
   {
     rule: "no-lost-update",
-    name: "a closed id's update that hides is itself superseded, or its id would be named",
+    name: "a finalised id's update that hides is itself superseded, or its id would be named",
     options: { lostDisks: true },
     wrong: `c1 update k=a 0-1 dot=s1~a:1 context=none seen=s1~a:1
             c2 update k=b 2-3 dot=s2~a:1 context=s1~a:1 seen=s1~a:1,s2~a:1

@@ -13,7 +13,7 @@ import {
 } from "../errors.js";
 import { entriesOf, fromEntries, VersionVector } from "../version-vector/version-vector.js";
 import { CausalMessage, checkSender } from "./causal-message.js";
-import { WaitingRoom, type Waiting } from "./waiting-room.js";
+import { MessageQueue, type Waiting } from "./message-queue.js";
 
 /** Options of a buffer. */
 export interface CausalBufferOptions {
@@ -74,7 +74,7 @@ export class CausalBuffer<M> {
   readonly gapMax: number;
   private readonly members: ReadonlySet<NodeId> | undefined;
   private readonly delivered: Map<NodeId, number>;
-  private readonly room = new WaitingRoom<M>();
+  private readonly queue = new MessageQueue<M>();
   private current: VersionVector | undefined;
   private ids: readonly NodeId[] = [];
 
@@ -103,7 +103,7 @@ export class CausalBuffer<M> {
 
   /** How many messages wait for others. */
   get pending(): number {
-    return this.room.size;
+    return this.queue.size;
   }
 
   /**
@@ -147,8 +147,8 @@ export class CausalBuffer<M> {
     this.check(message);
     const waiting = { message, dot, entry: 0, awaited: dot };
     if (this.isDeliverable(waiting)) return this.deliver(waiting);
-    if (this.room.size >= this.capacity) throw new CausalBufferFullError(this.capacity);
-    this.room.add(waiting);
+    if (this.queue.size >= this.capacity) throw new CausalBufferFullError(this.capacity);
+    this.queue.add(waiting);
     return [];
   }
 
@@ -158,7 +158,7 @@ export class CausalBuffer<M> {
    */
   missing(): MissingMessages[] {
     const needed = new Map<NodeId, number>();
-    for (const { message, dot } of this.room.values()) {
+    for (const { message, dot } of this.queue.values()) {
       for (const [node, counter] of message.stamp) {
         const last = node === dot.node ? counter - 1 : counter;
         if (last > (needed.get(node) ?? this.deliveredOf(node))) needed.set(node, last);
@@ -169,7 +169,7 @@ export class CausalBuffer<M> {
 
   /** The messages that wait, by sender, then by number. */
   *held(): IterableIterator<CausalMessage<M>> {
-    for (const { message } of this.room.values()) yield message;
+    for (const { message } of this.queue.values()) yield message;
   }
 
   /**
@@ -179,8 +179,8 @@ export class CausalBuffer<M> {
    * @returns the message; `undefined` when none with this name waits.
    */
   discard(dot: Dot): CausalMessage<M> | undefined {
-    const waiting = this.room.get(dot);
-    if (waiting !== undefined) this.room.delete(waiting);
+    const waiting = this.queue.get(dot);
+    if (waiting !== undefined) this.queue.delete(waiting);
     return waiting?.message;
   }
 
@@ -208,7 +208,7 @@ export class CausalBuffer<M> {
   }
 
   private isHeld(dot: Dot, message: CausalMessage<M>): boolean {
-    const held = this.room.get(dot);
+    const held = this.queue.get(dot);
     if (held === undefined) return false;
     if (held.message.stamp.equals(message.stamp)) return true;
     throw new ConflictingMessageError(formatDot(dot));
@@ -247,17 +247,17 @@ export class CausalBuffer<M> {
   /** Delivers a message, then those that waited for it, and so on. */
   private deliver(first: Waiting<M>): M[] {
     const payloads: M[] = [];
-    const queue = [first];
-    for (let i = 0; i < queue.length; i++) {
-      const { dot, message } = queue[i] as Waiting<M>;
+    const deliverable = [first];
+    for (let i = 0; i < deliverable.length; i++) {
+      const { dot, message } = deliverable[i] as Waiting<M>;
       this.setDelivered(dot);
       payloads.push(message.payload);
-      for (const woken of this.room.wake(dot)) {
+      for (const woken of this.queue.wake(dot)) {
         if (this.isDeliverable(woken)) {
-          this.room.delete(woken);
-          queue.push(woken);
+          this.queue.delete(woken);
+          deliverable.push(woken);
         } else {
-          this.room.await(woken);
+          this.queue.await(woken);
         }
       }
     }
@@ -268,7 +268,7 @@ export class CausalBuffer<M> {
   private gaps(node: NodeId, last: number): MissingMessages[] {
     const gaps: MissingMessages[] = [];
     let from = this.deliveredOf(node) + 1;
-    for (const counter of this.room.countersOf(node)) {
+    for (const counter of this.queue.countersOf(node)) {
       if (counter > last) break;
       if (counter > from) gaps.push({ node, from, to: counter - 1 });
       from = counter + 1;

@@ -44,7 +44,7 @@ export function readToken<T>(token: string, read: (reader: ByteReader) => T): T 
   const checksum = new DataView(bytes.buffer, bytes.byteOffset);
   if (bytes.length < CRC_BYTES || checksum.getUint32(body.length) !== crc32(body)) {
     // When the content ends after the bytes do, part of the token is missing.
-    throw isCutShort(bytes, read)
+    throw isTruncated(bytes, read)
       ? new InvalidTokenError("truncated", "it ends before its content does, so it was cut short")
       : new InvalidTokenError("checksum", "its checksum is wrong, so it was changed or mistyped");
   }
@@ -87,7 +87,7 @@ function wrongPrefix(token: string): InvalidTokenError {
     : new InvalidTokenError("version", `this release reads version 1, not version ${version}`);
 }
 
-function isCutShort(bytes: Uint8Array, read: (reader: ByteReader) => unknown): boolean {
+function isTruncated(bytes: Uint8Array, read: (reader: ByteReader) => unknown): boolean {
   const reader = new ByteReader(bytes);
   try {
     read(reader);

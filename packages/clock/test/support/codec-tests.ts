@@ -106,7 +106,7 @@ export function testCodec<T extends Encoded<T>>(cases: CodecCases<T>): void {
         if (read === undefined) expect(code).toMatch(/^VC_CLOCK_BYTES_/);
         else expect(encode(read)).toEqual(bytes);
       },
-      process.env["LONG"] === undefined ? 300 : 10_000,
+      process.env["FULL"] === undefined ? 300 : 10_000,
     );
   });
 }

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { it } from "vitest";
 
-/** How often a property is tried. Each run draws other values; `LONG=1` draws many more. */
-const RUNS = process.env["LONG"] === undefined ? 100 : 2_000;
+/** How often a property is tried. Each run draws other values; `FULL=1` draws many more. */
+const RUNS = process.env["FULL"] === undefined ? 100 : 2_000;
 
 /**
  * Checks many values. State a premise with `fc.pre`: values that break it are drawn again, and a

@@ -1,10 +1,11 @@
-/** The steps that open, tidy and destroy a copy. @see SPEC.md D-7, D-14 */
+/** The steps that open and destroy a copy. @see SPEC.md D-7, D-14 */
 import { CausalContext } from "@vclock/clock";
 import { isOwn, lostOf } from "./cut/lost.js";
 import { failureOf } from "./failure.js";
-import { type FileJob, firstMeta } from "./meta.js";
+import { firstMeta } from "./meta.js";
 import { bytesOf, excessOf } from "./outbox/check.js";
-import { repair } from "./outbox/copies.js";
+import { repair } from "./outbox/restore.js";
+import { separateUnsent } from "./outbox/merged.js";
 import { reject } from "./outbox/outcome.js";
 import { type Draft, groupsOf, NO_ROW } from "./state.js";
 
@@ -25,20 +26,7 @@ export function open(draft: Draft, valueBytesMax: number): void {
       reject(draft, group, failureOf(excess));
   }
   repair(draft);
-}
-
-/** Forgets a rejected change, or a lost version. */
-export function discard(draft: Draft, serial: number): void {
-  const isOther = (each: { readonly serial: number }): boolean => each.serial !== serial;
-  for (const key of draft.editedKeys()) {
-    const { rejected, lost } = draft.row(key);
-    if ([...rejected, ...lost].every(isOther)) continue;
-    draft.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
-    // An upload must not overtake a removal just because the app has dismissed its rejection.
-    const bar = (job: FileJob): FileJob =>
-      job.after.includes(serial) ? { ...job, isBarred: true } : job;
-    draft.setMeta({ files: draft.meta.files.map(bar) });
-  }
+  separateUnsent(draft);
 }
 
 /** How many changes, versions and files of the user exist only on this device. */

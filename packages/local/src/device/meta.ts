@@ -9,6 +9,8 @@ export interface Meta {
   readonly serial: number;
   readonly owner: Owner;
   readonly time?: Time | undefined;
+  /** Oldest first. Earlier releases keep the field as it is. */
+  readonly marks?: readonly Mark[] | undefined;
   /** The nodes of the latest copies that were destroyed in this storage. */
   readonly destroyed: readonly NodeId[];
   /** For the node of each evicted copy, the last serial that this copy has taken over. */
@@ -31,6 +33,8 @@ export interface Meta {
   readonly syncedAtMs?: number | undefined;
   /** The boot ids of the latest servers that the cut was compared with. */
   readonly runs: readonly string[];
+  /** Whether some versions were stored without checksums, and not compared with a server since. */
+  readonly isUnchecked?: boolean | undefined;
   readonly forks: readonly Fork[];
   /** How often the servers have lost what the device had, and how many versions the last time. */
   readonly resets: number;
@@ -49,11 +53,30 @@ export interface Meta {
   /** The confirmed receipts that the cut lacks: the last one for each part of a site. */
   readonly ahead: readonly { readonly part: number; readonly dot: Dot }[];
   readonly witness?: Witness | undefined;
+  /** The changes that the app wants to discard if this push is refused. */
+  readonly unwanted?: PushedChanges | undefined;
+  /** Likewise, those that a layer has withdrawn. */
+  readonly withdrawn?: PushedChanges | undefined;
+  /** The latest changes that the app has discarded. Earlier releases keep the field as it is. */
+  readonly discarded?: readonly Discarded[] | undefined;
 
   /** The queue of `files/jobs.ts`. Earlier releases keep these two fields as they find them. */
   readonly files: readonly FileJob[];
   /** The tab that works on the queue, and its last heartbeat by the device's own clock. */
   readonly fileTurn?: { readonly tab: string; readonly atMs: number } | undefined;
+  /** The deletes that `files/sweeps.ts` will repeat. Earlier releases ignore them. */
+  readonly fileSweeps?: readonly FileSweep[] | undefined;
+}
+
+export interface FileSweep extends Pick<FileJob, "file" | "owner" | "resets"> {
+  /** How often the file was deleted, and when last by the device's own clock. */
+  readonly round: number;
+  readonly atMs: number;
+}
+
+export interface PushedChanges {
+  readonly push: number;
+  readonly serials: readonly number[];
 }
 
 /** An upload or a delete of a file. */
@@ -77,6 +100,22 @@ export interface FileJob {
   readonly resets: number;
   readonly error?: { code: string; detail?: string | undefined; message: string } | undefined;
   readonly isFailed?: boolean | undefined;
+  /** Whether the chunks of an upload must be deleted before its next attempt. */
+  readonly needsRelease?: boolean | undefined;
+}
+
+/** A range of serials. */
+export type Span = readonly [first: number, last: number];
+
+/** The trace of a discarded change. */
+export interface Discarded {
+  /** Counts the discarded changes. */
+  readonly number: number;
+  /** The oldest trace may stand for changes of any key. */
+  readonly key?: string | undefined;
+  readonly spans: readonly Span[];
+  /** Set if it had been rejected. */
+  readonly error?: { code: string; detail?: string | undefined; message: string } | undefined;
 }
 
 /** Whose changes the outbox has. */
@@ -87,8 +126,23 @@ export interface Owner {
   readonly user?: string | undefined;
 }
 
+/** What the clocks of a tab have shown. Earlier releases store no monotonic clock. */
+export interface Moment {
+  readonly wallMs: number;
+  /** The id of a monotonic clock, and its time. */
+  readonly clock?: string | undefined;
+  readonly nowMs?: number | undefined;
+}
+
+/** A moment at which the device was offline. It helps to date the changes around it (D-13). */
+export interface Mark extends Moment {
+  /** The last serial, and the time of the last contact or 0. */
+  readonly serial: number;
+  readonly contactMs: number;
+}
+
 /** The last contact with a server's clock. */
-export interface Time {
+export interface Time extends Omit<Moment, "wallMs"> {
   /** Added to the device's clock, it gives the servers' time, which all other times are in. */
   readonly offsetMs: number;
   readonly atMs: number;
@@ -137,6 +191,7 @@ export function firstMeta(id: string): Meta {
     // context's age.
     serial: 1,
     owner: {},
+    marks: [],
     destroyed: [],
     adopted: empty,
     followed: [],
@@ -155,7 +210,9 @@ export function firstMeta(id: string): Meta {
     repeats: [],
     confirmed: empty,
     ahead: [],
+    discarded: [],
     files: [],
+    fileSweeps: [],
   };
 }
 

@@ -1,7 +1,7 @@
 /** Whose changes a copy has, and under which name they may be sent. @see SPEC.md D-12 */
-import { claimsOf, Print } from "@vclock/protocol/internal";
+import { claimsOf, Fingerprint } from "@vclock/protocol/internal";
 import type { Owner } from "./meta.js";
-import type { Copied, Draft } from "./state.js";
+import type { StoredVersion, Draft } from "./state.js";
 
 /** The user of a connection without a token. */
 export const ANONYMOUS = "anonymous";
@@ -13,8 +13,8 @@ const OF_JWT = "jwt ";
 export function subjectOf(token: string | undefined): string | undefined {
   if (token === undefined) return undefined;
   const { iss, sub } = claimsOf(token);
-  const print = new Print().add(sub === undefined ? [token] : [iss, sub], undefined);
-  return `${sub === undefined ? "" : OF_JWT}${print.value}`;
+  const fingerprint = new Fingerprint().add(sub === undefined ? [token] : [iss, sub], undefined);
+  return `${sub === undefined ? "" : OF_JWT}${fingerprint.value}`;
 }
 
 export function isOfJwt(subject: string | undefined): boolean {
@@ -55,7 +55,7 @@ export function admitted(draft: Draft, user: Owner): void {
 }
 
 /** Earlier releases name the user only in the versions that the device has written. */
-export function learnName(draft: Draft, { user = ANONYMOUS }: Copied): void {
+export function learnName(draft: Draft, { user = ANONYMOUS }: StoredVersion): void {
   const { owner } = draft.meta;
   if (owner.subject !== undefined && user !== owner.user && user !== ANONYMOUS)
     draft.setMeta({ owner: { ...owner, user } });

@@ -12,11 +12,11 @@ import type { Value, Version } from "@vclock/protocol";
 import { memberOf } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
 import type { Pair } from "./key-order.js";
-import type { Meta } from "./meta.js";
+import type { Meta, Moment, Span } from "./meta.js";
 import { PagedMap, type Pages } from "./paged-map.js";
 
 /** A version in the cut. */
-export interface Copied extends Pick<Version, "dot" | "value"> {
+export interface StoredVersion extends Pick<Version, "dot" | "value"> {
   readonly writtenAtMs?: number | undefined;
   readonly user?: string | undefined;
   readonly expiresAtMs?: number | undefined;
@@ -41,10 +41,19 @@ export interface Edit {
   readonly wasSent?: boolean | undefined;
   /** Whether the device made it, to delete a duplicate. */
   readonly isCleanup?: boolean | undefined;
+  /** Whether it becomes a delete if the user's quota has no room, as content for an undo does. */
+  readonly isExpendable?: boolean | undefined;
+  /**
+   * The serials of the changes of its key that were dropped for this one. Earlier releases do not
+   * set it, so their changes may stand for any earlier one.
+   */
+  readonly replaces?: readonly Span[] | undefined;
   /** What the user saw. By default, what the device shows. */
   readonly context?: CausalContext | undefined;
   readonly expiresAtMs?: number | undefined;
   readonly atMs: number;
+  /** When the app made it. If it is adopted after an eviction, its serial does not tell when. */
+  readonly made?: (Moment & { readonly isAdopted?: boolean }) | undefined;
 }
 
 /** An edit in the outbox. */
@@ -61,6 +70,18 @@ export interface Change extends Edit {
   readonly dot?: Dot | undefined;
   /** Whether the cut shows its effect. */
   readonly isCopied?: boolean | undefined;
+  /** Whether a server has refused its last push that has ended. */
+  readonly wasRefused?: boolean | undefined;
+  /** Set once its group alone has exceeded the user's quota. */
+  readonly quotaError?: Failure | undefined;
+  readonly merged?: Merged | undefined;
+}
+
+/** Undoes a merge of `outbox/merged.ts`. Contexts are bytes, which earlier releases keep intact. */
+export interface Merged {
+  readonly group: Change["group"];
+  readonly context: Uint8Array;
+  readonly others: readonly (Omit<Change, "context"> & { readonly context: Uint8Array })[];
 }
 
 /**
@@ -79,14 +100,14 @@ export interface Rejected extends Change {
 /** A version that the servers no longer have. */
 export interface Lost {
   readonly serial: number;
-  readonly version: Copied;
+  readonly version: StoredVersion;
   /** The versions that came back in its place, which it had replaced. */
   readonly context: CausalContext;
 }
 
 /** Everything about one key. */
 export interface Row {
-  readonly versions: readonly Copied[];
+  readonly versions: readonly StoredVersion[];
   /** In order of their serials. */
   readonly changes: readonly Change[];
   readonly rejected: readonly Rejected[];
@@ -122,6 +143,8 @@ export class State {
   readonly unsent: Map<number, Change> = new Map();
   readonly sent: Map<number, Change> = new Map();
   rejectedCount = 0;
+  /** How many changes are inside others, for a merged push. */
+  #mergedCount = 0;
   #firstUnsent = Number.POSITIVE_INFINITY;
 
   /** @param pages none of their rows may be edited */
@@ -133,7 +156,7 @@ export class State {
   }
 
   get pendingCount(): number {
-    return this.unsent.size + this.sent.size;
+    return this.unsent.size + this.sent.size + this.#mergedCount;
   }
 
   /** The lowest serial of an unsent change; infinite if there is none. Amortised O(1). */
@@ -153,13 +176,17 @@ export class State {
     for (const [key] of rows) {
       if (!this.edited.delete(key)) continue;
       const { changes, rejected } = this.row(key);
-      for (const { serial, push } of changes) this.#indexOf(push).delete(serial);
+      for (const { serial, push, merged } of changes) {
+        this.#indexOf(push).delete(serial);
+        this.#mergedCount -= merged?.others.length ?? 0;
+      }
       this.rejectedCount -= rejected.length;
       this.editedMembers.delete(key);
     }
     for (const [key, row] of rows) {
       for (const change of row.changes) {
         this.#indexOf(change.push).set(change.serial, change);
+        this.#mergedCount += change.merged?.others.length ?? 0;
         if (change.push === undefined)
           this.#firstUnsent = Math.min(this.#firstUnsent, change.serial);
       }

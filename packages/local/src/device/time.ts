@@ -1,15 +1,13 @@
 /** Corrects the device's clock by the servers' time. @see SPEC.md D-13 */
-import type { Meta } from "./meta.js";
-import type { Copied, Draft, State } from "./state.js";
+import type { Mark, Meta, Moment, Time } from "./meta.js";
+import { bySerial, type Change, type StoredVersion, type Draft, type State } from "./state.js";
+import { type Contact, type Estimate, estimate, isSteady, TOLERANCE_MS } from "./timeline.js";
 
-/** Smaller offsets are ignored, because the clocks of servers differ a little. */
-const TOLERANCE_MS = 2_000;
+const MARKS_MAX = 32;
 
-/** A server's time, from a reply. */
-export interface Reading {
+/** A server's time, and the moment at which its reply arrived. */
+export interface Reading extends Moment {
   readonly timeMs: number;
-  /** The device's clock when the reply arrived. */
-  readonly wallMs: number;
   /** The round-trip time. The server read its clock at some moment within it. */
   readonly tookMs: number;
 }
@@ -24,29 +22,91 @@ export function offsetAfter({ time }: Meta, { timeMs, wallMs, tookMs }: Reading)
 
 /** Takes the offset of a reading, and corrects what the device has timed by a wrong clock. */
 export function correctTime(draft: Draft, reading: Reading): void {
-  const { time: last, serial } = draft.meta;
+  const { time: last, serial, marks = [] } = draft.meta;
+  const { clock, nowMs, wallMs } = reading;
   const offsetMs = offsetAfter(draft.meta, reading);
-  const jumpMs = offsetMs - (last?.offsetMs ?? 0);
-  const nowMs = reading.wallMs + offsetMs;
-  draft.setMeta({ time: { offsetMs, atMs: nowMs, serial } });
-  // A change was made since the last reading, before or after a jump. If its time does not tell
-  // which, the later time is the safer one: no TTL ends early.
-  const isPossible = (atMs: number): boolean =>
-    atMs >= (last?.atMs ?? 0) - TOLERANCE_MS && atMs <= nowMs + TOLERANCE_MS;
-  const checked = last?.serial ?? 0;
-  for (const change of serial > checked ? [...draft.sent(), ...draft.unsent(checked + 1)] : []) {
-    if (change.serial <= checked || change.wasSent) continue;
-    const possible = [change.atMs, change.atMs + jumpMs].filter(isPossible);
-    const atMs = possible.length === 0 ? nowMs : Math.max(...possible);
-    if (atMs !== change.atMs)
-      draft.setChange(change, { ...moved(change, atMs - change.atMs), atMs });
-  }
+  const time = { offsetMs, atMs: wallMs + offsetMs, serial, clock, nowMs };
+  correctChanges(draft, contactOf(time));
+  draft.setMeta(marks.length > 0 ? { time, marks: [] } : { time });
   // Until the first reading, the TTLs of the cut were timed by the device's clock, too.
-  for (const key of last === undefined && jumpMs !== 0 ? draft.keys() : []) {
+  for (const key of last === undefined && offsetMs !== 0 ? draft.keys() : []) {
     const { versions } = draft.row(key);
     if (versions.some((each) => each.expiresAtMs))
-      draft.setRow(key, { versions: versions.map((each) => moved(each, jumpMs)) });
+      draft.setRow(key, { versions: versions.map((each) => moved(each, offsetMs)) });
   }
+}
+
+/** Corrects the times of the changes that were made since the last contact. */
+function correctChanges(draft: Draft, contact: Contact): void {
+  const { time: last, serial } = draft.meta;
+  const checked = last?.serial ?? 0;
+  if (serial <= checked) return;
+  const events: { serial: number; moment: Moment; change?: Change }[] = [];
+  for (const change of [...draft.sent(), ...draft.unsent(checked + 1)]) {
+    const { made, atMs, wasSent, replaces } = change;
+    // A change that the device itself has made, or made again, has its time from elsewhere.
+    const isDerived = made === undefined && (wasSent || replaces !== undefined);
+    if (change.serial <= checked || isDerived) continue;
+    const moment = made ?? { wallMs: atMs - (last?.offsetMs ?? 0) };
+    if (made?.isAdopted) retime(draft, change, estimate(undefined, [made], contact)[0] as Estimate);
+    else events.push({ serial: change.serial, moment, change });
+  }
+  // The sort is stable, so a mark comes after the change whose serial it has.
+  for (const mark of marksOf(draft.meta)) events.push({ serial: mark.serial, moment: mark });
+  events.sort(bySerial);
+  const moments = events.map(({ moment }) => moment);
+  const estimates = estimate(last && contactOf(last), moments, contact);
+  for (const [at, { change }] of events.entries())
+    if (change !== undefined) retime(draft, change, estimates[at] as Estimate);
+}
+
+function retime(draft: Draft, change: Change, { earlyMs, lateMs }: Estimate): void {
+  const shiftTo = (atMs: number): number =>
+    Math.abs(atMs - change.atMs) > TOLERANCE_MS ? Math.round(atMs - change.atMs) : 0;
+  const atMs = change.atMs + shiftTo(earlyMs);
+  const { expiresAtMs } = moved(change, shiftTo(lateMs));
+  if (atMs !== change.atMs || expiresAtMs !== change.expiresAtMs)
+    draft.setChange(change, { atMs, expiresAtMs });
+}
+
+function contactOf(time: Time): Contact & Time {
+  return { ...time, wallMs: time.atMs - time.offsetMs };
+}
+
+/** The marks since the last contact. Earlier releases do not remove the older ones. */
+function marksOf({ marks = [], time }: Meta): Mark[] {
+  return marks.filter(({ contactMs }) => contactMs === (time?.atMs ?? 0));
+}
+
+export function addMark(draft: Draft, now: Moment): void {
+  const { serial, time } = draft.meta;
+  const marks = [...marksOf(draft.meta), { ...now, serial, contactMs: time?.atMs ?? 0 }];
+  // Fewer marks only widen the bounds. Those near a contact say the most.
+  if (marks.length > MARKS_MAX) marks.splice(MARKS_MAX / 2, 1);
+  draft.setMeta({ marks });
+}
+
+/** The last mark or contact that has this monotonic clock. */
+export function lastMarkOf(meta: Meta, clock: string): Omit<Mark, "contactMs"> | undefined {
+  const contacts = meta.time ? [contactOf(meta.time)] : [];
+  return [...contacts, ...marksOf(meta)].reverse().find((each) => each.clock === clock);
+}
+
+/** The moment of a change whose time is not corrected yet. */
+function uncorrected({ time }: Meta, { serial, made }: Change): Moment | undefined {
+  return serial > (time?.serial ?? 0) ? made : undefined;
+}
+
+/** `made` for the copy of a change that is taken from an evicted state. */
+export function adoptedMoment(former: Meta, change: Change): Change["made"] {
+  const made = uncorrected(former, change);
+  return made && { ...made, isAdopted: true };
+}
+
+/** Whether the next correction moves both changes equally, so that one can take the other's TTL. */
+export function isTimedAlike(meta: Meta, earlier: Change, later: Change): boolean {
+  const made = uncorrected(meta, earlier);
+  return made !== undefined && later.made !== undefined && isSteady(made, later.made);
 }
 
 /** Whether a pending change has a TTL. */
@@ -54,6 +114,6 @@ export function hasTtl({ edited, rows }: State): boolean {
   return [...edited].some((key) => rows.get(key).changes.some((each) => each.expiresAtMs));
 }
 
-function moved<Timed extends Pick<Copied, "expiresAtMs">>(each: Timed, ms: number): Timed {
+function moved<Timed extends Pick<StoredVersion, "expiresAtMs">>(each: Timed, ms: number): Timed {
   return each.expiresAtMs === undefined ? each : { ...each, expiresAtMs: each.expiresAtMs + ms };
 }

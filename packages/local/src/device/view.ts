@@ -3,12 +3,12 @@ import { CausalContext, type Dot, dotsEqual, VersionVector } from "@vclock/clock
 import { packValue, unpackValue, type Value, ValueTag } from "@vclock/protocol";
 import { hasKey, localDot, type Meta } from "./meta.js";
 import { isSameBytes } from "./same-bytes.js";
-import type { Change, Copied, Row } from "./state.js";
+import type { Change, StoredVersion, Row } from "./state.js";
 
 /** The versions of a key. Those of the outbox have local dots, and come last. */
-export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly Copied[] {
+export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly StoredVersion[] {
   if (isLasting(row)) return row.versions;
-  const isLive = (version: Copied): boolean => !hasExpired(version, nowMs);
+  const isLive = (version: StoredVersion): boolean => !hasExpired(version, nowMs);
   let versions = row.versions.filter(isLive);
   for (const change of row.changes) {
     if (change.isCopied === true) continue;
@@ -36,12 +36,12 @@ function isLasting({ versions, changes }: Row): boolean {
   return changes.length === 0 && versions.length === 1 && versions[0]?.expiresAtMs === undefined;
 }
 
-export function hasExpired({ expiresAtMs = Infinity }: Copied, nowMs: number): boolean {
+export function hasExpired({ expiresAtMs = Infinity }: StoredVersion, nowMs: number): boolean {
   return expiresAtMs <= nowMs;
 }
 
 /** The dots of the stored versions that a version stands for. */
-export function dotsOf({ dot, parts = [dot] }: Copied): readonly Dot[] {
+export function dotsOf({ dot, parts = [dot] }: StoredVersion): readonly Dot[] {
   return parts;
 }
 

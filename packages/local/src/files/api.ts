@@ -1,5 +1,5 @@
 /** The public interfaces of files. */
-import type { Failure } from "../device/state.js";
+import type { Failure } from "../foundation/index.js";
 
 /** Names a file. It is plain data: store it in a record, or as a value. */
 // A type, because an interface does not count as storable data.
@@ -73,7 +73,7 @@ export interface Files {
   delete(file: FileRef): Promise<void>;
   /** Tries a failed upload or delete again. */
   retry(file: FileRef): Promise<void>;
-  /** Forgets a failed upload or delete. */
+  /** Forgets a failed upload or delete. To give up an upload that still waits, call `delete`. */
   discard(file: FileRef): Promise<void>;
   /** Makes the device try at once, and resolves when all of `pending` is done or has failed. */
   synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;

@@ -1,4 +1,4 @@
-/** Checks the app's calls, and connects the queue, the shelf and the transfers. */
+/** Checks the app's calls, and connects the queue, the cache and the transfers. */
 import {
   AbortedError,
   ClosedError,
@@ -7,27 +7,27 @@ import {
   InvalidValueError,
   TooLargeError,
 } from "@vclock/sdk";
-import { checkCount, checkKey, checkPrefix, onAbort, pause } from "@vclock/sdk/internal";
+import { checkCount, checkKey, checkPrefix, onAbort } from "@vclock/sdk/internal";
 import type { Local } from "../api.js";
-import { failureOf } from "../device/failure.js";
-import { hasKey, type Meta, wantedOf } from "../device/meta.js";
-import { subjectOf } from "../device/owner.js";
-import { Draft } from "../device/state.js";
-import { type Internals, internals } from "../internals.js";
-import { only } from "../local.js";
-import type { Engine } from "../sync/engine.js";
+import { checkOptions } from "../check-options.js";
+import {
+  failureOf,
+  type FileQueue,
+  type FileWorker,
+  type Foundation,
+  foundationOf,
+  type QueueChange,
+} from "../foundation/index.js";
 import type { FileRef, Files, FilesOptions, FileState, PendingFile } from "./api.js";
 import { type Download, Fetcher, type Outcome } from "./fetcher.js";
-import { add, hasFailed, jobOf, learnOwner, pendingOf, retry, setJob } from "./jobs.js";
 import { checkedRef, FILE_BYTES_MAX, hashOf, indexKey, newKey } from "./layout.js";
 import { Sender } from "./sender.js";
-import { Shelf } from "./shelf.js";
-import { fileStorageOf } from "./storages.js";
+import { FileCache } from "./file-cache.js";
 
 /** How often `watch` asks for a file that is missing. */
 const POLL_MS = { first: 500, max: 15_000 };
-/** How long to wait for the token function. It may need the network, and saving a file must not. */
-const TOKEN_MS = 500;
+/** The scope of the transactions of files. It is not the key of any record. */
+const SCOPE = "\0files";
 
 /** A call of `watch`. */
 interface Watcher {
@@ -41,7 +41,7 @@ interface Watcher {
   readonly wake: () => void;
 }
 
-const opened = new WeakMap<Local, LocalFiles>();
+const opened = new WeakMap<Foundation, LocalFiles>();
 
 /**
  * The files of a local copy. Call it when the app starts: uploads run only while some tab has done
@@ -53,47 +53,43 @@ const opened = new WeakMap<Local, LocalFiles>();
  * await local.update("users/ann/app/photo", await files.save("users/ann/app+files/", blob));
  */
 export function openFiles(local: Local, options: FilesOptions = {}): Files {
-  only(options, "cacheBytesMax");
-  const parts = internals.get(local);
-  if (parts === undefined) throw new InvalidOptionError("openFiles takes the result of openLocal");
+  checkOptions(options, "cacheBytesMax");
+  const foundation = foundationOf(local);
   const { cacheBytesMax } = options;
   if (cacheBytesMax !== undefined) checkCount(cacheBytesMax, "cacheBytesMax");
-  const files = opened.get(local) ?? new LocalFiles(local, parts);
-  opened.set(local, files);
-  if (cacheBytesMax !== undefined) files.shelf.cacheBytesMax = cacheBytesMax;
+  const files = opened.get(foundation) ?? new LocalFiles(local, foundation);
+  opened.set(foundation, files);
+  if (cacheBytesMax !== undefined) files.cache.cacheBytesMax = cacheBytesMax;
   return files;
 }
 
 class LocalFiles implements Files {
   pending: readonly PendingFile[] = [];
-  readonly shelf: Shelf;
-  readonly #engine: Engine;
-  readonly #run: Internals["run"];
-  readonly #sender: Sender;
+  readonly cache: FileCache;
+  readonly #local: Local;
+  readonly #foundation: Foundation;
+  readonly #queue: FileQueue;
+  readonly #worker: FileWorker;
   readonly #fetcher: Fetcher;
   readonly #listeners = new Set<(pending: readonly PendingFile[]) => void>();
   readonly #watchers = new Set<Watcher>();
-  /** Files are saved one at a time, so that only one is in memory. */
-  #saving: Promise<unknown> = Promise.resolve();
-  #meta: Meta | undefined;
 
-  constructor(local: Local, { engine, run }: Internals) {
-    [this.#engine, this.#run] = [engine, run];
-    this.shelf = new Shelf(engine, fileStorageOf(engine.options.storage));
-    this.#sender = new Sender(engine, this.shelf);
-    this.#fetcher = new Fetcher(engine, this.shelf);
-    const { onChange } = engine;
-    engine.onChange = (rows) => {
-      onChange(rows);
-      this.#changed();
-    };
+  constructor(local: Local, foundation: Foundation) {
+    this.#local = local;
+    this.#foundation = foundation;
+    this.#queue = foundation.files;
+    this.cache = new FileCache(foundation);
+    this.#fetcher = new Fetcher(foundation, this.cache);
+    const sender = new Sender(foundation, this.cache);
+    this.#worker = this.#queue.work((task, attempt) => sender.perform(task, attempt));
+    this.#queue.onChange((change) => this.#changed(change));
     let wasOnline = local.status.online;
     local.onEvent(() => {
       if (local.status.online && !wasOnline) this.#wake();
       wasOnline = local.status.online;
     });
-    onAbort(engine.closed, () => this.#sender.advance());
-    this.#changed();
+    this.pending = this.#queue.pending();
+    this.cache.trimSoon();
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which would hide its private fields. */
@@ -107,30 +103,28 @@ class LocalFiles implements Files {
   }
 
   async save(prefix: string, blob: Blob): Promise<FileRef> {
-    const key = newKey(checkPrefix(prefix));
+    const key = newKey(checkPrefix(prefix), () => this.#foundation.random());
     this.#checkSave(key, blob);
-    const subject = this.#subject();
-    const saved = this.#saving.then(async () => {
+    const subject = this.#queue.subject();
+    return this.#inOrder(async () => {
       const file = refOf({ key, size: blob.size, type: blob.type, hash: await hashOf(blob) });
       const user = await subject;
-      const addJob = (): Promise<void> => this.#run((it) => add(it, "upload", file, user), "edit");
-      await this.shelf.add(file, blob, addJob);
-      if (this.#engine.monitor.status.online) this.#sender.retry();
+      await this.cache.add(file, blob, () => this.#queue.add("upload", file, user));
+      if (this.#local.status.online) this.#worker.retry();
       return { ...file };
     });
-    this.#saving = saved.catch(() => {});
-    return saved;
   }
 
   get(file: FileRef): Promise<Outcome> {
-    return this.#load({ file, parts: [], signal: this.#engine.closed });
+    return this.#load({ file, parts: [], signal: this.#foundation.closed });
   }
 
   watch(file: FileRef, listener: (state: FileState) => void): () => void {
     const stopped = new AbortController();
     const { signal } = stopped;
-    const forget = onAbort(this.#engine.closed, () => stopped.abort());
-    let [state, woken]: [FileState | undefined, AbortController] = [undefined, stopped];
+    const forget = onAbort(this.#foundation.closed, () => stopped.abort());
+    let state: FileState | undefined;
+    let woken = stopped;
     const show = (next: FileState): void => {
       const isSame = next.type !== "ready" && JSON.stringify(next) === JSON.stringify(state);
       state = next;
@@ -138,15 +132,14 @@ class LocalFiles implements Files {
     };
     const onProgress = (loadedBytes: number): void => show({ type: "loading", loadedBytes });
     const parts: Blob[] = [];
-    const isFinal = (): boolean => state?.type === "ready" && !this.shelf.isGone(file);
+    const isFinal = (): boolean => state?.type === "ready" && !this.cache.isGone(file);
     const follow = async (): Promise<void> => {
       for (let pauseMs = POLL_MS.first; !signal.aborted;) {
         woken = new AbortController();
         show(await this.#load({ file, parts, signal, onProgress }).catch(failed));
         if (isFinal()) woken = new AbortController();
         if (signal.aborted) return;
-        if (state?.type === "missing") await pause(pauseMs, woken.signal);
-        else if (!woken.signal.aborted) await new Promise<void>((go) => onAbort(woken.signal, go));
+        await this.#sleep(state?.type === "missing" ? pauseMs : Infinity, woken);
         pauseMs = Math.min(2 * pauseMs, POLL_MS.max);
       }
     };
@@ -170,43 +163,47 @@ class LocalFiles implements Files {
   }
 
   async delete(given: FileRef): Promise<void> {
-    const [file, subject] = [refOf(given), await this.#subject()];
-    await this.#run((draft) => add(draft, "delete", file, subject), "free");
-    await this.shelf.remove(file);
+    const file = refOf(given);
+    const subject = this.#queue.subject();
+    await this.#inOrder(async () => {
+      await this.#queue.add("delete", file, await subject);
+      await this.cache.remove(file);
+    });
     this.#wake();
   }
 
   async retry(given: FileRef): Promise<void> {
-    await this.#run((draft) => retry(draft, refOf(given)), "edit");
-    this.#sender.retry();
+    const file = refOf(given);
+    await this.#inOrder(() => this.#queue.retry(file));
+    this.#worker.retryAll();
   }
 
   async discard(given: FileRef): Promise<void> {
     const file = refOf(given);
-    const discard = (draft: Draft): boolean => {
-      const isFailed = hasFailed(draft, file);
-      if (isFailed) setJob(draft, file, undefined);
-      return isFailed;
-    };
-    if (await this.#run(discard, "free")) await this.shelf.remove(file);
+    await this.#inOrder(async () => {
+      if (await this.#queue.discard(file)) await this.cache.remove(file);
+    });
   }
 
   async synced(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    only(options, "signal");
-    if (this.#engine.options.servers === 0)
-      throw new InvalidOptionError("This copy has no servers");
-    const { closed } = this.#engine;
+    checkOptions(options, "signal");
+    if (!this.#queue.hasServers) throw new InvalidOptionError("This copy has no servers");
+    const { closed } = this.#foundation;
     const signals = options.signal ? [closed, options.signal] : [closed];
-    await this.#saving;
-    await this.#run(() => {}, "sync");
-    this.#engine.retry();
+    await this.#inOrder(() => this.#queue.refresh());
+    this.#foundation.retry();
+    this.#worker.retryAll();
     this.#wake();
     while (this.pending.some(({ isFailed }) => !isFailed)) {
       if (closed.aborted) throw new ClosedError("The local copy is closed");
       if (options.signal?.aborted)
         throw new AbortedError("The caller aborted the wait", { cause: options.signal.reason });
+      const { error } = this.#local.status;
+      // The refresh throws the same error as the copy's other calls.
+      if (error?.detail === "outdated") await this.#queue.refresh();
       const forgets: (() => void)[] = [];
       await new Promise<unknown>((go) => {
+        forgets.push(this.#local.onEvent((event) => event.type === "outdated" && go(event)));
         forgets.push(this.onPending(go), ...signals.map((each) => onAbort(each, () => go(each))));
       });
       for (const forget of forgets) forget();
@@ -215,7 +212,7 @@ class LocalFiles implements Files {
 
   #checkSave(key: string, blob: Blob): void {
     checkKey(indexKey({ key }));
-    if (hasKey(wantedOf(this.#engine.state.meta), key)) {
+    if (this.#queue.isFollowed(key)) {
       const hint = 'Use one beside it, such as "users/ann/app+files/" for "users/ann/app/".';
       throw new InvalidKeyError("Files cannot be under a prefix that the copy follows", { hint });
     }
@@ -225,22 +222,35 @@ class LocalFiles implements Files {
       throw new TooLargeError(`The file has ${blob.size} bytes; at most ${FILE_BYTES_MAX}`);
   }
 
-  /** Names the user who is signed in now. The copy's last token may be out of date. */
-  async #subject(): Promise<string | undefined> {
-    const asked = new AbortController();
-    const token = this.#engine.platform.token(asked.signal).catch(() => undefined);
-    const answer = await Promise.race([token, pause(TOKEN_MS, asked.signal)]);
-    asked.abort();
-    return subjectOf(answer?.token);
+  /**
+   * Runs the app's calls one at a time, so that only one file is in memory. The copy's `close` and
+   * `destroy` wait for them, but its edits do not.
+   */
+  #inOrder<R>(call: () => Promise<R>): Promise<R> {
+    return this.#foundation.transact(
+      async (transaction) => {
+        transaction.stepAside();
+        await transaction.ready;
+        return call();
+      },
+      [SCOPE],
+    );
+  }
+
+  async #sleep(ms: number, woken: AbortController): Promise<void> {
+    if (woken.signal.aborted) return;
+    const cancel = ms < Infinity ? this.#foundation.after(ms, () => woken.abort()) : undefined;
+    await new Promise<void>((resolve) => onAbort(woken.signal, resolve));
+    cancel?.();
   }
 
   async #load(download: Download): Promise<Outcome> {
-    await this.#engine.run(() => {}, "sync");
+    await this.#queue.refresh();
     const file = checkedRef(download.file);
     if (file === undefined) return failed(invalidRef());
-    const job = jobOf(this.#engine.state.meta, file);
-    if (job?.type === "delete" && job.isFailed !== true) return { type: "deleted" };
-    const blob = await this.shelf.read(file);
+    const job = this.pending.find((each) => each.file.key === file.key);
+    if (job?.type === "delete" && !job.isFailed) return { type: "deleted" };
+    const blob = await this.cache.read(file);
     return blob ? { type: "ready", blob } : this.#fetch({ ...download, file });
   }
 
@@ -261,27 +271,14 @@ class LocalFiles implements Files {
   }
 
   #wake(): void {
-    this.#sender.retry();
+    this.#worker.retry();
     for (const { wake } of this.#watchers) wake();
   }
 
-  #changed(): void {
-    const { state } = this.#engine;
-    const [before, { meta }] = [this.#meta, state];
-    const differs = (...names: (keyof Meta)[]): boolean =>
-      names.some((name) => meta[name] !== before?.[name]);
-    this.#meta = meta;
-    if (differs("owner")) void this.#engine.run(learnOwner, "sync").catch(failureOf);
-    const deletes = (of: Meta | undefined): number | undefined =>
-      of?.files.filter(({ type, isFailed }) => type === "delete" && !isFailed).length;
-    const hasShrunk = meta.files.length < (before?.files.length ?? 0);
-    const mayHaveLost =
-      differs("refused", "followed", "opened") || deletes(meta) !== deletes(before);
-    if (mayHaveLost || hasShrunk) this.shelf.sweepSoon();
-    if (mayHaveLost || differs("owner")) queueMicrotask(() => this.#wake());
-    queueMicrotask(() => this.#sender.advance());
-
-    const pending = meta.files.length === 0 ? [] : pendingOf(new Draft(state));
+  #changed({ affectsCache, hasNewOwner }: QueueChange): void {
+    const pending = this.#queue.pending();
+    if (affectsCache || pending.length < this.pending.length) this.cache.trimSoon();
+    if (affectsCache || hasNewOwner) queueMicrotask(() => this.#wake());
     if (JSON.stringify(pending) === JSON.stringify(this.pending)) return;
     this.pending = pending;
     for (const listener of this.#listeners) queueMicrotask(() => listener(pending));

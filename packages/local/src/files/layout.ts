@@ -1,13 +1,12 @@
 /**
  * The keys of a file. `KEY/0`, `KEY/1`, … have its chunks. `KEY/index` is written last, and lists a
- * print of each chunk, by which a device asks for slices of it. A delete leaves `null` there for a
- * while, so that a device that is still uploading the file stops.
+ * fingerprint of each chunk, by which a device asks for slices of it. A delete leaves `null` there
+ * for a while, so that a device that is still uploading the file stops.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { KEY_BYTES_MAX, utf8Length } from "@vclock/protocol";
-import { randomId } from "../storage/database.js";
-import { storageError } from "../storage/storage.js";
+import { idFrom, storageError } from "../foundation/index.js";
 import type { FileRef } from "./api.js";
 
 export const FILE_BYTES_MAX: number = 25 * 1024 * 1024;
@@ -15,16 +14,20 @@ export const CHUNK_BYTES: number = 256 * 1024;
 const TYPE_LENGTH_MAX = 255;
 
 /** The braces keep the chunks in one part of a site, if the prefix has none. */
-export function newKey(prefix: string): string {
-  return `${prefix}{${randomId()}}`;
+export function newKey(prefix: string, random: () => number): string {
+  return `${prefix}{${idFrom(random)}}`;
 }
 
 export function indexKey({ key }: Pick<FileRef, "key">): string {
   return `${key}/index`;
 }
 
-export function chunkKeys({ key, size }: FileRef): string[] {
-  return Array.from({ length: Math.ceil(size / CHUNK_BYTES) }, (_, at) => `${key}/${at}`);
+export function chunkKey({ key }: FileRef, at: number): string {
+  return `${key}/${at}`;
+}
+
+export function chunkKeys(file: FileRef): string[] {
+  return Array.from({ length: Math.ceil(file.size / CHUNK_BYTES) }, (_, at) => chunkKey(file, at));
 }
 
 /** Another user may have written the reference. @returns a copy without other fields */

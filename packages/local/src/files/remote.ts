@@ -1,20 +1,30 @@
-/** The requests about one file, on one connection. Each sees what the earlier ones have seen. */
-import { CausalContext, type VersionVector } from "@vclock/clock";
-import { packValue, type UpdateRequest, type Value, ValueTag } from "@vclock/protocol";
-import {
-  type DeviceReadReply,
-  type DeviceWriteReply,
-  printOfValue,
-} from "@vclock/protocol/internal";
+/**
+ * The requests about one file. Each sees what the earlier ones have seen, and what the copy has.
+ */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import { packValue, type ReadRequest, type Value, ValueTag } from "@vclock/protocol";
+import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
-import { failureOf } from "../device/failure.js";
+import {
+  type ChannelRequest,
+  FailureError,
+  failureOf,
+  type Foundation,
+  type ReplyTo,
+  type RequestOptions,
+} from "../foundation/index.js";
 import type { FileRef } from "./api.js";
-import { CHUNK_BYTES, chunkKeys, indexKey, readChunk } from "./layout.js";
-import { FileError, type Wire } from "./wire.js";
+import { CHUNK_BYTES, chunkKey, chunkKeys, indexKey, readChunk } from "./layout.js";
 
 /** How long a deleted file is remembered. */
 const DELETED_MS = 30 * 86_400_000;
-const WRITE = { consistency: "quorum", returnVersions: false, context: undefined } as const;
+const READ = { type: "read", consistency: "quorum", session: undefined } as const;
+const WRITE = {
+  consistency: "quorum",
+  session: undefined,
+  returnVersions: false,
+  context: undefined,
+} as const;
 
 export const DAMAGED = {
   code: "VC_INVALID_VALUE",
@@ -22,89 +32,129 @@ export const DAMAGED = {
 } as const;
 
 export class RemoteFile {
-  readonly #wire: Wire;
+  readonly #foundation: Foundation;
   readonly #file: FileRef;
-  #session: VersionVector;
+  readonly #options: RequestOptions;
+  /** Covers the replies so far. */
+  #seen = VersionVector.empty;
 
-  constructor(wire: Wire, file: FileRef, session: VersionVector) {
-    [this.#wire, this.#file, this.#session] = [wire, file, session];
+  constructor(foundation: Foundation, file: FileRef, options: RequestOptions) {
+    this.#foundation = foundation;
+    this.#file = file;
+    this.#options = options;
   }
 
-  /** Makes the later requests wait until their server has this clock. */
-  require(clock: VersionVector): void {
-    this.#session = this.#session.merge(clock);
-  }
-
-  /** The prints of the chunks, if the file is complete. */
+  /** The fingerprints of the chunks, if the file is complete. */
   async index(): Promise<readonly number[] | "absent" | "deleted"> {
-    const read = { type: "read", key: indexKey(this.#file), consistency: "quorum" } as const;
-    const reply = await this.#wire.ask<DeviceReadReply>(
-      { ...read, session: this.#session },
-      "readReply",
-    );
-    this.require(reply.clock);
-    const decoded = reply.versions.map((version) => decodeVersion(version));
-    const values = decoded.map((version) => (version.type === "value" ? version.value : false));
+    const values = await this.#indexValues();
     if (values.includes(null)) return "deleted";
     if (values.length === 0) return "absent";
-    const isPrint = (print: unknown): boolean => Number.isSafeInteger(print) && Number(print) >= 0;
-    const prints = values.find((value) => Array.isArray(value) && value.every(isPrint));
-    if (!Array.isArray(prints) || prints.length !== chunkKeys(this.#file).length)
-      throw new FileError(DAMAGED);
-    return prints as number[];
+    const index = values.find((value) => Array.isArray(value) && value.every(isFingerprint));
+    if (!Array.isArray(index) || index.length !== chunkKeys(this.#file).length)
+      throw new FailureError(DAMAGED);
+    return index as number[];
   }
 
   /** The write has no context, so it replaces a chunk that an earlier attempt has left. */
   async writeChunk(blob: Blob, at: number): Promise<void> {
-    await this.#write(`${this.#file.key}/${at}`, await chunkOf(blob, at));
+    const key = chunkKey(this.#file, at);
+    await this.#request({ type: "update", ...WRITE, key, value: await chunkOf(blob, at) }, key);
   }
 
   /** The write has an empty context, so it cannot replace the mark of a delete. */
-  async writeIndex(blob: Blob): Promise<void> {
-    const prints = [];
-    for (const at of chunkKeys(this.#file).keys())
-      prints.push(printOfValue(await chunkOf(blob, at)));
-    await this.#write(indexKey(this.#file), packed(prints), { context: CausalContext.empty });
+  async writeIndex(fingerprints: readonly number[]): Promise<void> {
+    const index = { key: indexKey(this.#file), value: packed(fingerprints) };
+    await this.#request({ type: "update", ...WRITE, ...index, context: CausalContext.empty });
   }
 
-  /** The bytes from an offset on, as many as suit the link. */
-  async readSlice(prints: readonly number[], from: number): Promise<Uint8Array> {
-    const [at, offset] = [Math.floor(from / CHUNK_BYTES), from % CHUNK_BYTES];
-    const length = Math.min(this.#wire.pace.bytes, CHUNK_BYTES - offset, this.#file.size - from);
-    const slice = { print: prints[at] as number, offset, length };
-    const read = { type: "read", key: `${this.#file.key}/${at}`, consistency: "one" } as const;
-    const request = { ...read, session: this.#session, slice };
-    const [version] = (await this.#wire.ask<DeviceReadReply>(request, "readReply")).versions;
-    if (version?.value.bytes.length !== length) throw new FileError(DAMAGED);
-    this.#wire.steps++;
-    return version.value.bytes;
+  /** The bytes from an offset on, as many as suit the link; `undefined` if their chunk is gone. */
+  readSlice(fingerprints: readonly number[], from: number): Promise<Uint8Array | undefined> {
+    const at = Math.floor(from / CHUNK_BYTES);
+    const offset = from % CHUNK_BYTES;
+    const length = Math.min(CHUNK_BYTES - offset, this.#file.size - from);
+    return this.#slice(at, { print: fingerprints[at] as number, offset, length });
+  }
+
+  /** The number of the first of these chunks that the servers lack. */
+  async firstMissing(fingerprints: readonly number[]): Promise<number | undefined> {
+    for (const [at, fingerprint] of fingerprints.entries())
+      if ((await this.#slice(at, { print: fingerprint, offset: 0, length: 1 })) === undefined)
+        return at;
+    return undefined;
   }
 
   async delete(): Promise<void> {
-    const [index, keys] = [indexKey(this.#file), chunkKeys(this.#file)];
-    // After a read at `quorum`, the server has all that a write without a context must replace.
-    const catchUp = (): Promise<unknown> => this.index().catch(unless(DAMAGED.code));
-    await catchUp();
-    const mark = this.#write(index, packed(null), { ttlMs: DELETED_MS });
-    // A user who has no room must still be able to delete.
-    if ((await mark.catch(unless("VC_STORE_FULL"))) === "failed") keys.push(index);
-    await catchUp();
-    const [key, ...rest] = keys;
-    if (key === undefined) return;
-    const others = rest.map((other) => ({
-      key: other,
-      value: undefined,
-      context: undefined,
-      ttlMs: undefined,
-    }));
-    const request = { type: "delete", ...WRITE, key, others, session: this.#session } as const;
-    await this.#wire.ask<DeviceWriteReply>(request, "writeReply", keys.length);
+    const chunks = chunkKeys(this.#file);
+    if (!(await this.#mark())) {
+      // A user who has no room must still be able to delete. The mark may fit afterwards.
+      await this.#deleteKeys([...chunks, indexKey(this.#file)], undefined);
+      if (!(await this.#mark())) return;
+    }
+    await this.#deleteKeys(chunks, undefined);
   }
 
-  async #write(key: string, value: Value, more?: Partial<UpdateRequest>): Promise<void> {
-    const request = { ...WRITE, ...more, key, value, session: this.#session };
-    this.require((await this.#wire.write({ ...request, type: "update" })).clock);
+  /** Deletes only the chunks that the servers had at the last reply. */
+  deleteSeenChunks(): Promise<void> {
+    return this.#deleteKeys(chunkKeys(this.#file), CausalContext.of(this.#seen));
   }
+
+  /** Marks the file as deleted. @returns `false` if there is no room for that */
+  async #mark(): Promise<boolean> {
+    const values = await this.#indexValues();
+    if (values.length > 0 && values.every((value) => value === null)) return true;
+    const mark = { key: indexKey(this.#file), value: packed(null), ttlMs: DELETED_MS };
+    try {
+      await this.#request({ type: "update", ...WRITE, ...mark });
+    } catch (error) {
+      if (failureOf(error).code === "VC_STORE_FULL") return false;
+      throw error;
+    }
+    // An upload that ends after this read finds the mark. This read finds the chunks of any other.
+    await this.#indexValues();
+    return true;
+  }
+
+  /**
+   * After this read at `quorum`, the server has all that a write without a context must replace.
+   */
+  async #indexValues(): Promise<unknown[]> {
+    const { versions } = await this.#request({ ...READ, key: indexKey(this.#file) });
+    const decoded = versions.map((version) => decodeVersion(version));
+    return decoded.map((version) => (version.type === "value" ? version.value : false));
+  }
+
+  async #slice(at: number, slice: ReadRequest["slice"] & {}): Promise<Uint8Array | undefined> {
+    const key = chunkKey(this.#file, at);
+    const { versions } = await this.#request({ ...READ, consistency: "one", key, slice });
+    const bytes = versions[0]?.value.bytes;
+    return bytes && bytes.length > 0 && bytes.length <= slice.length ? bytes : undefined;
+  }
+
+  async #deleteKeys(keys: readonly string[], context: CausalContext | undefined): Promise<void> {
+    const [key, ...rest] = keys;
+    if (key === undefined) return;
+    const others = rest.map((each) => ({ key: each, value: undefined, context, ttlMs: undefined }));
+    await this.#request({ type: "delete", ...WRITE, key, context, others });
+  }
+
+  async #request<R extends ChannelRequest>(request: R, resumeAs?: string): Promise<ReplyTo<R>> {
+    const { channel, files } = this.#foundation;
+    const session = this.#seen.merge(files.session);
+    const reply = await channel.request<R>({ ...request, session }, { ...this.#options, resumeAs });
+    this.#seen = this.#seen.merge(reply.clock);
+    return reply;
+  }
+}
+
+export async function fingerprintsOf(blob: Blob): Promise<number[]> {
+  const fingerprints: number[] = [];
+  for (let at = 0; at * CHUNK_BYTES < blob.size; at++)
+    fingerprints.push(fingerprintOfValue(await chunkOf(blob, at)));
+  return fingerprints;
+}
+
+function isFingerprint(value: unknown): boolean {
+  return Number.isSafeInteger(value) && Number(value) >= 0;
 }
 
 async function chunkOf(blob: Blob, at: number): Promise<Value> {
@@ -113,12 +163,4 @@ async function chunkOf(blob: Blob, at: number): Promise<Value> {
 
 function packed(value: unknown): Value {
   return { tag: ValueTag.msgpack, bytes: packValue(value) };
-}
-
-/** Catches only the errors with this code. */
-function unless(code: string): (error: unknown) => "failed" {
-  return (error) => {
-    if (failureOf(error).code !== code) throw error;
-    return "failed";
-  };
 }

@@ -5,8 +5,9 @@ import { decodeVersion, type Entry, type ReadResult, type Version } from "@vcloc
 import { isEqual, unref, type Values } from "@vclock/sdk/internal";
 import { merged, type Pair, type Range, within } from "../device/key-order.js";
 import { hasKey, type Meta, timeOf } from "../device/meta.js";
-import { type Copied, NO_ROW, type Row, type Source } from "../device/state.js";
+import { type StoredVersion, NO_ROW, type Row, type Source } from "../device/state.js";
 import { contextOf, isSameValue, versionsOf } from "../device/view.js";
+import { pacer } from "./pacer.js";
 
 /** A long listing looks at the time after so many keys, and pauses if it has taken so long. */
 const SLICE_KEYS = 250;
@@ -51,7 +52,8 @@ export class Reader {
   /** These sorted rows have changed, and perhaps the prefixes or the time. */
   changed(stored: Rows): void {
     const { state, prefixes } = this.#shown;
-    const [before, offsetMs] = [this.#prefixes, timeOf(state.meta, 0)];
+    const before = this.#prefixes;
+    const offsetMs = timeOf(state.meta, 0);
     const hasJumped = offsetMs !== this.#offsetMs;
     this.#prefixes = prefixes;
     this.#offsetMs = offsetMs;
@@ -91,7 +93,7 @@ export class Reader {
     const shown = versionsOf(meta, row, nowMs);
     // Equal values, as when two devices resend one, are not a conflict. The context covers them
     // all.
-    const isLast = (version: Copied, at: number): boolean =>
+    const isLast = (version: StoredVersion, at: number): boolean =>
       keepsEqual || !shown.some((other, later) => later > at && isEqualValue(other, version));
     const versions = (shown.length > 1 ? shown.filter(isLast) : shown).map((version) =>
       asReplied(version, nowMs),
@@ -116,20 +118,19 @@ export class Reader {
   /** Reads rows in slices, between which the tab can paint and handle input. */
   async *#slices<T>(rows: Iterable<Pair<Row>>, moment: Moment): AsyncGenerator<ReadResult<T>[]> {
     const slice: (ReadResult<T> | Promise<ReadResult<T>>)[] = [];
-    let startMs = performance.now();
+    const pace = pacer(SLICE_MS);
     for (const pair of rows) {
       if (slice.push(this.#read<T>(pair, moment)) < SLICE_KEYS) continue;
       yield allOf(slice.splice(0));
-      if (performance.now() < startMs + SLICE_MS) continue;
-      await nextTask();
-      startMs = performance.now();
+      await pace();
     }
     yield allOf(slice);
   }
 
   /** The entries of a range as they are at the call, in slices. */
   list<T>(range: Range, limit: number = Infinity, keepsEqual = false): AsyncIterable<Entry<T>[]> {
-    const [moment, prefixes] = [this.#now(keepsEqual), this.#prefixes];
+    const moment = this.#now(keepsEqual);
+    const prefixes = this.#prefixes;
     function* present(rows: Iterable<Pair<Row>>): Generator<Pair<Row>> {
       for (const pair of rows) {
         const [key, row] = pair;
@@ -185,17 +186,6 @@ export class Reader {
   }
 }
 
-/** A timer would take a second or more in a background tab. React Native has no channels. */
-function nextTask(): Promise<unknown> {
-  return new Promise((resolve) => {
-    if (typeof MessageChannel === "undefined") return void setTimeout(resolve);
-    const { port1, port2 } = new MessageChannel();
-    port1.addEventListener("message", () => resolve(port1.close()));
-    port1.start();
-    port2.postMessage(0);
-  });
-}
-
 /** Without a schema there are no promises, and making one for each item would be slow. */
 function allOf<Item extends object>(items: (Item | Promise<Item>)[]): Item[] | Promise<Item[]> {
   const isReady = items.every((item) => !("then" in item));
@@ -209,10 +199,11 @@ async function joined<Item>(slices: AsyncIterable<Item[]>): Promise<Item[]> {
 }
 
 /** Objects are equal even if their properties were written in another order. */
-function isEqualValue(a: Copied, b: Copied): boolean {
+function isEqualValue(a: StoredVersion, b: StoredVersion): boolean {
   if (isSameValue(a.value, b.value)) return true;
   if (a.value.bytes.length !== b.value.bytes.length) return false;
-  const [one, other] = [decodeVersion(asReplied(a, 0)), decodeVersion(asReplied(b, 0))];
+  const one = decodeVersion(asReplied(a, 0));
+  const other = decodeVersion(asReplied(b, 0));
   return one.type === "value" && other.type === "value" && isEqual(one.value, other.value);
 }
 
@@ -227,7 +218,7 @@ function distinct(context: CausalContext): CausalContext {
 }
 
 function asReplied(
-  { dot, value, expiresAtMs, writtenAtMs, user }: Copied,
+  { dot, value, expiresAtMs, writtenAtMs, user }: StoredVersion,
   nowMs: number,
 ): WireVersion {
   // The app may change the bytes that it gets.

@@ -1,14 +1,19 @@
-/** Rejected changes and lost versions, as the app gets them. */
+/** Pending and rejected changes and lost versions, as the app gets them. */
 import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import { decodeVersion } from "@vclock/sdk";
-import type { LostVersion, RejectedChange } from "../api.js";
+import type { LostVersion, PendingChange, RejectedChange } from "../api.js";
 import { isOwn, lostOf } from "../device/cut/lost.js";
 import { localDot, type Meta } from "../device/meta.js";
-import type { Draft, Rejected } from "../device/state.js";
+import type { Change, Draft, Rejected } from "../device/state.js";
 
 export function rejectedChange(meta: Meta, change: Rejected): RejectedChange {
-  const { serial: id, key, amount, value, atMs, error } = change;
+  return { ...pendingChange(meta, change), error: change.error };
+}
+
+export function pendingChange(meta: Meta, change: Change): PendingChange {
+  const { serial: id, key, amount, value, atMs, receipt, quotaError } = change;
+  const error = receipt === undefined ? quotaError : undefined;
   const common = { id, key, writtenAt: new Date(atMs), error };
   if (amount !== undefined) return { type: "increment", value: amount, ...common };
   if (value === undefined) return { type: "delete", value, ...common };

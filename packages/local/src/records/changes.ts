@@ -1,23 +1,26 @@
 /** Checks the app's changes of records, and applies one or several of them as one update. */
+import { assembleRecord, type Fields, headKey, isWholeRecord } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError, StoreFullError, TooLargeError } from "@vclock/sdk";
+import type { Local } from "../api.js";
+import type { Transaction, Transactional, Write } from "../foundation/index.js";
 import { NoRecordError, RecordExistsError } from "./api.js";
 import { Form, tick } from "./form.js";
-import type { Keys } from "./keys.js";
-import { type Fields, headKey, isWhole, type Stored, storedOf } from "./layout.js";
-import { type AnyRecord, checkChange, decode, fieldsOf, type Shape } from "./shape.js";
+import { checkId, readRecord, type Stored } from "./stored.js";
 import {
-  deleting,
-  editingFields,
-  editingOneKey,
-  inserting,
-  patched,
-  restoring,
-  type Write,
-} from "./writes.js";
+  type AnyRecord,
+  checkChange,
+  decode,
+  fieldsOf,
+  noticingAsync,
+  type Shape,
+} from "./shape.js";
+import { deleting, editingFields, editingOneKey, inserting, patched, restoring } from "./writes.js";
 
 /** The settings of a collection. */
 export interface Table extends Shape {
-  readonly keys: Keys;
+  readonly store: Transactional;
+  /** `undefined` for a client of the SDK. */
+  readonly local: Local | undefined;
   readonly prefix: string;
   readonly oneKey: boolean;
   readonly undoMs: number;
@@ -31,11 +34,17 @@ export interface Change {
   /** Whether the id was generated for this change, so that there is nothing to read. */
   readonly isNew?: boolean;
   /** Runs after the earlier changes of the same record. */
-  plan(now: Stored): Promise<Write[]> | Write[];
+  plan(now: Stored, shape: Shape): Promise<Write[]> | Write[];
   /** For a delete: the writes that keep no content for an undo. */
   planWithoutUndo?(now: Stored): Write[];
   /** Runs when the writes are stored. */
   done?(): void;
+}
+
+interface Prepared {
+  readonly change: Change;
+  readonly now: Stored;
+  readonly writes: readonly Write[];
 }
 
 let lastIdMs = 0;
@@ -48,33 +57,38 @@ export function newId(): string {
 }
 
 export async function apply(changes: readonly Change[]): Promise<void> {
-  const keys = changes[0]?.table.keys;
-  if (keys === undefined) return;
-  if (changes.some(({ table }) => table.keys !== keys))
+  const store = changes[0]?.table.store;
+  if (store === undefined) return;
+  if (changes.some(({ table }) => table.store !== store))
     throw new InvalidOptionError("The collections of a transaction must share a copy or a client");
-  const heads = changes.map(({ table, id }) => headKey(table.prefix, id));
+  const heads = changes.map(({ table, id }) => headKey(table.prefix, checkId(id)));
   if (new Set(heads).size < heads.length)
     throw new InvalidOptionError("A transaction can change each record only once");
-  return keys.inTurn(heads, async () => {
-    const reads = changes.map(async ({ table: { prefix }, id, isNew }) =>
-      isNew ? storedOf(prefix, id, []) : keys.one(prefix, id),
-    );
-    const stored = await Promise.all(reads);
-    const plans = await Promise.all(
-      changes.map(async (each, at) => each.plan(stored[at] as Stored)),
-    );
-    try {
-      await keys.write(plans.flat());
-    } catch (error) {
-      // Records must be deletable even if there is no room for their undo.
-      const lacksRoom = error instanceof StoreFullError || error instanceof TooLargeError;
-      if (!lacksRoom || changes.some((each) => each.planWithoutUndo === undefined)) throw error;
-      await keys.write(
-        changes.flatMap((each, at) => each.planWithoutUndo?.(stored[at] as Stored) ?? []),
-      );
-    }
-    for (const change of changes) change.done?.();
-  });
+  return store.transact((transaction) => applyIn(transaction, changes), heads);
+}
+
+async function applyIn(transaction: Transaction, changes: readonly Change[]): Promise<void> {
+  const prepare = async (change: Change): Promise<Prepared> => {
+    const { table, id, isNew } = change;
+    const now = isNew
+      ? assembleRecord(table.prefix, id, [])
+      : await readRecord(transaction, table.prefix, id);
+    const shape = noticingAsync(table, () => transaction.stepAside());
+    return { change, now, writes: await change.plan(now, shape) };
+  };
+  const write = async (writes: readonly Write[]): Promise<void> => {
+    if (writes.length > 0) await transaction.write(writes);
+  };
+  const prepared = await Promise.all(changes.map(prepare));
+  try {
+    await write(prepared.flatMap(({ writes }) => writes));
+  } catch (error) {
+    // Records must be deletable even if there is no room for their undo.
+    const lacksRoom = error instanceof StoreFullError || error instanceof TooLargeError;
+    if (!lacksRoom || changes.some((each) => each.planWithoutUndo === undefined)) throw error;
+    await write(prepared.flatMap(({ change, now }) => change.planWithoutUndo?.(now) ?? []));
+  }
+  for (const change of changes) change.done?.();
 }
 
 /** @param inserted gets the new record */
@@ -82,12 +96,13 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
   const fields = fieldsOf(given);
   const own = (given as { id?: string }).id;
   const id = own ?? newId();
-  const plan = async (now: Stored): Promise<Write[]> => {
-    if (isWhole(now)) throw new RecordExistsError(`${now.key} exists`, { hint: "Use update." });
-    const shown = await checkChange(table, {}, fields);
+  const plan = async (now: Stored, shape: Shape): Promise<Write[]> => {
+    if (isWholeRecord(now))
+      throw new RecordExistsError(`${now.key} exists`, { hint: "Use update." });
+    const shown = await checkChange(shape, {}, fields);
     // Defaults are stored, or one such as the current time would differ in every read.
     const content = patched(shown, patched({}, fields));
-    await checkChange(table, content, {});
+    await checkChange(shape, content, {});
     const form = new Form({ ...now, content, versions: new Map() }, shown, tick());
     inserted?.(form.attachTo({ id, ...fieldsOf(shown) }));
     return inserting(now, content, table.oneKey);
@@ -110,14 +125,14 @@ export function update(
   if (((given as { id?: string }).id ?? id) !== id)
     throw new InvalidValueError("The id of a record cannot change", "id");
   let patch = fields;
-  const plan = async (now: Stored): Promise<Write[]> => {
+  const plan = async (now: Stored, shape: Shape): Promise<Write[]> => {
     // A late autosave must not bring back a record that the same user has just deleted.
-    if (!isWhole(now) && (opened?.isDeleted ?? true)) throw noRecord(now);
-    const form = opened ?? (await formOf(table, now));
+    if (!isWholeRecord(now) && (opened?.isDeleted ?? true)) throw noRecord(now);
+    const form = opened ?? (await formOf(shape, now));
     if (mode === "changed") patch = form.changed(fields);
     if (Object.keys(patch).length === 0) return [];
     const { seen } = form;
-    await checkChange(table, seen.content, patch);
+    await checkChange(shape, seen.content, patch);
     const isOneKey = now.isOneKey ?? table.oneKey;
     if (isOneKey && mode === "resolve") checkResolvesAll(target as AnyRecord, patch);
     return (isOneKey ? editingOneKey : editingFields)(now, seen, patch, mode === "resolve");
@@ -130,7 +145,7 @@ export function remove(table: Table, target: Target, isForever: boolean): Change
   const planWithoutUndo = (now: Stored): Write[] => deleting(now, form?.seen ?? now, undefined);
   // At the quota, keep no content for an undo: the user deletes to make room.
   const plan = (now: Stored): Write[] =>
-    isForever || table.keys.isAtQuota
+    isForever || table.local?.status.error?.detail === "quota"
       ? planWithoutUndo(now)
       : deleting(now, form?.seen ?? now, table.undoMs);
   return { table, id, plan, planWithoutUndo, done: () => form?.didDelete() };
@@ -161,8 +176,8 @@ function partsOf(target: Target): readonly [id: string, form: Form | undefined] 
  * The form for an update that gives only an id. An invalid record gets one too, so that an update
  * can repair it.
  */
-async function formOf(table: Table, now: Stored): Promise<Form> {
-  const decoded = await decode(table, now, tick());
+async function formOf(shape: Shape, now: Stored): Promise<Form> {
+  const decoded = await decode(shape, now, tick());
   return decoded.type === "record" ? Form.of(decoded.record) : new Form(now, now.content, tick());
 }
 

@@ -1,8 +1,10 @@
 /** The methods of a collection, and transactions over several. */
+import { type Fields, headKey, recordsPrefix } from "@vclock/protocol/internal";
 import { type Access, InvalidOptionError } from "@vclock/sdk";
 import { checkCount, checkPrefix } from "@vclock/sdk/internal";
 import type { Local } from "../api.js";
-import { only } from "../local.js";
+import { checkOptions } from "../check-options.js";
+import { clientTransactions, foundationOf, isLocal, pacer } from "../foundation/index.js";
 import type {
   Collection,
   CollectionOptions,
@@ -24,8 +26,7 @@ import {
   update,
 } from "./changes.js";
 import { Form, tick } from "./form.js";
-import { Keys, pacer, type Span, spanOf } from "./keys.js";
-import { type Fields, headKey, type Stored } from "./layout.js";
+import { checkId, readRecord, readRecords, type Span, spanOf, type Stored } from "./stored.js";
 import { type Listener, LiveQuery, type Read } from "./live.js";
 import { type AnyRecord, decode, fieldVersion } from "./shape.js";
 
@@ -53,13 +54,13 @@ export function collection(
   prefix: string,
   options: CollectionOptions<Fields>,
 ): object {
-  only(options, "schema", "upgrade", "oneKey", "undoMs", "onInvalid");
+  checkOptions(options, "schema", "upgrade", "oneKey", "undoMs", "onInvalid");
   if (typeof options?.schema?.["~standard"]?.validate !== "function")
     throw new InvalidOptionError("A collection needs a Standard Schema, such as one of Zod");
   const { schema, upgrade, oneKey = false, undoMs = UNDO_MS } = options;
   checkCount(undoMs, "undoMs");
   const table = {
-    keys: Keys.of(store),
+    ...storeOf(store),
     prefix: checkPrefix(prefix),
     schema,
     upgrade,
@@ -121,9 +122,9 @@ export class Records {
   }
 
   async get(id: string): Promise<AnyRecord | undefined> {
-    const { keys, prefix } = this.table;
-    await keys.settled([headKey(prefix, id)]);
-    return this.#read(await keys.one(prefix, id), tick());
+    const { store, prefix } = this.table;
+    await store.settled(headKey(prefix, checkId(id)));
+    return this.#read(await readRecord(store, prefix, id), tick());
   }
 
   async *list(query: RecordQuery<Fields> = {}): AsyncGenerator<AnyRecord, void, undefined> {
@@ -155,7 +156,7 @@ export class Records {
   }
 
   async delete(record: Target, options: { readonly forever?: boolean } = {}): Promise<void> {
-    only(options, "forever");
+    checkOptions(options, "forever");
     await apply([remove(this.table, record, options.forever === true)]);
   }
 
@@ -184,11 +185,11 @@ export class Records {
   }
 
   async *#all(span: Span): AsyncGenerator<Stored, void, undefined> {
-    const { keys, prefix } = this.table;
+    const { store, prefix } = this.table;
     const pace = pacer();
-    await keys.settled();
+    await store.settled(recordsPrefix(prefix));
     for (let { after } = span; ;) {
-      const { records, isLast } = await keys.next(prefix, { ...span, after });
+      const { records, isLast } = await readRecords(store, prefix, { ...span, after });
       for (const stored of records) {
         yield stored;
         await pace();
@@ -199,8 +200,15 @@ export class Records {
   }
 }
 
+function storeOf(given: Local | Access): Pick<Table, "store" | "local"> {
+  if (isLocal(given)) return { store: foundationOf(given), local: given };
+  const store = clientTransactions(given);
+  if (store !== undefined) return { store, local: undefined };
+  throw new InvalidOptionError("A collection needs a local copy or a client of this release");
+}
+
 function checkQuery(query: RecordQuery<Fields>): void {
-  only(query, "id", "where", "after", "limit", "reverse");
+  checkOptions(query, "id", "where", "after", "limit", "reverse");
   if (query.limit !== undefined) checkCount(query.limit, "limit");
-  for (const id of [query.id, query.after]) if (id !== undefined) headKey("", id);
+  for (const id of [query.id, query.after]) if (id !== undefined) checkId(id);
 }

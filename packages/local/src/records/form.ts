@@ -4,9 +4,10 @@
  *
  * @see SPEC.md C-2
  */
+import type { Fields } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { isEqual, omitUndefined } from "@vclock/sdk/internal";
-import type { Fields, Stored } from "./layout.js";
+import type { Stored } from "./stored.js";
 import { patched, type Seen } from "./writes.js";
 
 /** A record's form is behind a function, which Vue and Svelte do not wrap in a proxy. */
@@ -49,7 +50,7 @@ export class Form {
    */
   constructor({ content, versions, heads }: Stored, shown: Fields, readAt: number, earlier?: Form) {
     this.#opened = { content, versions, heads };
-    // Copied, because the app may change an array in place before it saves it.
+    // StoredVersion, because the app may change an array in place before it saves it.
     this.#shown = omitUndefined(shown) as Fields;
     this.#readAt = readAt;
     this.#series = earlier ? earlier.#series : { saves: new Map(), isDeleted: false };

@@ -2,13 +2,13 @@
  * Keeps the result of a query current. It reads only as many records as the limit needs, and after
  * a change only those that changed.
  */
+import { type Fields, headKey, recordIdOf } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
-import { compareKeys, firstWhere, type Pair } from "../device/key-order.js";
+import { compareKeys, firstWhere, foundationOf, pacer } from "../foundation/index.js";
 import type { RecordQuery } from "./api.js";
 import type { Table } from "./changes.js";
 import { Form, tick } from "./form.js";
-import { pacer, spanOf } from "./keys.js";
-import { type Fields, headKey, idOf, type Stored } from "./layout.js";
+import { readRecord, readRecords, spanOf, type Stored } from "./stored.js";
 import type { AnyRecord } from "./shape.js";
 
 /**
@@ -31,8 +31,8 @@ export class LiveQuery {
   /** The id up to which the collection has been read, unless `#isAtEnd`. */
   #last: string | undefined;
   #isAtEnd = false;
-  /** The changed rows that are not looked at yet, and the ids of the records that they change. */
-  readonly #changes: (readonly Pair<unknown>[])[] = [];
+  /** The changed keys that are not looked at yet, and the ids of the records that they change. */
+  readonly #changes: (readonly string[])[] = [];
   readonly #stale = new Set<string>();
   /** Whether the listener lacks a change, or has not had a complete result. */
   #hasNews = true;
@@ -40,13 +40,15 @@ export class LiveQuery {
   #isStopped = false;
 
   constructor(table: Table, query: RecordQuery<Fields>, read: Read, listener: Listener) {
-    [this.#table, this.#query, this.#read, this.#listener] = [table, query, read, listener];
+    this.#table = table;
+    this.#query = query;
+    this.#read = read;
+    this.#listener = listener;
     this.#last = query.after;
-    const { store } = table.keys;
-    if (store.watch === undefined)
+    if (table.local === undefined)
       throw new InvalidOptionError("Only a local copy has subscriptions");
     const prefix = query.id === undefined ? table.prefix : headKey(table.prefix, query.id);
-    this.#unwatch = store.watch(prefix, (rows) => this.#changed(rows));
+    this.#unwatch = foundationOf(table.local).watch(prefix, (keys) => this.#changed(keys));
     this.#working = this.#work();
   }
 
@@ -60,8 +62,8 @@ export class LiveQuery {
     this.#unwatch();
   }
 
-  #changed(rows: readonly Pair<unknown>[]): void {
-    this.#changes.push(rows);
+  #changed(keys: readonly string[]): void {
+    this.#changes.push(keys);
     this.#working ??= this.#work();
   }
 
@@ -70,8 +72,8 @@ export class LiveQuery {
   }
 
   async #markStale(pace: () => Promise<void>): Promise<void> {
-    for (const [at, [key]] of (this.#changes.shift() ?? []).entries()) {
-      const id = idOf(this.#table.prefix, key);
+    for (const [at, key] of (this.#changes.shift() ?? []).entries()) {
+      const id = recordIdOf(this.#table.prefix, key);
       if (id !== undefined) this.#stale.add(id);
       if (at % STEP_RECORDS === 0) await pace();
     }
@@ -102,9 +104,9 @@ export class LiveQuery {
   }
 
   async #extend(pace: () => Promise<void>): Promise<void> {
-    const { keys, prefix } = this.#table;
+    const { store, prefix } = this.#table;
     const readAt = tick();
-    const page = await keys.next(prefix, { ...spanOf(this.#query), after: this.#last });
+    const page = await readRecords(store, prefix, { ...spanOf(this.#query), after: this.#last });
     for (const stored of page.records) {
       if (this.#isFull || this.#isStopped) return;
       this.#last = stored.id;
@@ -115,7 +117,7 @@ export class LiveQuery {
   }
 
   async #refresh(pace: () => Promise<void>): Promise<void> {
-    const { keys, prefix } = this.#table;
+    const { store, prefix } = this.#table;
     const { after } = this.#query;
     const ids = [...this.#stale].sort((a, b) => this.#compare(a, b));
     this.#stale.clear();
@@ -124,7 +126,7 @@ export class LiveQuery {
       if (this.#isStopped || !(isRead || this.#isAtEnd)) return;
       if (after !== undefined && this.#compare(id, after) <= 0) continue;
       const readAt = tick();
-      await this.#take(await keys.one(prefix, id), readAt);
+      await this.#take(await readRecord(store, prefix, id), readAt);
       if ((at + 1) % STEP_RECORDS === 0) this.#deliver(false);
       await pace();
     }
@@ -144,7 +146,8 @@ export class LiveQuery {
     if (at < limit) this.#hasNews = true;
     if (records.length <= limit) return;
     records.pop();
-    [this.#last, this.#isAtEnd] = [records.at(-1)?.id, false];
+    this.#last = records.at(-1)?.id;
+    this.#isAtEnd = false;
   }
 
   #deliver(isComplete: boolean): void {
@@ -157,6 +160,6 @@ export class LiveQuery {
 
   /** The order of the keys of two records. */
   #compare(a: string, b: string): number {
-    return compareKeys(`${a}}`, `${b}}`) * (this.#query.reverse ? -1 : 1);
+    return compareKeys(headKey("", a), headKey("", b)) * (this.#query.reverse ? -1 : 1);
   }
 }

@@ -1,9 +1,15 @@
 /** Applies `upgrade` and the schema: to stored records, and to the app's changes. */
-import { InvalidValueError, type Version } from "@vclock/sdk";
+import {
+  type Fields,
+  isFields,
+  type RecordVersion,
+  valueOfVersion,
+} from "@vclock/protocol/internal";
+import { InvalidValueError } from "@vclock/sdk";
 import { isEqual, omitUndefined } from "@vclock/sdk/internal";
 import type { CollectionOptions, FieldVersion, InvalidRecord, StoredRecord } from "./api.js";
 import { Form } from "./form.js";
-import { type Fields, isObject, type Stored, valueOf } from "./layout.js";
+import type { Stored } from "./stored.js";
 import { patched } from "./writes.js";
 
 export type AnyRecord = StoredRecord<Fields>;
@@ -57,7 +63,7 @@ async function conflictsOf(
     if (siblings.length < 2) continue;
     const choices: FieldVersion<unknown>[] = [];
     for (const sibling of siblings.filter(({ type }) => type === "value")) {
-      const checked = await check(shape, patched(content, { [field]: valueOf(sibling) }));
+      const checked = await check(shape, patched(content, { [field]: valueOfVersion(sibling) }));
       if (checked.type === "invalid") continue;
       const value = choices.length === 0 ? shown[field] : checked.fields[field];
       if (!choices.some((each) => isEqual(each.value, value)))
@@ -83,18 +89,29 @@ export async function checkChange(shape: Shape, content: Fields, patch: Fields):
   return checked.fields;
 }
 
+/** The same shape, which calls `onAsync` whenever its schema turns out to be asynchronous. */
+export function noticingAsync({ schema, upgrade }: Shape, onAsync: () => void): Shape {
+  const standard = schema["~standard"];
+  const validate: typeof standard.validate = (value) => {
+    const result = standard.validate(value);
+    if ("then" in result) onAsync();
+    return result;
+  };
+  return { schema: { "~standard": { ...standard, validate } }, upgrade };
+}
+
 /** Copies the fields of an object, without `id` and the names that start with `$`. */
 export function fieldsOf(given: unknown): Fields {
-  if (!isObject(given)) throw new InvalidValueError("The fields must be an object", "");
+  if (!isFields(given)) throw new InvalidValueError("The fields must be an object", "");
   const entries = Object.entries(given).filter(([name]) => name !== "id" && name[0] !== "$");
   return Object.fromEntries(entries.map(([name, value]) => [name, omitUndefined(value)]));
 }
 
-export function fieldVersion<V>(version: Version<unknown>, value: V): FieldVersion<V> {
+export function fieldVersion<V>(version: RecordVersion, value: V): FieldVersion<V> {
   return { value, user: version.user, writtenAt: version.writtenAt, pending: "pending" in version };
 }
 
-function asDelete(version: Version<unknown>): FieldVersion<unknown> {
+function asDelete(version: RecordVersion): FieldVersion<unknown> {
   return fieldVersion(version, true);
 }
 

@@ -8,16 +8,20 @@
  *
  * @see SPEC.md C-2 to C-4
  */
-import type { CausalContext } from "@vclock/clock";
+import { CausalContext, VersionVector } from "@vclock/clock";
+import {
+  deletedHead,
+  fieldKey,
+  fieldOfKey,
+  type Fields,
+  isWholeRecord,
+  type RecordVersion,
+  valueOfVersion,
+} from "@vclock/protocol/internal";
 import { remove } from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
-import { covering, type Fields, isWhole, type Stored, valueOf, type Versions } from "./layout.js";
-
-export type Write = readonly [
-  key: string,
-  value: unknown,
-  options: { readonly context: CausalContext; readonly ttlMs?: number },
-];
+import type { Write } from "../foundation/index.js";
+import type { Stored } from "./stored.js";
 
 /** What the user has seen: the record when it was opened, with their own saves in `content`. */
 export type Seen = Pick<Stored, "content" | "versions" | "heads">;
@@ -27,7 +31,7 @@ export function inserting(now: Stored, content: Fields, isOneKey: boolean): Writ
   const values = new Map<string, unknown>([...now.reads.keys()].map((key) => [key, undefined]));
   values.set(now.key, isOneKey ? content : true);
   for (const [field, value] of isOneKey ? [] : Object.entries(content))
-    values.set(`${now.key}/${field}`, value);
+    values.set(fieldKey(now.key, field), value);
   return [...values].flatMap(([key, value]) => writing(key, value, covering(now, key)));
 }
 
@@ -37,7 +41,7 @@ export function inserting(now: Stored, content: Fields, isOneKey: boolean): Writ
  */
 export function editingFields(now: Stored, seen: Seen, patch: Fields, resolves: boolean): Write[] {
   const writes = Object.entries(patch).flatMap(([field, value]) => {
-    const key = `${now.key}/${field}`;
+    const key = fieldKey(now.key, field);
     const known = among(seen.content[field], resolves ? seen.versions.get(field) : []);
     return writing(key, value, covering(now, key, known));
   });
@@ -45,7 +49,7 @@ export function editingFields(now: Stored, seen: Seen, patch: Fields, resolves: 
   // The record was deleted. It gets its keys back, and the delete stays as a sibling of the head.
   const whole = now.deletes.length > 0 ? now.content : { ...seen.content, ...now.content };
   for (const [field, value] of Object.entries(whole)) {
-    const key = `${now.key}/${field}`;
+    const key = fieldKey(now.key, field);
     if (!Object.hasOwn(patch, field))
       writes.push(...writing(key, value, covering(now, key, among(value))));
   }
@@ -59,7 +63,7 @@ export function editingOneKey(now: Stored, seen: Seen, patch: Fields, resolves: 
     return writing(now.key, patched(seen.content, patch), context);
   }
   // An edit of other fields that has already arrived is kept, and is no conflict.
-  const contents = now.heads.map((head) => valueOf(head) as Fields);
+  const contents = now.heads.map((head) => valueOfVersion(head) as Fields);
   const base = contents.find((content) =>
     Object.keys(patch).every((field) => isEqual(content[field], seen.content[field])),
   );
@@ -72,15 +76,16 @@ export function deleting(now: Stored, seen: Seen, undoMs: number | undefined): W
   if (now.state === "deleted" && undoMs !== undefined) return [];
   const writes = [...now.reads.keys()].flatMap((key) => {
     if (key === now.key) return [];
-    const field = key.slice(now.key.length + 1);
+    const field = fieldOfKey(now.key, key);
     const known = among(seen.content[field], seen.versions.get(field));
     return writing(key, undefined, covering(now, key, known));
   });
   const knownHeads = among(seen.content, [...seen.heads, ...now.deletes]);
   const context = covering(now, now.key, now.isOneKey ? knownHeads : undefined);
-  if (undoMs === undefined || !isWhole(now))
+  if (undoMs === undefined || !isWholeRecord(now))
     return [...writes, ...writing(now.key, undefined, context)];
-  return [...writes, [now.key, { $deleted: now.content }, { context, ttlMs: undoMs }]];
+  const options = { context, ttlMs: undoMs, isExpendable: true };
+  return [...writes, [now.key, deletedHead(now.content), options]];
 }
 
 /** Removes the deletes of a record that has a head or deleted content. */
@@ -97,9 +102,24 @@ export function patched(content: Fields, patch: Fields): Fields {
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
+/** Covers the versions of one key whose values pass a test. */
+function covering(
+  { reads }: Stored,
+  key: string,
+  passes: (value: unknown) => boolean = () => true,
+): CausalContext {
+  const read = reads.get(key);
+  if (read === undefined) return CausalContext.empty;
+  const dots = read.versions.filter((each) => passes(valueOfVersion(each))).map(({ dot }) => dot);
+  // The context of the read also covers the siblings that a server's merge rule has merged.
+  if (dots.length === read.versions.length) return read.context;
+  return CausalContext.of(VersionVector.empty, dots);
+}
+
 /** Returns a test for whether a value equals `one`, or the value of any of these versions. */
-function among(one: unknown, versions: Versions = []): (value: unknown) => boolean {
-  return (value) => isEqual(value, one) || versions.some((each) => isEqual(value, valueOf(each)));
+function among(one: unknown, versions: readonly RecordVersion[] = []): (value: unknown) => boolean {
+  return (value) =>
+    isEqual(value, one) || versions.some((each) => isEqual(value, valueOfVersion(each)));
 }
 
 /** `undefined` deletes the key. */

@@ -1,5 +1,5 @@
 /** The public interfaces of spaces. */
-import type { PrefixState } from "../device/prefixes.js";
+import type { PrefixState } from "../foundation/index.js";
 
 /** A reader reads everything, a writer also writes, and an admin also manages the members. */
 export type MemberRole = "reader" | "writer" | "admin";

@@ -1,5 +1,4 @@
 /** One space: reads and changes the keys of its members and invitations. */
-import { packValue, ValueTag } from "@vclock/protocol";
 import {
   INVITATIONS,
   isMemberName,
@@ -9,20 +8,16 @@ import {
   weakestRole,
 } from "@vclock/protocol/internal";
 import { BadRequestError, InvalidOptionError, NotAllowedError } from "@vclock/sdk";
-import { checkTtl } from "@vclock/sdk/internal";
 import type { Local } from "../api.js";
-import { edit } from "../device/outbox/edit.js";
-import { timeOf } from "../device/meta.js";
-import { stateOf } from "../device/prefixes.js";
-import { versionsOf } from "../device/view.js";
-import type { Internals } from "../internals.js";
-import { only } from "../local.js";
+import { checkOptions } from "../check-options.js";
+import type { Foundation, KeyOptions, WriteOptions } from "../foundation/index.js";
 import type { Invitation, InviteOptions, MemberRole, Space } from "./api.js";
 import { formatLink, idOf, randomHex } from "./link.js";
 
 const WEEK_MS = 7 * 86_400_000;
 
-export interface SpaceParts extends Internals {
+export interface SpaceParts {
+  readonly foundation: Foundation;
   readonly local: Local;
   /** Takes the space out of the user's list. */
   readonly unlist: (space: string) => Promise<void>;
@@ -33,19 +28,13 @@ export interface SpaceParts extends Internals {
  * the prefixes of the copy.
  */
 export async function write(
-  { run }: Internals,
+  { foundation }: SpaceParts,
   key: string,
   text: string | boolean,
-  ttlMs?: number,
+  { ttlMs, onOutcome }: Pick<KeyOptions & WriteOptions, "ttlMs" | "onOutcome"> = {},
 ): Promise<void> {
-  const value = { tag: ValueTag.msgpack, bytes: packValue(text) };
-  await run(
-    (draft) => {
-      const atMs = timeOf(draft.meta, Date.now());
-      edit(draft, [{ key, value, atMs, expiresAtMs: ttlMs && atMs + ttlMs }]);
-    },
-    text === "none" ? "free" : "edit",
-  );
+  const options = { isInternal: true, usesReserve: text === "none", onOutcome };
+  await foundation.transact((transaction) => transaction.write([[key, text, { ttlMs }]], options));
 }
 
 export class SpaceNow implements Space {
@@ -60,15 +49,14 @@ export class SpaceNow implements Space {
 
   /** @param memberKeys those that the copy has, kept current by the caller */
   constructor(parts: SpaceParts, { space, owner }: SpaceKey, memberKeys: ReadonlySet<string>) {
-    const { meta } = parts.engine.state;
     this.#parts = parts;
     this.#memberKeys = memberKeys;
     this.prefix = space;
     this.filesPrefix = `${space.slice(0, -1)}+files/`;
     this.owner = owner;
-    this.state = stateOf(meta, space);
+    this.state = parts.local.prefixes.get(space) ?? "loading";
     this.members = this.#members();
-    this.role = this.members.get(meta.owner.user ?? "");
+    this.role = this.members.get(parts.foundation.user ?? "");
   }
 
   get [Symbol.toStringTag](): string {
@@ -76,23 +64,20 @@ export class SpaceNow implements Space {
   }
 
   async invite(options: InviteOptions): Promise<string> {
-    only(options, "role", "ttlMs", "url");
+    checkOptions(options, "role", "ttlMs", "url");
     const { role, ttlMs = WEEK_MS, url = globalThis.location?.href ?? "" } = options;
     this.#demand("admin");
     const secret = randomHex(16);
-    await write(
-      this.#parts,
-      this.prefix + INVITATIONS + idOf(secret),
-      checkRole(role),
-      checkTtl(ttlMs),
-    );
+    await write(this.#parts, this.prefix + INVITATIONS + idOf(secret), checkRole(role), { ttlMs });
     return formatLink(url, { space: this.prefix, secret });
   }
 
   async invitations(): Promise<readonly Invitation[]> {
-    const [prefix, found] = [this.prefix + INVITATIONS, [] as Invitation[]];
+    const prefix = this.prefix + INVITATIONS;
+    const found: Invitation[] = [];
     for await (const { key, versions } of this.#parts.local.entries(prefix)) {
-      const [role = "none", ttlMs] = [this.#roleAt(key), versions[0]?.ttlMs];
+      const role = this.#roleAt(key) ?? "none";
+      const ttlMs = versions[0]?.ttlMs;
       const expiresAt = ttlMs === undefined ? undefined : new Date(Date.now() + ttlMs);
       if (role !== "none") found.push({ id: key.slice(prefix.length), role, expiresAt });
     }
@@ -115,12 +100,11 @@ export class SpaceNow implements Space {
   }
 
   async leave(): Promise<void> {
-    const { engine, unlist } = this.#parts;
-    const { meta } = engine.state;
-    if (meta.owner.user === this.owner)
+    const { foundation, local, unlist } = this.#parts;
+    if (foundation.user === this.owner)
       throw new BadRequestError("The owner cannot leave a space", { hint: "Use delete()." });
-    if (stateOf(meta, this.prefix) !== "denied")
-      await write(this.#parts, `${this.prefix}${MEMBERS}${meta.owner.user}`, "none");
+    if (local.prefixes.get(this.prefix) !== "denied")
+      await write(this.#parts, `${this.prefix}${MEMBERS}${foundation.user}`, "none");
     await unlist(this.prefix);
   }
 
@@ -146,14 +130,14 @@ export class SpaceNow implements Space {
       throw new BadRequestError(`${user} is not a member of ${this.prefix}`);
     await write(this.#parts, key, role);
     // Send the change at once, without waiting for a backoff to end.
-    this.#parts.engine.retry();
+    this.#parts.foundation.retry();
   }
 
   /**
    * Checks the role locally, to spare the app a certain rejection. The servers have the final say.
    */
   #demand(least: "admin" | "owner"): void {
-    const role = this.#members().get(this.#parts.engine.state.meta.owner.user ?? "");
+    const role = this.#members().get(this.#parts.foundation.user ?? "");
     if (role === "owner" || role === least) return;
     const who = least === "admin" ? "the owner and admins" : "the owner";
     throw new NotAllowedError(`Only ${who} of ${this.prefix} may do this`, {
@@ -164,18 +148,15 @@ export class SpaceNow implements Space {
   #members(): Space["members"] {
     const members = new Map<string, MemberRole | "owner">([[this.owner, "owner"]]);
     for (const key of [...this.#memberKeys].sort()) {
-      const [user, role = "none"] = [
-        key.slice(this.prefix.length + MEMBERS.length),
-        this.#roleAt(key),
-      ];
+      const user = key.slice(this.prefix.length + MEMBERS.length);
+      const role = this.#roleAt(key) ?? "none";
       if (role !== "none" && user !== this.owner) members.set(user, role);
     }
     return members;
   }
 
   #roleAt(key: string): Role | undefined {
-    const { state } = this.#parts.engine;
-    return weakestRole(versionsOf(state.meta, state.row(key), timeOf(state.meta, Date.now())));
+    return weakestRole(this.#parts.foundation.peek(key));
   }
 }
 

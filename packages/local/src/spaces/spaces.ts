@@ -1,12 +1,10 @@
 /** Keeps the user's list of spaces, and makes the copy follow it. @see SPEC.md A-7 */
 import { packValue, ValueTag } from "@vclock/protocol";
 import { isMemberName, JOIN, MEMBERS, type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
-import { InvalidOptionError, NotAllowedError } from "@vclock/sdk";
+import { AbortedError, InvalidOptionError, NotAllowedError } from "@vclock/sdk";
 import type { Local } from "../api.js";
-import { timeOf } from "../device/meta.js";
-import { isSameValue, versionsOf } from "../device/view.js";
-import { internals } from "../internals.js";
-import { only } from "../local.js";
+import { checkOptions } from "../check-options.js";
+import { foundationOf, isSameValue, type Outcome } from "../foundation/index.js";
 import type { Space, Spaces, SpacesOptions } from "./api.js";
 import { parseLink, randomHex } from "./link.js";
 import { SpaceNow, type SpaceParts, write } from "./space.js";
@@ -27,14 +25,13 @@ interface Followed {
  * @throws {InvalidOptionError | InvalidKeyError}
  */
 export async function openSpaces(local: Local, options: SpacesOptions): Promise<Spaces> {
-  only(options, "list", "prefix");
+  checkOptions(options, "list", "prefix");
   const { list, prefix = "spaces/" } = options ?? {};
-  const inner = internals.get(local);
-  if (inner === undefined) throw new InvalidOptionError("Pass the result of openLocal");
+  const foundation = foundationOf(local);
   if (!list) throw new InvalidOptionError('list must be a prefix such as "users/ann/spaces/"');
   if (typeof prefix !== "string" || !/^[^{}]+\/$/.test(prefix))
     throw new InvalidOptionError('prefix must end with a slash and have no braces, as "spaces/"');
-  const spaces = new UserSpaces({ ...inner, local }, list, prefix);
+  const spaces = new UserSpaces({ foundation, local }, list, prefix);
   await spaces.open();
   return spaces;
 }
@@ -78,24 +75,27 @@ class UserSpaces implements Spaces {
   };
 
   async create(options: Waiting = {}): Promise<Space> {
-    only(options, "signal");
+    checkOptions(options, "signal");
     const space = `${this.#stem}{${await this.#user(options)}/${randomHex(8)}}/`;
     return this.#add(space);
   }
 
   async join(link: string, options: Waiting = {}): Promise<Space> {
-    only(options, "signal");
+    checkOptions(options, "signal");
     const { local } = this.#parts;
     const { space, secret } = parseLink(link, this.#stem);
     if ((await this.#user(options)) === spaceKeyOf(space)?.owner) return this.#add(space);
     // The join goes through the outbox, so that it gets a receipt and the session covers it.
-    await write(this.#parts, space + JOIN, secret);
+    let outcome: Outcome | undefined;
+    await write(this.#parts, space + JOIN, secret, { onOutcome: (next) => (outcome = next) });
     await local.synced(options);
     const refusals = (await local.rejected()).filter(({ key }) => key === space + JOIN);
     for (const { id } of refusals) await local.discard(id);
-    const error = refusals.findLast(({ value }) => value === secret)?.error;
-    if (error !== undefined)
-      throw new NotAllowedError(`Cannot join: ${error.message}`, { detail: "no-permission" });
+    if (outcome?.type === "lost") throw new AbortedError("The request to join was discarded");
+    if (outcome?.type === "rejected") {
+      const message = `Cannot join: ${outcome.error.message}`;
+      throw new NotAllowedError(message, { detail: "no-permission" });
+    }
     return this.#add(space);
   }
 
@@ -107,8 +107,8 @@ class UserSpaces implements Spaces {
 
   /** The name that the servers have given the user. */
   async #user(options: Waiting): Promise<string> {
-    const { local, engine } = this.#parts;
-    const name = (): string => engine.state.meta.owner.user ?? "";
+    const { local, foundation } = this.#parts;
+    const name = (): string => foundation.user ?? "";
     if (!isMemberName(name())) await local.synced(options);
     if (isMemberName(name())) return name();
     const message = "Only a user who has signed in through an issuer can have spaces";
@@ -131,13 +131,11 @@ class UserSpaces implements Spaces {
    * lost.
    */
   #reconcile(entry: string): Promise<void> {
-    const { local, engine } = this.#parts;
+    const { local, foundation } = this.#parts;
     const key = spaceKeyOf(entry.slice(this.#list.length));
     const holds = (flag: boolean): boolean => {
-      const { state } = engine;
       const value = { tag: ValueTag.msgpack, bytes: packValue(flag) };
-      const versions = versionsOf(state.meta, state.row(entry), timeOf(state.meta, Date.now()));
-      return versions.some((each) => isSameValue(each.value, value));
+      return foundation.peek(entry).some((each) => isSameValue(each.value, value));
     };
     const carryOut = async (): Promise<void> => {
       if (key?.path !== "" || this.#isClosed) return;
@@ -152,7 +150,8 @@ class UserSpaces implements Spaces {
 
   async #follow(key: SpaceKey): Promise<void> {
     const { local } = this.#parts;
-    const [{ space }, memberKeys] = [key, new Set<string>()];
+    const { space } = key;
+    const memberKeys = new Set<string>();
     if (this.#followed.has(space)) return;
     if (!local.prefixes.has(space)) await local.follow(space);
     for await (const member of local.entries(space + MEMBERS)) memberKeys.add(member.key);
@@ -174,8 +173,8 @@ class UserSpaces implements Spaces {
   }
 
   #refreshStale(): void {
-    const { local, engine } = this.#parts;
-    const user = engine.state.meta.owner.user ?? "";
+    const { local, foundation } = this.#parts;
+    const user = foundation.user ?? "";
     const stale = [...this.#followed.values()].filter(
       ({ now }) =>
         now.state !== local.prefixes.get(now.prefix) || now.role !== now.members.get(user),

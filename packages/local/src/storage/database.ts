@@ -3,15 +3,16 @@
  * another tab has added an entry first. The storage always has a state that once was in memory,
  * except that it may lack versions while `meta.copied` is empty.
  *
- * @see SPEC.md D-8
+ * @see SPEC.md D-8, D-17, D-18
  */
-import { ClosedError } from "@vclock/sdk";
+import { ClosedError, type VclockError } from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
-import { adopt, restored } from "../device/outbox/copies.js";
-import { merged, type Pair } from "../device/key-order.js";
+import { addLoss, type Damage, Loss, recover } from "../device/damage.js";
+import { adopt, restored } from "../device/outbox/restore.js";
+import { byKey, merged, type Pair } from "../device/key-order.js";
 import { firstMeta } from "../device/meta.js";
 import { Draft, type Row, State } from "../device/state.js";
-import { decodeEntry, type Entry, stateIn } from "./entry.js";
+import { type Decoded, stateIn } from "./entry.js";
 import { Log, type Outcome } from "./log.js";
 import { Packer } from "./packer.js";
 import { type DeviceStorage, storageError } from "./storage.js";
@@ -26,6 +27,10 @@ export interface DatabaseEvents {
    */
   changed(rows: readonly Pair<Row>[], isOwn: boolean): void;
   evicted(): void;
+  /** Parts of the storage were dropped. */
+  damaged?(loss: Loss): void;
+  /** A later release has taken over the storage. All steps fail from now on. */
+  outdated?(error: VclockError): void;
   /** The state in memory was replaced by one that may be older. */
   rewound?(): void;
 }
@@ -59,6 +64,8 @@ export function randomId(): string {
 
 export class Database {
   state: State = new State(firstMeta(randomId()));
+  /** Set once a later release has taken over the storage. */
+  outdated: VclockError | undefined;
   readonly #storage: DeviceStorage;
   /** Asking the storage lets other tasks run. A timer would be slow in a background tab. */
   readonly #packer = new Packer(() => this.#storage.last());
@@ -69,6 +76,10 @@ export class Database {
   #backlog: Backlog | undefined;
   /** Why the next entry must have the whole state. */
   #loss: "empty" | "damaged" | undefined;
+  /** What the entries lack, until they are replaced. */
+  #damage: Damage | undefined;
+  /** Whether versions were read without checksums, and this tab has not stored that fact yet. */
+  #isUnchecked = false;
   /** The states of an evicted storage whose changes are not stored again yet. */
   #orphans: readonly State[] = [];
   /** Whether an edit was refused, and nothing has changed since. */
@@ -124,7 +135,8 @@ export class Database {
     this.#isClosed = true;
     await this.#working;
     // If this fails, the next opening repeats the steps that were only in memory.
-    if (this.isFull) await this.#store(new Draft(this.state), "sync").catch(() => {});
+    if (this.isFull && !this.outdated)
+      await this.#store(new Draft(this.state), "sync").catch(() => {});
     await this.#storage.close();
   }
 
@@ -133,6 +145,7 @@ export class Database {
     const has = (kind: StepKind): boolean => tasks.some((task) => task.kind === kind);
     const kind = (["edit", "free"] as const).find(has) ?? "sync";
     try {
+      if (this.outdated) throw this.outdated;
       for (;;) {
         if (this.#isStale || this.isFull) await this.#load();
         const draft = this.#draft();
@@ -152,17 +165,21 @@ export class Database {
       for (const task of tasks) await this.#work([task], true);
     } catch (cause) {
       this.#isStale = true;
-      for (const { fail } of tasks) fail(storageError(cause));
+      const error = storageError(cause);
+      if (error.detail === "outdated" && this.outdated === undefined) {
+        this.outdated = error;
+        this.#events.outdated?.(error);
+      }
+      for (const { fail } of tasks) fail(error);
     }
   }
 
   get #isEvicted(): boolean {
-    return this.#loss === "damaged" || (this.#loss === "empty" && this.#log.origin !== 0);
+    return this.#loss === "empty" && this.#log.origin !== 0;
   }
 
   #draft(): Draft {
     const draft = new Draft(this.state);
-    if (this.#loss === "damaged") draft.setMeta({ copied: [] });
     if (this.#isEvicted) restored(draft);
     for (const orphan of this.#orphans) adopt(draft, orphan);
     return draft;
@@ -180,67 +197,86 @@ export class Database {
     // Another tab's entry does not follow the steps that are only in memory.
     if (this.isFull || last < log.position) log.position = 0;
     // All are decoded first, so that the state changes in one step.
-    const entries: [Uint8Array, Entry | undefined][] = [];
     const isOpen = log.origin !== 0;
-    let { meta } = log;
-    for (const bytes of await this.#storage.read(log.position)) {
-      const entry = bytes.length > 0 ? await decodeEntry(bytes, meta, this.#packer) : undefined;
+    const entries = await log.read(last);
+    for (const [, { pages = [] }] of entries) {
       // Most of these pages are new, so their rows are about to be reported.
-      if (isOpen && entry?.pages && entry.pages.length > 2 * this.state.rows.pages.length)
-        await this.#packer.unpack(entry.pages.map(([, page]) => page));
-      meta = entry?.meta ?? meta;
-      entries.push([bytes, entry]);
+      if (isOpen && pages.length > 2 * this.state.rows.pages.length)
+        await this.#packer.unpack(pages.map(([, page]) => page));
     }
-    const [wasFull, orphans, former] = [this.isFull, this.#orphans, this.state];
-    const patches = entries.flatMap(([, entry]) => (isOpen && entry?.rows) || []);
+    const wasFull = this.isFull;
+    const orphans = this.#orphans;
+    const former = this.state;
+    const patches = entries.flatMap(([, entry]) => (isOpen ? entry.rows : []));
     const patch = await this.#packer.sort([...new Map(patches)]);
     let isReplaced = false;
-    try {
-      for (const [bytes, entry] of entries) isReplaced = this.#take(bytes, entry) || isReplaced;
-      if (this.#loss === "damaged") log.position = Math.max(log.position, last);
-      // The storage was evicted between the two calls.
-      else if (log.position === 0) this.#loss = "empty";
-    } finally {
-      const { rows } = this.state;
-      let changed = isOpen ? patch.map(([key]): Pair<Row> => [key, rows.get(key)]) : rows.recent();
-      if (isOpen && isReplaced)
-        changed = rows
-          .changesSince(former.rows)
-          .filter(([key, row]) => differ(row, former.row(key)));
-      const isEvicted = this.#orphans !== orphans;
-      if (isEvicted || wasFull !== this.isFull) this.#events.rewound?.();
-      this.#events.changed(changed, false);
-      if (isEvicted) this.#events.evicted();
-    }
+    for (const [bytes, entry] of entries)
+      isReplaced = this.#take(bytes, entry, isOpen) || isReplaced;
+    if (this.#isUnchecked) this.state.meta = { ...this.state.meta, isUnchecked: true };
+    const damage = this.#damage;
+    if (damage) log.position = last;
+    // The storage was evicted between the two calls.
+    else if (log.position === 0) this.#loss = "empty";
+    const touched = damage ? [...merged(patch, this.#recover(damage))] : patch;
+
+    const { rows } = this.state;
+    let changed = isOpen ? touched.map(([key]): Pair<Row> => [key, rows.get(key)]) : rows.recent();
+    if (isOpen && isReplaced)
+      changed = rows.changesSince(former.rows).filter(([key, row]) => differ(row, former.row(key)));
+    const isMissing = entries.some(([, { condition }]) => condition === "missing");
+    const isEvicted = isMissing || this.#orphans !== orphans;
+    if (isEvicted || damage || wasFull !== this.isFull) this.#events.rewound?.();
+    this.#events.changed(changed, false);
+    if (isEvicted) this.#events.evicted();
+    if (damage && !isMissing) this.#events.damaged?.(damage.loss);
   }
 
   /** @returns whether the entry has replaced the state by one that may differ in any row */
-  #take(bytes: Uint8Array, entry: Entry | undefined): boolean {
-    if (entry === undefined) {
-      this.#loss = "damaged";
-      return false;
-    }
+  #take(bytes: Uint8Array, entry: Decoded, isOpen: boolean): boolean {
     const log = this.#log;
+    const isWhole = entry.others !== undefined;
     const follows = entry.origin === log.origin && entry.position === log.position + 1;
-    const replaces = entry.others !== undefined && (this.#loss !== undefined || !follows);
+    const hasGap = !isWhole && !follows && this.#damage === undefined;
+    const loss = hasGap ? Loss.members : entry.loss;
+    const replaces = isWhole && (this.#loss !== undefined || !follows || loss !== Loss.nothing);
     if (replaces) {
       if (log.origin !== 0 && entry.origin !== log.origin)
         this.#orphans = [...this.#orphans, this.state];
-      this.#loss = this.#backlog = undefined;
-    } else if (!follows && this.#loss !== "damaged") throw new Error("an entry is missing");
-    if (entry.others) this.state = stateIn(entry);
+      this.#loss = undefined;
+      this.#damage = undefined;
+      this.#backlog = undefined;
+    }
+    if (loss !== Loss.nothing) {
+      this.#loss = "damaged";
+      this.#damage = addLoss(this.#damage, loss, isWhole ? entry.meta : log.meta);
+    }
+    if (isWhole) this.state = stateIn(entry);
     else this.state.apply(entry);
     log.advance(entry, bytes);
+    // A patch that another tab has just written is trusted. Otherwise each edit in a tab of an
+    // earlier release would cause a comparison.
+    const isUnchecked = entry.condition === "unchecked" && (isWhole || !isOpen);
+    this.#isUnchecked ||= isUnchecked;
+    if (isUnchecked || entry.condition === "worn") log.compactSoon();
     this.#hasRefused = false;
     return replaces;
+  }
+
+  /**
+   * Changes the state at once, because reads take contexts from it before the next entry is stored.
+   * @returns the rows that it has changed, sorted
+   */
+  #recover(damage: Damage): Pair<Row>[] {
+    const draft = new Draft(this.state);
+    recover(draft, damage);
+    this.state.apply(draft);
+    return [...draft.rows].sort(byKey);
   }
 
   /** Stores a draft. If it is only bookkeeping and does not fit, adds it to the backlog. */
   async #commit(draft: Draft, kind: StepKind, mayShow: boolean): Promise<Outcome> {
     const rows = await this.#packer.sort([...draft.rows]);
-    // A backlog can be dropped, so it must not have the last copy of a change.
-    if (this.#loss || this.#orphans.length > 0)
-      return this.#store(draft, kind === "edit" ? kind : "free", rows);
+    if (this.#loss || this.#orphans.length > 0) return this.#restore(draft, kind, rows);
     if (!draft.isChanged && !draft.purges) return "added";
     if (kind !== "sync") return this.#store(draft, kind, rows);
     // Back off, because each attempt encodes the whole backlog.
@@ -262,6 +298,16 @@ export class Database {
     // With an empty outbox, a rewrite needs almost no room.
     if (hasOutbox && this.state.pendingCount === 0)
       await this.#store(new Draft(this.state), kind).catch(() => {});
+    return "added";
+  }
+
+  /** Stores a draft, with what an evicted or damaged storage lacks. */
+  async #restore(draft: Draft, kind: StepKind, rows: readonly Pair<Row>[]): Promise<Outcome> {
+    const outcome = await this.#store(draft, kind === "edit" ? kind : "free", rows);
+    // A backlog can be dropped, so it must not have the last copy of a change.
+    const isStored = this.#log.position > 0 && this.#damage && this.#orphans.length === 0;
+    if (outcome !== "full" || kind !== "sync" || !isStored) return outcome;
+    if (draft.isChanged) this.#keep(draft, rows, this.state.pendingCount > 0);
     return "added";
   }
 
@@ -299,7 +345,9 @@ export class Database {
     rows: readonly Pair<Row>[] = [],
     onTurn?: () => void,
   ): Promise<Outcome> {
-    const [log, backlog, isEvicted] = [this.#log, this.#backlog, this.#isEvicted];
+    const log = this.#log;
+    const backlog = this.#backlog;
+    const isEvicted = this.#isEvicted;
     const isDrained = backlog?.hasOutbox === true && this.state.pendingCount === 0;
     const isRepeated = kind === "edit" && this.#hasRefused;
     const outcome = await log.write({
@@ -317,6 +365,8 @@ export class Database {
     const rest = { rows: new Map(log.missing), hasOutbox: false, purges: false, steps: 1 };
     this.#backlog = rest.rows.size > 0 ? rest : undefined;
     this.#loss = undefined;
+    this.#damage = undefined;
+    this.#isUnchecked = false;
     this.#orphans = [];
     if (log.compacted) this.state = log.compacted;
     else this.state.apply(draft);

@@ -1,32 +1,30 @@
 /**
  * The entries of a storage: msgpack, with the fields of `device/meta.ts` and `device/state.ts`. A
- * change of those fields needs a new format.
+ * change of those fields needs a new format, unless earlier releases can safely ignore it.
  */
-import { VersionVector } from "@vclock/clock";
-import { packValue } from "@vclock/protocol";
+import { hashOf } from "@vclock/protocol";
 import { unpackViews } from "@vclock/protocol/internal";
-import { omitUndefined } from "@vclock/sdk/internal";
+import { Loss, lossOf, worst } from "../device/damage.js";
 import type { Pair } from "../device/key-order.js";
-import { firstMeta, type Meta } from "../device/meta.js";
+import type { Meta } from "../device/meta.js";
 import type { Pages } from "../device/paged-map.js";
 import { type Row, State } from "../device/state.js";
+import { type Section, type Summary, unwrap, wrap } from "./envelope.js";
+import {
+  checkFormat,
+  decodeHead,
+  encodeHead,
+  type Head,
+  headAfter,
+  type StoredHead,
+} from "./head.js";
 import type { Packer } from "./packer.js";
-import { pageOf, rowOf } from "./page.js";
+import { pageOf } from "./page.js";
 
-/**
- * Formats 1 and 2 have lists of rows where format 4 has lists of pages, and no field `pages`.
- * Format 3 packs parts of those lists.
- */
-const FORMAT = 4;
+/** A longer list has several groups in each page, because each page costs time and room. */
+const SMALL_PAGES_MAX = 256;
 
-export interface Entry {
-  /**
-   * The position of the storage's first entry. It is random, so a storage that was evicted and
-   * recreated has a different one.
-   */
-  readonly origin: number;
-  readonly position: number;
-  readonly meta: Meta;
+export interface Entry extends Head {
   /** The rows that this entry changes. */
   readonly rows: readonly Pair<Row>[];
   /**
@@ -37,13 +35,18 @@ export interface Entry {
   readonly pages?: Pages<Row> | undefined;
 }
 
-type StoredRows = readonly (Uint8Array | Pair<Row>)[];
-
-interface Stored extends Pick<Entry, "origin" | "position" | "meta"> {
-  readonly format: number;
-  readonly rows: StoredRows;
-  readonly others?: StoredRows;
-  readonly pages?: readonly Pair<Uint8Array>[];
+/** What could be read of an entry. */
+export interface Decoded extends Entry {
+  readonly loss: Loss;
+  /** The pages that were damaged. {@link withLosses} adds them to `loss`. */
+  readonly dropped?: readonly Summary[];
+  /**
+   * - `worn`: it has damage, which may have been corrected.
+   * - `unchecked`: it has no checksums.
+   * - `missing`: the storage has lost its bytes.
+   * - `foreign`: its bytes do not look like an entry.
+   */
+  readonly condition: "intact" | "worn" | "unchecked" | "missing" | "foreign";
 }
 
 /** The state in an entry that replaces the earlier ones. */
@@ -53,68 +56,65 @@ export function stateIn({ meta, rows, others = [], pages }: Entry): State {
   return state;
 }
 
-/** @param before the meta that is stored before the entry. Arrays that it has are left out. */
+/** @param before the meta that is stored before the entry */
 export async function encodeEntry(entry: Entry, before: Meta, packer: Packer): Promise<Uint8Array> {
-  const isNew = ([name]: [string, unknown]): boolean => {
-    const field = entry.meta[name as keyof Meta];
-    return (
-      entry.others !== undefined || !Array.isArray(field) || field !== before[name as keyof Meta]
-    );
-  };
-  const fields = Object.entries(withClocks(entry.meta, (clock) => clock.toBytes()));
-  const list = async (rows: readonly Pair<Row>[]): Promise<StoredRows> =>
-    (await packer.pack(rows)).map(([, { bytes }]) => bytes);
-  const stored = {
-    format: FORMAT,
-    ...entry,
-    meta: Object.fromEntries(fields.filter(isNew)),
-    rows: await list(entry.rows),
-    others: entry.others && (await list(entry.others)),
+  return wrap({
+    head: encodeHead(entry, entry.others ? undefined : before),
+    rows: await sectionsOf(entry.rows, packer),
+    others: entry.others && (await sectionsOf(entry.others, packer)),
     pages: entry.pages?.map(([first, { bytes }]) => [first, bytes]),
-  };
-  return packValue(omitUndefined(stored));
+  });
 }
 
-/** @throws if the bytes are damaged, or of a later release */
-export async function decodeEntry(bytes: Uint8Array, before: Meta, packer: Packer): Promise<Entry> {
-  const { format, ...stored } = unpackViews(bytes) as Stored;
-  if (!(format <= FORMAT))
-    throw new Error(`its data has format ${format}, which needs a later release`);
-  const list = async (rows: StoredRows): Promise<Pair<Row>[]> =>
-    format === FORMAT
-      ? packer.unpack((rows as Uint8Array[]).map((page) => pageOf(page)))
-      : rows.flatMap(earlierRows).map(([key, row]) => [key, rowOf(row)]);
-  const own = withClocks(stored.meta, (clock) => VersionVector.fromBytes(clock as never));
-  const arrays = Object.entries(before).filter(([, field]) => Array.isArray(field));
-  const kept = Object.fromEntries(arrays) as Partial<Meta>;
+/**
+ * @returns `undefined` if the entry has no checksums
+ * @throws {StoreFailedError} with the detail `outdated`
+ */
+export async function decodeEntry(
+  bytes: Uint8Array,
+  before: Head,
+  packer: Packer,
+): Promise<Decoded | undefined> {
+  const contents = unwrap(bytes);
+  if (contents === undefined) return undefined;
+  const head = contents.head && (unpackViews(contents.head) as StoredHead);
+  if (head !== undefined) checkFormat(head);
+  const list = (pages: readonly Uint8Array[]): Promise<Pair<Row>[]> =>
+    packer.unpack(pages.map((page) => pageOf(page)));
   return {
-    ...stored,
-    meta: format === 1 ? fromFormat1(own) : { ...kept, ...own },
-    rows: await list(stored.rows),
-    others: stored.others && (await list(stored.others)),
-    pages: stored.pages?.map(([first, page]) => [first, pageOf(page)]),
+    ...(head ? decodeHead(head, before.meta) : headAfter(before)),
+    rows: await list(contents.rows),
+    others: contents.others && (await list(contents.others)),
+    pages: contents.pages?.map(([first, page]) => [first, pageOf(page)]),
+    // The head has the queue of files.
+    loss: head ? Loss.nothing : Loss.changes,
+    dropped: contents.dropped,
+    condition: contents.isWorn ? "worn" : "intact",
   };
 }
 
-function earlierRows(item: StoredRows[number]): Pair<Row>[] {
-  return (Array.isArray(item) ? [item] : unpackViews(item as Uint8Array)) as Pair<Row>[];
+/** Counts the dropped pages, except those that later entries replace, as after a push. */
+export function withLosses(entry: Decoded, later: readonly Entry[]): Decoded {
+  const replaced = new Set(later.flatMap(({ rows }) => rows.map(([key]) => hashOf(key))));
+  const isLost = ({ keyHashes = [] }: Summary): boolean =>
+    keyHashes.length === 0 || keyHashes.some((hash) => !replaced.has(hash));
+  const losses = (entry.dropped ?? []).filter(isLost).map(({ loss }) => loss);
+  return { ...entry, loss: losses.reduce(worst, entry.loss) };
 }
 
-/** `open` of `device/lifecycle.ts` completes what depends on the rows. */
-function fromFormat1({
-  prefixes = [],
-  ...meta
-}: Meta & { readonly prefixes?: readonly string[] }): Meta {
-  const opened = prefixes.map((prefix) => ({ prefix, atMs: 0 }));
-  return { ...firstMeta(""), ...meta, serial: Math.max(meta.serial, 1), seen: meta.clock, opened };
-}
-
-/** Converts the clocks that a meta has. */
-function withClocks(meta: Meta, convert: (clock: VersionVector) => unknown): Meta {
-  const converted: Record<string, unknown> = { ...meta };
-  for (const name of ["clock", "seen", "confirmed", "adopted"] as const)
-    if (name in meta) converted[name] = convert(meta[name]);
-  if ("forks" in meta)
-    converted["forks"] = meta.forks.map((each) => ({ ...each, safe: convert(each.safe) }));
-  return converted as never;
+/** Starts a page for each atomic group, so that damage to one change leaves the others. */
+async function sectionsOf(rows: readonly Pair<Row>[], packer: Packer): Promise<Section[]> {
+  const groupAt = (at: number): number | undefined => rows[at]?.[1].changes.at(-1)?.group[0];
+  const sections: Section[] = [];
+  for (let start = 0; start < rows.length;) {
+    let end = start + Math.ceil(rows.length / SMALL_PAGES_MAX);
+    while (end < rows.length && groupAt(end) === groupAt(end - 1)) end++;
+    for (const [, { bytes, pairs }] of await packer.pack(rows.slice(start, end), true)) {
+      const loss = lossOf(pairs);
+      const keyHashes = loss >= Loss.changes ? pairs.map(([key]) => hashOf(key)) : [];
+      sections.push({ bytes, loss, keyHashes });
+    }
+    start = end;
+  }
+  return sections;
 }

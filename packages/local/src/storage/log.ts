@@ -1,10 +1,20 @@
-/** The end of a storage as one tab knows it, and the ways to add an entry there. */
+/** The end of a storage as one tab knows it, and the ways to read and add entries there. */
+import { Loss, worst } from "../device/damage.js";
 import { merged, type Pair } from "../device/key-order.js";
 import type { Meta } from "../device/meta.js";
 import { isEdited, NO_ROW, type Row, type State } from "../device/state.js";
-import { encodeEntry, type Entry, stateIn } from "./entry.js";
+import {
+  type Decoded,
+  decodeEntry,
+  encodeEntry,
+  type Entry,
+  stateIn,
+  withLosses,
+} from "./entry.js";
+import type { Head } from "./head.js";
 import type { Packer } from "./packer.js";
 import { type DeviceStorage, isQuotaError, type OwnEntry, type StorageEntry } from "./storage.js";
+import { decodeUnchecked } from "./unchecked.js";
 
 /**
  * The log is compacted into one entry when the later entries outgrow both the first and this size.
@@ -64,6 +74,35 @@ export class Log {
     this.#packer = packer;
   }
 
+  /**
+   * Decodes the entries after the position, without moving past them.
+   * @param last the storage's last position
+   */
+  async read(last: number): Promise<[Uint8Array, Decoded][]> {
+    const entries: [Uint8Array, Decoded][] = [];
+    let before: Head = { origin: this.origin, position: this.position, meta: this.meta };
+    for (const bytes of await this.#storage.read(this.position)) {
+      const checked = await decodeEntry(bytes, before, this.#packer);
+      const entry: Decoded = checked ?? (await decodeUnchecked(bytes, before, this.#packer));
+      entries.push([bytes, entry]);
+      before = entry;
+    }
+    for (const [at, [bytes, entry]] of entries.entries()) {
+      if (!entry.dropped?.length) continue;
+      const later = entries.slice(at + 1).map(([, each]) => each);
+      entries[at] = [bytes, withLosses(entry, later)];
+    }
+    const end = entries.at(-1);
+    if (end === undefined) return entries;
+    // They may be intact, as when the app's storage decrypts them with the wrong key.
+    if (this.origin === 0 && entries.every(([, { condition }]) => condition === "foreign"))
+      throw new Error("its data is not that of a local copy");
+    // If an entry disagrees with the storage about its position, no entry could follow it.
+    if (before.position !== last && (await this.#storage.last()) === last)
+      end[1] = { ...end[1], loss: worst(end[1].loss, Loss.versions) };
+    return entries;
+  }
+
   /** Moves past an entry that the storage has. */
   advance({ origin, position, meta, others, pages }: Entry, { length }: Uint8Array): void {
     this.origin = origin;
@@ -72,9 +111,12 @@ export class Log {
     this.#bytes = others ? length : this.#bytes + length;
     if (others === undefined) return;
     const paged = pages?.reduce((sum, [, { bytes }]) => sum + bytes.length, 0) ?? 0;
-    // An entry of an earlier format has no pages, and is replaced at the next write.
-    const room = pages ? Math.max(length - paged * (1 - PAGES_SHARE), COMPACT_BYTES) : -1;
-    this.#bytesMax = length + room;
+    this.#bytesMax = length + Math.max(length - paged * (1 - PAGES_SHARE), COMPACT_BYTES);
+  }
+
+  /** Makes the next write replace all entries. */
+  compactSoon(): void {
+    this.#bytesMax = 0;
   }
 
   /** Tries each way to store a patch, until one fits. */
@@ -156,7 +198,8 @@ export class Log {
     bytes?: Uint8Array,
   ): Promise<Outcome> {
     bytes ??= await encodeEntry(entry, this.meta, this.#packer);
-    const [after, replaces] = [this.position, this.position > 0 && entry.others !== undefined];
+    const after = this.position;
+    const replaces = after > 0 && entry.others !== undefined;
     const own: OwnEntry = { after, position: entry.position, bytes, replaces, ...reserve };
     // It is not enumerable, because a storage of the app may clone the entry.
     Object.defineProperty(own, "onTurn", { value: onTurn });

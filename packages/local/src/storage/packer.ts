@@ -44,7 +44,7 @@ export class Packer {
         (rows[start] as Pair<Row>)[0],
         pageOf(packRows(pairs), keepsRows ? pairs : undefined),
       ]);
-      await this.#handled(end - start);
+      await this.handled(end - start);
     }
     return pages;
   }
@@ -59,7 +59,8 @@ export class Packer {
     const packed: Pages<Row>[] = [];
     let end = 0;
     for (const [at, page] of pages.entries()) {
-      const [start, next] = [end, pages[at + 1]?.[0]];
+      const start = end;
+      const next = pages[at + 1]?.[0];
       end = firstWhere(changes, ([key]) => next !== undefined && compareKeys(key, next) >= 0);
       const rows = start < end && [...merged(page[1].pairs, changes.slice(start, end))];
       packed.push(rows ? await this.pack(rows.filter(isKept)) : [page]);
@@ -68,11 +69,12 @@ export class Packer {
   }
 
   async unpack(pages: readonly Page<Row>[]): Promise<Pair<Row>[]> {
-    for (const { pairs } of pages) await this.#handled(pairs.length);
+    for (const { pairs } of pages) await this.handled(pairs.length);
     return pages.flatMap(({ pairs }) => pairs);
   }
 
-  async #handled(rows: number): Promise<void> {
+  /** Counts rows, and pauses if enough have been handled. */
+  async handled(rows: number): Promise<void> {
     this.#rows += rows;
     if (this.#rows < SLICE_ROWS) return;
     this.#rows = 0;

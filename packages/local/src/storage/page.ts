@@ -14,14 +14,17 @@ import { unpackViews } from "@vclock/protocol/internal";
 import { join, omitUndefined } from "@vclock/sdk/internal";
 import { type Pair, sharedLength } from "../device/key-order.js";
 import type { Page } from "../device/paged-map.js";
-import { type Copied, isEdited, NO_ROW, type Row } from "../device/state.js";
+import { type StoredVersion, isEdited, NO_ROW, type Row } from "../device/state.js";
 import { storageError } from "./storage.js";
 
 export function packRows(rows: readonly Pair<Row>[]): Uint8Array {
   const items: unknown[] = [];
   const values: Uint8Array[] = [];
   const others: unknown[] = [];
-  let [lastKey, node, counter, atMs] = ["", "", 0, 0];
+  let lastKey = "";
+  let node = "";
+  let counter = 0;
+  let atMs = 0;
   let lastUser: string | undefined;
   for (const [key, row] of rows) {
     const shared = sharedLength(lastKey, key);
@@ -32,7 +35,7 @@ export function packRows(rows: readonly Pair<Row>[]): Uint8Array {
       others.push(omitUndefined(withContexts(row, (context) => context.toBytes())));
       continue;
     }
-    const { dot, writtenAtMs, user, value } = row.versions[0] as Copied;
+    const { dot, writtenAtMs, user, value } = row.versions[0] as StoredVersion;
     // JSON has `null` for `undefined`.
     items.push(
       dot.node === node ? 0 : dot.node,
@@ -56,7 +59,12 @@ export function unpackRows(bytes: Uint8Array): Pair<Row>[] {
   const [json, values, others] = unpackViews(bytes) as [string, Uint8Array, Row[]];
   const items = JSON.parse(json) as unknown[];
   const rows: Pair<Row>[] = [];
-  let [at, end, key, node, counter, atMs] = [0, 0, "", "" as NodeId, 0, 0];
+  let at = 0;
+  let end = 0;
+  let key = "";
+  let node = "" as NodeId;
+  let counter = 0;
+  let atMs = 0;
   let user: string | undefined;
   // Spreading `NO_ROW` into each row takes several times as long.
   const { changes, rejected, lost } = NO_ROW;
@@ -86,16 +94,28 @@ export function unpackRows(bytes: Uint8Array): Pair<Row>[] {
 
 /** @param pairs without them, the page is decoded when it is first read */
 export function pageOf(bytes: Uint8Array, pairs?: readonly Pair<Row>[]): Page<Row> {
-  return {
-    bytes,
-    get pairs() {
-      try {
-        return (pairs ??= unpackRows(bytes));
-      } catch (cause) {
-        throw storageError(cause);
-      }
-    },
-  };
+  return new LazyPage(bytes, pairs);
+}
+
+/** A class, because thousands of objects with their own getters are slow to make. */
+class LazyPage implements Page<Row> {
+  #pairs: readonly Pair<Row>[] | undefined;
+
+  constructor(
+    readonly bytes: Uint8Array,
+    pairs: readonly Pair<Row>[] | undefined,
+  ) {
+    this.#pairs = pairs;
+  }
+
+  get pairs(): readonly Pair<Row>[] {
+    try {
+      this.#pairs ??= unpackRows(this.bytes);
+      return this.#pairs;
+    } catch (cause) {
+      throw storageError(cause);
+    }
+  }
 }
 
 /** Decodes a row that is stored as an object, as all rows of earlier formats are. */

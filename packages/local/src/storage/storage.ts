@@ -81,9 +81,17 @@ export function isQuotaError(error: unknown): boolean {
   return (Object(error) as Partial<Error>).name === "QuotaExceededError";
 }
 
-export function storageError(cause: unknown): Error {
+/** @param what the storage has */
+export function outdatedError(what: string, cause?: unknown): StoreFailedError {
+  const message = `The storage of this device has ${what}, which needs a later release of the app`;
+  const hint = "Reload the page, or update the app. The data and the pending changes are intact.";
+  return new StoreFailedError(message, { cause, hint, detail: "outdated" });
+}
+
+export function storageError(cause: unknown): StoreFailedError | StoreFullError {
   if (cause instanceof StoreFailedError) return cause;
-  const { message } = Object(cause) as Partial<Error>;
+  const { name, message } = Object(cause) as Partial<Error>;
+  if (name === "VersionError") return outdatedError("a later version in IndexedDB", cause);
   if (!isQuotaError(cause))
     return new StoreFailedError(`The storage of this device failed: ${message}`, { cause });
   const hint = "Free some space on the device. Reads still work.";

@@ -8,16 +8,19 @@ import {
   StoreFullError,
 } from "@vclock/sdk";
 import { onAbort, pause } from "@vclock/sdk/internal";
+import { Loss } from "../device/damage.js";
 import { failureOf } from "../device/failure.js";
 import type { Pair } from "../device/key-order.js";
 import { destroy, open } from "../device/lifecycle.js";
-import type { Link, MachineConfig } from "../device/machine/io.js";
+import type { Effects, Input, MachineConfig, SyncStatus } from "../device/machine/io.js";
+import { Machine } from "../device/machine/machine.js";
 import { union } from "../device/meta.js";
 import { isLeaseDue, lease } from "../device/prefixes.js";
 import type { Draft, Failure, Row, State } from "../device/state.js";
 import { Database, randomId, type StepKind } from "../storage/database.js";
 import { indexedDbStorage, resultOf } from "../storage/indexed-db.js";
 import { type DeviceStorage, type OwnStorage, storageError } from "../storage/storage.js";
+import { Channel } from "./channel.js";
 import { Monitor, OFFLINE } from "./monitor.js";
 import { type Platform, Runner } from "./runner.js";
 import { Tabs } from "./tabs.js";
@@ -37,12 +40,13 @@ export interface EngineOptions extends Omit<MachineConfig, "openedAt"> {
 interface Waiter {
   readonly end: (failure: Failure | undefined) => void;
   /** The runner that has received this wait. */
-  runner?: Runner;
+  runner?: Runner<Input, Effects>;
   hasTakenOver?: boolean;
 }
 
 export class Engine {
   readonly database: Database;
+  readonly channel: Channel;
   readonly monitor: Monitor = new Monitor();
   /** Called after each stored change, with its rows in order. */
   onChange: (rows: readonly Pair<Row>[]) => void = () => {};
@@ -54,11 +58,11 @@ export class Engine {
   readonly #waiters = new Map<number, Waiter>();
   #lastWaiter = 0;
   #tabs: Tabs | undefined;
-  #runner: Runner | undefined;
+  #runner: Runner<Input, Effects> | undefined;
   #stopping: Promise<unknown> = Promise.resolve();
   #closing: Promise<unknown> | undefined;
   #isLeading = false;
-  #link: Link = OFFLINE;
+  #syncStatus: SyncStatus = OFFLINE;
   /** Set once the copy is open. */
   #opened:
     | { node: State["meta"]["node"]; readonly serial: number; readonly atMs: number }
@@ -72,17 +76,20 @@ export class Engine {
     this.options = options;
     this.platform = platform;
     this.own = options.prefixes;
+    this.channel = new Channel({ ...options, openedAt: undefined }, platform, this);
     const opened =
       typeof storage === "string" ? indexedDbStorage(storage, () => void this.#refresh()) : storage;
     this.database = new Database(opened, {
       changed: (rows, isOwn) => this.#changed(rows, isOwn),
       evicted: () => {
         if (this.#isDestroyed(this.state)) return;
-        const emit = (): void => this.monitor.emit({ type: "evicted" });
         // While the copy opens, the app cannot listen yet.
-        if (this.#opened) emit();
-        else platform.after(0, emit);
+        if (this.#opened) this.monitor.emit({ type: "evicted" });
+        else this.monitor.emitLasting({ type: "evicted" });
       },
+      damaged: (loss) =>
+        this.monitor.emitLasting({ type: "damaged", mayHaveLostChanges: loss >= Loss.changes }),
+      outdated: (error) => this.#retire(failureOf(error)),
       rewound: () => this.#runner?.input({ type: "rewound" }),
     });
   }
@@ -139,17 +146,25 @@ export class Engine {
   /** Sets whether this is the tab that syncs. */
   lead(isLeading: boolean): void {
     this.#isLeading = isLeading;
-    if (isLeading) this.#report(this.#runner ? this.#link : OFFLINE);
+    if (isLeading) this.#report(this.#runner ? this.#syncStatus : OFFLINE);
     this.#reconcile();
   }
 
   retry(): void {
     this.#runner?.input({ type: "retry" });
+    this.channel.retry();
+  }
+
+  /** Changes that wait at the quota may fit now, so they need not wait out the backoff. */
+  madeRoom(): void {
+    if (this.monitor.status.error?.detail === "quota") this.retry();
   }
 
   async synced(given: AbortSignal | undefined): Promise<void> {
     if (this.options.servers === 0) throw new InvalidOptionError("This copy has no servers");
-    await this.database.idle;
+    // An idle tab may not have noticed a later release yet. The sync reports any other error.
+    await this.database.refresh().catch(failureOf);
+    if (this.database.outdated) throw this.database.outdated;
     const id = ++this.#lastWaiter;
     const forgets: (() => void)[] = [];
     const signals = [this.#closed.signal, ...(given ? [given] : [])];
@@ -164,7 +179,7 @@ export class Engine {
     this.#runner?.input({ type: "cancel", id });
     this.#reconcile();
     if (failure === undefined) return;
-    if (failure !== "aborted") throw errorOf(failure);
+    if (failure !== "aborted") throw this.database.outdated ?? errorOf(failure);
     if (this.#closed.signal.aborted) throw new ClosedError("The local copy is closed");
     throw new AbortedError("The caller aborted the wait", { cause: given?.reason });
   }
@@ -174,7 +189,7 @@ export class Engine {
     this.#reconcile();
     // The other tabs must learn of the last changes.
     const store = (): Promise<void> => this.database.close().finally(() => this.#tabs?.close());
-    await (this.#closing ??= Promise.all([store(), this.#stopping]));
+    await (this.#closing ??= Promise.all([store(), this.#stopping, this.channel.close()]));
   }
 
   /** Removes the content of all files, even if this tab has not opened them. */
@@ -192,7 +207,10 @@ export class Engine {
     // Fail the connection at once. Otherwise it would stay silent until the pull times out.
     addEventListener(
       "offline",
-      () => this.#runner?.input({ type: "closed", failure: NO_NETWORK }),
+      () => {
+        this.#runner?.input({ type: "closed", failure: NO_NETWORK });
+        this.channel.interrupt(NO_NETWORK);
+      },
       { signal },
     );
     // A page in the back/forward cache misses messages.
@@ -204,13 +222,26 @@ export class Engine {
         this.#destroyedNode = node;
         void this.#refresh();
       },
-      link: (link) => {
-        this.monitor.update(this.state, this.prefixes, link);
+      syncStatus: (syncStatus) => {
+        this.monitor.update(this.state, this.prefixes, syncStatus);
         this.#reconcile();
       },
     });
     // Another tab may have stored something before this one listened.
     void this.#refresh();
+  }
+
+  /** Leaves the sync to the tabs of a later release (D-18). */
+  #retire(error: Failure): void {
+    // This makes the other tabs look at the storage too.
+    this.#tabs?.post("stored");
+    this.#tabs?.close();
+    this.#tabs = undefined;
+    this.lead(false);
+    this.#report({ ...OFFLINE, error });
+    void this.channel.close(this.database.outdated);
+    for (const { end } of this.#waiters.values()) end(error);
+    this.monitor.emitLasting({ type: "outdated", error });
   }
 
   #isDestroyed({ meta }: Pick<State, "meta">): boolean {
@@ -252,8 +283,8 @@ export class Engine {
   #reconcile(): void {
     const { online, pending, error } = this.monitor.status;
     const isTurn = this.#runner !== undefined || error !== undefined || (online && pending === 0);
-    const runs =
-      !this.#closed.signal.aborted && (this.#isLeading || (this.#waiters.size > 0 && isTurn));
+    const mayRun = !this.#closed.signal.aborted && this.database.outdated === undefined;
+    const runs = mayRun && (this.#isLeading || (this.#waiters.size > 0 && isTurn));
     if (!runs) {
       const stopped = this.#runner?.stop();
       if (stopped) this.#stopping = this.#stopping.then(() => stopped);
@@ -271,28 +302,27 @@ export class Engine {
     }
   }
 
-  #startRunner(): Runner {
+  #startRunner(): Runner<Input, Effects> {
     const { serial, atMs = 0 } = this.#opened ?? {};
     const openedAt = this.platform.now().nowMs < atMs + JUST_OPENED_MS ? serial : undefined;
-    const { database } = this;
-    const runner = new Runner({ ...this.options, openedAt }, this.platform, {
-      get state() {
-        return database.state;
-      },
+    const machine = new Machine({ ...this.options, openedAt }, this.database);
+    const runner = new Runner<Input, Effects>(machine, this.platform, {
       store: (step) => this.run(step, "sync"),
-      link: (link) => {
-        this.#link = link;
-        if (this.#isLeading) this.#report(link);
+      stepped: ({ syncStatus, effects }) => {
+        this.#syncStatus = syncStatus;
+        if (this.#isLeading) this.#report(syncStatus);
+        for (const effect of effects)
+          if (effect.type === "synced") this.#waiters.get(effect.id)?.end(effect.failure);
       },
-      synced: (id, failure) => this.#waiters.get(id)?.end(failure),
     });
-    (this.#runner = runner).input({ type: "tick" });
+    this.#runner = runner;
+    runner.input({ type: "tick" });
     return runner;
   }
 
-  #report(link: Link): void {
-    this.#tabs?.report(link);
-    this.monitor.update(this.state, this.prefixes, link);
+  #report(syncStatus: SyncStatus): void {
+    this.#tabs?.report(syncStatus);
+    this.monitor.update(this.state, this.prefixes, syncStatus);
   }
 
   /**
@@ -302,7 +332,8 @@ export class Engine {
   async #refresh(): Promise<void> {
     const { signal } = this.#closed;
     for (let pauseMs = REFRESH_MS_FIRST; pauseMs < REFRESH_MS_MAX; pauseMs *= 2) {
-      if (signal.aborted || !(await this.#load().catch(failureOf))) return;
+      if (signal.aborted || this.database.outdated) return;
+      if (!(await this.#load().catch(failureOf))) return;
       await pause(pauseMs, signal);
     }
   }

@@ -5,13 +5,13 @@
 import { isEqual } from "@vclock/sdk/internal";
 import type { LocalEvent, LocalStatus } from "../api.js";
 import type { Pair } from "../device/key-order.js";
-import type { Link } from "../device/machine/io.js";
+import type { SyncStatus } from "../device/machine/io.js";
 import type { Meta } from "../device/meta.js";
 import { faultOf, type PrefixState, stateOf } from "../device/prefixes.js";
 import type { Failure, Row, State } from "../device/state.js";
 import { rejectedChange } from "../query/set-aside.js";
 
-export const OFFLINE: Link = { online: false, error: undefined, progress: undefined };
+export const OFFLINE: SyncStatus = { online: false, error: undefined, progress: undefined };
 
 /** Signing in again does not help with these denials. */
 const HAS_USER: ReadonlySet<Failure["detail"]> = new Set(["no-permission", "banned"]);
@@ -26,10 +26,25 @@ export class Monitor {
     syncedAt: undefined,
   };
   prefixes: ReadonlyMap<string, PrefixState> = new Map();
-  #link = OFFLINE;
+  #syncStatus = OFFLINE;
+  readonly #lasting = new Map<LocalEvent["type"], LocalEvent>();
   #meta: Meta | undefined;
   /** The serials of the rejected changes that listeners know of. */
   readonly #rejected = new Set<number>();
+
+  /** @returns removes the listener */
+  listen(listener: (event: LocalEvent) => void): () => void {
+    this.listeners.add(listener);
+    for (const event of this.#lasting.values())
+      queueMicrotask(() => this.listeners.has(listener) && listener(event));
+    return () => void this.listeners.delete(listener);
+  }
+
+  /** Also reports the event to later listeners, because it can occur before the app listens. */
+  emitLasting(event: LocalEvent): void {
+    this.#lasting.set(event.type, event);
+    this.emit(event);
+  }
 
   /** A listener that throws must not stop the sync. */
   emit(event: LocalEvent): void {
@@ -37,19 +52,23 @@ export class Monitor {
   }
 
   /** @param prefixes those that this tab shows */
-  update(state: State, prefixes: readonly string[], link: Link = this.#link): void {
+  update(
+    state: State,
+    prefixes: readonly string[],
+    syncStatus: SyncStatus = this.#syncStatus,
+  ): void {
     const { meta, pendingCount: pending, rejectedCount: rejected } = state;
-    const { online, progress } = link;
-    this.#reportError(link.error);
+    const { online, progress } = syncStatus;
+    this.#reportError(syncStatus.error);
     this.#reportLosses(meta, prefixes);
-    this.#link = link;
+    this.#syncStatus = syncStatus;
     this.#meta = meta;
     const states = new Map(prefixes.map((prefix) => [prefix, stateOf(meta, prefix)]));
     const isSame = isEqual([...states], [...this.prefixes]);
     if (!isSame) this.prefixes = states;
     const syncedAt = meta.syncedAtMs === undefined ? undefined : new Date(meta.syncedAtMs);
     const error =
-      link.error ??
+      syncStatus.error ??
       faultOf(
         meta,
         prefixes.filter((each) => !meta.followed.includes(each)),
@@ -71,7 +90,7 @@ export class Monitor {
   }
 
   #reportError(error: Failure | undefined): void {
-    const { code, detail } = this.#link.error ?? {};
+    const { code, detail } = this.#syncStatus.error ?? {};
     if (error === undefined || (error.code === code && error.detail === detail)) return;
     if (error.code === "VC_NOT_ALLOWED" && !HAS_USER.has(error.detail))
       this.emit({ type: "signed-out", error });

@@ -2,6 +2,7 @@
 import { TIMEOUT_MS_MAX } from "@vclock/protocol";
 import { InvalidOptionError } from "@vclock/sdk";
 import { after, type Network } from "@vclock/sdk/internal";
+import { randomId } from "../storage/database.js";
 import type { Platform } from "./runner.js";
 
 /** What some versions of React Native lack. A browser with `Object.hasOwn` has all that we use. */
@@ -18,9 +19,10 @@ export function checkRuntime(): void {
 }
 
 export function platformOf(network: Network): Platform {
+  const clock = randomId().slice(0, 8);
   return {
     ...network,
-    now: () => ({ nowMs: performance.now(), wallMs: Date.now() }),
+    now: () => ({ clock, nowMs: performance.now(), wallMs: Date.now() }),
     after: (ms, call) => after(Math.min(Math.ceil(ms), TIMEOUT_MS_MAX), call),
   };
 }

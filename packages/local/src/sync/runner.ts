@@ -1,9 +1,10 @@
-/** Carries out the effects of the machine that syncs a device. It decides nothing. */
+/**
+ * Carries out the effects of a machine: the one that syncs, or the channel's. It decides nothing.
+ */
 import type { ChannelEvents } from "@vclock/sdk/internal";
 import { failureOf } from "../device/failure.js";
-import type { Effect, Input, Link, MachineConfig, Now, TokenInput } from "../device/machine/io.js";
-import { Machine } from "../device/machine/machine.js";
-import type { Draft, Failure, Source } from "../device/state.js";
+import type { Effect, Now, RunnerEffects, RunnerInput, TokenInput } from "../device/machine/io.js";
+import type { Draft } from "../device/state.js";
 
 /** The clocks, the app's token function and the network. None calls back at once. */
 export interface Platform {
@@ -20,42 +21,45 @@ export interface Platform {
   ): Promise<never>;
 }
 
-export interface RunnerHost extends Source {
-  store(step: (draft: Draft) => unknown): Promise<unknown>;
-  link(link: Link): void;
-  synced(id: number, failure: Failure | undefined): void;
+interface Steppable<I, E> {
+  step(now: Now, input: I | RunnerInput): E;
 }
 
-export class Runner {
-  readonly #machine: Machine;
+export interface RunnerHost<E> {
+  /** Only for a machine that changes the state. */
+  store?(step: (draft: Draft) => unknown): Promise<unknown>;
+  /** Called last in each step, so it may call `input` again. */
+  stepped(result: E): void;
+}
+
+export class Runner<I, E extends RunnerEffects> {
+  readonly #machine: Steppable<I, E>;
   readonly #platform: Platform;
-  readonly #host: RunnerHost;
+  readonly #host: RunnerHost<E>;
   readonly #stopped = new AbortController();
   #connection: { readonly closed: AbortController; send?: (frame: Uint8Array) => void } | undefined;
   /** Resolves when all connections have ended. */
   #ended: Promise<unknown> = Promise.resolve();
   #cancelWake: (() => void) | undefined;
 
-  constructor(config: MachineConfig, platform: Platform, host: RunnerHost) {
-    this.#machine = new Machine(config, host);
+  constructor(machine: Steppable<I, E>, platform: Platform, host: RunnerHost<E>) {
+    this.#machine = machine;
     this.#platform = platform;
     this.#host = host;
   }
 
-  input(input: Input): void {
+  input(input: I | RunnerInput): void {
     if (this.#stopped.signal.aborted) return;
     const now = this.#platform.now();
-    const { effects, wakeAtMs, link } = this.#machine.step(now, input);
+    const result = this.#machine.step(now, input);
+    const { effects, wakeAtMs } = result;
     this.#cancelWake?.();
     if (wakeAtMs < Infinity)
       this.#cancelWake = this.#platform.after(wakeAtMs - now.nowMs, () =>
         this.input({ type: "tick" }),
       );
     for (const effect of effects) if (effect.type !== "synced") this.#carryOut(effect);
-    // Notify the host last, because it may call `input` again.
-    this.#host.link(link);
-    for (const effect of effects)
-      if (effect.type === "synced") this.#host.synced(effect.id, effect.failure);
+    this.#host.stepped(result);
   }
 
   async stop(): Promise<void> {
@@ -80,7 +84,7 @@ export class Runner {
         return this.#connection?.closed.abort();
       case "store":
         return void this.#host
-          .store(effect.step)
+          .store?.(effect.step)
           .then(
             (result) => ({ result }),
             (error: unknown) => ({ failure: failureOf(error) }),
@@ -90,9 +94,10 @@ export class Runner {
   }
 
   #dial(server: number, token: string | undefined): void {
-    const connection = (this.#connection = { closed: new AbortController() });
+    const connection = { closed: new AbortController() };
+    this.#connection = connection;
     const { signal } = connection.closed;
-    const input = (each: Input): void => void (signal.aborted || this.input(each));
+    const input = (each: RunnerInput): void => void (signal.aborted || this.input(each));
     const events: ChannelEvents = {
       opened: (hello, send) => {
         Object.assign(connection, { send });

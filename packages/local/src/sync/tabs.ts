@@ -5,13 +5,13 @@
  * @see SPEC.md D-8
  */
 import { isEqual } from "@vclock/sdk/internal";
-import type { Link } from "../device/machine/io.js";
+import type { SyncStatus } from "../device/machine/io.js";
 import { OFFLINE } from "./monitor.js";
 
 /** A tab takes over if the syncing one has not answered for this long, because it is frozen. */
 const ASK_EVERY_MS = 3_000;
 
-type Message = "stored" | "ask" | Link | { readonly destroyed: string };
+type Message = "stored" | "ask" | SyncStatus | { readonly destroyed: string };
 
 export interface TabEvents {
   /** Whether this tab syncs from now on. */
@@ -20,7 +20,7 @@ export interface TabEvents {
   stored(): void;
   /** Another tab has destroyed the copy with this node id. */
   destroyed(node: string): void;
-  link(link: Link): void;
+  syncStatus(syncStatus: SyncStatus): void;
 }
 
 export class Tabs {
@@ -33,12 +33,12 @@ export class Tabs {
   #turn = new AbortController();
   #isLeading = false;
   #isAnswered = true;
-  #link: Link = OFFLINE;
+  #syncStatus: SyncStatus = OFFLINE;
 
   /** @param mayLead `false` for a tab without servers, which leaves the lock to the others */
   constructor(database: string, mayLead: boolean, events: TabEvents) {
     // The name has the storage's format. A tab of an earlier release cannot read that, so it must
-    // not be the one to sync.
+    // not be the one to sync. All releases with this format share the lock and the channel.
     const name = `${database}#4`;
     this.#name = name;
     this.#mayLead = mayLead;
@@ -50,8 +50,8 @@ export class Tabs {
     this.#ask();
   }
 
-  report(link: Link): void {
-    if (!isEqual(link, this.#link)) this.post((this.#link = link));
+  report(syncStatus: SyncStatus): void {
+    if (!isEqual(syncStatus, this.#syncStatus)) this.post((this.#syncStatus = syncStatus));
   }
 
   post(message: Message): void {
@@ -73,18 +73,18 @@ export class Tabs {
   #receive(message: Message): void {
     if (message === "stored") this.#events.stored();
     else if (message === "ask") {
-      if (this.#isLeading) this.post(this.#link);
+      if (this.#isLeading) this.post(this.#syncStatus);
     } else if ("destroyed" in message) this.#events.destroyed(message.destroyed);
     else if (!this.#isLeading) {
-      this.#link = message;
+      this.#syncStatus = message;
       this.#isAnswered = true;
-      this.#events.link(message);
+      this.#events.syncStatus(message);
     }
   }
 
   #ask(): void {
     // The tab that synced may be gone, and its last report with it.
-    if (!this.#isAnswered && !this.#mayLead) this.#events.link(OFFLINE);
+    if (!this.#isAnswered && !this.#mayLead) this.#events.syncStatus(OFFLINE);
     if (!this.#isAnswered) this.takeOver();
     this.#isAnswered = this.#isLeading;
     if (!this.#isLeading) this.post("ask");

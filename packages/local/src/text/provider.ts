@@ -2,17 +2,15 @@
 import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
 import * as Y from "yjs";
 import type { Local, LocalEvent, RejectedChange } from "../api.js";
-import { failureOf } from "../device/failure.js";
-import type { Failure } from "../device/state.js";
-import { addWait } from "../settled.js";
+import { type Failure, failureOf, foundationOf, type Outcome } from "../foundation/index.js";
 import { Compactor } from "./compactor.js";
-import { isBytes, isConfirmed, nameOf, split, tryApply, Updates, type Write } from "./updates.js";
+import { mergePending } from "./net-update.js";
+import { Reclaimer } from "./reclaimer.js";
+import { Saver } from "./saver.js";
+import { bytesOf, isBytes, nameOf, tryApply, Updates } from "./updates.js";
 
-/**
- * Keystrokes are added to one key until it has this size. That keeps the keys few, and lets the
- * outbox drop the versions that it has not sent yet.
- */
-const BATCH_BYTES = 1_024;
+/** How long `close` waits for a snapshot that is on its way. */
+const SNAPSHOT_WAIT_MS = 3_000;
 
 export interface DocStatus {
   /** Why the servers have rejected a change of the document, or this device could not store one. */
@@ -60,50 +58,68 @@ class Provider implements DocProvider {
   readonly #prefix: string;
   readonly #doc: Y.Doc;
   readonly #updates: Updates;
+  readonly #saver: Saver;
   readonly #compactor: Compactor;
+  readonly #reclaimer: Reclaimer;
   readonly #listeners = new Set<(status: DocStatus) => void>();
   readonly #stops: (() => void)[] = [];
-  readonly #removeWait: () => void;
-  readonly #unsaved: Uint8Array[] = [];
-  #saving: Promise<unknown> = Promise.resolve();
-  /** The last key that this provider has written, while it has room. */
-  #batch: Write | undefined;
-  /** The keys that this provider has written, until the servers confirm them. */
-  readonly #unconfirmed = new Set<string>();
   #rejected: readonly RejectedChange[] = [];
   #storeError: Failure | undefined;
   /** Whether the document may have edits that the servers lack, and that later edits build on. */
   #hasGap = false;
+  /** Set when the servers accept an edit. So a user who only reads never attempts a snapshot. */
+  #mayCompact = false;
 
   constructor(local: Local, prefix: string, doc: Y.Doc) {
-    [this.#local, this.#prefix, this.#doc] = [local, prefix, doc];
+    const foundation = foundationOf(local);
+    this.#local = local;
+    this.#prefix = prefix;
+    this.#doc = doc;
     this.#updates = new Updates(prefix);
-    this.#compactor = new Compactor(local, prefix);
-    let initial = doc.store.clients.size > 0 ? Y.encodeStateAsUpdate(doc) : undefined;
+    this.#compactor = new Compactor(foundation, prefix, doc, this.#updates);
+    this.#saver = new Saver(foundation, prefix, {
+      stored: (error) => {
+        this.#storeError = error;
+        this.#report();
+      },
+      outcome: (outcome) => this.#tookOutcome(outcome),
+    });
+    this.#reclaimer = new Reclaimer(local, {
+      mergePending: () => this.#mergePending(),
+      compact: () => {
+        this.#sweep();
+        return this.#compactor.makeRoom();
+      },
+    });
     let resolve = (): void => {};
     this.loaded = new Promise((given) => (resolve = given));
     const changed = (reads: readonly ReadResult<unknown>[]): void => {
       // Resolve first, in case an observer of the document throws. Callers of `loaded` still
       // continue only after this function.
       resolve();
-      if (initial !== undefined) this.#saveUnlessStored(initial, reads);
-      initial = undefined;
       this.#changed(reads);
     };
-    const edited = (update: Uint8Array, origin: unknown): void => {
-      if (origin !== this) this.#save(update);
+    const edited = (update: Uint8Array, origin: unknown, _: Y.Doc, edit: Y.Transaction): void => {
+      const deleted = deletedLength(edit);
+      if (deleted > 0) this.#reclaimer.schedule();
+      if (origin === this) return;
+      this.#save(update);
+      this.#compactor.noteDeleted(deleted);
+      this.#reclaimer.edited(update.length, deleted);
     };
     const close = (): void => void this.close().catch(failureOf);
     this.#stops.push(
       local.subscribe(prefix, changed),
       local.onEvent((event) => this.#heard(event)),
+      () => this.#compactor.stop(),
       () => doc.off("update", edited),
       () => doc.off("destroy", close),
       resolve,
     );
-    this.#removeWait = addWait(local, () => this.#saving);
     doc.on("update", edited);
     doc.on("destroy", close);
+    void this.loaded.then(() => this.#sweep());
+    if (doc.store.clients.size > 0) this.#saver.saveMissing(Y.encodeStateAsUpdate(doc));
     void this.#readRejected().catch(failureOf);
   }
 
@@ -118,9 +134,7 @@ class Provider implements DocProvider {
   }
 
   flush(): Promise<void> {
-    const saved = this.#saving.then(() => this.#write());
-    this.#saving = saved.catch(() => {});
-    return saved;
+    return this.#saver.flush();
   }
 
   async retry(): Promise<void> {
@@ -131,35 +145,68 @@ class Provider implements DocProvider {
       // Resend a part of a split update under the same key, because the servers may have the other
       // parts.
       if (nameOf(this.#prefix, key)?.count !== 1) await this.#local.update(key, value);
-      else if (tryApply(this.#doc, value, this)) this.#unsaved.push(value);
+      else if (tryApply(this.#doc, value, this)) this.#saver.save(value);
     }
     await this.flush();
     await Promise.all(rejected.map(({ id }) => this.#local.discard(id)));
     await this.#readRejected();
+    this.#sweep();
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop();
-    return this.flush().finally(this.#removeWait);
+    await this.flush();
+    await this.#awaitSnapshot().catch(failureOf);
+  }
+
+  /** An app that deletes the document next would miss a snapshot that the copy does not show. */
+  async #awaitSnapshot(): Promise<void> {
+    if (!this.#local.status.online || !this.#compactor.isAheadOfCopy) return;
+    const wait = new AbortController();
+    const cancel = foundationOf(this.#local).after(SNAPSHOT_WAIT_MS, () => wait.abort());
+    await this.#local.synced({ signal: wait.signal }).finally(cancel);
   }
 
   #changed(reads: readonly ReadResult<unknown>[]): void {
     const doc = this.#doc;
-    let isAnyConfirmed = false;
-    for (const read of reads) {
-      const wasOwn = isConfirmed(read) && this.#unconfirmed.delete(read.key);
-      if (read.type === "absent") this.#compactor.removed(read.key);
-      else isAnyConfirmed ||= wasOwn;
-    }
     const take = (): void => this.#updates.take(reads, (value) => tryApply(doc, value, this));
+    const pendingBefore = this.#updates.pending;
     // In one transaction, so that an editor draws once.
     Y.transact(doc, take, this, false);
+    // No outcome reports the discard of an update that another tab, or an earlier one, has stored.
+    const hasDiscard = pendingBefore.some((update) => this.#updates.lacks(update));
+    if (hasDiscard) {
+      this.#hasGap = true;
+      this.#sweep();
+      this.#reclaimer.schedule();
+    }
     this.#report();
-    const mayCompact = isAnyConfirmed && this.#rejected.length === 0;
-    void this.#compactor.advance(doc, this.#updates, mayCompact).catch(failureOf);
+    const { pending } = this.#updates;
+    this.#reclaimer.changed(bytesOf(pending));
+    if (!this.#mayCompact) return;
+    // A confirmed edit counts as pending until a pull brings it back.
+    this.#mayCompact = pending.length > 0;
+    void this.#compactor.advance().catch(failureOf);
+  }
+
+  #sweep(): void {
+    void this.#sweepUnlessRejected().catch(failureOf);
+  }
+
+  /** A rejected part can be retried, and then needs the other parts. */
+  async #sweepUnlessRejected(): Promise<void> {
+    const rejected = this.#local.status.rejected === 0 ? [] : await this.#local.rejected();
+    if (!rejected.some((change) => this.#isOwn(change))) await this.#compactor.sweep();
+  }
+
+  #tookOutcome({ type }: Outcome): void {
+    if (type === "stored") return;
+    this.#mayCompact = type === "confirmed";
+    this.#hasGap ||= type !== "confirmed";
   }
 
   #heard(event: LocalEvent): void {
+    if (event.type === "status") this.#reclaimer.changed();
     if (event.type === "reset") this.#hasGap = true;
     const mayBeDiscarded = event.type === "status" && this.#rejected.length > 0;
     if (mayBeDiscarded || (event.type === "rejected" && this.#isOwn(event.change))) {
@@ -177,44 +224,16 @@ class Provider implements DocProvider {
     this.#report();
   }
 
-  /** Stores what the document had before it was connected. */
-  #saveUnlessStored(initial: Uint8Array, reads: readonly ReadResult<unknown>[]): void {
-    const stored = new Y.Doc();
-    new Updates(this.#prefix).take(reads, (value) => tryApply(stored, value, undefined));
-    stored.on("update", (missing) => this.#save(missing));
-    Y.applyUpdate(stored, initial);
-  }
-
   #save(update: Uint8Array): void {
-    const fillsGap = this.#hasGap && this.#rejected.length === 0;
-    if (fillsGap) this.#hasGap = false;
-    this.#unsaved.push(fillsGap ? Y.encodeStateAsUpdate(this.#doc) : update);
-    // `status` reports the error.
-    void this.flush().catch(failureOf);
+    if (!this.#hasGap || this.#rejected.length > 0) return this.#saver.save(update);
+    this.#hasGap = false;
+    this.#saver.saveMissing(Y.encodeStateAsUpdate(this.#doc));
   }
 
-  /** Edits that cannot be stored stay in memory, for the next attempt. */
-  async #write(): Promise<void> {
-    const { length } = this.#unsaved;
-    if (length === 0) return;
-    const update = Y.mergeUpdates(this.#unsaved);
-    const batch = this.#batch;
-    const fits = batch !== undefined && batch[1].length + update.length <= BATCH_BYTES;
-    const writes: Write[] = fits
-      ? [[batch[0], Y.mergeUpdates([batch[1], update])]]
-      : split(this.#prefix, update);
-    try {
-      for (const [key] of writes) this.#unconfirmed.add(key);
-      await Promise.all(writes.map(([key, bytes]) => this.#local.update(key, bytes)));
-      this.#unsaved.splice(0, length);
-      this.#batch = writes.length === 1 ? writes[0] : undefined;
-      this.#storeError = undefined;
-    } catch (error) {
-      this.#storeError = failureOf(error);
-      throw error;
-    } finally {
-      this.#report();
-    }
+  async #mergePending(): Promise<boolean> {
+    if (this.#rejected.length > 0) return false;
+    this.#saver.endBatch();
+    return mergePending(this.#local, this.#prefix, this.#doc);
   }
 
   #report(): void {
@@ -224,4 +243,8 @@ class Provider implements DocProvider {
     this.status = status;
     for (const listener of this.#listeners) queueMicrotask(() => listener(status));
   }
+}
+
+function deletedLength({ deleteSet }: Y.Transaction): number {
+  return [...deleteSet.clients.values()].flat().reduce((sum, { len }) => sum + len, 0);
 }

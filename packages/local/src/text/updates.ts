@@ -5,19 +5,34 @@
 import type { Entry, ReadResult } from "@vclock/sdk";
 import { join } from "@vclock/sdk/internal";
 import * as Y from "yjs";
-import { randomId } from "../storage/database.js";
+import { randomId, type Transactional } from "../foundation/index.js";
 
 const PART_BYTES = 256 * 1024;
 const NAME = /^([0-9a-v]{20})(?:\.(\d{1,4})\.(\d{1,4}))?$/;
+/** Starts the id of a snapshot. Unlike an edit, an incomplete one has nothing that is needed. */
+export const SNAPSHOT = "snapshot";
+/** Starts the id of a net update. */
+export const MERGED = "merged";
 
-export type Write = readonly [key: string, bytes: Uint8Array];
+export type Part = readonly [key: string, bytes: Uint8Array];
 
-/** The keys and values of a new update. */
-export function split(prefix: string, update: Uint8Array): Write[] {
-  const [key, count] = [prefix + randomId(), Math.ceil(update.length / PART_BYTES)];
-  if (count === 1) return [[key, update]];
+/** An update that is complete and valid. */
+export interface StoredUpdate {
+  readonly id: string;
+  readonly entries: readonly Entry<unknown>[];
+  /** Several if its key has siblings. */
+  readonly values: readonly Uint8Array[];
+  readonly bytes: number;
+  readonly isConfirmed: boolean;
+}
+
+/** The keys and values of a new update. @param mark starts its id */
+export function split(prefix: string, update: Uint8Array, mark: string = ""): Part[] {
+  const id = mark + randomId().slice(mark.length);
+  const count = Math.ceil(update.length / PART_BYTES);
+  if (count === 1) return [[prefix + id, update]];
   return Array.from({ length: count }, (_, at) => [
-    `${key}.${at}.${count}`,
+    `${prefix}${id}.${at}.${count}`,
     update.subarray(at * PART_BYTES, (at + 1) * PART_BYTES),
   ]);
 }
@@ -41,12 +56,62 @@ export function tryApply(doc: Y.Doc, value: unknown, origin: unknown): boolean {
   }
 }
 
+/** Changes a document that only serves to compute updates. */
+export function changeScratch(scratch: Y.Doc, change: () => void): void {
+  scratch.transact((transaction) => {
+    change();
+    // After a remote change, Yjs tidies the formatting, which would be an edit of no user.
+    transaction.local = true;
+  });
+}
+
+export function applyAll(scratch: Y.Doc, updates: readonly StoredUpdate[]): void {
+  changeScratch(scratch, () => {
+    for (const value of updates.flatMap(({ values }) => values)) Y.applyUpdate(scratch, value);
+  });
+}
+
+/**
+ * One update with all that these have, except deleted text. It leaves out the text of other Yjs
+ * clients, so the user is not charged for that.
+ *
+ * @param scratch has these updates
+ */
+export function condense(scratch: Y.Doc, updates: readonly StoredUpdate[]): Uint8Array {
+  const starts = Y.decodeStateVector(Y.encodeStateVector(scratch));
+  for (const value of updates.flatMap(({ values }) => values)) {
+    for (const [client, clock] of Y.parseUpdateMeta(value).from)
+      starts.set(client, Math.min(clock, starts.get(client) ?? 0));
+  }
+  return Y.encodeStateAsUpdate(scratch, Y.encodeStateVector(starts));
+}
+
+/** Applies what the copy has now to a document that only serves to compute updates. */
+export async function readUpdates(
+  source: Pick<Transactional, "page">,
+  prefix: string,
+  scratch: Y.Doc,
+): Promise<Updates> {
+  const { reads } = await source.page({ prefix }, Infinity);
+  const updates = new Updates(prefix);
+  changeScratch(scratch, () => updates.take(reads, (value) => tryApply(scratch, value, undefined)));
+  return updates;
+}
+
+export function bytesOf(updates: readonly StoredUpdate[]): number {
+  return updates.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
 export function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array;
 }
 
-export function isConfirmed({ versions }: ReadResult<unknown>): boolean {
+export function isConfirmed({ versions }: Entry<unknown>): boolean {
   return versions.every((version) => !("pending" in version && version.pending));
+}
+
+export function isWrittenBy({ entries }: StoredUpdate, user: string | undefined): boolean {
+  return entries.every(({ versions }) => versions.every((version) => version.user === user));
 }
 
 /** The stored updates of one document, and which of them a `Y.Doc` has. */
@@ -56,16 +121,43 @@ export class Updates {
   readonly #prefix: string;
   /** The entries of each update, by its id and their keys. */
   readonly #stored = new Map<string, Map<string, Entry<unknown>>>();
-  readonly #applied = new Set<string>();
+  readonly #applied = new Map<string, StoredUpdate>();
+  /** A part of `#applied`. Each keystroke asks for it. */
+  readonly #pending = new Map<string, StoredUpdate>();
 
   constructor(prefix: string) {
     this.#prefix = prefix;
   }
 
-  /** The entries of each update that the document and the servers both have. */
-  get settled(): Entry<unknown>[][] {
-    const applied = Array.from(this.#applied, (id) => [...(this.#stored.get(id)?.values() ?? [])]);
-    return applied.filter((entries) => entries.every(isConfirmed));
+  /** The updates that the document and the servers both have. */
+  get confirmed(): StoredUpdate[] {
+    return [...this.#applied.values()].filter((each) => each.isConfirmed);
+  }
+
+  /** The updates of which at least one key waits for the servers. */
+  get pending(): StoredUpdate[] {
+    return [...this.#pending.values()];
+  }
+
+  /** The entries of the snapshots that lack a part. */
+  get unfinished(): Entry<unknown>[] {
+    return [...this.#stored]
+      .filter(([id]) => id.startsWith(SNAPSHOT) && !this.#applied.has(id) && !this.skipped.has(id))
+      .flatMap(([, entries]) => Array.from(entries.values()));
+  }
+
+  /** Whether an update has gone, or gone back to an earlier version of its key. */
+  lacks({ id, bytes }: StoredUpdate): boolean {
+    return (this.#applied.get(id)?.bytes ?? 0) < bytes;
+  }
+
+  /** The confirmed parts of the updates that lack one of these keys. */
+  partsWithout(keys: readonly string[]): Entry<unknown>[] {
+    const parts = keys.flatMap((key) => {
+      const entries = this.#stored.get(nameOf(this.#prefix, key)?.id ?? "");
+      return entries === undefined || entries.has(key) ? [] : [...entries.values()];
+    });
+    return [...new Set(parts)].filter(isConfirmed);
   }
 
   /** Takes the keys that have changed, and applies the updates that are complete. */
@@ -83,12 +175,20 @@ export class Updates {
     }
     for (const [id, count] of counts) {
       this.#applied.delete(id);
+      this.#pending.delete(id);
       this.skipped.delete(id);
       const values = this.#valuesOf(id, count);
       if (values === undefined) continue;
-      const isValid = values.map(apply).every(Boolean) && this.#stored.get(id)?.size === count;
-      (isValid ? this.#applied : this.skipped).add(id);
+      const entries = [...(this.#stored.get(id)?.values() ?? [])];
+      const isValid = values.map(apply).every(Boolean) && entries.length === count;
+      if (isValid) this.#add(storedUpdate(id, entries, values.filter(isBytes)));
+      else this.skipped.add(id);
     }
+  }
+
+  #add(update: StoredUpdate): void {
+    this.#applied.set(update.id, update);
+    if (!update.isConfirmed) this.#pending.set(update.id, update);
   }
 
   /** `undefined` while a part is missing. A single key has several values if it has siblings. */
@@ -103,4 +203,13 @@ export class Updates {
     const parts = Array.from({ length: count }, (_, at) => valuesAt(`${id}.${at}.${count}`)).flat();
     return [parts.length === count && parts.every(isBytes) && join(parts)];
   }
+}
+
+function storedUpdate(
+  id: string,
+  entries: StoredUpdate["entries"],
+  values: Uint8Array[],
+): StoredUpdate {
+  const bytes = values.reduce((sum, { length }) => sum + length, 0);
+  return { id, entries, values, bytes, isConfirmed: entries.every(isConfirmed) };
 }

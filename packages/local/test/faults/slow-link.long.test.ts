@@ -10,7 +10,7 @@ async function slowDevice(ports: readonly number[], speed: number, isCut = false
   const device = await deviceOf(ports, { timeoutMs: 10_000 / speed });
   for (const link of device.links) {
     link.limit(50_000 * speed);
-    if (isCut) link.cutEvery(10_000 / speed);
+    if (isCut) link.disconnectEvery(10_000 / speed);
   }
   return device;
 }

@@ -1,7 +1,7 @@
 /**
  * Bundles the built packages with Metro's default configuration, compiles them with Hermes'
  * compiler, and runs them on Hermes, against a real SQLite and a real server. The tools have
- * hundreds of dependencies, so the test installs them itself.
+ * hundreds of dependencies, so the test installs them itself, and runs only with `FULL=1`.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -114,7 +114,7 @@ async function runOnHermes(app: string, bundle: string, port: number): Promise<u
   throw new Error("Hermes ended without a result");
 }
 
-it.runIf(hasHermes)(
+it.runIf(hasHermes && process.env["FULL"] !== undefined)(
   "an app bundles, compiles, and syncs on Hermes",
   async () => {
     const app = await createApp();

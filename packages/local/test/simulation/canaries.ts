@@ -5,9 +5,9 @@ import { DEVICES, isWrite, type WriteRequest } from "@vclock/protocol/internal";
 import { Pull } from "../../src/device/cut/pull.js";
 import { Access } from "../../src/device/machine/access.js";
 import { Connection } from "../../src/device/machine/connection.js";
-import { Line } from "../../src/device/machine/line.js";
+import { Connector } from "../../src/device/machine/connector.js";
 import { Machine } from "../../src/device/machine/machine.js";
-import { Pace } from "../../src/device/machine/pace.js";
+import { MessageSizer } from "../../src/device/machine/message-sizer.js";
 import { Waits } from "../../src/device/machine/waits.js";
 import { Puller } from "../../src/device/machine/puller.js";
 import type { Change, Lost } from "../../src/device/state.js";
@@ -64,11 +64,11 @@ function changed(fields: (change: Change) => Partial<Change> | undefined): Canar
 }
 
 /** @param replace gets the original method or getter */
-function patch(
+export function patch(
   { prototype }: { prototype: object },
   name: string,
   replace: (original: any) => (this: any, ...args: any[]) => unknown,
-): Canary {
+): Pick<Canary, "patch"> {
   return {
     patch: () => {
       const own = Object.getOwnPropertyDescriptor(prototype, name) as PropertyDescriptor;
@@ -289,7 +289,7 @@ export const CANARIES: readonly (readonly [
     0,
     needing(
       "signOuts",
-      patch(Line, "isSignedIn", () => () => true),
+      patch(Connector, "isSignedIn", () => () => true),
     ),
   ],
   [
@@ -376,7 +376,7 @@ export const CANARIES: readonly (readonly [
   [
     "D-13",
     "the device trusts its own clock",
-    "divergence|lost edit|vanished",
+    "late stamp|early TTL",
     9,
     needing("jumps", changes({ timeMs: undefined })),
   ],
@@ -387,7 +387,7 @@ export const CANARIES: readonly (readonly [
     1,
     needing(
       "slow",
-      patch(Pace, "shrink", () => () => {}),
+      patch(MessageSizer, "shrink", () => () => {}),
     ),
   ],
   [

@@ -16,13 +16,14 @@ export class Cluster extends Servers {
   #backup: Instance["disk"][] | undefined;
   #isRestored = false;
 
-  constructor(random: Random, losesDisks: boolean) {
-    super(random);
+  constructor(random: Random, losesDisks: boolean, storageBytes?: number) {
+    super(random, storageBytes);
     this.#losesDisks = losesDisks;
     const capabilities = [...CAPABILITIES, DEVICES];
     const system: System = {
       open: (config, store) => {
-        const replica = REPLICA.open({ ...config, storeWentBack: this.#isRestored }, store);
+        const own = { storeWentBack: this.#isRestored, countsUsage: storageBytes !== undefined };
+        const replica = REPLICA.open({ ...config, ...own }, store);
         this.#isRestored = false;
         const step: typeof replica.step = (nowMs, inputs) => {
           const listed = inputs.map((each) =>

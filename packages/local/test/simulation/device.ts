@@ -1,5 +1,6 @@
 /** One device: its storage, clock, network and user, and the tabs that share them. */
 import { type DeviceStorage, memoryStorage, type OwnEntry } from "../../src/storage/storage.js";
+import { damagedCopy, flip, garble } from "../support/damage.js";
 import { type Edge, tokenOf } from "./edge.js";
 import type { Made } from "./history.js";
 import { Link } from "./link.js";
@@ -18,6 +19,8 @@ export class Device {
   readonly increments: number[] = [];
   token: string | undefined;
   aheadMs = 0;
+  /** For how long the monotonic clocks have stood still. */
+  suspendedMs = 0;
   isFull = false;
   /** Whether its user has ever lacked the permission for `b/`. */
   wasDenied = false;
@@ -63,12 +66,12 @@ export class Device {
   };
 
   /** Ends all tabs, and opens new ones. @param between changes the storage */
-  async reopen(between: () => void = () => {}): Promise<void> {
+  async reopen(between: () => unknown = () => {}): Promise<void> {
     const { tabs } = this;
     if (tabs.some(({ engine }) => engine.database.isFull)) this.#world.history.hasRewind = true;
     this.tabs = [];
     for (const tab of tabs) await tab.engine.close();
-    between();
+    await between();
     for (const prefixes of this.prefixes)
       this.tabs.push(await Tab.open(this.#world, this, prefixes));
   }
@@ -90,17 +93,46 @@ export class Device {
     history.hasRewind = true;
     // The time of the last push tells nothing if the clock was set back before it.
     history.hidesReceipts ||= this.#offsetMs < backup.offsetMs;
-    const kept = new Set(backup.bySerial.values());
-    for (const made of history.edits)
-      if (made.user === this.user && !kept.has(made)) made.isForfeit = true;
-    for (const at of this.increments)
-      Object.assign(history.increments[at] ?? {}, { isForfeit: true });
+    this.#forfeit(new Set(backup.bySerial.values()));
     const entries = await copyOf(backup.entries);
     await this.reopen(() => {
       this.#entries = entries;
       this.bySerial.clear();
       for (const [serial, made] of backup.bySerial) this.bySerial.set(serial, made);
     });
+  }
+
+  /** Flips a bit of the storage, which must change nothing, or garbles some bytes. */
+  async damage(mayMeetLoss: boolean): Promise<void> {
+    const { history, random } = this.#world;
+    const isFlip = random.chance(0.3);
+    const { engine } = random.pick(this.tabs);
+    // Only a compaction makes pages, and few runs write enough for one.
+    if (random.chance(0.6)) await engine.run((draft) => (draft.purges = true), "sync");
+    const change = (bytes: Buffer): void => {
+      const at = random.below(bytes.length);
+      if (isFlip) flip(bytes, at, random.below(8));
+      else garble(bytes, at, random.pick([1, 8, 40]));
+    };
+    await this.reopen(async () => (this.#entries = await damagedCopy(this.#entries, change)));
+    history.count(isFlip ? "flipped bit" : "garbled bytes");
+    if (isFlip) return;
+    this.tabs[0]?.engine.monitor.listen((event) => {
+      if (event.type !== "damaged") return;
+      history.count(event.mayHaveLostChanges ? "damaged changes" : "damaged versions");
+      history.hasRewind = true;
+      // Without its versions, the device cannot bring back what the servers lose.
+      if (event.mayHaveLostChanges || mayMeetLoss) this.#forfeit(new Set());
+    });
+  }
+
+  /** The user's edits so far may be lost, except these. */
+  #forfeit(kept: ReadonlySet<Made>): void {
+    const { history } = this.#world;
+    for (const made of history.edits)
+      if (made.user === this.user && !kept.has(made)) made.isForfeit = true;
+    for (const at of this.increments)
+      Object.assign(history.increments[at] ?? {}, { isForfeit: true });
   }
 
   /** The browser clears the storage, and tells the tabs, in any order. */
@@ -118,11 +150,6 @@ export class Device {
   }
 }
 
-async function copyOf(storage: DeviceStorage): Promise<DeviceStorage> {
-  const [copy, entries, last] = [memoryStorage(), await storage.read(0), await storage.last()];
-  for (const [at, bytes] of entries.entries()) {
-    const position = last - (entries.length - 1 - at);
-    await copy.append({ after: await copy.last(), position, bytes, replaces: false });
-  }
-  return copy;
+function copyOf(storage: DeviceStorage): Promise<DeviceStorage> {
+  return damagedCopy(storage, () => {});
 }

@@ -2,23 +2,11 @@
 import { expect, it } from "vitest";
 import { CANARIES } from "./canaries.js";
 import { simulateDevices } from "./run.js";
-import { runSeeds } from "./seeds.js";
+import { expectCanary, runSeeds, testSeeds } from "./seeds.js";
 
-const [FIRST = 0, LAST = FIRST] = (process.env["VC_DEVICE_SEEDS"] ?? "1-150")
-  .split("-")
-  .map(Number);
-/** If a change has moved a canary from its seed, it must be found within so many more. */
-const SEEDS_MAX = 1_500;
+const SEEDS = { variable: "VC_DEVICE_SEEDS", long: "6-7", full: "1-300" };
 
-it(
-  `devices keep their promises in seeds ${FIRST} to ${LAST}`,
-  { timeout: 36_000_000 },
-  async () => {
-    const { failures, seeds } = await runSeeds(FIRST, LAST - FIRST + 1);
-    console.log(`seeds ${FIRST} to ${LAST}:`, seeds);
-    expect(failures).toEqual([]);
-  },
-);
+testSeeds("devices keep their promises", SEEDS, simulateDevices);
 
 it.each([
   [3_617, "a rollback while a prefix is set aside"],
@@ -37,17 +25,11 @@ it.each([
 it.each(CANARIES)(
   "finds the canary of %s: %s",
   { timeout: 1_200_000 },
-  async (_, fault, check, first, canary) => {
-    const expected = new RegExp(`^(?:${check}): `);
-    let [message, seed] = ["", first - 1];
-    while (!expected.test(message) && ++seed < first + SEEDS_MAX)
-      message = await simulateDevices(seed, canary).then(
-        () => "",
-        (error: Error) => error.message,
-      );
-    if (seed !== first) console.log(`"${fault}" is now at seed ${seed}`);
-    expect(message).toMatch(expected);
-    // Without the canary, the same run passes.
-    await simulateDevices(seed, { needs: canary.needs, scene: canary.scene });
-  },
+  (_rule, _fault, check, first, canary) =>
+    expectCanary({
+      first,
+      check,
+      withCanary: (seed) => simulateDevices(seed, canary),
+      without: (seed) => simulateDevices(seed, { needs: canary.needs, scene: canary.scene }),
+    }),
 );

@@ -16,6 +16,7 @@ import {
   Uploads,
 } from "@vclock/protocol/internal";
 import { FORBIDDEN } from "./history.js";
+import { checkTimes } from "./time/check.js";
 import type { World } from "./world.js";
 
 export const ANONYMOUS = "anonymous";
@@ -61,6 +62,7 @@ export class Edge {
     const watches = new Set<() => void>();
     const submit = (body: Uint8Array): void => {
       const asked = decodeClientRequest(body);
+      checkTimes(asked, this.#world);
       const observe = history.arrived(asked, user);
       const answer = (reply: ClientReply): void => {
         observe(reply);

@@ -4,8 +4,8 @@ import { VclockError } from "@vclock/sdk";
 import { hasKey } from "../../src/device/meta.js";
 import type { Device } from "./device.js";
 import { type Edge, tokenOf } from "./edge.js";
-import { COUNTER, fail, KEYS, type View } from "./history.js";
-import { type Tab, TTL_MS } from "./tab.js";
+import { COUNTER, fail, KEYS, TTL_MS, type View } from "./history.js";
+import type { Tab } from "./tab.js";
 import type { World } from "./world.js";
 
 /** Enough for slow links, and for servers that a device takes for another cluster's. */

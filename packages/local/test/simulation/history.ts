@@ -20,6 +20,7 @@ export const FORBIDDEN = "a/forbidden";
 export const COUNTER = "a/counter";
 /** Increment number n adds 4^n, so a total tells how often it has each. */
 export const INCREMENTS_MAX = 24;
+export const TTL_MS = { short: 20_000, long: 3_600_000, week: 604_800_000 } as const;
 
 /** An update or a delete. The value of an update starts with its position in the history. */
 export interface Made extends Fate {
@@ -27,7 +28,9 @@ export interface Made extends Fate {
   readonly user: string;
   readonly key: string;
   readonly isDelete: boolean;
-  readonly ttl: "short" | "long" | undefined;
+  readonly ttl: "short" | "long" | "week" | undefined;
+  /** When a device made it, by the clock of the run. */
+  readonly atMs?: number;
   readonly sight: Sight;
   /** Its group, and all that its device had made or shown before. */
   past: readonly Made[];

@@ -35,13 +35,13 @@ export class Link {
     this.#bytesPerMs = isSlow ? 4 : Infinity;
     this.#delayMs = world.random.pick([1, 10, 60]);
     const cutAgain = (): void => {
-      this.cut();
+      this.disconnect();
       world.after(5_000, cutAgain);
     };
     if (isSlow) cutAgain();
   }
 
-  cut(): void {
+  disconnect(): void {
     for (const check of this.#open) check(true);
     Object.assign(this.#freeAtMs, { up: 0, down: 0 });
   }

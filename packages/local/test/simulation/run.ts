@@ -104,7 +104,7 @@ async function disturb(world: World, edge: Edge, device: Device, faults: Faults)
     [6, () => tab.engine.database.refresh()],
     [device.tabs.length > 1 && 3, () => tab.engine.lead(random.chance(0.7))],
     [2, () => device.reopen()],
-    [4, () => link.cut()],
+    [4, () => link.disconnect()],
     [4, () => (link.state = random.pick(["down", "silent"] as const))],
     [link.state !== "up" && 14, () => (link.state = "up")],
     [has("servers", 5), () => servers.fail()],
@@ -123,6 +123,11 @@ async function disturb(world: World, edge: Edge, device: Device, faults: Faults)
     [has("backups", 4), () => device.backUp()],
     [has("backups", 3), () => device.restore()],
     [has("evictions", 3), () => device.evict()],
+    // Only the runs that ask for it have this fault.
+    [
+      faults.has("damage") && 6,
+      () => device.damage(faults.has("disasters") || faults.has("disks")),
+    ],
     [has("disasters", 3), () => servers.backUp()],
     [has("disasters", 2), () => disaster(world)],
     [has("jumps", 3), () => (device.aheadMs += random.pick([-30, -2, 2, 30]) * HOUR_MS + 1)],

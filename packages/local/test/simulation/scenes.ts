@@ -153,7 +153,7 @@ export async function checkRepeat(
   await world.run(1_000, () => made.arrivals > 0);
   link.state = "silent";
   await world.run(500);
-  link.cut();
+  link.disconnect();
   [link.state, link.unreachable] = ["up", link.server];
   const isAtNext = ({ made: each, dot }: Shown): boolean =>
     each === made && dot.node.startsWith(`${next}~`);

@@ -17,7 +17,11 @@ export abstract class Servers {
   readonly #waiting = new Map<number, (reply: ClientReply) => void>();
   #handles = 0;
 
-  constructor(random: Random) {
+  /** @param storageBytes the quota of each user */
+  constructor(
+    random: Random,
+    protected readonly storageBytes?: number,
+  ) {
     this.random = random;
   }
 
@@ -55,7 +59,7 @@ export abstract class Servers {
   ): () => void {
     const client = ++this.#handles;
     this.#waiting.set(client, take);
-    this.put(name, { type: "request", client, request, user });
+    this.put(name, { type: "request", client, request, user, storageBytes: this.storageBytes });
     return () => {
       if (this.#waiting.delete(client)) this.put(name, { type: "clientGone", client });
     };
@@ -75,7 +79,13 @@ export abstract class Servers {
 }
 
 export type Input =
-  | { readonly type: "request"; client: number; request: ClientRequest; user: string }
+  | {
+      readonly type: "request";
+      client: number;
+      request: ClientRequest;
+      user: string;
+      storageBytes: number | undefined;
+    }
   | { readonly type: "clientGone"; client: number };
 
 /** The simulator's tight limits, apart from those that devices would only wait for. */

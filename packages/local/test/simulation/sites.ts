@@ -19,8 +19,8 @@ export class Sites extends Servers {
   #era = 0;
   #backup: { disks: Worker["disk"][]; ends: number[][] } | undefined;
 
-  constructor(random: Random) {
-    super(random);
+  constructor(random: Random, storageBytes?: number) {
+    super(random, storageBytes);
     const [sites, parts] = [random.pick([1, 1, 2]), random.pick([1, 4])];
     this.#sites = this.#create({
       ...drawSetup(random),
@@ -138,7 +138,8 @@ export class Sites extends Servers {
 
   #create(setup: SimulatedSites["setup"]): SimulatedSites {
     const open: typeof SITE_REPLICA.open = (config, store) => {
-      const replica = SITE_REPLICA.open(config, store);
+      const countsUsage = this.storageBytes !== undefined;
+      const replica = SITE_REPLICA.open({ ...config, countsUsage }, store);
       return {
         step: (nowMs, inputs) => this.intercept(replica.step(nowMs, inputs)),
         status: (nowMs) => replica.status(nowMs),

@@ -4,7 +4,7 @@ import { VALUE_BYTES_MAX } from "@vclock/protocol";
 import { StoreFullError } from "@vclock/sdk";
 import { Violation } from "@vclock/simulation";
 import { resend } from "../../src/device/cut/lost.js";
-import { hasKey, timeOf } from "../../src/device/meta.js";
+import { hasKey, type Meta, timeOf } from "../../src/device/meta.js";
 import { type Asked, Calls } from "../../src/device/outbox/calls.js";
 import { checkEdits } from "../../src/device/outbox/check.js";
 import { lease, unfollow } from "../../src/device/prefixes.js";
@@ -21,16 +21,23 @@ import {
   type Made,
   type Sight,
   timesIn,
+  TTL_MS,
   type View,
 } from "./history.js";
 import type { Link } from "./link.js";
+import { Outcomes } from "./outcomes.js";
 import type { World } from "./world.js";
 
 export const TIMEOUT_MS = 2_000;
-export const TTL_MS = { short: 20_000, long: 3_600_000 } as const;
 /** More than a slow link carries before it breaks. */
 const LARGE_BYTES = 24_000;
 const EMPTY: View = { shown: [], total: 0 };
+
+/** An update that a scene or a story has chosen. */
+interface Plain {
+  readonly ttl?: "week";
+  readonly bytes?: number;
+}
 
 interface Begun {
   readonly context: CausalContext;
@@ -47,6 +54,7 @@ export interface Host {
   readonly tabs: readonly Tab[];
   readonly wallMs: number;
   readonly aheadMs: number;
+  readonly suspendedMs: number;
   readonly wasDenied: boolean;
   readonly known: Set<Made>;
   readonly bySerial: Map<number, Made>;
@@ -58,6 +66,7 @@ export class Tab {
   view: View = EMPTY;
   readonly #world: World;
   readonly #calls: Calls;
+  readonly #outcomes = new Outcomes();
   readonly #gone = new Set<Made>();
   /** The edits that the user has begun, by key. */
   readonly #begun = new Map<string, Begun>();
@@ -71,7 +80,11 @@ export class Tab {
   ) {
     const { random, servers, canary } = world;
     this.#world = world;
-    this.#calls = new Calls(`opening${random.below(2 ** 30)}`);
+    const clock = `opening${random.below(2 ** 30)}`;
+    const awakeMs = (): number => world.nowMs - device.suspendedMs;
+    const originMs = awakeMs();
+    const now = () => ({ clock, nowMs: awakeMs() - originMs, wallMs: device.wallMs });
+    this.#calls = new Calls(clock, now);
     const limits = { timeoutMs: TIMEOUT_MS, valueBytesMax: VALUE_BYTES_MAX, pullBytesMax: 1 << 27 };
     const own = {
       storage: device.storage,
@@ -83,7 +96,7 @@ export class Tab {
     this.engine = new Engine(
       { ...own, ...limits, servers: servers.names.length, random: () => random.fraction() },
       {
-        now: () => ({ nowMs: world.nowMs, wallMs: device.wallMs }),
+        now,
         after: (ms, call) => world.after(ms, call),
         token: async () => ({ token: device.token }),
         connect: (server, ...rest) =>
@@ -143,15 +156,16 @@ export class Tab {
       while (random.chance(0.25)) keys.add(random.pick(this.#keys()));
       if (random.chance(0.03)) keys.add(FORBIDDEN);
     }
-    await this.#change([...keys], false);
+    await this.#change([...keys]);
   }
 
-  /** Updates a key for good, with the context of {@link begin} if there is one. */
-  replace(key: string): Promise<void> {
-    return this.#change([key], true);
+  /** Updates a key, with the context of {@link begin} if there is one. */
+  replace(key: string, plain: Plain = {}): Promise<void> {
+    return this.#change([key], plain);
   }
 
-  async #change(keys: readonly string[], isPlain: boolean): Promise<void> {
+  async #change(keys: readonly string[], plain?: Plain): Promise<void> {
+    const isPlain = plain !== undefined;
     const { random, history, canary } = this.#world;
     const { device } = this;
     // Dropping a prefix removes the dots that an older context stands for.
@@ -160,10 +174,11 @@ export class Tab {
     const group = keys.map((key, at): Made => {
       const isDelete = !isPlain && random.chance(0.2);
       const expires = !isPlain && !isDelete && random.chance(0.15);
-      const ttl = expires ? random.pick(["short", "long", "long"] as const) : undefined;
+      const ttl = expires ? random.pick(["short", "long", "long"] as const) : plain?.ttl;
       const name = `v${history.edits.length + at} (${isDelete ? "delete" : "update"} of ${key} by ${device.user})`;
       const { sight } = this.#begun.get(key) ?? this.#see(key);
-      return { name, user: device.user, key, isDelete, ttl, sight, past: [], arrivals: 0 };
+      const atMs = this.#world.nowMs;
+      return { name, user: device.user, key, isDelete, ttl, atMs, sight, past: [], arrivals: 0 };
     });
     const asked = group.map(({ key, ttl }) => ({
       key,
@@ -173,13 +188,16 @@ export class Tab {
     const bytes =
       device.link.isSlow && random.chance(0.06) ? LARGE_BYTES : random.pick([0, 0, 100]);
     const values = group.map(({ isDelete }, at) =>
-      isDelete ? undefined : history.valueOf(history.edits.length + at, at ? 0 : bytes),
+      isDelete
+        ? undefined
+        : history.valueOf(history.edits.length + at, at ? 0 : (plain?.bytes ?? bytes)),
     );
     const stored = await this.#write(asked, values, (draft) => canary.edited?.(draft, asked));
     if (stored === undefined) return;
+    this.#outcomes.track(stored.meta, group);
     const past = [...device.known, ...group];
     for (const [at, made] of group.entries()) {
-      const serial = stored.serial - group.length + 1 + at;
+      const serial = stored.meta.serial - group.length + 1 + at;
       made.past = past;
       history.edits.push(made);
       device.known.add(made);
@@ -260,6 +278,7 @@ export class Tab {
       view,
       (key) => hasKey(meta.copied, key) && hasKey(engine.prefixes, key),
     );
+    this.#outcomes.check(history, this.#state);
     this.view = view;
   }
 
@@ -281,15 +300,15 @@ export class Tab {
     asked: readonly Asked[],
     values: readonly Change["value"][],
     after?: (draft: Draft) => void,
-  ): Promise<{ readonly contexts: CausalContext[]; readonly serial: number } | undefined> {
-    const calls = this.#calls.begin(this.#state, asked, this.device.wallMs);
+  ): Promise<{ readonly contexts: CausalContext[]; readonly meta: Meta } | undefined> {
+    const calls = this.#calls.begin(this.#state, asked);
     for (const [at, call] of calls.entries()) call.value = values[at];
     const step = (draft: Draft) => {
       const contexts = this.#calls.apply(draft, calls, (own, edits) =>
         checkEdits(own, edits, VALUE_BYTES_MAX),
       );
       after?.(draft);
-      return { contexts, serial: draft.meta.serial };
+      return { contexts, meta: draft.meta };
     };
     const stored = await this.engine.edit(step, "edit").catch(unlessFull);
     this.#calls.end(calls, stored !== undefined);

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { LEAN_FLAGS } from "@vclock/toolkit/browser";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, vi } from "vitest";
@@ -11,7 +12,7 @@ import { type BarePage, OBEY, type Profile } from "./other-browsers.js";
 
 /** Chromium then finds no host but this one. */
 export const CHROMIUM_FLAGS = [
-  "--disable-gpu",
+  ...LEAN_FLAGS,
   `--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE ${LOOPBACK}`,
 ];
 
@@ -95,7 +96,7 @@ export async function openTab<P extends BarePage>(
     until: (expression: string, value: unknown) =>
       vi.waitFor(async () => expect(await run(`return ${expression};`)).toEqual(value), {
         timeout: LIMIT_MS,
-        interval: 20,
+        interval: 100,
       }),
   };
 }

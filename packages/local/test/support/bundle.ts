@@ -4,11 +4,18 @@ import { rolldown } from "rolldown";
 /**
  * Bundles a module of this folder as an app's bundler would. Any warning, such as one about a Node
  * module, is an error.
+ *
+ * @param external the packages to leave out
  */
-export async function bundle(source: string, mode = "production"): Promise<string> {
+export async function bundle(
+  source: string,
+  mode = "production",
+  external: string[] = [],
+): Promise<string> {
   const input = join(import.meta.dirname, "app.js");
   const build = await rolldown({
     input,
+    external,
     platform: "browser",
     transform: { define: { "process.env.NODE_ENV": JSON.stringify(mode) } },
     plugins: [

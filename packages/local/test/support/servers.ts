@@ -43,6 +43,7 @@ export async function startCluster(size = 1, more: Partial<ServerOptions> = {}) 
   await start();
   return {
     ports,
+    httpPorts: () => everyName.map((name) => running.get(name)?.adminPort),
     start,
     stop,
     restart: () => whileStopped(async () => {}),
@@ -85,7 +86,7 @@ export async function startSite(more: Partial<ServerOptions> = {}) {
     await Promise.all(workers.map((worker) => worker.stop()));
     workers = await start();
   };
-  return { ports, restart };
+  return { ports, httpPorts: () => workers.map(({ adminPort }) => adminPort), restart };
 }
 
 /** For `describe.each`: a cluster, and a site if NATS is installed. */

@@ -64,7 +64,7 @@ const at = function (index) {
   return this[index < 0 ? this.length + index : index];
 };
 Object.defineProperty(Object.getPrototypeOf([]), "at", { value: at });
-Promise.allSettled = (all) => Promise.all(all.map((each) => each.catch(() => {})));
+Promise.allSettled = (all) => Promise.all(Array.from(all, (each) => each.catch(() => {})));
 globalThis.atob = () => "";
 globalThis.TextEncoder = class {
   encode = (text) => Uint8Array.from(unescape(encodeURIComponent(text)), (c) => c.charCodeAt(0));

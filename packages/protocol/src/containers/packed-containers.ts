@@ -6,10 +6,10 @@
  */
 import type { NodeId } from "@vclock/clock";
 import { IdTable } from "../schema/id-table.js";
-import { KEY_BYTES_MAX } from "../limits.js";
+import { KEY_BYTES_MAX } from "../base/limits.js";
 import { decodeText } from "../msgpack/marked-texts.js";
 import type { CarriedContainer, Pulled } from "../messages/peer-messages.js";
-import { utf8Fault } from "../msgpack/utf8.js";
+import { utf8Fault } from "../base/utf8.js";
 import { STAMPED } from "../values/marked-values.js";
 
 /** Containers of a reply to a pull, in msgpack. */

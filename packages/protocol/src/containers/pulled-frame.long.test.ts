@@ -2,17 +2,17 @@
 import { nodeId } from "@vclock/clock";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { decodePeerFrame, encodePeerMessage } from "../codec.js";
-import { decodeFrom } from "../decode-from.js";
+import { decodePeerFrame, encodePeerMessage } from "../codec/codec.js";
+import { decodeFrom } from "../schema/decode-from.js";
 import { ContainerWriter } from "./container-writer.js";
-import { FRAME_HEADER_BYTES, SERVER_SCAN } from "../limits.js";
+import { FRAME_HEADER_BYTES, SERVER_SCAN } from "../base/limits.js";
 import { packedContainers } from "./packed-containers.js";
 import type { CarriedContainer, PeerFrame, Pulled } from "../messages/peer-messages.js";
 import { packedPulled } from "./pulled-frame.js";
 import { PEER_FRAMES } from "../schema/peer.js";
 import { peerMessages, tracedFrames } from "../../test/support/arbitraries.js";
 
-const runs = process.env["LONG"] === undefined ? 30 : 500;
+const runs = process.env["FULL"] === undefined ? 30 : 500;
 const SLOW = { timeout: 300_000 };
 const dot = { node: nodeId("a~00000001"), counter: 7 };
 
@@ -51,7 +51,7 @@ it("arrive as they were sent, and leave again with the same bytes", SLOW, () => 
           .flatMap(({ versions }) => versions)
           .reduce((sum, { value }) => sum + (value?.bytes.length ?? 0), 0),
       });
-      expect(bodyOf(message as Pulled, found)).toEqual(body);
+      expect(Buffer.compare(bodyOf(message as Pulled, found), body)).toBe(0);
       expect(message).toEqual(reply);
       expect(found).toEqual(stamp);
     }),

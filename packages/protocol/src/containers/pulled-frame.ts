@@ -8,7 +8,7 @@ import {
   type PackedContainers,
 } from "./packed-containers.js";
 import type { CarriedContainer, PeerMessage, Pulled, Traced } from "../messages/peer-messages.js";
-import { SERVER_SCAN } from "../limits.js";
+import { SERVER_SCAN } from "../base/limits.js";
 import { CONTAINER, CONTAINERS, PEER_FRAMES } from "../schema/peer.js";
 
 const NO_ARRAY = 0x90;

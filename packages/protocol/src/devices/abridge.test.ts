@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "../messages/client-messages.js";
 import { pack } from "../msgpack/msgpack.js";
 import { RESERVED_MARK, RESERVED_TAG, RETRY_VALUE } from "../values/marked-values.js";
-import type { Version } from "../values/value.js";
-import { abridged, bytesSent, digestOf, printOfValue, sliced, stubOf } from "./abridge.js";
+import type { Version } from "../messages/value.js";
+import { abridged, bytesSent, digestOf, fingerprintOfValue, sliced, stubOf } from "./abridge.js";
 
 const node = nodeId("s1~a");
 const upTo = (counter: number): VersionVector => VersionVector.of([[node, counter]]);
@@ -42,10 +42,10 @@ describe("stubs", () => {
     expect(sent.map((each) => each.dot)).toEqual(versions.map((each) => each.dot));
   });
 
-  it("have the size and the print of their value, in bytes that never change", () => {
+  it("have the size and the fingerprint of their value, in bytes that never change", () => {
     const whole = version(1, 300);
     const [{ value } = whole] = abridgedVersions({ bytesMax: 1 }, [whole]);
-    expect(stubOf(value)).toEqual({ size: 300, print: printOfValue(whole.value) });
+    expect(stubOf(value)).toEqual({ size: 300, fingerprint: fingerprintOfValue(whole.value) });
     expect(Buffer.from(value.bytes).toString("hex")).toMatchInlineSnapshot(
       `"ac6e8aaa1f00233f0392cd012ccb4333e457b65d8d2b"`,
     );
@@ -53,7 +53,7 @@ describe("stubs", () => {
 
   it("are not confused with other values", () => {
     const bytes = Uint8Array.of(...RESERVED_MARK, 3, 0x92, 1, 1);
-    expect(stubOf({ tag: RESERVED_TAG, bytes })).toEqual({ size: 1, print: 1 });
+    expect(stubOf({ tag: RESERVED_TAG, bytes })).toEqual({ size: 1, fingerprint: 1 });
     expect(stubOf({ tag: 0, bytes })).toBeUndefined();
     expect(stubOf({ tag: RESERVED_TAG, bytes: bytes.subarray(0, -1) })).toBeUndefined();
     const huge = Uint8Array.of(...RESERVED_MARK, 3, ...pack([2 ** 40, 1]));
@@ -113,18 +113,21 @@ describe("a digest", () => {
 describe("a slice", () => {
   const wanted = version(2, 10);
   const versions = [version(1, 10), wanted];
-  const print = printOfValue(wanted.value);
+  const fingerprint = fingerprintOfValue(wanted.value);
 
   it.each([
     { offset: 0, length: 2, bytes: [2, 3] },
     { offset: 8, length: 5, bytes: [10, 11] },
     { offset: 11, length: 5, bytes: [] },
-  ])("from $offset has the bytes $bytes of the value with its print", ({ bytes, ...range }) => {
-    const value = { tag: 1, bytes: Uint8Array.from(bytes) };
-    expect(sliced(versions, { print, ...range })).toEqual([{ ...wanted, value }]);
-  });
+  ])(
+    "from $offset has the bytes $bytes of the value with its fingerprint",
+    ({ bytes, ...range }) => {
+      const value = { tag: 1, bytes: Uint8Array.from(bytes) };
+      expect(sliced(versions, { print: fingerprint, ...range })).toEqual([{ ...wanted, value }]);
+    },
+  );
 
   it("is missing if the key no longer has that value", () => {
-    expect(sliced([version(2, 11)], { print, offset: 0, length: 5 })).toEqual([]);
+    expect(sliced([version(2, 11)], { print: fingerprint, offset: 0, length: 5 })).toEqual([]);
   });
 });

@@ -5,13 +5,15 @@
  * @see SPEC.md R-21
  */
 import type { Dot, VersionVector } from "@vclock/clock";
-import { REPLY_FRAME_BYTES_MAX } from "../limits.js";
+import { REPLY_FRAME_BYTES_MAX } from "../base/limits.js";
 import type { ChangesReply, ChangesRequest, Slice } from "../messages/client-messages.js";
 import { pack } from "../msgpack/msgpack.js";
+import { integer, Mismatch } from "../schema/kind.js";
+import { packed } from "../schema/packed.js";
+import { record } from "../schema/record.js";
 import { RESERVED_MARK, RESERVED_TAG, startsWith } from "../values/marked-values.js";
-import type { Value, Version } from "../values/value.js";
-import { Print } from "./print.js";
-import { decodeCounts } from "./read-replies.js";
+import type { Value, Version } from "../messages/value.js";
+import { Fingerprint } from "./fingerprint.js";
 
 const STUB = [...RESERVED_MARK, 3];
 /** The maximum size of a stub. */
@@ -24,25 +26,32 @@ const DIGESTS = 2 ** 52;
 /** Identifies a value that was left out. */
 export interface Stub {
   readonly size: number;
-  readonly print: number;
+  readonly fingerprint: number;
 }
+
+const stubFields = packed(
+  record<Stub>("stub", { size: integer(0, REPLY_FRAME_BYTES_MAX), fingerprint: integer(0) }),
+);
 
 type Stamped = Pick<Version, "dot" | "value"> & { readonly writtenAtMs?: number | undefined };
 
-export function printOfValue({ tag, bytes }: Value): number {
-  return new Print().add([tag], bytes).value;
+export function fingerprintOfValue({ tag, bytes }: Value): number {
+  return new Fingerprint().add([tag], bytes).value;
 }
 
 /** `undefined` for any other value. */
 export function stubOf(value: Value): Stub | undefined {
   if (!startsWith(value, STUB)) return undefined;
-  const [size, print, more] = decodeCounts(value.bytes.subarray(STUB.length)) ?? [];
-  if (size === undefined || print === undefined || more !== undefined) return undefined;
-  return size <= REPLY_FRAME_BYTES_MAX ? { size, print } : undefined;
+  try {
+    return stubFields.decode(value.bytes.subarray(STUB.length));
+  } catch (error) {
+    if (error instanceof Mismatch) return undefined;
+    throw error;
+  }
 }
 
 function stubFor(value: Value): Value {
-  const bytes = Uint8Array.of(...STUB, ...pack([value.bytes.length, printOfValue(value)]));
+  const bytes = Uint8Array.of(...STUB, ...pack([value.bytes.length, fingerprintOfValue(value)]));
   return { tag: RESERVED_TAG, bytes };
 }
 
@@ -85,7 +94,7 @@ export function digestOf(
     for (const { dot, value, writtenAtMs } of versions) {
       if (!isInPage(dot, since, next)) continue;
       const head = [key, dot.node, dot.counter, writtenAtMs, value.tag];
-      digest = (digest + (new Print().add(head, value.bytes).value % DIGESTS)) % DIGESTS;
+      digest = (digest + (new Fingerprint().add(head, value.bytes).value % DIGESTS)) % DIGESTS;
     }
   }
   return digest;
@@ -109,9 +118,14 @@ export function abridged(request: ChangesRequest, reply: ChangesReply): ChangesR
   return { ...reply, changes };
 }
 
-/** A part of the value with the slice's print; nothing if the key no longer has that value. */
-export function sliced(versions: readonly Version[], { print, offset, length }: Slice): Version[] {
-  const found = versions.find(({ value }) => printOfValue(value) === print);
+/**
+ * A part of the value with the slice's fingerprint; nothing if the key no longer has that value.
+ */
+export function sliced(
+  versions: readonly Version[],
+  { print: fingerprint, offset, length }: Slice,
+): Version[] {
+  const found = versions.find(({ value }) => fingerprintOfValue(value) === fingerprint);
   if (found === undefined) return [];
   const { tag, bytes } = found.value;
   return [{ ...found, value: { tag, bytes: bytes.subarray(offset, offset + length) } }];

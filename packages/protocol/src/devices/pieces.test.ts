@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ProtocolError } from "../errors.js";
+import { ProtocolError } from "../base/errors.js";
 import { pack } from "../msgpack/msgpack.js";
 import { decodePiece } from "./pieces.js";
 

@@ -4,8 +4,8 @@
  *
  * @see SPEC.md R-21
  */
-import { decodeFrom } from "../decode-from.js";
-import { NAME_BYTES_MAX, PEER_FRAME_BYTES_MAX, REQUEST_SCAN } from "../limits.js";
+import { decodeFrom } from "../schema/decode-from.js";
+import { NAME_BYTES_MAX, PEER_FRAME_BYTES_MAX, REQUEST_SCAN } from "../base/limits.js";
 import { packFrame } from "../msgpack/msgpack.js";
 import { binary, optional, text } from "../schema/kind.js";
 import { type MessageSet, messageSet } from "../schema/message-set.js";

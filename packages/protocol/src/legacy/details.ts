@@ -10,7 +10,7 @@ import type { Refusal } from "../messages/hello.js";
 
 /** Each is anchored at the start, because a message may quote a key, which can be any text. */
 type Sentences = Readonly<Partial<Record<DetailCode, RegExp>>>;
-type Told = Pick<ErrorReply | Refusal, "message" | "detail">;
+type Reported = Pick<ErrorReply | Refusal, "message" | "detail">;
 
 /**
  * Even a server with details sends these without one: a reply that another worker has forwarded, or
@@ -36,18 +36,9 @@ const OF_OLDER_RELEASES: Sentences = {
 };
 
 /** Adds the `detail` that a server of this release would have sent, unless the error has one. */
-export function withDetail<E extends Told>(error: E): E {
-  return matched(withDetailForDevice(error), OF_OLDER_RELEASES);
-}
-
-/** The same for a device, which needs servers with details anyway. */
-export function withDetailForDevice<E extends Told>(error: E): E {
-  return matched(error, OF_ANY_RELEASE);
-}
-
-function matched<E extends Told>(error: E, sentences: Sentences): E {
+export function withDetail<E extends Reported>(error: E): E {
   if (error.detail !== undefined) return error;
-  for (const [detail, sentence] of Object.entries(sentences)) {
+  for (const [detail, sentence] of Object.entries({ ...OF_ANY_RELEASE, ...OF_OLDER_RELEASES })) {
     // oxlint-disable-next-line vclock/no-error-text -- older servers send nothing else
     const match = sentence.exec(error.message);
     if (match !== null) return { ...error, detail, ...match.groups };

@@ -6,7 +6,7 @@ import { supports, type Capability } from "../messages/capabilities.js";
 import type { ClientReply, ClientRequest } from "../messages/client-messages.js";
 import { FULL_CREDENTIALS_VERSION } from "../messages/credentials.js";
 import type { Hello, Refusal } from "../messages/hello.js";
-import type { Version } from "../values/value.js";
+import type { Version } from "../messages/value.js";
 
 /**
  * The capabilities of the other side of a client's connection. If its hello lists none, they follow

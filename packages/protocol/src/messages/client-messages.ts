@@ -5,7 +5,7 @@
 import type { CausalContext, Dot, NodeId, VersionVector } from "@vclock/clock";
 import type { DetailCode } from "./detail.js";
 import type { TracedEvent } from "./traced-event.js";
-import type { Value, Version } from "../values/value.js";
+import type { Value, Version } from "./value.js";
 
 /** How many servers must take part before a request is answered: one, a majority, or all. */
 export type Consistency = "one" | "quorum" | "all";

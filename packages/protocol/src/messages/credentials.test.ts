@@ -5,10 +5,10 @@ import {
   decodeProof,
   encodeCredentials,
   encodeHello,
-} from "../codec.js";
-import { UnsupportedVersionError } from "../errors.js";
+} from "../codec/codec.js";
+import { UnsupportedVersionError } from "../base/errors.js";
 import type { Hello, Refusal } from "./hello.js";
-import { FRAME_HEADER_BYTES } from "../limits.js";
+import { FRAME_HEADER_BYTES } from "../base/limits.js";
 import { goldenCredentials } from "../../test/support/golden.js";
 
 const bodyOf = (frame: Uint8Array): Uint8Array => frame.subarray(FRAME_HEADER_BYTES);

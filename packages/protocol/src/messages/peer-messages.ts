@@ -3,7 +3,7 @@
  */
 import type { Dot, NodeId, VectorClock, VersionVector } from "@vclock/clock";
 import type { ClientReply, ClientRequest, Phase } from "./client-messages.js";
-import type { Value } from "../values/value.js";
+import type { Value } from "./value.js";
 
 /** An update or delete that is replicated to the other servers. */
 export interface Operation {

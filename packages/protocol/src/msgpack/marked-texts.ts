@@ -4,7 +4,9 @@
  */
 
 /** The bytes of the mark. */
-const [FIRST, SECOND, THIRD] = [0xef, 0xbb, 0xbf] as const;
+const FIRST = 0xef;
+const SECOND = 0xbb;
+const THIRD = 0xbf;
 
 /** Every runtime provides this, but it is not part of ECMAScript. */
 declare const TextDecoder: new (

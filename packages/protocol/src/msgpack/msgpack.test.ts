@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { FrameTooLargeError, StructureError, UndecodableError } from "../errors.js";
+import { FrameTooLargeError, StructureError, UndecodableError } from "../base/errors.js";
 import { compact, pack, packFrame, unpack, type Plain } from "./msgpack.js";
 import { plain } from "../../test/support/arbitraries.js";
 
@@ -34,7 +34,7 @@ describe("pack and unpack", () => {
       const before = packed.slice();
       expect(unpack(packed)).toEqual(value);
       expect(unpack(packed, { scan: false })).toEqual(value);
-      expect(packed).toEqual(before);
+      expect(Buffer.compare(packed, before)).toBe(0);
     },
   );
 

@@ -5,8 +5,8 @@
  * unpack(pack(["color", 2, null])) //=> ["color", 2, null]
  */
 import { readPlain, writeFrame, writePlain } from "#msgpack";
-import { FrameTooLargeError, UndecodableError } from "../errors.js";
-import { FRAME_HEADER_BYTES, RECORD_SCAN } from "../limits.js";
+import { FrameTooLargeError, UndecodableError } from "../base/errors.js";
+import { FRAME_HEADER_BYTES, RECORD_SCAN } from "../base/limits.js";
 import { hasMark } from "./marked-texts.js";
 import type { Plain } from "./plain.js";
 import { scanMessage } from "./scan.js";

@@ -8,7 +8,7 @@ import { SHORT_PEER_BYTES_MAX } from "./short-limits.js";
 import { decodeText } from "./marked-texts.js";
 import type { Plain } from "./plain.js";
 import { places } from "./places.js";
-import { utf8Fault } from "./utf8.js";
+import { utf8Fault } from "../base/utf8.js";
 
 /**
  * Holds a copy of the message. It is over twice as long as any message, so that `compact` always

@@ -10,8 +10,8 @@ import {
   TrailingBytesError,
   TruncatedError,
   UnsafeIntegerError,
-} from "../errors.js";
-import type { ScanLimits } from "../limits.js";
+} from "../base/errors.js";
+import type { ScanLimits } from "../base/limits.js";
 import { pack, unpack, unpackScanned, type Plain } from "./msgpack.js";
 import { scanMessage, scanStructure } from "./scan.js";
 import { plain } from "../../test/support/arbitraries.js";

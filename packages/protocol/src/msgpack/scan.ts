@@ -16,11 +16,11 @@ import {
   TrailingBytesError,
   TruncatedError,
   UnsafeIntegerError,
-} from "../errors.js";
-import type { ScanLimits } from "../limits.js";
+} from "../base/errors.js";
+import type { ScanLimits } from "../base/limits.js";
 import { isMark } from "./marked-texts.js";
-import { tuple, type ArrayShape, type Shape } from "../schema/shape.js";
-import { utf8Fault } from "./utf8.js";
+import { tuple, type ArrayShape, type Shape } from "./shape.js";
+import { utf8Fault } from "../base/utf8.js";
 
 /** The most that `depthMax` may allow. */
 export const SCAN_DEPTH_LIMIT = 1024;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { plain, replies, requests, unicode } from "../../test/support/arbitraries.js";
-import { RECORD_SCAN } from "../limits.js";
+import { RECORD_SCAN } from "../base/limits.js";
 import { CLIENT_REPLIES } from "../schema/replies.js";
 import { CLIENT_REQUESTS } from "../schema/requests.js";
 import * as node from "./node.js";

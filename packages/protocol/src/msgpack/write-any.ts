@@ -2,7 +2,7 @@
  * Encodes any plain data to the same bytes as msgpackr. It is slower, but adds a twentieth as much
  * to a web page.
  */
-import { isBytes, isDate } from "../values/any-realm.js";
+import { isBytes, isDate } from "../base/any-realm.js";
 import { RawPlain } from "./plain.js";
 
 /** Every runtime provides this, but it is not part of ECMAScript. */

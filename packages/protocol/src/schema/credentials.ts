@@ -10,7 +10,7 @@ import type {
   ServerCredentials,
 } from "../messages/credentials.js";
 import { binary, integer, list, optional, text } from "./kind.js";
-import { JWT_BYTES_MAX } from "../limits.js";
+import { JWT_BYTES_MAX } from "../base/limits.js";
 import { entryOf, messageSet, MessageSet } from "./message-set.js";
 import type { MessageSpec } from "./record.js";
 import { name } from "./shared.js";

@@ -1,5 +1,10 @@
 /** The fields that writers and devices add to requests and replies. */
-import { DEVICE_PREFIXES_MAX, KEY_BYTES_MAX, SERVER_SCAN, WRITER_ID_BYTES_MAX } from "../limits.js";
+import {
+  DEVICE_PREFIXES_MAX,
+  KEY_BYTES_MAX,
+  SERVER_SCAN,
+  WRITER_ID_BYTES_MAX,
+} from "../base/limits.js";
 import type { Device, Receipt, Writer } from "../messages/client-messages.js";
 import {
   boolean,

@@ -3,10 +3,9 @@
  * always refuse another version.
  */
 import type { ClientHello, Hello, KeyParts, Refusal, ServerHello } from "../messages/hello.js";
-import { REFUSAL_CODES } from "../messages/refusal-codes.js";
 import { integer, oneOf, prose, text, type Kind } from "./kind.js";
 import { node } from "./kind-causal.js";
-import { PROSE_BYTES_MAX, RUN_BYTES_MAX } from "../limits.js";
+import { PROSE_BYTES_MAX, RUN_BYTES_MAX } from "../base/limits.js";
 import { entryOf, MessageSet } from "./message-set.js";
 import { record, type MessageSpec } from "./record.js";
 import { count, detail, name } from "./shared.js";
@@ -53,7 +52,7 @@ const workerHello: MessageSpec<PlainHello & { readonly parts: KeyParts }> = {
 const refusal: MessageSpec<Omit<Refusal, "type" | "detail" | "user">> = {
   code: REFUSAL_CODE,
   fields: {
-    code: oneOf(REFUSAL_CODES),
+    code: oneOf(["version", "cluster", "role", "unknown-member", "self", "busy", "stopping"]),
     message: prose(PROSE_BYTES_MAX),
   },
   optional: { detail, user: name },

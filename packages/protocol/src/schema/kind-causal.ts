@@ -16,7 +16,7 @@ import { IdTable } from "./id-table.js";
 import { arrayOf, integer, Mismatch, within, type Kind } from "./kind.js";
 import type { Plain } from "../msgpack/msgpack.js";
 import { places } from "../msgpack/places.js";
-import { FLAT, listOf, tuple } from "./shape.js";
+import { FLAT, listOf, tuple } from "../msgpack/shape.js";
 
 const ids = new IdTable(1024);
 

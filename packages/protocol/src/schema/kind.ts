@@ -4,12 +4,12 @@
  *
  * Encoding checks as strictly as decoding.
  */
-import { keyFault } from "../key.js";
-import { KEY_BYTES_MAX } from "../limits.js";
+import { keyFault } from "../base/key.js";
+import { KEY_BYTES_MAX } from "../base/limits.js";
 import { compact, compactShared, type Plain } from "../msgpack/msgpack.js";
 import { places } from "../msgpack/places.js";
-import { listOf, tuple, type Shape } from "./shape.js";
-import { cutToBytes, utf8Length } from "../msgpack/utf8.js";
+import { listOf, tuple, type Shape } from "../msgpack/shape.js";
+import { truncateToBytes, utf8Length } from "../base/utf8.js";
 
 /** A kind's description, for the generated tables. */
 export interface KindDescription {
@@ -131,7 +131,7 @@ export function prose(bytesMax: number): Kind<string> {
     encode: (value) => {
       if (typeof value !== "string") throw new Mismatch(label, value);
       const bytes = utf8Length(value);
-      return bytes >= 0 && bytes <= bytesMax ? value : cutToBytes(value, bytesMax);
+      return bytes >= 0 && bytes <= bytesMax ? value : truncateToBytes(value, bytesMax);
     },
     decode,
   };

@@ -1,5 +1,5 @@
 /** Turns a table of the messages allowed in one direction into an encoder and a decoder. */
-import { ShapeError, UnknownMessageError } from "../errors.js";
+import { ShapeError, UnknownMessageError } from "../base/errors.js";
 import { arrayOf, Mismatch, within, type Kind } from "./kind.js";
 import type { Plain } from "../msgpack/msgpack.js";
 import {
@@ -14,7 +14,7 @@ import {
   type MessageSpec,
   type MessageTable,
 } from "./record.js";
-import { messageShape, type ArrayShape } from "./shape.js";
+import { messageShape, type ArrayShape } from "../msgpack/shape.js";
 
 /** One message of a set. */
 export interface MessageEntry {

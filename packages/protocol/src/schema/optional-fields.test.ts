@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { goldenPeerMessages, goldenReplies, goldenRequests } from "../../test/support/golden.js";
 import { goldenFullReplies, goldenFullRequests } from "../../test/support/golden-full.js";
 import { goldenOptionalReplies } from "../../test/support/golden-optional.js";
-import { decodeClientReply, decodeClientRequest, decodePeerMessage } from "../codec.js";
-import { ProtocolError } from "../errors.js";
-import { decodeWorkerReply, encodeWorkerReply } from "../messages/worker-messages.js";
+import { decodeClientReply, decodeClientRequest, decodePeerMessage } from "../codec/codec.js";
+import { ProtocolError } from "../base/errors.js";
+import { decodeWorkerReply, encodeWorkerReply } from "../codec/worker-messages.js";
 import { pack, type Plain } from "../msgpack/msgpack.js";
 
 const LONG = "x".repeat(5_000);

@@ -1,6 +1,6 @@
 /** Lets an optional field have any kind, although readers skip only scalars. */
-import { REQUEST_SCAN } from "../limits.js";
-import { StructureError } from "../errors.js";
+import { REQUEST_SCAN } from "../base/limits.js";
+import { StructureError } from "../base/errors.js";
 import { pack, unpackScanned } from "../msgpack/msgpack.js";
 import { scanMessage } from "../msgpack/scan.js";
 import { binary, type Kind, Mismatch } from "./kind.js";

@@ -4,7 +4,7 @@
  */
 import { boolean, key, list, oneOf, optional, pair, text, type Kind } from "./kind.js";
 import { dot, node, vectorClock, versionVector } from "./kind-causal.js";
-import { RUN_BYTES_MAX, STAMP_ENTRIES_MAX } from "../limits.js";
+import { RUN_BYTES_MAX, STAMP_ENTRIES_MAX } from "../base/limits.js";
 import { message, messageSet, type MessageSet } from "./message-set.js";
 import type {
   CarriedContainer,

@@ -4,7 +4,7 @@
  */
 import { arrayOf, Mismatch, within, type Kind } from "./kind.js";
 import type { Plain } from "../msgpack/msgpack.js";
-import { tuple } from "./shape.js";
+import { tuple } from "../msgpack/shape.js";
 
 /**
  * A kind for every property of `T`; the compiler reports missing ones. Their order is that on the

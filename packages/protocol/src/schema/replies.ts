@@ -16,9 +16,9 @@ import {
 } from "../messages/client-messages.js";
 import { boolean, integer, key, list, oneOf, optional, pair, prose, text } from "./kind.js";
 import { causalContext, dot, node, vectorClock, versionVector } from "./kind-causal.js";
-import { DENIAL, type Denial } from "../legacy/denial.js";
-import { receiptReplies, receiptReplyName } from "../legacy/receipt-messages.js";
-import { PROSE_BYTES_MAX } from "../limits.js";
+import { DENIAL, type Denial } from "./denial.js";
+import { receiptReplies, receiptReplyName } from "./receipt-messages.js";
+import { PROSE_BYTES_MAX } from "../base/limits.js";
 import { entriesOf, MessageSet } from "./message-set.js";
 import { record, type MessageTable } from "./record.js";
 import {
@@ -32,7 +32,7 @@ import {
   shortName,
   withStamp,
 } from "./shared.js";
-import type { Version } from "../values/value.js";
+import type { Version } from "../messages/value.js";
 import { EVENT_KINDS, type TracedEvent } from "../messages/traced-event.js";
 import type { forDevices } from "./device-fields.js";
 

@@ -2,7 +2,7 @@
  * Requests on the wire. The codes, and the order of fields and names, are the wire format: see
  * `MESSAGES.md`.
  */
-import { receiptRequestName, receiptRequests } from "../legacy/receipt-messages.js";
+import { receiptRequestName, receiptRequests } from "./receipt-messages.js";
 import type {
   Addition,
   ChangesRequest,
@@ -24,8 +24,8 @@ import {
   TIMEOUT_MS_MAX,
   TTL_MS_MAX,
   TRACE_EVENTS_MAX,
-} from "../limits.js";
-import { needsReceipts } from "../receipts.js";
+} from "../base/limits.js";
+import { needsReceipts } from "../messages/client-requests.js";
 import { valueKeepingTtl } from "../values/marked-values.js";
 import type { ofDevices } from "./device-fields.js";
 import { entriesOf, MessageSet } from "./message-set.js";

@@ -9,11 +9,11 @@ import {
   encodeClientRequest,
   encodeHello,
   encodePeerMessage,
-} from "../codec.js";
-import { FrameTooLargeError, ShapeError, UnknownMessageError } from "../errors.js";
+} from "../codec/codec.js";
+import { FrameTooLargeError, ShapeError, UnknownMessageError } from "../base/errors.js";
 import { optional, text, type Kind } from "./kind.js";
 import { versionVector } from "./kind-causal.js";
-import { FRAME_HEADER_BYTES, KEY_BYTES_MAX, PROSE_BYTES_MAX } from "../limits.js";
+import { FRAME_HEADER_BYTES, KEY_BYTES_MAX, PROSE_BYTES_MAX } from "../base/limits.js";
 import { pack, type Plain } from "../msgpack/msgpack.js";
 import type { Fields, MessageTable } from "./record.js";
 import { CLIENT_REQUESTS } from "./requests.js";

@@ -3,12 +3,12 @@ import { PHASES, type Phase } from "../messages/client-messages.js";
 import type { DetailCode } from "../messages/detail.js";
 import { binary, integer, oneOf, optional, sharedBinary, text, type Kind } from "./kind.js";
 import { dot } from "./kind-causal.js";
-import { NAME_BYTES_MAX } from "../limits.js";
+import { NAME_BYTES_MAX } from "../base/limits.js";
 import { record, type MessageSpec } from "./record.js";
-import { type ArrayShape, tuple } from "./shape.js";
+import { type ArrayShape, tuple } from "../msgpack/shape.js";
 import type { Plain } from "../msgpack/msgpack.js";
 import { STAMPED } from "../values/marked-values.js";
-import type { Value, Version } from "../values/value.js";
+import type { Value, Version } from "../messages/value.js";
 
 /** 0 or more: numbers of requests, keys, versions, milliseconds. */
 export const count: Kind<number> = integer(0);

@@ -3,7 +3,7 @@
  * @see SPEC.md A-2, A-3
  */
 import { CausalContext, type VersionVector } from "@vclock/clock";
-import type { WriteRequest } from "../client-requests.js";
+import type { WriteRequest } from "../messages/client-requests.js";
 import type { KeyChange } from "../messages/client-messages.js";
 import {
   INVITATIONS,
@@ -26,7 +26,8 @@ export function changesOf(request: WriteRequest): readonly KeyChange[] {
 /** Why no member may make a change. */
 export function faultOf(change: KeyChange, { owner, path }: SpaceKey): string | undefined {
   const { key, value, ttlMs } = change;
-  const [member, role] = [memberOf(key), value && roleIn(value)];
+  const member = memberOf(key);
+  const role = value && roleIn(value);
   if (path === JOIN)
     return "to join another's space, update this key alone with the secret as text, without a TTL";
   if (member === owner) return "the owner of a space has no other role, and cannot be removed";

@@ -7,8 +7,8 @@
  * @see SPEC.md A-4, A-5
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import { isWrite, type WriteRequest } from "../client-requests.js";
-import { StructureError } from "../errors.js";
+import { isWrite, type WriteRequest } from "../messages/client-requests.js";
+import { StructureError } from "../base/errors.js";
 import type {
   ChangesReply,
   ChangesRequest,
@@ -22,9 +22,9 @@ import type {
   UpdateRequest,
   WriteReply,
 } from "../messages/client-messages.js";
-import { packValue } from "../values/pack-value.js";
-import { unpackValue } from "../values/unpack-value.js";
-import { ValueTag } from "../values/value.js";
+import { packValue } from "../msgpack/pack-value.js";
+import { unpackValue } from "../msgpack/unpack-value.js";
+import { ValueTag } from "../messages/value.js";
 import { changesOf, contextFor, faultOf, roleNeeded } from "./changes.js";
 import {
   INVITATIONS,
@@ -153,7 +153,8 @@ class Check {
   /** An existing role is kept, so an invitation cannot bring back a removed member. */
   *#join(asked: UpdateRequest, { space }: SpaceKey, secret: string): SpaceSteps {
     const { user, hash } = this.#applicant;
-    const [key, invitation] = [space + MEMBERS + user, space + INVITATIONS + hash(secret)];
+    const key = space + MEMBERS + user;
+    const invitation = space + INVITATIONS + hash(secret);
     const roles = yield* this.#look([key, invitation], asked.session, asked.consistency);
     if ("type" in roles) return roles;
     const offered = roles.of.get(invitation) ?? "none";
@@ -235,7 +236,8 @@ class Check {
   }
 
   #error(why: Denial): ErrorReply {
-    const [{ id }, { server }] = [this.#request, this.#applicant];
+    const { id } = this.#request;
+    const { server } = this.#applicant;
     const who = { server, answered: [], unreachable: [] };
     return {
       type: "errorReply",

@@ -3,7 +3,7 @@
  *
  * @see SPEC.md A-1, A-2
  */
-import { ValueTag, type Value } from "../values/value.js";
+import { ValueTag, type Value } from "../messages/value.js";
 
 /** From the weakest to the strongest. */
 export const ROLES = ["none", "reader", "writer", "admin"] as const;

@@ -4,7 +4,7 @@
  * answers `bad-request`: it neither ignores them nor closes the connection.
  */
 import type { Addition } from "../messages/client-messages.js";
-import { type Value, ValueTag } from "./value.js";
+import { type Value, ValueTag } from "../messages/value.js";
 
 /**
  * Added to the tag of a stored value that has a stamp. No client can send such a tag, and older

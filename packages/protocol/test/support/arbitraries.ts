@@ -90,14 +90,14 @@ export const node: fc.Arbitrary<NodeId> = fc
     fc.stringMatching(/^[a-z0-9~]{1,20}$/),
   )
   .map((text) => nodeId(text));
-export const dot: fc.Arbitrary<Dot> = plainRecord({ node, counter });
-export const vector: fc.Arbitrary<VersionVector> = fc
+const dot: fc.Arbitrary<Dot> = plainRecord({ node, counter });
+const vector: fc.Arbitrary<VersionVector> = fc
   .uniqueArray(fc.tuple(node, counter), { selector: ([id]) => id, maxLength: 5 })
   .map((entries) => VersionVector.of(entries));
 const vectorClock: fc.Arbitrary<VectorClock> = vector.map((known) =>
   VectorClock.fromVersionVector(known),
 );
-export const context: fc.Arbitrary<CausalContext> = fc
+const context: fc.Arbitrary<CausalContext> = fc
   .tuple(vector, some(dot))
   .map(([cut, dots]) => CausalContext.of(cut, dots));
 

@@ -3,8 +3,8 @@
  * other languages.
  */
 import type { FieldDescription, KindDescription } from "../../src/schema/kind.js";
-import * as limits from "../../src/limits.js";
-import { LOG_ENTRIES } from "../../src/messages/log-entry.js";
+import * as limits from "../../src/base/limits.js";
+import { LOG_ENTRIES } from "../../src/codec/log-entry.js";
 import type { MessageSet } from "../../src/schema/message-set.js";
 import { CLIENT_REQUESTS } from "../../src/schema/requests.js";
 import { REPLIES_AND_DENIALS } from "../../src/schema/replies.js";
@@ -12,7 +12,7 @@ import { CREDENTIALS, PROOFS } from "../../src/schema/credentials.js";
 import { GREETINGS } from "../../src/schema/hello.js";
 import { PIECES } from "../../src/devices/pieces.js";
 import { PEER_FRAMES } from "../../src/schema/peer.js";
-import { WORKER_REPLIES, WORKER_REQUESTS } from "../../src/messages/worker-messages.js";
+import { WORKER_REPLIES, WORKER_REQUESTS } from "../../src/codec/worker-messages.js";
 
 const INTRODUCTION = `# Messages
 

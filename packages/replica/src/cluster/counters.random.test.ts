@@ -9,7 +9,7 @@ import { picker } from "../../test/support/picker.js";
 
 const SEED = Number(process.env["VC_COUNTERS_SEED"] ?? 1);
 const RUNS = Number(
-  process.env["VC_COUNTERS_RUNS"] ?? (process.env["LONG"] === undefined ? 10 : 500),
+  process.env["VC_COUNTERS_RUNS"] ?? (process.env["FULL"] === undefined ? 4 : 500),
 );
 
 class Run {

@@ -54,7 +54,7 @@ describe("a request handed on", () => {
     expect(cluster.values("s1", "k")).toEqual(["two"]);
   });
 
-  it("is a plain one, also if the client asks how long the value stays", () => {
+  it("is a plain one, even if the client asks how long the value stays", () => {
     const cluster = catchingUp();
     cluster.update("s1", "k", "v");
     const client = cluster.world.request("s2", readOf(["k"]));

@@ -72,7 +72,7 @@ describe("several changes in one request", () => {
     expect(textsOf(cluster, "s1", ["a", "b"])).toEqual(["", ""]);
   });
 
-  it("are not held in part by a waiting room that is too small for all", () => {
+  it("are not held in part by a queue that is too small for all", () => {
     const cluster = new Cluster(3, { waitingOperationsMax: 2 });
     const { world } = cluster;
     const deliver = (isMeant: (flight: Flight) => boolean): void => {

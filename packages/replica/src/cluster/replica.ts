@@ -242,8 +242,8 @@ export class Replica {
   };
 
   readonly #messages: Handlers<PeerMessage, [Member]> = {
-    greet: (member, greet) => {
-      this.#announcements.received(member, greet);
+    greet: (member, announcement) => {
+      this.#announcements.received(member, announcement);
       this.#progressed(member);
     },
     operations: (member, operations) => this.#operations.receive(member, operations),

@@ -25,7 +25,7 @@ export interface Connection {
    */
   announced: boolean;
   /** Whether this server has announced itself. The peer accepts messages only after that. */
-  told: boolean;
+  isAnnouncementSent: boolean;
   /**
    * The numbers of the requests that it forwarded: each is carried out once, however often it
    * arrives.
@@ -110,7 +110,7 @@ export class Member {
 
   /** Both sides have announced themselves: any message may be sent. */
   get isReady(): boolean {
-    return this.connection?.announced === true && this.connection.told;
+    return this.connection?.announced === true && this.connection.isAnnouncementSent;
   }
 
   /** Ready, and heard from lately. */

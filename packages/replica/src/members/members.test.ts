@@ -99,7 +99,7 @@ describe("a server without data (R-6)", () => {
   });
 });
 
-describe("a greeting that tells of retired and closed ids (R-7)", () => {
+describe("a greeting that tells of retired and finalised ids (R-7)", () => {
   it("is repeated with the next heartbeat when it was lost, until the peer tells that it knows", () => {
     const cluster = new Cluster(3);
     const { world } = cluster;
@@ -177,7 +177,7 @@ describe("two servers that have retired each other's ids (R-7)", () => {
     return world.ends.map(({ server }) => server);
   }
 
-  it.each(["s1", "s2"])("keep the newer data, also if %s hears of it first", (name) => {
+  it.each(["s1", "s2"])("keep the newer data, even if %s hears of it first", (name) => {
     const cluster = retiredByEachOther((present) => {
       present.update("s2", "k", "new", { consistency: "all" });
     });
@@ -186,7 +186,7 @@ describe("two servers that have retired each other's ids (R-7)", () => {
       expect(cluster.values(each, "k"), each).toEqual(["new"]);
   });
 
-  it.each(["s1", "s2"])("keep one of two equal copies, also if %s hears of it first", (name) => {
+  it.each(["s1", "s2"])("keep one of two equal copies, even if %s hears of it first", (name) => {
     const cluster = retiredByEachOther(() => {});
     expect(endsFirst(cluster, name)).toEqual(["s2"]);
     for (const each of cluster.world.names)
@@ -256,7 +256,7 @@ describe("storage that went back in time (R-8)", () => {
     }
   });
 
-  it("does not let an operation of the lost history out of the waiting room", () => {
+  it("does not let an operation of the lost history out of the queue", () => {
     const cluster = new Cluster(2);
     const backup = cluster.world.disk("s1").clone();
     cluster.askUpdate("s1", "k", "lost one");

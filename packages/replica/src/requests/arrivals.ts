@@ -25,7 +25,8 @@ export class Arrivals {
     const all = [...this.#marks, { counter, sinceMs: nowMs }];
     this.#marks = [];
     for (const [at, mark] of all.entries()) {
-      const [before, next] = [this.#marks.at(-1), all[at + 1]];
+      const before = this.#marks.at(-1);
+      const next = all[at + 1];
       const isSpare =
         before && next && next.sinceMs - before.sinceMs < (nowMs - next.sinceMs) * PRECISION;
       if (!isSpare) this.#marks.push(mark);

@@ -12,7 +12,7 @@ import { expiryRange, expiryOfKey } from "../state/layout/keyspace.js";
 import { expiryOfParts, partsOf } from "../values/counter.js";
 import { expiryOf } from "../values/stored-value.js";
 import { Arrivals } from "./arrivals.js";
-import { Pace } from "./pace.js";
+import { ExpiryThrottle } from "./expiry-throttle.js";
 
 /** How often to look for the values of servers that are away. */
 const LOOK_MS = 1_000;
@@ -61,7 +61,7 @@ export class Expiries {
   readonly #core: Core;
   readonly #rules: ExpiryRules;
   readonly #hasFollowers: () => boolean;
-  readonly #pace: Pace;
+  readonly #throttle: ExpiryThrottle;
   /** For each node, the last value that followers were told of. */
   readonly #noticed = new Map<NodeId, Due>();
   /**
@@ -80,7 +80,7 @@ export class Expiries {
   constructor(core: Core, rules: ExpiryRules, hasFollowers: () => boolean) {
     this.#core = core;
     this.#hasFollowers = hasFollowers;
-    this.#pace = new Pace(core);
+    this.#throttle = new ExpiryThrottle(core);
     this.#rules = rules;
   }
 
@@ -115,7 +115,7 @@ export class Expiries {
       this.#cleared.clear();
       this.#rescanAtMs = nowMs + LOOK_MS;
     }
-    const most = this.#pace.begin();
+    const most = this.#throttle.begin();
     for (const [node, counter] of state.durable.clock) {
       const sinceMs = this.#arrivalsOf(node).note(counter, nowMs);
       const awayMs = this.#rules.awayMs(node, sinceMs);
@@ -128,7 +128,8 @@ export class Expiries {
   #expireAll(node: NodeId, awayMs: number, most: number): void {
     const { batch } = this.#core.state;
     const now = wallMs(this.#core);
-    let [looked, deleted] = [0, 0];
+    let looked = 0;
+    let deleted = 0;
     for (const due of this.#byTime(node, this.#cleared.get(node))) {
       if (due.atMs > now) this.#nextMs = Math.min(this.#nextMs, due.atMs);
       if (due.atMs > now || looked === LOOKED_MAX || !this.#mayIssue()) break;
@@ -139,7 +140,7 @@ export class Expiries {
         this.#cleared.set(node, due);
       if (deleted === most) break;
     }
-    this.#pace.deleted(deleted);
+    this.#throttle.deleted(deleted);
     if (deleted === most || (looked === LOOKED_MAX && deleted > 0))
       this.#rules.afterDurable(this.#rest);
   }
@@ -219,7 +220,7 @@ export class Expiries {
   /** A round is on disk, and more may be due. */
   readonly #rest = (): void => {
     this.#nextMs = Number.NEGATIVE_INFINITY;
-    this.#restUntilMs = this.#core.nowMs + this.#pace.restMs();
+    this.#restUntilMs = this.#core.nowMs + this.#throttle.restMs();
   };
 
   readonly #startOver = (): void => {

@@ -63,7 +63,8 @@ export function costOf(
   for (const { key, value, context } of changes) {
     const before = state.container(key);
     const superseded = before.filter(({ dot }) => context?.covers(dot) ?? true);
-    const [added, freed] = [chargeOfNew(key, value), chargesOf(key, superseded)];
+    const added = chargeOfNew(key, value);
+    const freed = chargesOf(key, superseded);
     data.added += added;
     data.freed += sum(freed);
     // Several servers may credit the same version at once. If the credit could move to another key,

@@ -8,7 +8,7 @@ import { Cluster, expectType } from "../../test/support/cluster.js";
 import { keyIn, Sites } from "../../test/support/sites.js";
 import { valueOf } from "../../test/support/values.js";
 import type { Tuning } from "../config.js";
-import { printOf } from "./receipts.js";
+import { fingerprintOf } from "./receipts.js";
 
 type Update = ReturnType<typeof updateOf>;
 
@@ -94,7 +94,7 @@ describe.each([
     const { ask, values } = start();
     const request = once(updateOf("k", "first"));
     const { dot, receipt } = written(ask(1, request));
-    expect(receipt).toMatchObject({ number: 1, print: printOf(request), dots: [dot] });
+    expect(receipt).toMatchObject({ number: 1, print: fingerprintOf(request), dots: [dot] });
     ask(1, updateOf("k", "second"));
     const again = written(ask(2, request));
     expect(again).toMatchObject({ dot, receipt });
@@ -312,7 +312,7 @@ describe("the workers of a site", () => {
   });
 });
 
-it("a print depends on keys, values and amounts alone, and never changes", () => {
+it("a fingerprint depends on keys, values and amounts alone, and never changes", () => {
   const plain = updateOf("k", "v");
   const same = {
     value: keepingTtl(plain.value),
@@ -320,7 +320,7 @@ it("a print depends on keys, values and amounts alone, and never changes", () =>
     context: CausalContext.empty,
     others: [],
   };
-  expect(printOf({ ...plain, ...same })).toBe(printOf(plain));
+  expect(fingerprintOf({ ...plain, ...same })).toBe(fingerprintOf(plain));
   const all = [
     plain,
     updateOf("kv", ""),
@@ -329,6 +329,6 @@ it("a print depends on keys, values and amounts alone, and never changes", () =>
     additionOf("k", 1),
     additionOf("k", 2),
   ];
-  expect(new Set(all.map(printOf)).size).toBe(all.length);
-  expect(printOf(plain)).toMatchInlineSnapshot(`5646898150186014`);
+  expect(new Set(all.map(fingerprintOf)).size).toBe(all.length);
+  expect(fingerprintOf(plain)).toMatchInlineSnapshot(`5646898150186014`);
 });

@@ -6,7 +6,7 @@
 import { CausalContext, type Dot, dotsEqual, type VersionVector } from "@vclock/clock";
 import { ENTRY_CHANGES_MAX, type Receipt, type Value, type Writer } from "@vclock/protocol";
 import {
-  Print,
+  Fingerprint,
   receiptsOf,
   receiptValue,
   valueKeepingTtl,
@@ -64,11 +64,11 @@ export function decide(
   if (fault !== undefined) return { code: "bad-request", message: fault };
   const before = readable(core.state.container(key));
   const receipts = receiptsOf(view(unhidden(core, before), 0));
-  const print = printOf(request);
-  const copies = receipts.filter((each) => each.number === number);
-  const receipt = copies.find((each) => each.print === print);
+  const fingerprint = fingerprintOf(request);
+  const duplicates = receipts.filter((each) => each.number === number);
+  const receipt = duplicates.find((each) => each.print === fingerprint);
   if (receipt !== undefined)
-    return { receipt, isIn: (clock) => copies.every(({ dot }) => clock.covers(dot)) };
+    return { receipt, isIn: (clock) => duplicates.every(({ dot }) => clock.covers(dot)) };
   if (receipts.some((each) => each.number >= number)) {
     const message = "the id was already used for a different request: give each its own id";
     return { code: "bad-request", detail: "id-reused", message };
@@ -84,7 +84,7 @@ export function decide(
   }
   const ttlMs = handled === undefined ? DAY_MS : DEVICE_TTL_MS;
   const value = (distances: readonly number[]): Value => {
-    const plain = receiptValue(number, print, isIncrement(request) ? [0] : distances);
+    const plain = receiptValue(number, fingerprint, isIncrement(request) ? [0] : distances);
     const expiring = stored(core, plain, ttlMs);
     // The stamp charges the receipt to its user.
     return author.user === undefined ? expiring : withStamp(core, expiring, [], [], author);
@@ -120,15 +120,15 @@ export function repeated({ state }: Core, request: WriteRequest, receipt: Receip
 }
 
 /** A hash of what a request writes. Stored in receipts, so it never changes. */
-export function printOf(request: WriteRequest): number {
+export function fingerprintOf(request: WriteRequest): number {
   const { value: own, add } = request.type === "update" ? request : DELETION;
-  const print = new Print();
+  const fingerprint = new Fingerprint();
   const changes = [{ key: request.key, value: add ? undefined : own }, ...(request.others ?? [])];
   for (const { key, value: sent } of changes) {
     const value = sent && (valueKeepingTtl(sent) ?? sent);
-    print.add([key, add?.amount, value?.tag, value?.bytes.length], value?.bytes);
+    fingerprint.add([key, add?.amount, value?.tag, value?.bytes.length], value?.bytes);
   }
-  return print.value;
+  return fingerprint.value;
 }
 
 function faultOfWriter({ others = [] }: WriteRequest, { agesMs }: Writer): string | undefined {

@@ -7,7 +7,7 @@ import { TestDisk } from "../../test/support/test-disk.js";
 import { InvalidConfigError } from "../errors.js";
 import { inspect } from "../inspect.js";
 import type { Batch, Store } from "../store.js";
-import { Filling, fillStore, storedParts, storeRecords } from "./fill.js";
+import { StoreFiller, fillStore, storedParts, storeRecords } from "./fill.js";
 
 const [low, high] = [keyIn(0), keyIn(3)];
 const all = { count: PART_COUNT, first: 0, last: PART_COUNT - 1 };
@@ -140,13 +140,13 @@ describe("a copy of a store that changed while it was copied", () => {
     const last = sites.worker("new").disk.clone();
     const fill = async (records: Iterable<Batch>) => {
       const disk = new TestDisk();
-      const filling = new Filling(disk, sites.config("new"));
+      const filler = new StoreFiller(disk, sites.config("new"));
       const copies = [[[0, 1], storeRecords(first)] as const, [[2, 3], records] as const];
       for (const [parts, copy] of copies) {
-        for (const batch of filling.begin(new Set(parts))) await disk.write(batch);
-        for (const record of copy) for (const batch of filling.add(record)) await disk.write(batch);
+        for (const batch of filler.begin(new Set(parts))) await disk.write(batch);
+        for (const record of copy) for (const batch of filler.add(record)) await disk.write(batch);
       }
-      for (const batch of filling.finish()) await disk.write(batch);
+      for (const batch of filler.finish()) await disk.write(batch);
       return disk;
     };
     const changed = await fill(copyOf(first, last));

@@ -34,7 +34,7 @@ import {
   type StoredParts,
 } from "./parts-record.js";
 import { sequenceOf } from "./sequence.js";
-import { encodeStamps, STAMPS_KEY, storedStamps } from "./stamps.js";
+import { encodeBookmarks, BOOKMARKS_KEY, storedStamps } from "./bookmarks.js";
 
 /**
  * What goes into one batch. A store on disk would write a shorter one twice: first to its journal.
@@ -99,22 +99,22 @@ export function* fillBatches(
   copies: readonly Store[],
   config: SiteConfig,
 ): Generator<Batch, void, void> {
-  const filling = new Filling(store, config);
+  const filler = new StoreFiller(store, config);
   const sources = copies.map((copy) => sourceOf(copy, new Set(), config));
   chooseSources(sources, config);
   for (const [at, { wanted }] of sources.entries()) {
     if (wanted.size === 0) continue;
-    yield* filling.begin(wanted);
-    for (const record of storeRecords(copies[at] as Store)) yield* filling.add(record);
+    yield* filler.begin(wanted);
+    for (const record of storeRecords(copies[at] as Store)) yield* filler.add(record);
   }
-  yield* filling.finish();
+  yield* filler.finish();
 }
 
 /**
  * Turns copies into the batches of an empty store. Each batch must be in the store before the next
  * is made.
  */
-export class Filling {
+export class StoreFiller {
   readonly #store: Store;
   readonly #config: SiteConfig;
   readonly #state: State;
@@ -187,11 +187,11 @@ export class Filling {
       each.equals(clock) ? [] : [{ first: parts.first + at, last: parts.first + at, clock: each }],
     );
     state.putRaw(PARTS_RECORD, PARTS_KEY, encodeParts({ range: parts, ahead }));
-    const stamps = used.flatMap(({ store }) => storedStamps(store));
+    const bookmarks = used.flatMap(({ store }) => storedStamps(store));
     // A copy of an older release has only its clock.
     for (const [site, counter] of used.flatMap(({ cut }) => Array.from(cut.clock)))
-      stamps.push({ site, sequence: sequenceOf(counter), timeMs: undefined });
-    state.putRaw("stamps", STAMPS_KEY, encodeStamps(stamps));
+      bookmarks.push({ site, sequence: sequenceOf(counter), timeMs: undefined });
+    state.putRaw("stamps", BOOKMARKS_KEY, encodeBookmarks(bookmarks));
     state.putRaw(BOOTSTRAP_MARK, FILLING_KEY, undefined);
     yield* this.#flush();
   }
@@ -223,7 +223,8 @@ export class Filling {
 
   *#flush(): Generator<Batch, void, void> {
     const puts = this.#puts;
-    [this.#puts, this.#bytes] = [[], 0];
+    this.#puts = [];
+    this.#bytes = 0;
     if (puts.length > 0) yield { puts, deletes: [] };
     const records = this.#state.seal();
     if (records === undefined) return;

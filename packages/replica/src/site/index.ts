@@ -16,6 +16,6 @@ export type {
 } from "./io.js";
 export { hashOf, partOf, PARTS_MAX } from "./part-of.js";
 export { SiteReplica } from "./site-replica.js";
-export { type Stamp, storedStamps } from "./stamps.js";
+export { type Stamp, storedStamps } from "./bookmarks.js";
 export type { LogStatus, SiteStatus } from "./status.js";
 export { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";

@@ -91,7 +91,7 @@ export type LogInput =
   | {
       readonly type: "looked";
       readonly site: NodeId;
-      /** The newest sequence of the log at some time after the look; 0 for none. */
+      /** The newest sequence of the log at some time after the position check; 0 for none. */
       readonly last: number;
       /** When the log took that entry. */
       readonly timeMs?: number | undefined;
@@ -102,7 +102,7 @@ export type LogInput =
        */
       readonly passed: boolean;
     }
-  /** The log cannot answer a look that is not rough, and will not soon. */
+  /** The log cannot answer a position check that is not rough, and will not soon. */
   | {
       readonly type: "notLooked";
       readonly site: NodeId;

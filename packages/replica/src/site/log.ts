@@ -2,7 +2,7 @@
 import type { NodeId } from "@vclock/clock";
 import type { Tuning } from "../config.js";
 import type { EntryInput } from "./apply-entry.js";
-import type { Stamp } from "./stamps.js";
+import type { Stamp } from "./bookmarks.js";
 
 /** The overhead of a change beside its key and value, used only to limit memory. */
 const ENTRY_OVERHEAD_BYTES = 256;
@@ -19,10 +19,10 @@ export class Log {
   /** The entry that was last reported to wait. */
   heldAt = 0;
   /**
-   * The stamps of the newest entry passed, and of later entries that parts filled from copies
+   * The bookmarks of the newest entry passed, and of later entries that parts filled from copies
    * already have.
    */
-  stamps: readonly Stamp[];
+  bookmarks: readonly Stamp[];
   readonly #start: number;
   /** Where the log ended when it was first looked at. */
   #firstEnd = Number.POSITIVE_INFINITY;
@@ -33,9 +33,9 @@ export class Log {
   #isPaused = false;
 
   /** @param position the last entry that the store has */
-  constructor(site: NodeId, position: number, nowMs: number, stamps: readonly Stamp[]) {
+  constructor(site: NodeId, position: number, nowMs: number, bookmarks: readonly Stamp[]) {
     this.site = site;
-    this.stamps = stamps.filter((stamp) => stamp.site === site);
+    this.bookmarks = bookmarks.filter((bookmark) => bookmark.site === site);
     this.#start = position;
     this.passed = position;
     this.end = position;
@@ -74,7 +74,7 @@ export class Log {
    * @param first the oldest entry that is left
    */
   lastBefore(first: number): number | undefined {
-    // At the first look, the link has already begun to read, perhaps behind a gap.
+    // At the first position check, the link has already begun to read, perhaps behind a gap.
     const last = this.lookedMs === undefined ? this.#start : this.passed;
     return first > last + 1 ? last : undefined;
   }
@@ -117,8 +117,8 @@ export class Log {
   }
 
   #pass(sequence: number, timeMs: number | undefined): void {
-    const later = this.stamps.filter((stamp) => stamp.sequence > sequence);
-    this.stamps = [{ site: this.site, sequence, timeMs }, ...later];
+    const later = this.bookmarks.filter((bookmark) => bookmark.sequence > sequence);
+    this.bookmarks = [{ site: this.site, sequence, timeMs }, ...later];
     this.passed = sequence;
   }
 

@@ -14,10 +14,10 @@ import { type Applied, applyEntry, type EntryInput } from "./apply-entry.js";
 import type { SiteCore } from "./core.js";
 import type { LogInput } from "./io.js";
 import { Log } from "./log.js";
-import { Looks } from "./looks.js";
+import { PositionChecks } from "./position-checks.js";
 import type { Parts } from "./parts.js";
 import { counterAfter, dotOfChange, sequenceOf } from "./sequence.js";
-import { storedStamps } from "./stamps.js";
+import { storedStamps } from "./bookmarks.js";
 
 /** Gets back what this worker has published. */
 export interface Publisher {
@@ -27,7 +27,7 @@ export interface Publisher {
 }
 
 export class Logs {
-  readonly looks: Looks;
+  readonly positionChecks: PositionChecks;
   readonly #core: SiteCore;
   readonly #parts: Parts;
   readonly #publisher: Publisher;
@@ -38,11 +38,11 @@ export class Logs {
     this.#parts = parts;
     this.#publisher = publisher;
     const { state, site, nowMs } = core;
-    const stamps = storedStamps(core.store);
+    const bookmarks = storedStamps(core.store);
     const newLog = (id: NodeId): Log =>
-      new Log(id, sequenceOf(state.open.clock.get(id)), nowMs, stamps);
+      new Log(id, sequenceOf(state.open.clock.get(id)), nowMs, bookmarks);
     this.#logs = new Map(site.logs.map((id) => [id, newLog(id)]));
-    this.looks = new Looks(core, site.logs);
+    this.positionChecks = new PositionChecks(core, site.logs);
   }
 
   get all(): readonly Log[] {
@@ -69,7 +69,7 @@ export class Logs {
       return;
     }
     log.looked(last, timeMs, passed, nowMs);
-    this.looks.answered(site, last);
+    this.positionChecks.answered(site, last);
   }
 
   /** Applies every entry that has all that it depends on. */
@@ -100,17 +100,17 @@ export class Logs {
     const { clock } = this.#core.state.open;
     for (const [site, counter] of needed) {
       const isBlocked = this.#logs.get(site)?.next !== undefined;
-      if (clock.get(site) < counter && !isBlocked) this.looks.want(site);
+      if (clock.get(site) < counter && !isBlocked) this.positionChecks.want(site);
     }
   }
 
-  /** Looks at the logs that something waits for. Called at the end of a step. */
-  look(): void {
+  /** Checks the positions of the logs that something waits for. Called at the end of a step. */
+  checkPositions(): void {
     for (const log of this.#logs.values()) {
-      if (!log.hasCaughtUp) this.looks.want(log.site);
+      if (!log.hasCaughtUp) this.positionChecks.want(log.site);
       if (log.next !== undefined) this.want(this.lacks(log.next));
     }
-    this.looks.begin();
+    this.positionChecks.begin();
   }
 
   /** A batch is on disk. */

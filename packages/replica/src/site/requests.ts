@@ -74,7 +74,7 @@ export class SiteRequests extends RequestFlow {
     const ready = this.#behind.filter((each) => each.counter <= counter);
     this.#behind = this.#behind.filter((each) => each.counter > counter && !each.waiting.done);
     for (const { waiting } of ready) if (!waiting.done) this.advance(waiting);
-    if (this.#behind.length > 0) logs.looks.want(site);
+    if (this.#behind.length > 0) logs.positionChecks.want(site);
   }
 
   protected postpone(waiting: WaitingRequest): void {
@@ -124,7 +124,7 @@ export class SiteRequests extends RequestFlow {
       applied: "no",
     });
     waiting.wait = { type: "log", failure: failure("could not reach") };
-    logs.looks.ask(site, (last) => {
+    logs.positionChecks.ask(site, (last) => {
       if (waiting.done) return;
       if (typeof last !== "number") return table.fail(waiting, last);
       waiting.wait = { type: "log", failure: failure("could not catch up with") };

@@ -34,7 +34,7 @@ import type { SiteConfig, SiteEffects, SiteInput } from "./io.js";
 import { Logs } from "./logs.js";
 import { Parts } from "./parts.js";
 import { SiteRequests } from "./requests.js";
-import { encodeStamps, STAMPS_KEY } from "./stamps.js";
+import { encodeBookmarks, BOOKMARKS_KEY } from "./bookmarks.js";
 import { describeSite, type SiteStatus } from "./status.js";
 import { SiteWrites } from "./writes/writes.js";
 
@@ -160,7 +160,7 @@ export class SiteReplica {
 
   #step(inputs: readonly SiteInput[]): SiteEffects {
     const { outbox, state } = this.#core;
-    this.#logs.looks.reset();
+    this.#logs.positionChecks.reset();
     for (const input of inputs) {
       (this.#inputs[input.type] as (input: SiteInput) => void)(input);
       if (outbox.end !== undefined) return this.#ended();
@@ -176,7 +176,7 @@ export class SiteReplica {
       outbox.end = { type: "new-life", reason: "a value on the disk is damaged" };
       return this.#ended();
     }
-    this.#logs.look();
+    this.#logs.checkPositions();
     const effects = outbox.take(batch, this.#wakeAtMs());
     return { ...effects, log: this.#core.commands, paused: this.#logs.paused() };
   }
@@ -188,7 +188,12 @@ export class SiteReplica {
     entry: (input) => this.#logs.entry(input),
     looked: (input) => this.#logs.looked(input),
     notLooked: ({ site, detail, message }) =>
-      this.#logs.looks.answered(site, { code: "unavailable", detail, message, applied: "no" }),
+      this.#logs.positionChecks.answered(site, {
+        code: "unavailable",
+        detail,
+        message,
+        applied: "no",
+      }),
     batches: ({ bytesMax }) => {
       this.#writes.batcher.bytesMax = bytesMax;
     },
@@ -232,8 +237,8 @@ export class SiteReplica {
     });
     if (batch === undefined) return undefined;
     this.#writtenClock = this.#core.state.open.clock;
-    const stamps = encodeStamps(this.#logs.all.flatMap((log) => log.stamps));
-    return { ...batch, puts: [...batch.puts, [STAMPS_KEY, stamps]] };
+    const bookmarks = encodeBookmarks(this.#logs.all.flatMap((log) => log.bookmarks));
+    return { ...batch, puts: [...batch.puts, [BOOKMARKS_KEY, bookmarks]] };
   }
 
   /** Writes the clock from time to time, because skipping entries does not cause a batch. */
@@ -246,7 +251,11 @@ export class SiteReplica {
 
   #wakeAtMs(): number {
     const requestsAtMs = this.#requests.wakeAtMs(this.#expiries, this.#fullDisk);
-    return Math.min(this.#logs.looks.wakeAtMs(), this.#writes.batcher.wakeAtMs, requestsAtMs);
+    return Math.min(
+      this.#logs.positionChecks.wakeAtMs(),
+      this.#writes.batcher.wakeAtMs,
+      requestsAtMs,
+    );
   }
 
   #ended(): SiteEffects {

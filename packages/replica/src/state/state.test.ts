@@ -130,7 +130,7 @@ describe("a batch that was refused", () => {
     expect(disk.get(textKey(Table.meta, "raw"))).toBeUndefined();
   });
 
-  it("leaves what is known of members to be written by the next, but not that this life serves", () => {
+  it("leaves what is known of members to be written by the next, but not that this incarnation serves", () => {
     const { state, disk } = settled();
     state.updateIdentity({ everServed: true, retired: new Set([b]) });
     seal(state);
@@ -155,7 +155,7 @@ describe("a batch that was refused", () => {
   });
 });
 
-describe("whether this life serves", () => {
+describe("whether this incarnation serves", () => {
   it("is told by what is on disk", () => {
     const { state, disk } = settled();
     state.updateIdentity({ everServed: true });

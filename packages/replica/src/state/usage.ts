@@ -158,7 +158,8 @@ class Sums {
       const sum = this.of(user);
       write(textKey(Table.meta, this.#prefix + user), sum > 0 ? pack(sum) : undefined);
     }
-    [this.#sealed, this.#open] = [this.#open, new Map()];
+    this.#sealed = this.#open;
+    this.#open = new Map();
   }
 
   settle(): void {

@@ -198,9 +198,14 @@ function mergeField([first, ...others]: readonly unknown[]): unknown {
       run.push(value);
       continue;
     }
-    if (run.length > 1 && !(isJoined && compare(head, value) >= 0))
-      [run, isJoined] = [[join(run)], true];
-    if (compare(run[0], value) < 0) [run, isJoined] = [[value], false];
+    if (run.length > 1 && !(isJoined && compare(head, value) >= 0)) {
+      run = [join(run)];
+      isJoined = true;
+    }
+    if (compare(run[0], value) < 0) {
+      run = [value];
+      isJoined = false;
+    }
   }
   return run.length > 1 ? join(run) : run[0];
 }

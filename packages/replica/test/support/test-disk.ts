@@ -1,6 +1,5 @@
 import type { Batch, Range, Store } from "../../src/store.js";
 import { DamagedValueError } from "../../src/errors.js";
-import { compareBytes } from "../../src/bytes/compare-bytes.js";
 import { Table, textKey } from "../../src/state/layout/keyspace.js";
 
 /** A disk that commits when the test says so, and survives the replica that used it. */
@@ -19,17 +18,17 @@ export class TestDisk implements Store {
   }
 
   *range({ from, to }: Range): Iterable<readonly [Uint8Array, Uint8Array]> {
-    const inside = [...this.#entries.values()].filter(
-      ([key]) => compareBytes(key, from) >= 0 && compareBytes(key, to) < 0,
-    );
-    for (const pair of inside.sort(([a], [b]) => compareBytes(a, b))) {
+    const [first, end] = [nameOf(from), nameOf(to)];
+    const inside = [...this.#entries.keys()].filter((name) => first <= name && name < end);
+    for (const pair of inside.sort().map((name) => this.#entries.get(name)!)) {
       this.#check(pair[0]);
       yield pair;
     }
   }
 
   #check(key: Uint8Array): void {
-    if (this.#damaged.has(nameOf(key))) throw new DamagedValueError("a damaged value", key);
+    if (this.#damaged.size > 0 && this.#damaged.has(nameOf(key)))
+      throw new DamagedValueError("a damaged value", key);
   }
 
   commit({ puts, deletes }: Batch): void {
@@ -56,7 +55,7 @@ export class TestDisk implements Store {
   async close(): Promise<void> {}
 }
 
-/** Distinct bytes, distinct names. */
+/** Distinct bytes, distinct names, in the same order. */
 function nameOf(key: Uint8Array): string {
-  return String.fromCharCode(...key);
+  return Buffer.from(key).toString("latin1");
 }

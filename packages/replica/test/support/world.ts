@@ -52,7 +52,7 @@ export class World {
   readonly #servers: Map<string, Server>;
   readonly #observes: boolean;
   readonly #links = new Map<string, number>();
-  #lives = 0;
+  #incarnations = 0;
   #lastLink = 0;
   #lastClient = 0;
 
@@ -111,16 +111,16 @@ export class World {
     more: Partial<ReplicaConfig> = {},
   ): void {
     const server = this.#server(name);
-    const life = String(++this.#lives).padStart(8, "0");
+    const incarnation = String(++this.#incarnations).padStart(8, "0");
     const { newId } = server;
     server.newId = undefined;
-    server.run = `run${life}`;
+    server.run = `run${incarnation}`;
     server.replica = Replica.open(
       {
         cluster: "test",
         name,
         members,
-        freshNode: newId ?? nodeId(`${name}~${life}`),
+        freshNode: newId ?? nodeId(`${name}~${incarnation}`),
         run: server.run,
         tuning: this.tuning,
         events: this.#observes,

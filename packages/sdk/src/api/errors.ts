@@ -13,7 +13,10 @@ import type { ConflictRead } from "./read-result.js";
  * - `connection-refused`: nothing listens at the address.
  * - `no-answer`: the server did not complete the connection in time.
  * - `device-full`: a local copy has no room on its device.
+ * - `damaged`: a local copy has lost a change with a damaged part of its storage.
+ * - `outdated`: a later release of the app has taken over the storage of a local copy.
  * - `changes-pending`: a local copy has changes that no server has yet.
+ * - `maybe-applied`: a local copy cannot discard a change, because a server may have applied it.
  * - `other-user`: a local copy has pending changes of another user than that of the token.
  * - `not-signed-in`: the server requires a token, or another one.
  * - `token-failed`: a server answers, but the `token` function failed. Its error is the `cause`.
@@ -29,6 +32,7 @@ export type ErrorDetailCode =
   | "no-answer"
   | "device-full"
   | "changes-pending"
+  | "maybe-applied"
   | "other-user"
   | "not-signed-in"
   | "no-permission"
@@ -38,7 +42,9 @@ export type ErrorDetailCode =
   | "certificate-expired"
   | "certificate-not-yet-valid"
   | "tls-failed"
-  | "token-failed";
+  | "token-failed"
+  | "damaged"
+  | "outdated";
 
 /** The properties of an error. */
 export interface ErrorDetails {

@@ -20,7 +20,7 @@ import {
   UNREACHABLE_HINT,
 } from "../transport/link.js";
 import { WEBSOCKET_HINT } from "../transport/websocket.js";
-import { type Dialled, negotiate, type Opened } from "./versions.js";
+import { type Dialled, negotiate, type Opened, type Opening } from "./versions.js";
 
 export interface DialOptions {
   readonly cluster: string;
@@ -43,39 +43,47 @@ export async function dial(
   signal: AbortSignal,
   last?: Opened,
 ): Promise<Opened> {
-  const { cluster, agent, token } = options;
-  const role = "client";
   const deadlineMs = deadlineIn(options.connectTimeoutMs);
-  const connect = (version: number | undefined): Promise<Dialled> => {
-    const credentials =
-      version === undefined
-        ? new Uint8Array()
-        : encodeCredentials({ type: "credentials", version, role, token });
-    const capabilities = version === LISTING_CREDENTIALS_VERSION ? CAPABILITIES : undefined;
-    const hello = encodeHello({
-      type: "hello",
-      version: PROTOCOL_VERSION,
-      cluster,
-      role,
-      agent,
-      capabilities,
-    });
-    return greet(address, [credentials, hello], options, deadlineMs, signal);
-  };
+  const connect = (opening: Opening): Promise<Dialled> =>
+    handshake(address, opening, options, deadlineMs, signal);
   return negotiate(connect, last, signal);
 }
 
-/** Connects, sends `opening`, and waits for the server's hello. */
-function greet(
+/** The frames with which a client opens a connection: its credentials, if any, and its hello. */
+export function openingFrames(
+  version: Opening,
+  { cluster, agent, token }: Pick<DialOptions, "cluster" | "agent" | "token">,
+): Uint8Array[] {
+  const role = "client";
+  const capabilities = version === LISTING_CREDENTIALS_VERSION ? CAPABILITIES : undefined;
+  const hello = encodeHello({
+    type: "hello",
+    version: PROTOCOL_VERSION,
+    cluster,
+    role,
+    agent,
+    capabilities,
+  });
+  if (version === undefined) return [hello];
+  return [encodeCredentials({ type: "credentials", version, role, token }), hello];
+}
+
+/**
+ * Connects with one version of the credentials, and waits for the server's hello.
+ *
+ * @throws a {@link VclockError}; the link is closed then
+ */
+export function handshake(
   address: ServerAddress,
-  opening: readonly Uint8Array[],
-  { cluster, token, transport, connectTimeoutMs }: DialOptions,
+  opening: Opening,
+  options: DialOptions,
   deadlineMs: number,
   signal: AbortSignal,
 ): Promise<Dialled> {
+  const { cluster, token, transport, connectTimeoutMs } = options;
   return new Promise((resolve, reject) => {
     const input: Input = { take: (chunk) => receive(chunk) };
-    const link = transport(address, opening, input);
+    const link = transport(address, openingFrames(opening, options), input);
     const decoder = new FrameDecoder();
     let isOver = false;
 
@@ -101,6 +109,7 @@ function greet(
       unreachable({ what, detail: "no-answer", hint: UNREACHABLE_HINT });
     });
     signal.addEventListener("abort", onAbort, { once: true });
+    if (signal.aborted) onAbort();
     void link.lost.then(unreachable);
 
     const receive = (chunk: Uint8Array): void => {

@@ -4,9 +4,7 @@ import { claimsOf, JWT_BYTES_MAX } from "@vclock/protocol/internal";
 import type { TokenSource } from "../api/client.js";
 import { ConnectFailedError, InvalidOptionError, NotAllowedError } from "../api/errors.js";
 import { onAbort } from "../time/on-abort.js";
-
-/** Starts the timeout of one call. @returns cancels it */
-type Timer = (giveUp: () => void) => () => void;
+import { deadlineIn, onDeadline } from "../time/steady-time.js";
 
 /** A connection is renewed this long before its token expires, so that its requests can end. */
 const MARGIN_MS = 60_000;
@@ -18,7 +16,7 @@ const PAUSE_MS_MIN = 500;
  */
 export async function tokenFrom(
   source: TokenSource,
-  timer: Timer,
+  timeoutMs: number,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const token = source();
@@ -27,16 +25,16 @@ export async function tokenFrom(
   const given = token.catch((cause: unknown) => {
     throw new NotAllowedError("The token function failed", { detail: "token-failed", cause, hint });
   });
-  return checkToken(await inTime(given, timer, signal));
+  return checkToken(await inTime(given, timeoutMs, signal));
 }
 
-async function inTime<T>(token: Promise<T>, timer: Timer, signal: AbortSignal): Promise<T> {
+async function inTime<T>(token: Promise<T>, timeoutMs: number, signal: AbortSignal): Promise<T> {
   const stops: (() => void)[] = [];
   const late = new Promise<never>((_, reject) => {
     const giveUp = (): void =>
       reject(new ConnectFailedError("The token function did not return in time"));
     if (signal.aborted) giveUp();
-    stops.push(timer(giveUp), onAbort(signal, giveUp));
+    stops.push(onDeadline(deadlineIn(timeoutMs), giveUp), onAbort(signal, giveUp));
   });
   try {
     return await Promise.race([late, token]);

@@ -2,6 +2,9 @@
 export { type Network, openParts, type Values } from "./parts.js";
 export type { ChannelEvents } from "./channel.js";
 
+// For the benchmark that imitates many devices.
+export { openingFrames } from "../connection/dial.js";
+
 // The checks of a call's arguments, so that a local copy throws the same errors as a client.
 export { checkDistinct } from "../keys/many.js";
 export {

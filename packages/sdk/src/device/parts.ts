@@ -8,7 +8,6 @@ import { KeyMap, KeySet, type MemberStore } from "../collections/set-and-map.js"
 import { renewalMs, tokenFrom } from "../connection/token.js";
 import { readResult } from "../keys/results.js";
 import { type BaseSettings, baseSettingsOf } from "../options/settings.js";
-import { after } from "../time/on-abort.js";
 import type { ServerAddress } from "../transport/link.js";
 import { resolverOf, resolveValue } from "../values/resolve-value.js";
 import { type ChannelEvents, runChannel } from "./channel.js";
@@ -70,7 +69,7 @@ function networkOf(settings: BaseSettings): Network {
   return {
     servers: addresses.length,
     async token(signal) {
-      const token = await tokenFrom(settings.token, (giveUp) => after(timeoutMs, giveUp), signal);
+      const token = await tokenFrom(settings.token, timeoutMs, signal);
       return { token, renewMs: renewalMs(token) };
     },
     connect: (server, token, events, signal) =>

@@ -5,7 +5,6 @@
 import type { NodeId } from "@vclock/clock";
 import { unref } from "#platform";
 import type { Budget } from "../time/deadline.js";
-import { deadlineIn, onDeadline } from "../time/steady-time.js";
 import { isAborted } from "../time/on-abort.js";
 import { Connection } from "../connection/connection.js";
 import { dial } from "../connection/dial.js";
@@ -128,9 +127,7 @@ export class Endpoint {
   }
 
   #token(): Promise<string | undefined> {
-    const { token, timeoutMs } = this.#settings;
-    const timer = (giveUp: () => void) => onDeadline(deadlineIn(timeoutMs), giveUp);
-    return tokenFrom(token, timer, this.#abort.signal);
+    return tokenFrom(this.#settings.token, this.#settings.timeoutMs, this.#abort.signal);
   }
 
   /**

@@ -3,7 +3,7 @@
  * true (P-10).
  */
 import { dotsEqual, type VersionVector } from "@vclock/clock";
-import type { Follower, Told } from "../cluster/followers.js";
+import type { Follower, Notification } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
 import { COUNTER } from "../cluster/requests.js";
 import type { CausalModel } from "../model/causal-model.js";
@@ -20,7 +20,7 @@ import { checkHidden, list, listCarried, withoutHidden } from "./shows.js";
 export function checkChanges(
   knowledge: Knowledge,
   instance: Instance,
-  { request, follower, reply }: Told,
+  { request, follower, reply }: Notification,
 ): boolean {
   // A wait that times out ends at the last cut that the server has looked at for it.
   const hasTimedOut = request.waitMs > 0 && reply.changes.length === 0;
@@ -70,7 +70,8 @@ export function checkCopy(
       versions,
       wallMs,
     );
-    const [demanded, has] = [list(live), listCarried(versions)];
+    const demanded = list(live);
+    const has = listCarried(versions);
     if (has === demanded) continue;
     // After a warning about forgotten deletes, the copy can have too many versions, but not too
     // few.

@@ -34,7 +34,8 @@ export function checkCoordinated(
   const open = model.open(deps);
   if (open !== undefined)
     throw new Violation("I-3", `${at} on a cut that lacks what ${formatDot(open.dot)} depends on`);
-  const [given, demanded] = [list(supersedes), list(model.superseded(key, deps, context))];
+  const given = list(supersedes);
+  const demanded = list(model.superseded(key, deps, context));
   if (given !== demanded)
     throw new Violation("R-1", `${at}, which supersedes ${given} of ${key} instead of ${demanded}`);
   const value = event.value === undefined ? undefined : textOf(event.value);

@@ -39,10 +39,8 @@ export function noteLate(
   const { model } = knowledge;
   const namedIn = (parts: readonly KnownOperation[]): ReadonlySet<string> =>
     new Set(parts.flatMap((part) => part.additions ?? []));
-  const [known, named] = [
-    namedIn(model.operations(COUNTER, deps)),
-    namedIn(model.live(COUNTER, deps)),
-  ];
+  const known = namedIn(model.operations(COUNTER, deps));
+  const named = namedIn(model.live(COUNTER, deps));
   knowledge.hasLateAddition ||= additions.some((id) => known.has(id) && !named.has(id));
 }
 

@@ -166,11 +166,14 @@ function checkWrite(
 function checkNothingDeleted(
   { model }: Knowledge,
   { key, context }: Pick<Change, "key" | "context">,
-  { server, clock, context: told }: WriteReply,
+  { server, clock, context: reported }: WriteReply,
   cut: VersionVector,
 ): void {
-  if (!told.equals(context ?? CausalContext.of(clock)))
-    throw new Violation("R-1", `${server} answers for ${key} with the context ${told.toString()}`);
+  if (!reported.equals(context ?? CausalContext.of(clock)))
+    throw new Violation(
+      "R-1",
+      `${server} answers for ${key} with the context ${reported.toString()}`,
+    );
   const covered = model
     .live(key, cut)
     .filter(({ dot }) => context === undefined || context.covers(dot));

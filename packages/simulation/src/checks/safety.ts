@@ -8,7 +8,7 @@ import type { End, ReplicaEvent } from "@vclock/replica";
 import type { Asked } from "../cluster/requests.js";
 import type { SimulatedCluster } from "../cluster/cluster.js";
 import { textOf } from "../cluster/describe.js";
-import type { Told } from "../cluster/followers.js";
+import type { Notification } from "../cluster/followers.js";
 import type { Instance } from "../cluster/instance.js";
 import { changesOf } from "../cluster/requests.js";
 import type { Watch } from "../cluster/watch.js";
@@ -108,8 +108,8 @@ export class Safety extends Knowledge implements Watch {
       this.#acknowledged = this.#acknowledged.with(dot.node, dot.counter);
   }
 
-  tells(instance: Instance, told: Told): boolean {
-    return checkChanges(this, instance, told);
+  notifies(instance: Instance, notification: Notification): boolean {
+    return checkChanges(this, instance, notification);
   }
 
   repliesUnasked(instance: Instance, handle: number): void {

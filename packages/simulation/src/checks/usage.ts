@@ -14,7 +14,8 @@ export function checkUsage(label: string, { containers, usage }: Inspection): vo
       if (user !== undefined) counted.set(user, (counted.get(user) ?? 0) + bytes);
     }
   }
-  const [stored, recounted] = [listOf(usage), listOf(counted)];
+  const stored = listOf(usage);
+  const recounted = listOf(counted);
   if (stored !== recounted)
     throw new Violation("R-22", `${label} has the sums ${stored}, but stores ${recounted}`);
 }

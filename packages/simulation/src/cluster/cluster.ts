@@ -212,7 +212,8 @@ export class SimulatedCluster {
   /** Connects two processes, and replaces earlier connections to the same names. */
   connect(a: string, b: string): boolean {
     const { instances, network } = this;
-    const [one, other] = [instances.get(a), instances.get(b)];
+    const one = instances.get(a);
+    const other = instances.get(b);
     if (one?.process === undefined || other?.process === undefined || one.name === other.name)
       return false;
     if (network.isConnected(a, b) || network.isBlocked(a, b) || network.isBlocked(b, a))
@@ -357,9 +358,9 @@ export class SimulatedCluster {
     const isVoid = this.disks.isStale(instance);
     if (Followers.isOne(client)) {
       this.#note("reply", instance, () => describeReply(reply));
-      const told = this.followers.answered(client, reply, isVoid);
-      if (told !== undefined && this.#watch?.tells(instance, told) === false)
-        this.followers.renew(told.follower);
+      const notification = this.followers.answered(client, reply, isVoid);
+      if (notification !== undefined && this.#watch?.notifies(instance, notification) === false)
+        this.followers.renew(notification.follower);
       return;
     }
     const isWeak = this.disks.levelsAreWeak;

@@ -31,7 +31,8 @@ export class SimulatedDisk implements Store {
   }
 
   *range({ from, to }: Range): Iterable<readonly [Uint8Array, Uint8Array]> {
-    const [first, end] = [nameOf(from), nameOf(to)];
+    const first = nameOf(from);
+    const end = nameOf(to);
     this.#sorted ??= [...this.#pairs.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
     for (const { name, key, value } of this.#sorted)
       if (name >= first && name < end) yield [key, value];

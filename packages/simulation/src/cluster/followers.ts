@@ -39,7 +39,7 @@ export interface Following {
 }
 
 /** A request and its answer. */
-export interface Told extends Following {
+export interface Notification extends Following {
   readonly reply: ChangesReply;
 }
 
@@ -85,7 +85,7 @@ export class Followers {
   }
 
   /** @returns the request with its answer, if the model can check it */
-  answered(handle: number, reply: ClientReply, isVoid: boolean): Told | undefined {
+  answered(handle: number, reply: ClientReply, isVoid: boolean): Notification | undefined {
     const following = this.#asked.get(handle);
     if (following === undefined) return undefined;
     this.#asked.delete(handle);

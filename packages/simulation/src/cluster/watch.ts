@@ -2,7 +2,7 @@
 import type { ClientReply, PeerMessage } from "@vclock/protocol";
 import type { End, ReplicaEvent } from "@vclock/replica";
 import type { Asked } from "./requests.js";
-import type { Told } from "./followers.js";
+import type { Notification } from "./followers.js";
 import type { Instance } from "./instance.js";
 
 export interface Watch {
@@ -22,7 +22,7 @@ export interface Watch {
    * An answer to a client that follows the changes.
    * @returns whether the client can continue from there
    */
-  tells(instance: Instance, told: Told): boolean;
+  notifies(instance: Instance, notification: Notification): boolean;
   /** A reply that no client waits for. */
   repliesUnasked(instance: Instance, handle: number): void;
   /** A batch is on disk, and the process does not know it yet. */

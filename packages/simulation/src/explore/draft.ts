@@ -84,13 +84,14 @@ export class Draft {
   connect(a: number, b: number): void {
     const { layout } = this.#ground;
     (this.cells[layout.links] as number) |= layout.link(a, b);
-    const [placeA, placeB] = [this.#running(a), this.#running(b)];
+    const placeA = this.#running(a);
+    const placeB = this.#running(b);
     this.#peerUp(a, b, placeB);
     this.#peerUp(b, a, placeA);
   }
 
   /** Both servers notice, and the messages between them are lost. */
-  cut(a: number, b: number): void {
+  disconnect(a: number, b: number): void {
     if (!this.#unlink(a, b)) return;
     this.#peerDown(a, b);
     this.#peerDown(b, a);

@@ -87,7 +87,9 @@ export class Events {
         if (layout.isLinked(cells, server, other))
           add(
             "cuts",
-            between(other, server, "lose their connection", (draft) => draft.cut(other, server)),
+            between(other, server, "lose their connection", (draft) =>
+              draft.disconnect(other, server),
+            ),
           );
     }
     return events.filter((event) => this.#isRepresentative(cells, event));

@@ -112,13 +112,13 @@ class Explorer {
     let frontier: Cells[] = [start];
     let first = 0;
     let depth = 0;
-    let isCut = false;
+    let isIncomplete = false;
     while (frontier.length > 0 && this.#violation === undefined) {
       const next: Cells[] = [];
       for (let i = 0; i < frontier.length && this.#violation === undefined; i++) {
         const isAtEnd = depth >= this.#limits.depthMax;
         this.#expand(frontier[i] as Cells, first + i, isAtEnd, next);
-        isCut ||= isAtEnd || this.#seen.size >= this.#limits.statesMax;
+        isIncomplete ||= isAtEnd || this.#seen.size >= this.#limits.statesMax;
         if (this.#seen.size >= this.#limits.statesMax) break;
       }
       first += frontier.length;
@@ -133,7 +133,7 @@ class Explorer {
       depth,
       leaves: this.#leaves,
       healingRounds: this.#healer.rounds,
-      complete: !isCut && this.#violation === undefined,
+      complete: !isIncomplete && this.#violation === undefined,
       violation: this.#violation,
     };
   }

@@ -138,11 +138,11 @@ export class Judge {
     // everything in an answer.
     const isServers = reply.type === "writeReply" && (asked.context ?? "server") === "server";
     if (isServers && reply.server === nameOfServer(server)) {
-      const told = reply.context.ceiling();
-      if (!disk.clock.dominates(told)) {
+      const reported = reply.context.ceiling();
+      if (!disk.clock.dominates(reported)) {
         throw new Violation(
           "I-9",
-          `${reply.server} answers with the context ${told.toString()}, but has ${disk.clock.toString()} on disk`,
+          `${reply.server} answers with the context ${reported.toString()}, but has ${disk.clock.toString()} on disk`,
         );
       }
     }

@@ -1,5 +1,5 @@
 /**
- * Small worlds, and replicas with one broken rule that a small world must show. `LONG=1` explores
+ * Small worlds, and replicas with one broken rule that a small world must show. `FULL=1` explores
  * all worlds of the list, `DEEP=1` also the larger ones, which take minutes. `WORLD=name` explores
  * the worlds whose names begin so, and prints figures.
  */
@@ -15,7 +15,7 @@ import { explore, type Exploration } from "./explore.js";
 import type { SmallWorld } from "./small-world.js";
 import { DEEP_WORLDS, SMALL_WORLDS } from "./worlds.js";
 
-const { DEEP, LONG, STATES, WORLD } = process.env;
+const { DEEP, FULL, STATES, WORLD } = process.env;
 const LIMITS = { statesMax: 200_000, depthMax: 100 };
 const DEEP_LIMITS = { statesMax: Number(STATES ?? 5_000_000), depthMax: 200 };
 const EVERYDAY = new Set(["two-keys", "two-full", "two-crash", "three-forget"]);
@@ -28,7 +28,7 @@ function show({ violation, ...figures }: Exploration): string {
 const isNamed = ({ name }: SmallWorld): boolean => name.startsWith(WORLD ?? "");
 
 describe("a small world, explored to the end", () => {
-  const isAll = LONG !== undefined || WORLD !== undefined;
+  const isAll = FULL !== undefined || WORLD !== undefined;
   const worlds = SMALL_WORLDS.filter(({ name }) => isAll || EVERYDAY.has(name));
   it.each(worlds.filter(isNamed))("$name: $explores", (world) => {
     const found = explore(world, LIMITS);
@@ -49,7 +49,7 @@ describe.runIf(DEEP !== undefined)("a larger world, explored up to a limit", () 
   });
 });
 
-it.runIf(LONG !== undefined)("reads never see half of a transfer in the first 14 events", () => {
+it.runIf(FULL !== undefined)("reads never see half of a transfer in the first 14 events", () => {
   const world = DEEP_WORLDS.find(({ name }) => name === "deep-three-apply") as SmallWorld;
   const found = explore(world, { ...LIMITS, depthMax: 14 });
   expect(found.violation, show(found)).toBeUndefined();

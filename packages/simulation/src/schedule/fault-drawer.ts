@@ -104,7 +104,7 @@ export class FaultDrawer {
     const silent = this.#random.chance(0.5);
     const rest = labels.filter((label) => !side.includes(label));
     for (const a of side) {
-      if (silent) this.#queue.push(...cuts(a, rest));
+      if (silent) this.#queue.push(...disconnects(a, rest));
       else this.#queue.push(...rest.map((b): Action => ({ type: "disconnect", a, b })));
     }
     return this.#queue.shift();
@@ -151,7 +151,7 @@ export class FaultDrawer {
     this.#queue.push({ type: "loseDisk", server: name });
     if (this.#random.chance(0.5)) {
       if (this.#random.chance(0.5))
-        this.#queue.push(...cuts(name, [this.#random.pick(this.#others(name))]));
+        this.#queue.push(...disconnects(name, [this.#random.pick(this.#others(name))]));
       this.#queue.push(start(name));
     }
     return this.#crash(this.#cluster.instances.get(name));
@@ -175,7 +175,7 @@ export class FaultDrawer {
       { type: "restore", server: name } as const,
     ];
     const cut = random.chance(0.6)
-      ? cuts(name, random.chance(0.5) ? others : [random.pick(others)])
+      ? disconnects(name, random.chance(0.5) ? others : [random.pick(others)])
       : [];
     return [...story, ...cut, start(name)];
   }
@@ -201,7 +201,7 @@ export class FaultDrawer {
     const instance = this.pickRunning();
     if (instance === undefined || instance.isClone) return undefined;
     const { name } = instance;
-    this.#queue.push(...cuts(name, this.#others(name)), start(name), this.#update(name), {
+    this.#queue.push(...disconnects(name, this.#others(name)), start(name), this.#update(name), {
       type: "pass",
       ms: QUIET_MS,
     });
@@ -261,7 +261,7 @@ export class FaultDrawer {
 }
 
 /** No message passes between a server and some others until the cluster heals. */
-function cuts(name: string, others: readonly string[]): Action[] {
+function disconnects(name: string, others: readonly string[]): Action[] {
   return others.flatMap((other): Action[] => [
     { type: "block", from: name, to: other },
     { type: "block", from: other, to: name },

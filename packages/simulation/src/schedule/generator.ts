@@ -106,7 +106,8 @@ export class Generator {
     const other = this.#faults.pickRunning();
     if (instance === undefined || other === undefined || instance.name === other.name)
       return undefined;
-    const [a, b] = [instance.label, other.label];
+    const a = instance.label;
+    const b = other.label;
     if (!random.chance(this.#swarm.recovery)) return undefined;
     if (this.#cluster.network.isBlocked(a, b)) return { type: "unblock", from: a, to: b };
     if (!this.#cluster.network.isConnected(a, b)) return { type: "connect", a, b };

@@ -6,7 +6,7 @@ import type { Search } from "./search.js";
  * Finds a short failing beginning by halves. Longer schedules need not all fail, so it may not be
  * the shortest.
  */
-export function cutTail(search: Search): void {
+export function dropTail(search: Search): void {
   let passing = -1;
   while (search.actions.length - passing > 1 && !search.isOver) {
     const length = (passing + search.actions.length) >> 1;
@@ -101,7 +101,8 @@ export function removePairs(search: Search): void {
 
 export function mergePasses(search: Search): void {
   for (let at = search.actions.length - 1; at > 0; at--) {
-    const [one, other] = [search.actions[at - 1], search.actions[at]];
+    const one = search.actions[at - 1];
+    const other = search.actions[at];
     if (one?.type !== "pass" || other?.type !== "pass") continue;
     const merged: Action = { type: "pass", ms: one.ms + other.ms };
     search.acceptActions(search.actions.toSpliced(at - 1, 2, merged));

@@ -68,7 +68,8 @@ export class Search {
       this.#bestText = text;
     } else if (schedule.actions.length <= REMEMBERED_ACTIONS_MAX) this.#passing.add(text);
     if (this.#best !== undefined && this.#onProgress !== undefined) {
-      const [attempts, attemptsMax] = [this.#attempts, this.#attemptsMax];
+      const attempts = this.#attempts;
+      const attemptsMax = this.#attemptsMax;
       this.#onProgress({ attempts, attemptsMax, best: this.#best });
     }
     return fails;

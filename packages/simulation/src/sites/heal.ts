@@ -92,10 +92,8 @@ export function checkAgreement({ model, sites }: SiteSafety): void {
     for (const key of [...keysOf(sites.setup), COUNTER, LEASE]) {
       const held = inspectContainer(worker.disk, key);
       const live = sites.serves(worker, key) ? model.live(key, ends) : [];
-      const [has, must] = [
-        show(held.map(({ dot, value }) => ({ dot, text: textOf(value) }))),
-        show(live.map(({ dot, value }) => ({ dot, text: value }))),
-      ];
+      const has = show(held.map(({ dot, value }) => ({ dot, text: textOf(value) })));
+      const must = show(live.map(({ dot, value }) => ({ dot, text: value })));
       if (has !== must)
         throw new Violation("S-3", `${worker.label} ends with ${key}: ${has}, not ${must}`);
     }

@@ -73,12 +73,14 @@ const HANDLERS: Handlers = {
       look.seen ??= { last: look.log.endAt(worker.site, look.isRough), first: look.log.first };
   },
   mirror: ({ logs, workers, cut }, { from, to, count }) => {
-    const [one, other] = [workers.get(from)?.site, workers.get(to)?.site];
+    const one = workers.get(from)?.site;
+    const other = workers.get(to)?.site;
     if (one === undefined || other === undefined || one === other) return;
     if (!cut.has(`${one}>${other}`)) logs[one]?.mirror(other, count);
   },
   block: ({ workers, cut, journal }, { from, to }) => {
-    const [one, other] = [workers.get(from)?.site, workers.get(to)?.site];
+    const one = workers.get(from)?.site;
+    const other = workers.get(to)?.site;
     if (one === undefined || other === undefined || one === other) return;
     journal.fault("mirror stands still", undefined, `${from} to ${to}`);
     cut.add(`${one}>${other}`);

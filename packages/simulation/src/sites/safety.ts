@@ -8,7 +8,7 @@ import { checkCopy } from "../checks/changes.js";
 import { checkSession } from "../checks/replies.js";
 import { checkHidden, checkShown, listCarried } from "../checks/shows.js";
 import { textOf } from "../cluster/describe.js";
-import type { Told } from "../cluster/followers.js";
+import type { Notification } from "../cluster/followers.js";
 import { type Asked, type Change, changesOf, COUNTER, LEASE } from "../cluster/requests.js";
 import { keysOf } from "../schedule/names.js";
 import { Violation } from "../violation.js";
@@ -40,7 +40,7 @@ export class SiteSafety extends SiteKnowledge implements SiteWatch {
     else if (reply.type === "writeReply") this.#write(worker, asked, reply);
   }
 
-  tells(worker: Worker, { follower, reply: { changes, next, clock } }: Told): void {
+  notifies(worker: Worker, { follower, reply: { changes, next, clock } }: Notification): void {
     const { sites, model } = this;
     const by = `${worker.label}, followed by ${follower.name},`;
     for (const { key, versions } of changes) this.checkSeen(by, key, versions, clock);

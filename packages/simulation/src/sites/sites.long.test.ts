@@ -12,7 +12,7 @@ import { formatSchedule, parseSchedule } from "../schedule/text.js";
 import { REPLICA } from "../system.js";
 import type { SiteSystem } from "./system.js";
 
-const RUNS = 1_000;
+const RUNS = process.env["FULL"] === undefined ? 6 : 1_000;
 /** A canary must be found within so many seeds. */
 const SEEDS_MAX = 100;
 

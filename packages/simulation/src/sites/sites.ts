@@ -19,7 +19,7 @@ import {
 import { Clients } from "../cluster/clients.js";
 import { describeEvent, describeReply, describeRequest } from "../cluster/describe.js";
 import { SimulatedDisk } from "../cluster/disk.js";
-import { Followers, type Told } from "../cluster/followers.js";
+import { Followers, type Notification } from "../cluster/followers.js";
 import { Journal } from "../cluster/journal.js";
 import type { Asked } from "../cluster/requests.js";
 import type { Statistics } from "../result.js";
@@ -37,7 +37,7 @@ export interface SiteWatch {
   asked(worker: Worker, asked: Asked, at: VersionVector | undefined): void;
   appended(log: SimulatedLog, sequence: number, stored: StoredEntry): void;
   replies(worker: Worker, asked: Asked, reply: ClientReply): void;
-  tells(worker: Worker, told: Told): void;
+  notifies(worker: Worker, notification: Notification): void;
 }
 
 export interface SitesOptions {
@@ -334,8 +334,8 @@ export class SimulatedSites {
 
   #reply(worker: Worker, handle: number, reply: ClientReply): void {
     if (Followers.isOne(handle)) {
-      const told = this.followers.answered(handle, reply, false);
-      if (told !== undefined) this.#watch?.tells(worker, told);
+      const notification = this.followers.answered(handle, reply, false);
+      if (notification !== undefined) this.#watch?.notifies(worker, notification);
       return;
     }
     // Consistency levels hold within one site only.

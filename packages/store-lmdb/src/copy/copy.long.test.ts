@@ -11,12 +11,12 @@ import { openLmdbStore, openWith } from "../open.js";
 import { usedBytes } from "../../test/support/data-file.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
 import { generator, randomSeed } from "../../test/support/random.js";
-import { bytes, pairsIn, pairsOf, text, twinOf } from "../../test/support/twin.js";
+import { bytes, pairsIn, pairsOf, text, twinOf } from "../../test/support/model.js";
 import { Copying } from "./copying.js";
 import { loadCopy } from "./load.js";
 
 const SEED = Number(process.env["VC_COPY_SEED"] ?? randomSeed());
-const ROUNDS = process.env["LONG"] === undefined ? 3 : 30;
+const ROUNDS = process.env["FULL"] === undefined ? 3 : 30;
 
 async function storeWith(segmentBytes: number, batches: readonly Batch[]): Promise<LmdbStore> {
   const store = await openWith({ directory: freshDirectoryInMemory() }, segmentBytes);
@@ -129,7 +129,7 @@ describe("a copy of a store in use", { timeout: 60_000 }, () => {
     await expect(copy.next()).rejects.toThrow(CopyError);
   });
 
-  it("waits for a batch that is under way, and ends before the next one", async () => {
+  it("waits for a batch that is in flight, and ends before the next one", async () => {
     const values = new Map([["a", "before"]]);
     let isWaiting = false;
     const source = {

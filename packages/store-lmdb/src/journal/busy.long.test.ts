@@ -15,7 +15,7 @@ import {
   freshDirectoryInMemory,
   freshDisk,
 } from "../../test/support/directory.js";
-import { bytes, follow, pairsIn, pairsOf, type Twin } from "../../test/support/twin.js";
+import { bytes, follow, pairsIn, pairsOf, type Model } from "../../test/support/model.js";
 import { SEGMENT_FILES } from "./segment.js";
 
 /** Takes six of the numbered batches. */
@@ -50,19 +50,19 @@ async function largeStore(directory: string) {
   const sizes = (): string =>
     SEGMENT_FILES.map((name) => statSync(join(directory, name)).size / first).join();
   const pair = (n: number) => [bytes(`${(n * 7919) % 10_007}`), Buffer.alloc(1000, n)] as const;
-  const twin: Twin = new Map();
+  const model: Model = new Map();
   const seen = new Set<string>();
   for (let n = 0; n < 3000; n += 5) {
     const batch = { puts: [0, 1, 2, 3, 4].map((i) => pair(n + i)), deletes: [] };
     await store.write(batch);
-    follow(twin, batch);
+    follow(model, batch);
     seen.add(sizes());
   }
   expect(seen).toContain("4,4");
   expect(sizes()).toBe("16,16");
   const expectWhole = async (): Promise<void> => {
     const again = await openWith({ directory }, first);
-    expect(pairsIn(again)).toEqual(pairsOf(twin));
+    expect(pairsIn(again)).toEqual(pairsOf(model));
     await again.close();
   };
   return { store, sizes, expectWhole };

@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 
 import type { Tree } from "../tree.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
-import { bytes, pairsOf, text, type Twin } from "../../test/support/twin.js";
+import { bytes, pairsOf, text, type Model } from "../../test/support/model.js";
 import { Checkpoint } from "./checkpoint.js";
 import { Segment } from "./segment.js";
 import { statePair } from "./state.js";
@@ -20,24 +20,24 @@ const [STATE_KEY, STATE_VALUE] = statePair(STATE);
  * Stands for LMDB: takes so many batches, of at most so many entries, and then there is no room.
  */
 class Pairs {
-  readonly twin: Twin;
+  readonly model: Model;
   readonly sizes: number[] = [];
   isDone = false;
 
   constructor(
-    pairs: Twin,
+    pairs: Model,
     private commits: number = Infinity,
     private readonly entriesMax: number = Infinity,
   ) {
-    this.twin = new Map(pairs);
+    this.model = new Map(pairs);
   }
 
   has(key: Uint8Array): boolean {
-    return this.twin.has(text(key));
+    return this.model.has(text(key));
   }
 
   range({ from }: Range): [Uint8Array][] {
-    const keys = [...this.twin.keys()].filter((key) => key >= text(from));
+    const keys = [...this.model.keys()].filter((key) => key >= text(from));
     return keys.sort().map((key) => [bytes(key)]);
   }
 
@@ -48,12 +48,12 @@ class Pairs {
     expect(this.isDone, "nothing comes after the record that says that all is there").toBe(false);
     for (const key of deletes) {
       expect(this.has(key), "only what is there is deleted").toBe(true);
-      this.twin.delete(text(key));
+      this.model.delete(text(key));
     }
     for (const [key, value] of puts) {
       if (key === STATE_KEY) expect(Buffer.from(value)).toEqual(STATE_VALUE);
       if (key === STATE_KEY) this.isDone = true;
-      else this.twin.set(text(key), text(value));
+      else this.model.set(text(key), text(value));
     }
   }
 }
@@ -83,12 +83,12 @@ async function emptySegment(): Promise<Segment> {
 /**
  * Puts a thousand keys, changes a third of them, and deletes a quarter and as many that LMDB has.
  */
-async function journalAndOutcome(): Promise<{ segment: Segment; before: Twin; after: Twin }> {
+async function journalAndOutcome(): Promise<{ segment: Segment; before: Model; after: Model }> {
   const segment = await emptySegment();
   const name = (i: number): string => `key ${String(i).padStart(4, "0")}`;
   const numbers = Array.from({ length: 1000 }, (_, i) => i);
-  const before: Twin = new Map(numbers.map((i) => [`${name(i)} old`, "old"]));
-  const after: Twin = new Map(before);
+  const before: Model = new Map(numbers.map((i) => [`${name(i)} old`, "old"]));
+  const after: Model = new Map(before);
   const batch = (puts: [string, string][], deletes: string[]): Batch => {
     for (const key of deletes) after.delete(key);
     for (const [key, value] of puts) after.set(key, value);
@@ -121,7 +121,7 @@ describe("a checkpoint", { timeout: 60_000 }, () => {
     const { segment, before, after } = await journalAndOutcome();
     const pairs = new Pairs(before);
     await bring(segment, pairs);
-    expect(pairsOf(pairs.twin)).toEqual(pairsOf(after));
+    expect(pairsOf(pairs.model)).toEqual(pairsOf(after));
     expect(pairs.isDone).toBe(true);
     // 750 that stay and 250 deletes, of 1,250 keys; those that came and went are not written.
     expect(pairs.sizes.reduce((a, b) => a + b)).toBe(1000 + 1);
@@ -147,7 +147,7 @@ describe("a checkpoint", { timeout: 60_000 }, () => {
     await bring(segment, pairs, next);
     // Without batch 6, the journal would still have "a" and "d", but neither "b" nor the "c" of
     // batch 4.
-    expect(pairsOf(pairs.twin)).toEqual([
+    expect(pairsOf(pairs.model)).toEqual([
       ["b", "old"],
       ["c", "old"],
     ]);
@@ -165,9 +165,9 @@ describe("a checkpoint", { timeout: 60_000 }, () => {
       expect(pairs.isDone).toBe(!isFull);
       if (!isFull) break;
       // What is read meanwhile is the journal first, and it is brought in again.
-      const again = new Pairs(pairs.twin);
+      const again = new Pairs(pairs.model);
       await bring(segment, again);
-      expect(pairsOf(again.twin)).toEqual(pairsOf(after));
+      expect(pairsOf(again.model)).toEqual(pairsOf(after));
     }
   });
 
@@ -185,7 +185,7 @@ describe("a checkpoint", { timeout: 60_000 }, () => {
     const { segment, before, after } = await journalAndOutcome();
     const pairs = new Pairs(before, Infinity, 9);
     await bring(segment, pairs);
-    expect(pairsOf(pairs.twin)).toEqual(pairsOf(after));
+    expect(pairsOf(pairs.model)).toEqual(pairsOf(after));
     expect(Math.max(...pairs.sizes)).toBeLessThan(10);
   });
 });

@@ -22,7 +22,7 @@ import { batchOf, lastWhole } from "../../test/support/batches.js";
 import { freshDirectory, freshDisk } from "../../test/support/directory.js";
 import { usedBytes } from "../../test/support/data-file.js";
 import { fullestSegments, type Segments } from "../../test/support/segments.js";
-import { bytes, pairsIn } from "../../test/support/twin.js";
+import { bytes, pairsIn } from "../../test/support/model.js";
 import { SEGMENT_FILES } from "./segment.js";
 
 const KIB = 1024;

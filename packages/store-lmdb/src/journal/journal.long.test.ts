@@ -25,7 +25,7 @@ import { Child, childProgram } from "../../test/support/child.js";
 import { lastTransaction } from "../../test/support/data-file.js";
 import { abandoned, freshDirectory } from "../../test/support/directory.js";
 import { fullestSegments, type Segments } from "../../test/support/segments.js";
-import { bytes, pairsIn, text } from "../../test/support/twin.js";
+import { bytes, pairsIn, text } from "../../test/support/model.js";
 import { SEGMENT_FILES } from "./segment.js";
 
 /** Takes six of the numbered batches. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 
 import { generator, randomSeed } from "../../test/support/random.js";
-import { bytes } from "../../test/support/twin.js";
+import { bytes } from "../../test/support/model.js";
 import { KeyTable } from "./key-table.js";
 
 /**

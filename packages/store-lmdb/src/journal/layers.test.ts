@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
 import { generator, randomSeed } from "../../test/support/random.js";
-import { bytes, pairsOf, text, type Twin } from "../../test/support/twin.js";
+import { bytes, pairsOf, text, type Model } from "../../test/support/model.js";
 import { layered } from "./layers.js";
 import type { Overlay } from "./overlay.js";
 import { Segment } from "./segment.js";
@@ -28,7 +28,7 @@ async function overlayOf(changes: Changes): Promise<Overlay> {
   return segment.overlay;
 }
 
-function between(pairs: Twin, from: string, to: string): [string, string][] {
+function between(pairs: Model, from: string, to: string): [string, string][] {
   return pairsOf(pairs).filter(([key]) => from <= key && key < to);
 }
 
@@ -50,7 +50,7 @@ describe("layers", () => {
             ]),
           ) as Changes,
       );
-      const below: Twin = new Map(
+      const below: Model = new Map(
         Array.from({ length: Math.floor(random() * 15) }, () => [key(), "below"]),
       );
       const expected = new Map(below);

@@ -10,7 +10,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 
 import type { Tree } from "../tree.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
-import { bytes } from "../../test/support/twin.js";
+import { bytes } from "../../test/support/model.js";
 import { Journal } from "./journal.js";
 import { grownBytes } from "./pace.js";
 import { Segment } from "./segment.js";

@@ -11,7 +11,7 @@ import { describe, expect, it } from "vitest";
 import { DirectoryDamagedError, DirectoryNewerError } from "../errors.js";
 import { freshDirectoryInMemory } from "../../test/support/directory.js";
 import { generator, randomSeed } from "../../test/support/random.js";
-import { bytes, follow, pairsOf, text, twinOf, type Twin } from "../../test/support/twin.js";
+import { bytes, follow, pairsOf, text, twinOf, type Model } from "../../test/support/model.js";
 import { layered } from "./layers.js";
 import { endOf, recordBytes } from "./record.js";
 import { recover, type Recovered } from "./recovery.js";
@@ -26,7 +26,7 @@ const SECTOR_BYTES = 512;
 const random = generator(randomSeed());
 const IS_LONG = process.env["LONG"] !== undefined;
 const STRIDE = IS_LONG ? 1 : 13;
-const ROUNDS = IS_LONG ? 12 : 2;
+const ROUNDS = process.env["FULL"] === undefined ? 2 : 12;
 
 type Files = readonly [Buffer, Buffer];
 
@@ -264,7 +264,7 @@ describe("a power failure during any write", { timeout: 120_000 }, () => {
     let applied = 0;
     let rounds = 0;
     const outcomes = { whole: 0, absent: 0 };
-    const twin: Twin = new Map();
+    const model: Model = new Map();
     for (let n = 1; rounds < ROUNDS; n++) {
       const batch = batchOf(n);
       if (!active.hasRoom(recordBytes(batch))) {
@@ -286,7 +286,7 @@ describe("a power failure during any write", { timeout: 120_000 }, () => {
       const before = filesOf(directory);
       await active.append(batch, n);
       const after = filesOf(directory);
-      const withIt = new Map(twin);
+      const withIt = new Map(model);
       follow(withIt, batch);
       const { index } = active;
       for (const file of tornWrites(before[index], after[index])) {
@@ -295,11 +295,11 @@ describe("a power failure during any write", { timeout: 120_000 }, () => {
         const found = await recovered(trial, files, applied);
         expect([n - 1, n], `batch ${n}`).toContain(found.last);
         expect(found.lost, `batch ${n}`).toBeUndefined();
-        const expected = found.last === n ? withIt : twin;
+        const expected = found.last === n ? withIt : model;
         expect(contentsOf(found, applied), `batch ${n}`).toEqual(pairsOf(expected));
         outcomes[found.last === n ? "whole" : "absent"]++;
       }
-      follow(twin, batch);
+      follow(model, batch);
     }
     for (const segment of segments) await segment.close();
     expect(outcomes.absent).toBeGreaterThan(15 * ROUNDS);

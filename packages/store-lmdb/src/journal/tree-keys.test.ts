@@ -2,7 +2,7 @@ import type { Range } from "@vclock/replica";
 import { expect, it } from "vitest";
 
 import { generator, randomSeed } from "../../test/support/random.js";
-import { bytes, text } from "../../test/support/twin.js";
+import { bytes, text } from "../../test/support/model.js";
 import { TreeKeys } from "./tree-keys.js";
 
 const SEED = randomSeed();

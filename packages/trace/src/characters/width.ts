@@ -28,12 +28,14 @@ const WIDE: readonly (readonly [first: number, last: number])[] = [
   [0x2_00_00, 0x3_ff_fd],
 ];
 
-const segmenter = new Intl.Segmenter(undefined, { granularity: "grapheme" });
+/** Created at its first use, because that takes time and most programs never need it. */
+let segmenter: Intl.Segmenter | undefined;
 
 /** Grapheme clusters: a letter with its marks is one, and so is an emoji of several code points. */
 export function charactersOf(text: string): string[] {
   if (text.length === 1) return [text];
   if (SIMPLE.test(text)) return text.split("");
+  segmenter ??= new Intl.Segmenter(undefined, { granularity: "grapheme" });
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
@@ -77,7 +79,8 @@ export function shorten(text: string, cellsMax: number, mark = "…"): string {
   const head = text.length > 32 * (cellsMax + 2) ? text.slice(0, 32 * (cellsMax + 2)) : text;
   if (head === text && widthOf(text) <= cellsMax) return text;
   if (cellsMax < mark.length) return "";
-  let [width, kept] = [mark.length, ""];
+  let width = mark.length;
+  let kept = "";
   for (const character of charactersOf(head)) {
     width += characterWidth(character);
     if (width > cellsMax) break;

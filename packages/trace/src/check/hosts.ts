@@ -74,7 +74,8 @@ export function checkMonotone(context: CheckContext): void {
     if (entry >= 0) {
       kept.drop(id);
       if (entry !== reported) {
-        const [expected, found] = [index.count(before, entry), index.count(id, entry)];
+        const expected = index.count(before, entry);
+        const found = index.count(id, entry);
         findings.add({
           rule: "monotone",
           row: index.row(id),

@@ -38,7 +38,8 @@ function hasReceived({ index, kept }: CheckContext, id: number, host: number): b
 /** @param names of the hosts that have events. */
 function report(context: CheckContext, id: number, host: number, names: readonly string[]): void {
   const { index, findings } = context;
-  const [expected, found] = [index.last(host), index.count(id, host)];
+  const expected = index.last(host);
+  const found = index.count(id, host);
   const at = { row: index.row(id), entry: host, expected, found };
   const name = findings.name(host);
   if (expected > 0) {

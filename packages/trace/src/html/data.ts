@@ -47,7 +47,8 @@ export function dataOf(execution: Execution, layout: Layout, geometry: Geometry)
   const at = new Map(layout.items.map((item, i) => [item, i]));
   const parents = layout.items.map((): number[] => []);
   for (const { from, to } of layout.edges) {
-    const [parent, child] = [at.get(from), at.get(to)];
+    const parent = at.get(from);
+    const child = at.get(to);
     if (parent !== undefined && child !== undefined) parents[child]?.push(parent);
   }
   const before = layout.hosts.map(() => new Map<string, number>());

@@ -22,7 +22,8 @@ export function tilesOf({ from, to, items, edges }: Layout): Part[] {
     Math.min(count - 1, Math.max(0, Math.floor((row - from) / ROWS)));
   for (const item of items) tiles[tileOf(item.row)]?.items.push(item);
   for (const edge of edges) {
-    const [first, last] = [tileOf(edge.from.row), tileOf(edge.to.row)];
+    const first = tileOf(edge.from.row);
+    const last = tileOf(edge.to.row);
     const half = last - first < TILES_MAX ? last - first : TILES_MAX / 2;
     for (let at = first; at <= last; at++) {
       if (at - first <= half || last - at <= half) tiles[at]?.edges.push(edge);

@@ -24,7 +24,8 @@ export interface Header {
  */
 export function readHeader(head: string): Header | undefined {
   const [first = "", second = ""] = head.split("\n", 2);
-  const [event, delimiter] = [first.replace(/^\uFEFF/, "").trim(), second.trim()];
+  const event = first.replace(/^\uFEFF/, "").trim();
+  const delimiter = second.trim();
   const isPattern = ["event", "host", "clock"].every((name) => hasGroup(event, name));
   if (!isPattern && !(event === "" && hasGroup(delimiter, "trace"))) return undefined;
   return {
@@ -39,11 +40,9 @@ type Format = NonNullable<ReadOptions["format"]>;
 /**
  * Instead of `^`, `$` and `.`, which also stop at other line ends than `\n`, such as a single `\r`.
  */
-const [START, END, TEXT] = [
-  String.raw`(?<![^\n])`,
-  String.raw`(?![^\n])`,
-  String.raw`(?<event>[^\n]*)`,
-];
+const START = String.raw`(?<![^\n])`;
+const END = String.raw`(?![^\n])`;
+const TEXT = String.raw`(?<event>[^\n]*)`;
 const STAMP = String.raw`(?<host>\S+) (?<clock>\{[^{}\n]*\})`;
 
 /** Of equally good formats the first is chosen. The last two have an event on one line. */

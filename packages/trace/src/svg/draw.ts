@@ -49,10 +49,13 @@ export function drawEdges(geometry: Geometry, { edges }: Part): string {
 }
 
 function arrow(geometry: Geometry, { from, to }: LayoutEdge): { line: string; head: string } {
-  const [x1, y1] = [geometry.x(from.column), geometry.y(from.row)];
-  const [x2, y2] = [geometry.x(to.column), geometry.y(to.row)];
+  const x1 = geometry.x(from.column);
+  const y1 = geometry.y(from.row);
+  const x2 = geometry.x(to.column);
+  const y2 = geometry.y(to.row);
   const length = Math.hypot(x2 - x1, y2 - y1);
-  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
+  const dx = (x2 - x1) / length;
+  const dy = (y2 - y1) / length;
   const at = (along: number, across: number): string =>
     `${round(x2 - dx * along - dy * across)} ${round(y2 - dy * along + dx * across)}`;
   const tip = DOT + 1;
@@ -110,7 +113,8 @@ function titleOf(execution: Execution, { event, last, count }: LayoutItem): stri
 }
 
 function drawItem(geometry: Geometry, item: LayoutItem, side: LabelSide = "beside"): string {
-  const [x, y] = [geometry.x(item.column), geometry.y(item.row)];
+  const x = geometry.x(item.column);
+  const y = geometry.y(item.row);
   const isFold = item.count > 1;
   const full = isFold ? `… ${item.count} events` : showControls(item.event.text);
   const text = geometry.labelWidth === 0 ? "" : shortenTo(full, geometry.labelWidth);

@@ -35,16 +35,17 @@ export function pixelsOf(text: string): number {
 export function shortenTo(text: string, pixelsMax: number): string {
   // Most of a long text would not be shown anyway.
   const head = text.slice(0, Math.max(0, Math.ceil(pixelsMax)));
-  let [width, kept] = [0, ""];
+  let width = 0;
+  let kept = "";
   for (const character of charactersOf(head)) {
     width += 12 * emOf(character);
-    if (width > pixelsMax) return cut(kept, pixelsMax);
+    if (width > pixelsMax) return truncate(kept, pixelsMax);
     kept += character;
   }
-  return head === text ? text : cut(kept, pixelsMax);
+  return head === text ? text : truncate(kept, pixelsMax);
 }
 
-function cut(text: string, pixelsMax: number): string {
+function truncate(text: string, pixelsMax: number): string {
   const characters = charactersOf(text);
   let width = pixelsOf(text) + 12 * emOf("…");
   while (characters.length > 0 && width > pixelsMax) width -= 12 * emOf(characters.pop() ?? "");

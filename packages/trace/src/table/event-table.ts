@@ -83,7 +83,8 @@ export class EventTable {
 
   /** The fields by name, in an object without prototype. */
   fields(row: number): Readonly<Record<string, string>> {
-    const [start, end] = [this.#fieldStarts.at(row), this.#fieldStarts.at(row + 1)];
+    const start = this.#fieldStarts.at(row);
+    const end = this.#fieldStarts.at(row + 1);
     if (start === end) return NO_FIELDS;
     const fields = Object.create(null) as Record<string, string>;
     for (let at = start; at < end; at += 2) {

@@ -168,7 +168,8 @@ class Pen {
   }
 
   #arrow(line: CanvasLine, { from, to, isDirect }: LayoutEdge): void {
-    const [start, end] = [this.#lanes.cell(from.column), this.#lanes.cell(to.column)];
+    const start = this.#lanes.cell(from.column);
+    const end = this.#lanes.cell(to.column);
     if (start === end) return;
     const glyphs = this.#glyphs;
     const [side, step] = start < end ? ([0, 1] as const) : ([1, -1] as const);

@@ -1,6 +1,5 @@
-import { fstatSync } from "node:fs";
-
 import { ANONYMOUS, KEY_PERMISSIONS, type UserEntry } from "@vclock/server/access";
+import { statAny } from "@vclock/toolkit/stat";
 import { shellWord } from "@vclock/toolkit/text";
 
 import { accessPath, editAccess } from "../../access/file.js";
@@ -133,8 +132,9 @@ export default class AccessAdd extends VcCommand {
 
 /** Whether standard output is an empty file. A file shared with standard error counts as a log. */
 function isOutputEmptyFile(): boolean {
-  const [output, errors] = [fstatSync(1), fstatSync(2)];
-  return output.isFile() && output.size === 0 && output.ino !== errors.ino;
+  const output = statAny(1);
+  const errors = statAny(2);
+  return output.isFile() && output.size === 0n && output.ino !== errors.ino;
 }
 
 /** Warns about a trailing asterisk, which is a wildcard in other systems but literal here. */

@@ -85,9 +85,12 @@ export default class AccessIssuer extends VcCommand {
     }));
     const entry = issuerOf(document, name);
     const user = userOf({ users: { [name]: { ...entry } } }, name);
+    const { prefixWarnings } = await import("@vclock/server/internal/issuers");
+    const warnings = prefixWarnings(name, entry ?? {});
     this.print({
       document: { name, issuer: entry, isNew },
       text: `each user of ${name} may ${permissionsOf(user)}`,
+      notes: warnings.map(({ message, hint }) => this.ui.view.err.yellow(`${message} ${hint}`)),
       remarks: [
         `The keys of ${name} are at ${entry?.jwks ?? entry?.keyFile}.`,
         isNewFile

@@ -90,7 +90,8 @@ export default class SiteMigrate extends VcCommand {
         : serversOf(common, flags[name], `--${name}`);
       return { ...settings, consistency: "quorum", server: undefined };
     };
-    const [from, to] = [side("from"), side("to")];
+    const from = side("from");
+    const to = side("to");
     const commandAt = (name: "from" | "to", command: string, ...words: string[]): string => {
       const { serversSource } = name === "from" ? from : to;
       const at = [serversSource === `--${name}` ? "--hosts" : "--config", ...flags[name]];

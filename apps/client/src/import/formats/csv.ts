@@ -118,7 +118,8 @@ function recordOf(
   separator: Separator,
   notes: Notes,
 ): FileRecord {
-  const [key, value] = [fields[columns.key], fields[columns.value]];
+  const key = fields[columns.key];
+  const value = fields[columns.value];
   if (key === undefined) throw invalidLine(line, "this row has no key", PAIR_HINT);
   if (value === undefined) {
     throw invalidLine(line, `${JSON.stringify(key.slice(0, 100))} has no value`, PAIR_HINT);
@@ -155,7 +156,8 @@ const isTitle = ({ content }: Row): boolean => content.slice(1).every((field) =>
 /** The columns that a header names. */
 function columnsOf({ content }: Row): Columns | undefined {
   const names = content.map((field) => field.trim().toLowerCase());
-  const [key, value] = [names.indexOf("key"), names.indexOf("value")];
+  const key = names.indexOf("key");
+  const value = names.indexOf("value");
   if (key < 0 || value < 0) return undefined;
   return {
     key,

@@ -11,7 +11,8 @@ import type { Env } from "../table.js";
 /** What the files say, in the shape of records, the newest first. The caller checks them. */
 export function readLegacyRecords(env: Env): readonly unknown[] {
   const read = (file: string): Map<string, string> => readTextMap(statePath(env, file));
-  const [protection, merge] = [read("protection.json"), read("merge-flags.json")];
+  const protection = read("protection.json");
+  const merge = read("merge-flags.json");
   /** The two files with flags know only the folder of a server. */
   const inFolder = (folder: string, server: object = { cluster: "", address: "" }): unknown =>
     ignoringErrors(() => {

@@ -10,7 +10,7 @@ export type Row =
   | { readonly type: "key"; readonly name: string; readonly isConflict: boolean }
   | {
       readonly type: "branch";
-      /** What all its keys begin with. */
+      /** What all its keys start with. */
       readonly name: string;
       readonly keys: number;
       readonly conflicts: number;

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { endUser } from "../issuers.js";
+export { prefixWarnings } from "../subject.js";
 export { download } from "./download.js";
 export { readKeyFile } from "./key-file.js";
 export { IssuerError, KeySet } from "./key-set.js";

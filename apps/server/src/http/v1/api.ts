@@ -57,6 +57,15 @@ const routes: readonly PublicRoute[] = [
     reply: { [BYTES]: {} },
     run: ({ services, request, response }) => services.backup.answer(request, response),
   }),
+  publicRoute("POST /v1/backup/saved", {
+    id: "confirmBackup",
+    summary: "Report that a backup is saved",
+    description: "For vc backup. It sets the metric vclock_last_backup_timestamp_seconds.",
+    need: "administer",
+    input: {},
+    reply: asJson(object({ savedAt: string })),
+    run: ({ services }) => jsonReply(services.backup.confirm()),
+  }),
   eraseUser,
 ];
 
@@ -84,9 +93,9 @@ export const PUBLIC_API: Family = {
     const { services, request, response } = exchange;
     response.setTimeout(STALLED_MS, () => response.destroy());
     // These reach the data of all users, and no page needs them.
-    if (["/v1/backup", "/v1/erase"].includes(exchange.path))
+    if (["/v1/backup", "/v1/backup/saved", "/v1/erase"].includes(exchange.path))
       return services.guard.checkRead(request.headers);
-    services.guard.checkProgram(request.headers);
+    services.gate.checkOrigin(request);
     allowOrigin(exchange);
   },
   noRoute({ response, method, path }, methods) {

@@ -124,7 +124,8 @@ export function firstAt(
   from: number,
   is: (key: string) => boolean,
 ): number {
-  let [low, high] = [from, keys.length];
+  let low = from;
+  let high = keys.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (is(keys[middle] ?? "")) high = middle;

@@ -90,7 +90,8 @@ export async function readAndCorrect(
       if (listLevel === undefined) all.sort((a, b) => compareKeys(a.key, b.key));
       return pageOf(asked, all, after);
     }
-    [since, session] = [next, clock];
+    since = next;
+    session = clock;
   }
   throw new HttpError(503, "unavailable", "The keys change too fast. Use a longer prefix");
 }
@@ -139,7 +140,8 @@ function* groupsOf(keys: readonly KeyEntry[]): Generator<readonly KeyEntry[]> {
   for (const entry of keys) {
     if (group.length > 0 && values + entry.siblings > VALUES_AT_ONCE) {
       yield group;
-      [group, values] = [[], 0];
+      group = [];
+      values = 0;
     }
     group.push(entry);
     values += entry.siblings;

@@ -8,7 +8,7 @@
 import { formatDot, VersionVector } from "@vclock/clock";
 import type { ChangedKey, ChangesReply, ChangesRequest } from "@vclock/protocol";
 import { abridged, type GatheredReply } from "@vclock/protocol/internal";
-import type { Asked, Told, Workers } from "../workers.js";
+import type { Asked, PartReply, Workers } from "../workers.js";
 
 /**
  * How long a worker is asked to wait for a change. If it fails meanwhile, its changes are late by
@@ -17,7 +17,7 @@ import type { Asked, Told, Workers } from "../workers.js";
 const WAIT_MS_MAX = 5_000;
 
 type Following = Asked<ChangesRequest>;
-type Part = Told<ChangesRequest>;
+type Part = PartReply<ChangesRequest>;
 
 /** @throws FailedRequest */
 export async function changesTogether(workers: Workers, asked: Following): Promise<ChangesReply> {

@@ -16,8 +16,8 @@ export async function listTogether(
 ): Promise<KeysReply> {
   const { request } = asked;
   const share = { ...request, limit: shareOf(request.limit, workers) };
-  const told = await workers.askAll({ ...asked, request: share });
-  const pages = told.map(({ reply }) => ({ items: reply.keys, after: reply.after }));
+  const responses = await workers.askAll({ ...asked, request: share });
+  const pages = responses.map(({ reply }) => ({ items: reply.keys, after: reply.after }));
   const { items: keys, after } = mergePages(pages, request.limit);
   return { type: "keysReply", id: request.id, keys, after, server: workers.name };
 }

@@ -11,7 +11,7 @@ import type { ChangedKey, ReadReply, ReadRequest } from "@vclock/protocol";
 import { type PartRange, partOf } from "@vclock/replica/site";
 import { failure } from "../../errors/failure.js";
 import { mergePages, shareOf } from "./pages.js";
-import { type Asked, FailedRequest, type Told, type Workers } from "../workers.js";
+import { type Asked, FailedRequest, type PartReply, type Workers } from "../workers.js";
 
 /** The result of one worker. */
 interface Piece {
@@ -20,7 +20,7 @@ interface Piece {
   readonly part: number;
   /** The parts whose keys the page has. `undefined`: the read names its keys. */
   readonly range?: Pick<PartRange, "first" | "last">;
-  readonly told: Told<ReadRequest>;
+  readonly response: PartReply<ReadRequest>;
   /** The result is unchanged from the reply's clock up to this one. */
   readonly until: VersionVector;
 }
@@ -33,7 +33,7 @@ export async function readTogether(
   let pieces = await firstPieces(workers, asked);
   while (performance.now() < asked.untilMs) {
     const clock = pieces.reduce(
-      (all, { told }) => all.merge(told.reply.clock),
+      (all, { response }) => all.merge(response.reply.clock),
       VersionVector.empty,
     );
     const isLevel = ({ until }: Piece): boolean => until.dominates(clock);
@@ -56,8 +56,14 @@ async function firstPieces(workers: Workers, asked: Asked<ReadRequest>): Promise
     const share = { ...page, limit: shareOf(page.limit, workers) };
     const request = { ...asked.request, page: share };
     const all = await workers.askAll({ ...asked, request });
-    return all.map((told) => {
-      return { request, part: told.first, range: told, told, until: told.reply.clock };
+    return all.map((response) => {
+      return {
+        request,
+        part: response.first,
+        range: response,
+        response,
+        until: response.reply.clock,
+      };
     });
   }
   const parts = new Map<number, string[]>();
@@ -67,8 +73,8 @@ async function firstPieces(workers: Workers, asked: Asked<ReadRequest>): Promise
   }
   const asking = [...parts].map(async ([part, [first = key, ...rest]]): Promise<Piece> => {
     const request = { ...asked.request, key: first, others: rest };
-    const told = await workers.ask(part, { ...asked, request });
-    return { request, part, told, until: told.reply.clock };
+    const response = await workers.ask(part, { ...asked, request });
+    return { request, part, response, until: response.reply.clock };
   });
   return Promise.all(asking);
 }
@@ -77,19 +83,19 @@ async function firstPieces(workers: Workers, asked: Asked<ReadRequest>): Promise
 async function askAgain(
   workers: Workers,
   asked: Asked<ReadRequest>,
-  { told: before, ...piece }: Piece,
+  { response: before, ...piece }: Piece,
   session: VersionVector,
 ): Promise<Piece> {
   const at = before.reply.clock;
   const newer = { ...piece.request, session, consistency: "one" } as const;
-  const told = await workers.ask(piece.part, { ...asked, request: newer, at });
-  const isSame = told.reply.clock.equals(at);
-  return { ...piece, told, until: isSame ? session : told.reply.clock };
+  const response = await workers.ask(piece.part, { ...asked, request: newer, at });
+  const isSame = response.reply.clock.equals(at);
+  return { ...piece, response, until: isSame ? session : response.reply.clock };
 }
 
 /** A worker with fewer parts may have taken over meanwhile. Its page then lacks keys. */
-function isWhole({ range, told }: Piece): boolean {
-  return range === undefined || (told.first <= range.first && told.last >= range.last);
+function isWhole({ range, response }: Piece): boolean {
+  return range === undefined || (response.first <= range.first && response.last >= range.last);
 }
 
 function join(
@@ -98,7 +104,7 @@ function join(
   pieces: readonly Piece[],
   clock: VersionVector,
 ): ReadReply {
-  const replies = pieces.map(({ told }) => told.reply);
+  const replies = pieces.map(({ response }) => response.reply);
   const answered = [...new Set(replies.flatMap((reply) => [reply.server, ...reply.answered]))];
   const base = { type: "readReply", id, clock, server, answered, unreachable: [] } as const;
   if (page !== undefined) {
@@ -107,9 +113,9 @@ function join(
     return { ...base, versions: [], others: items, after };
   }
   const found = new Map<string, ChangedKey["versions"]>();
-  for (const { request, told } of pieces) {
-    found.set(request.key, told.reply.versions);
-    for (const other of told.reply.others ?? []) found.set(other.key, other.versions);
+  for (const { request, response } of pieces) {
+    found.set(request.key, response.reply.versions);
+    for (const other of response.reply.others ?? []) found.set(other.key, other.versions);
   }
   const versionsOf = (name: string): ChangedKey["versions"] => found.get(name) ?? [];
   const show = (name: string): ChangedKey => ({ key: name, versions: versionsOf(name) });

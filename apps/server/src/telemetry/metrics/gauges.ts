@@ -12,7 +12,10 @@ export interface Readings {
   /** By peer, how far its wall clock is ahead of this server's. */
   readonly skewsMs?: () => Record<string, number>;
   readonly issuers?: () => readonly IssuerState[];
+  readonly isAccessStale?: () => boolean;
   readonly capacity?: Capacity;
+  /** Only for a server that can be backed up. */
+  readonly lastBackup?: { readonly atMs: number } | undefined;
   /** Only for a worker of a site. */
   readonly site?: (() => SiteDocument | undefined) | undefined;
   readonly loopDelay: LoopDelay;
@@ -82,7 +85,17 @@ const LOG_FIGURES: Figures<LogDocument> = {
 /** Adds the gauges to a server's metrics. */
 export function registerGauges(
   registry: Registry,
-  { status: read, clients, site, skewsMs, issuers, capacity, loopDelay }: Readings,
+  {
+    status: read,
+    clients,
+    site,
+    skewsMs,
+    issuers,
+    isAccessStale,
+    capacity,
+    lastBackup,
+    loopDelay,
+  }: Readings,
 ): void {
   const add: Add = (name, help, labelNames, collect) =>
     void new Gauge({
@@ -112,11 +125,18 @@ export function registerGauges(
       for (const state of issuers?.() ?? []) gauge.set({ issuer: state.issuer }, figure(state));
     });
   }
+  const staleHelp = "1 if the access file cannot be reloaded, so that its changes have no effect.";
+  add("access_file_stale", staleHelp, [], (gauge) => gauge.set(isAccessStale?.() ? 1 : 0));
   const skewHelp = "How far the peer's wall clock is ahead of this server's.";
   add("clock_skew_seconds", skewHelp, ["peer"], (gauge) => {
     gauge.reset();
     for (const [peer, ms] of Object.entries(skewsMs?.() ?? {})) gauge.set({ peer }, ms / 1_000);
   });
+  if (lastBackup !== undefined) {
+    const help =
+      "When vc backup last saved a copy of this server, in Unix time. 0 if it never has.";
+    add("last_backup_timestamp_seconds", help, [], (gauge) => gauge.set(lastBackup.atMs / 1_000));
+  }
   if (capacity !== undefined) addCapacity(add, capacity);
   if (site !== undefined) addSite(add, site);
   add("connections", "Clients connected.", [], (gauge) => gauge.set(clients()));

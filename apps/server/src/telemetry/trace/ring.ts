@@ -67,7 +67,8 @@ export class Slot {
   get happening(): Happening {
     const kind = this.#kept;
     if (typeof kind === "object") return kind;
-    const [key, dot] = [this.#key, { node: this.#node, counter: this.#counter }];
+    const key = this.#key;
+    const dot = { node: this.#node, counter: this.#counter };
     if (kind === "applied") return { kind, key, dot };
     const node = this.#formerNode;
     const supersedes = node === undefined ? [] : [{ node, counter: this.#formerCounter }];

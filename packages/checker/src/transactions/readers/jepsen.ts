@@ -89,9 +89,9 @@ function fromEvents(events: readonly Event[]): TransactionHistory {
   const open = new Map<number | string, Event>();
   const end = (invocation: Event, completion: Event | undefined): void => {
     const outcome = outcomes.get(completion?.type ?? "info") ?? "unknown";
-    const told = outcome === "ok" && completion !== undefined ? completion : invocation;
-    const operations = operationsOf(told, outcome !== "ok");
-    builder.add(String(plain(told.process)), outcome, operations, told.line);
+    const reported = outcome === "ok" && completion !== undefined ? completion : invocation;
+    const operations = operationsOf(reported, outcome !== "ok");
+    builder.add(String(plain(reported.process)), outcome, operations, reported.line);
   };
   for (const event of events) {
     if (typeof event.process === "string" && plain(event.process) === "nemesis") continue;

@@ -1,7 +1,8 @@
 /** What a complete pull would take away from the device's cut. @see SPEC.md D-10 */
-import { CausalContext, dotsEqual, type NodeId, VersionVector } from "@vclock/clock";
+import { CausalContext, dotsEqual, formatDot, type NodeId, VersionVector } from "@vclock/clock";
+import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { hasKey } from "../meta.js";
-import type { Copied, Draft } from "../state.js";
+import type { StoredVersion, Draft } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
 import type { Pull } from "./pull.js";
 
@@ -21,14 +22,51 @@ export function compare(draft: Draft, pull: Pull, nowMs: number): Difference {
   const isLevel = clock.dominates(meta.seen);
   let goesBack = pull.isMoved && !clock.dominates(pull.confirmed);
   let isReused = pull.lacksWitness;
-  const isLacking = (each: Copied): boolean => !hasExpired(each, nowMs) && !isIn(clock, each);
+  const isLacking = (each: StoredVersion): boolean =>
+    !hasExpired(each, nowMs) && !isIn(clock, each);
+  const damaged = pull.isCheck ? damagedKeys(draft, pull) : undefined;
   for (const [key, fresh] of pull.overlay.rows) {
+    if (damaged?.has(key)) continue;
     goesBack ||= pull.isMoved && draft.row(key).versions.some(isLacking);
     if (!hasKey(meta.copied, key)) continue;
     goesBack ||= !isLevel && returned(draft.row(key).versions, fresh, meta.seen).length > 0;
     isReused ||= pull.isExact && isUnexplained(draft, pull, key, nowMs);
   }
   return { goesBack, isReused };
+}
+
+/**
+ * The keys that differ because a storage without checksums was damaged (D-17). Taking that for a
+ * rollback would list the wrong values as lost, and send them.
+ */
+function damagedKeys(draft: Draft, { overlay, runs, isMoved }: Pull): ReadonlySet<string> {
+  const { clock, seen } = draft.meta;
+  // Servers that have not restarted were not rolled back.
+  if (runs.size === 0 && !isMoved && clock.dominates(seen)) return new Set(overlay.rows.keys());
+  // Damage leaves most fields of a version as they were. A dot that is issued again does not.
+  const traitsOf = (key: string, { dot, writtenAtMs, value }: StoredVersion): string[] => {
+    const fields = [key, formatDot(dot), writtenAtMs, fingerprintOfValue(value)];
+    return fields.map((_, left) => JSON.stringify(fields.map((field, at) => at !== left && field)));
+  };
+  const without = (
+    some: readonly StoredVersion[],
+    others: readonly StoredVersion[],
+  ): StoredVersion[] =>
+    some.filter((version) => !others.some((other) => isSameVersion(version, other)));
+  const missing = new Map<string, string>();
+  for (const [key, fresh] of overlay.rows) {
+    const known = without(fresh, draft.row(key).versions).filter((each) => isIn(clock, each));
+    for (const trait of known.flatMap((each) => traitsOf(key, each))) missing.set(trait, key);
+  }
+  const damaged = new Set<string>();
+  for (const [key, fresh] of overlay.rows) {
+    const gone = without(draft.row(key).versions, fresh);
+    for (const trait of gone.flatMap((each) => traitsOf(key, each))) {
+      const trueKey = missing.get(trait);
+      if (trueKey !== undefined) damaged.add(key).add(trueKey);
+    }
+  }
+  return damaged;
 }
 
 /** Whether a key differs from the cut in a way that no later operation explains. */
@@ -38,7 +76,7 @@ function isUnexplained(draft: Draft, pull: Pull, key: string, nowMs: number): bo
   if ([...old, ...fresh].some(({ parts }) => parts)) return false;
   const { clock } = draft.meta;
   const common = clock.meet(pull.since);
-  const lacks = (versions: readonly Copied[]) => (version: Copied) =>
+  const lacks = (versions: readonly StoredVersion[]) => (version: StoredVersion) =>
     common.covers(version.dot) &&
     !hasExpired(version, nowMs + EXPIRING_MS) &&
     !versions.some((each) => isSameVersion(each, version));
@@ -49,12 +87,12 @@ function isUnexplained(draft: Draft, pull: Pull, key: string, nowMs: number): bo
 
 /** The versions that a clock covers, but that the copy lacks: the device saw them replaced. */
 export function returned(
-  old: readonly Copied[],
-  fresh: readonly Copied[],
+  old: readonly StoredVersion[],
+  fresh: readonly StoredVersion[],
   clock: VersionVector,
-): Copied[] {
+): StoredVersion[] {
   const had = old.flatMap(dotsOf);
-  const isBack = (version: Copied): boolean =>
+  const isBack = (version: StoredVersion): boolean =>
     dotsOf(version).some((dot) => clock.covers(dot) && !had.some((each) => dotsEqual(each, dot)));
   return fresh.filter(isBack);
 }
@@ -74,8 +112,11 @@ export function safeOf(draft: Draft, pull: Pull, isReused: boolean): VersionVect
  * The dots that certainly survived a rollback. A disk loses only the end of its history, so a
  * node's dots up to its last surviving one are intact.
  */
-function survivors(draft: Draft, { overlay, receipts, prefixes }: Pull): VersionVector {
-  const { push, confirmed } = draft.meta;
+function survivors(
+  draft: Draft,
+  { overlay, receipts, prefixes, lacksWitness }: Pull,
+): VersionVector {
+  const { push, confirmed, witness } = draft.meta;
   // A push whose receipt the device did not have may have arrived after the loss.
   const own = [...receipts.values()].filter(
     ({ number, dot }) => number <= push && confirmed.covers(dot),
@@ -83,7 +124,7 @@ function survivors(draft: Draft, { overlay, receipts, prefixes }: Pull): Version
   const dots = own.map(({ dot }) => dot);
   for (const { key, versions } of overlay.within(prefixes)) {
     // A version that has expired is not compared, so one with a TTL proves nothing.
-    const isKept = (old: Copied): boolean =>
+    const isKept = (old: StoredVersion): boolean =>
       old.expiresAtMs === undefined && versions.some((each) => isSameVersion(each, old));
     dots.push(
       ...draft
@@ -92,15 +133,19 @@ function survivors(draft: Draft, { overlay, receipts, prefixes }: Pull): Version
         .map(({ dot }) => dot),
     );
   }
-  return CausalContext.of(VersionVector.empty, dots).ceiling();
+  // Nothing after a lost receipt has survived. Another device may have sent such a version again,
+  // with its time, and it got the same dot.
+  const lost = lacksWitness ? witness?.dot : undefined;
+  const intact = dots.filter(({ node, counter }) => node !== lost?.node || counter < lost.counter);
+  return CausalContext.of(VersionVector.empty, intact).ceiling();
 }
 
-export function isIn(clock: VersionVector, version: Copied): boolean {
+export function isIn(clock: VersionVector, version: StoredVersion): boolean {
   return dotsOf(version).every((dot) => clock.covers(dot));
 }
 
 /** Equal dots are not enough, because servers that were rolled back issue them again. */
-export function isSameVersion(a: Copied, b: Copied): boolean {
+export function isSameVersion(a: StoredVersion, b: StoredVersion): boolean {
   return (
     dotsEqual(a.dot, b.dot) && a.writtenAtMs === b.writtenAtMs && isSameValue(a.value, b.value)
   );

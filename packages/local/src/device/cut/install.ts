@@ -3,11 +3,11 @@ import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { activeOf, hasKey, timeOf } from "../meta.js";
-import { noticeCopy, type Stranger } from "../outbox/copies.js";
+import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
 import { confirm, settle } from "../outbox/outcome.js";
 import { endLeases } from "../prefixes.js";
-import type { Copied, Draft } from "../state.js";
+import type { StoredVersion, Draft } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
 import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
 import { forgetFound, fork, resend, reset } from "./lost.js";
@@ -15,7 +15,7 @@ import type { Pull } from "./pull.js";
 
 const RUNS_MAX = 32;
 
-export interface InstallOptions extends Omit<Stranger, "number"> {
+export interface InstallOptions extends Omit<RestoreEvidence, "number"> {
   /** Whether to install a cut that goes back. */
   readonly mayReset: boolean;
   /** Whether no server has more of the old cut, so that it cannot come back. */
@@ -66,6 +66,7 @@ export function install(
     cuts: before.cuts + 1,
     syncedAtMs: options.wallMs,
   });
+  if (pull.isCheck) draft.setMeta({ isUnchecked: undefined });
   installRows(draft, pull);
   takeReceipts(draft, pull, options, nowMs);
   if (isReset && options.resends) resend(draft, nowMs);
@@ -92,8 +93,8 @@ function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): voi
   const edited = draft.editedKeys();
   for (const [key, versions] of overlay.rows) {
     const old = draft.row(key).versions;
-    const isKept = (version: Copied, at: number): boolean =>
-      isSameVersion(version, old[at] as Copied) &&
+    const isKept = (version: StoredVersion, at: number): boolean =>
+      isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
     if (old.length !== versions.length || !versions.every(isKept)) draft.setRow(key, { versions });
     if (edited.has(key)) forgetFound(draft, key);
@@ -121,7 +122,7 @@ function takeReceipts(draft: Draft, pull: Pull, options: InstallOptions, nowMs: 
   }
   settle(draft);
   const number = Math.max(...numbers);
-  if (number > last) noticeCopy(draft, { ...options, number });
+  if (number > last) noticeRestore(draft, { ...options, number });
 }
 
 /** A second receipt for a push means that a server which was cut off applied it too. */

@@ -2,10 +2,10 @@
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Meta } from "../meta.js";
 import { edit } from "../outbox/edit.js";
-import { takeWriter, UNSENT } from "../outbox/outcome.js";
+import { takeWriter, unsend, UNSENT } from "../outbox/outcome.js";
 import { isRemoval, unsentRemovals } from "../outbox/removals.js";
 import { ANONYMOUS } from "../owner.js";
-import { bySerial, type Copied, type Draft, type Lost } from "../state.js";
+import { bySerial, type StoredVersion, type Draft, type Lost } from "../state.js";
 import { dotsOf, hasExpired, isSameValue, within, withRealDots } from "../view.js";
 import { isIn, isSameVersion, returned } from "./compare.js";
 
@@ -32,7 +32,7 @@ export function fork(draft: Draft, safe: VersionVector): void {
  */
 export function reset(
   draft: Draft,
-  fresh: ReadonlyMap<string, readonly Copied[]>,
+  fresh: ReadonlyMap<string, readonly StoredVersion[]>,
   safe: VersionVector,
   nowMs: number,
 ): void {
@@ -57,7 +57,8 @@ export function reset(
     if (change.isCleanup) draft.setChange(change, { context: CausalContext.empty });
     if (change.receipt === undefined || safe.covers(change.receipt)) continue;
     const isInFlight = flight !== undefined && change.push === push;
-    draft.setChange(change, isInFlight ? { ...UNSENT, push } : UNSENT);
+    if (isInFlight) draft.setChange(change, { ...UNSENT, push });
+    else unsend(draft, change);
   }
   // Cancels the push in flight: it may rely on a lost removal of a member, which must be sent
   // first.
@@ -67,14 +68,14 @@ export function reset(
 function keepLost(
   draft: Draft,
   key: string,
-  fresh: readonly Copied[],
+  fresh: readonly StoredVersion[],
   safe: VersionVector,
   nowMs: number,
 ): void {
   const row = draft.row(key);
   const back = returned(row.versions, fresh, safe).filter((version) => isIn(safe, version));
   // A version is not lost if the outbox will send it again, or has a change that replaces it.
-  const isInOutbox = ({ dot }: Copied): boolean =>
+  const isInOutbox = ({ dot }: StoredVersion): boolean =>
     row.changes.some(
       (change) =>
         (change.dot !== undefined && dotsEqual(change.dot, dot)) ||
@@ -117,7 +118,7 @@ export function lostOf(draft: Draft): (Lost & { readonly key: string })[] {
     .sort(bySerial);
 }
 
-export function isOwn({ owner }: Meta, { user = ANONYMOUS }: Copied): boolean {
+export function isOwn({ owner }: Meta, { user = ANONYMOUS }: StoredVersion): boolean {
   return user === (owner.user ?? ANONYMOUS);
 }
 

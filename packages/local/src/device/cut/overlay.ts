@@ -1,10 +1,10 @@
 /** The versions that a pull has collected, on top of the device's cut. @see SPEC.md D-5 */
 import { type Dot, dotsEqual } from "@vclock/clock";
 import type { ChangesReply, Slice, Value, Version } from "@vclock/protocol";
-import { printOfValue, type Stub, stubOf } from "@vclock/protocol/internal";
+import { fingerprintOfValue, type Stub, stubOf } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
 import { hasKey } from "../meta.js";
-import type { Copied, Source } from "../state.js";
+import type { StoredVersion, Source } from "../state.js";
 import { isSameValue } from "../view.js";
 
 /** A value that a reply has left out, and that the device fetches in slices. */
@@ -16,7 +16,7 @@ interface Hole extends Stub {
 }
 
 export class Overlay {
-  readonly rows: Map<string, readonly Copied[]> = new Map();
+  readonly rows: Map<string, readonly StoredVersion[]> = new Map();
   /** The size of the keys and values that have arrived. */
   received = 0;
   readonly #source: Source;
@@ -30,12 +30,14 @@ export class Overlay {
     return this.#holes.length > 0;
   }
 
-  versions(key: string): readonly Copied[] {
+  versions(key: string): readonly StoredVersion[] {
     return this.rows.get(key) ?? this.#source.state.row(key).versions;
   }
 
   /** All keys of some prefixes. */
-  *within(prefixes: readonly string[]): Generator<{ key: string; versions: readonly Copied[] }> {
+  *within(
+    prefixes: readonly string[],
+  ): Generator<{ key: string; versions: readonly StoredVersion[] }> {
     for (const [key, versions] of this.rows) if (hasKey(prefixes, key)) yield { key, versions };
     for (const prefix of new Set(prefixes)) {
       if (prefixes.some((other) => other !== prefix && prefix.startsWith(other))) continue;
@@ -45,7 +47,10 @@ export class Overlay {
   }
 
   /** Removes the versions that the servers do not have. */
-  remove(prefixes: readonly string[], isGone: (version: Copied, key: string) => boolean): void {
+  remove(
+    prefixes: readonly string[],
+    isGone: (version: StoredVersion, key: string) => boolean,
+  ): void {
     for (const { key, versions } of this.within(prefixes)) {
       const left = versions.filter((version) => !isGone(version, key));
       if (left.length < versions.length) this.rows.set(key, left);
@@ -66,11 +71,12 @@ export class Overlay {
     const parts = new Map(merged);
     const holes: Hole[] = [];
     const rows = changes.map(({ key, versions }) => {
-      const copy = ({ dot, ttlMs, value: sent, writtenAtMs, user }: Version): Copied => {
+      const copy = ({ dot, ttlMs, value: sent, writtenAtMs, user }: Version): StoredVersion => {
         const stub = stubOf(sent);
         const known = stub && this.#find(key, stub);
         const begun =
-          stub && this.#holes.find((each) => each.key === key && each.print === stub.print);
+          stub &&
+          this.#holes.find((each) => each.key === key && each.fingerprint === stub.fingerprint);
         if (stub && !known) holes.push({ ...stub, offset: 0, ...begun, key, dot });
         this.received += key.length + sent.bytes.length;
         const isOwn = (part: Dot): boolean =>
@@ -96,7 +102,9 @@ export class Overlay {
   /** The next slice to fetch, if a value is missing. */
   slice(length: number): { readonly key: string; readonly slice: Slice } | undefined {
     const [hole] = this.#holes;
-    return hole && { key: hole.key, slice: { print: hole.print, offset: hole.offset, length } };
+    return (
+      hole && { key: hole.key, slice: { print: hole.fingerprint, offset: hole.offset, length } }
+    );
   }
 
   /**
@@ -120,11 +128,13 @@ export class Overlay {
       this.received += sent.bytes.length;
       if (hole.offset < hole.size) return true;
     }
-    const equal = this.#holes.filter((each) => each.key === key && each.print === hole.print);
+    const equal = this.#holes.filter(
+      (each) => each.key === key && each.fingerprint === hole.fingerprint,
+    );
     this.#holes = this.#holes.filter((each) => !equal.includes(each));
     const value = { tag: sent?.tag ?? 0, bytes };
-    const isWhole = fits && printOfValue(value) === hole.print;
-    const fill = (each: Copied): Copied[] =>
+    const isWhole = fits && fingerprintOfValue(value) === hole.fingerprint;
+    const fill = (each: StoredVersion): StoredVersion[] =>
       equal.some(({ dot }) => dotsEqual(each.dot, dot))
         ? isWhole
           ? [{ ...each, value }]
@@ -147,7 +157,7 @@ export class Overlay {
   }
 
   /** The value of a stub, if the device has it, or has written it. */
-  #find(key: string, { size, print }: Stub): Value | undefined {
+  #find(key: string, { size, fingerprint }: Stub): Value | undefined {
     const { versions, changes, lost } = this.#source.state.row(key);
     const all = [
       ...this.versions(key),
@@ -155,7 +165,8 @@ export class Overlay {
       ...changes,
       ...lost.map((each) => each.version),
     ];
-    return all.find(({ value }) => value?.bytes.length === size && printOfValue(value) === print)
-      ?.value;
+    return all.find(
+      ({ value }) => value?.bytes.length === size && fingerprintOfValue(value) === fingerprint,
+    )?.value;
   }
 }

@@ -6,12 +6,13 @@
  * @see SPEC.md D-5, D-10
  */
 import { formatDot, type NodeId, VersionVector } from "@vclock/clock";
-import type { ChangesReply, Receipt } from "@vclock/protocol";
 import type {
-  DeviceChangesRequest,
-  DeviceReadReply,
-  DeviceReadRequest,
-} from "@vclock/protocol/internal";
+  ChangesReply,
+  ChangesRequest,
+  ReadReply,
+  ReadRequest,
+  Receipt,
+} from "@vclock/protocol";
 import { hasKey, type Meta, sessionOf, union } from "../meta.js";
 import type { Source } from "../state.js";
 import { dotsOf } from "../view.js";
@@ -21,8 +22,8 @@ import { Overlay } from "./overlay.js";
 const PAGE_KEYS = 5_000;
 
 export type PullRequest =
-  | Omit<DeviceChangesRequest, "id" | "timeoutMs">
-  | Omit<DeviceReadRequest, "id" | "timeoutMs">;
+  | Omit<ChangesRequest, "id" | "timeoutMs">
+  | Omit<ReadRequest, "id" | "timeoutMs">;
 
 export class Pull {
   readonly overlay: Overlay;
@@ -45,6 +46,8 @@ export class Pull {
   isExact = true;
   /** Whether the receipt of the last push is missing, although the servers have its dot. */
   lacksWitness = false;
+  /** Whether it compares everything, because the versions were stored without checksums. */
+  readonly isCheck: boolean;
   readonly #from: Meta;
   /** The prefixes that are complete up to `since`. */
   #followed: readonly string[];
@@ -54,7 +57,7 @@ export class Pull {
   #begun = VersionVector.empty;
   /** Whether the followed prefixes are complete up to the session. */
   #isLevel: boolean;
-  #mustCompare = false;
+  #mustCompare: boolean;
 
   constructor(source: Source, prefixes: readonly string[]) {
     const { meta } = source.state;
@@ -65,6 +68,8 @@ export class Pull {
     this.since = meta.clock;
     this.confirmed = meta.confirmed;
     this.#session = sessionOf(meta);
+    this.isCheck = meta.isUnchecked === true;
+    this.#mustCompare = this.isCheck && this.#followed.length > 0;
     const added = prefixes.filter((prefix) => !meta.copied.includes(prefix));
     if (added.length === 0) return;
     const hasData = [...this.overlay.within(added)].some(({ versions }) => versions.length > 0);
@@ -154,7 +159,7 @@ export class Pull {
   }
 
   /** Takes the reply to a request for a slice. */
-  fill({ versions, clock }: DeviceReadReply): void {
+  fill({ versions, clock }: ReadReply): void {
     if (this.overlay.fill(versions)) return;
     // A later reply reports the change.
     this.#session = this.#session.merge(clock);

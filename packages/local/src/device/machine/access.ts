@@ -4,14 +4,14 @@
  *
  * @see SPEC.md D-9
  */
-import type { ChangesReply } from "@vclock/protocol";
-import { type DeviceChangesRequest, spaceKeyOf } from "@vclock/protocol/internal";
+import type { ChangesReply, ChangesRequest } from "@vclock/protocol";
+import { spaceKeyOf } from "@vclock/protocol/internal";
 import { activeOf, sessionOf, wantedOf } from "../meta.js";
 import { allow, isWorthRetrying, refuse, revoke } from "../prefixes.js";
 import type { Draft, Failure } from "../state.js";
 import type { Answer } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
-import { type Line, type Request, SIGNED_OUT } from "./line.js";
+import { type Connector, type Request, SIGNED_OUT } from "./connector.js";
 
 /** How often the device asks whether a denial is over. */
 const RETRY_MS = 600_000;
@@ -20,7 +20,7 @@ const SPACE_RETRY_MS = 1_000;
 
 export class Access {
   readonly #core: Core;
-  readonly #line: Line;
+  readonly #connector: Connector;
   readonly #backoff: Backoff;
   /** The groups of prefixes whose permission still has to be checked. */
   #groups: (readonly string[])[] = [];
@@ -33,9 +33,9 @@ export class Access {
   /** Whether the server lacks a part of the session, so that its roles may be out of date. */
   #isBehind = false;
 
-  constructor(core: Core, line: Line) {
+  constructor(core: Core, connector: Connector) {
     this.#core = core;
-    this.#line = line;
+    this.#connector = connector;
     this.#backoff = new Backoff(core);
   }
 
@@ -58,7 +58,7 @@ export class Access {
   suspect(prefixes: readonly string[]): void {
     if (prefixes.length > 0) this.#groups.push(prefixes);
     this.#spaceRetryMs = SPACE_RETRY_MS;
-    this.#line.askToken();
+    this.#connector.askToken();
   }
 
   retry(): void {
@@ -67,7 +67,7 @@ export class Access {
   }
 
   advance(): void {
-    const connection = this.#line.ready;
+    const connection = this.#connector.ready;
     if (connection === undefined || this.#isBusy) return;
     const { meta, nowMs, wallMs } = this.#core;
     const isDue = meta.refused.length > 0 && this.#core.isDue(this.#retryAtMs);
@@ -88,7 +88,7 @@ export class Access {
     if (group === undefined || !this.#backoff.isOver) return;
     this.#isBusy = true;
     const session = group.some(spaceKeyOf) && !this.#isBehind ? sessionOf(meta) : undefined;
-    this.#line.ask<ChangesReply>(
+    this.#connector.ask<ChangesReply>(
       { ...probe(meta.writer, group), session },
       {
         replies: ["changesReply"],
@@ -116,9 +116,9 @@ export class Access {
   #deny(prefix: string, { failure, isNoMember }: Extract<Answer<never>, { type: "error" }>): void {
     const { wallMs, nowMs, meta } = this.#core;
     const isSpace = spaceKeyOf(prefix) !== undefined;
-    const isCertain = this.#line.isSignedIn && !isNoMember && !(isSpace && this.#isBehind);
+    const isCertain = this.#connector.isSignedIn && !isNoMember && !(isSpace && this.#isBehind);
     this.#retryAtMs = isSpace ? nowMs + this.#spaceRetryMs : nowMs + RETRY_MS;
-    this.#needsSignIn = this.#line.maySignIn && wantedOf(meta).includes(prefix);
+    this.#needsSignIn = this.#connector.maySignIn && wantedOf(meta).includes(prefix);
     if (isCertain) this.#decide((draft) => revoke(draft, prefix, failure, wallMs));
     else this.#decide((draft) => refuse(draft, { prefix, state: "denied", atMs: wallMs }));
   }
@@ -136,7 +136,7 @@ export class Access {
 export function probe(
   writer: string,
   [prefix = "", ...prefixes]: readonly string[],
-): Request<DeviceChangesRequest> {
+): Request<ChangesRequest> {
   const nothing = { since: undefined, session: undefined, limit: 1, waitMs: 0, unmerged: false };
   return { type: "changes", prefix, device: { writer, prefixes }, ...nothing };
 }

@@ -1,21 +1,22 @@
 /** The requests in flight on one open connection. They time out on silence. @see SPEC.md D-15 */
-import type { ServerHello } from "@vclock/protocol";
-import { decodeDeviceReply, type DeviceReply, DEVICES, supports } from "@vclock/protocol/internal";
+import type { ClientReply, ServerHello } from "@vclock/protocol";
+import { DEVICES, type PieceReply, supports } from "@vclock/protocol/internal";
 import { failureOfReply } from "../failure.js";
 import { ANONYMOUS, subjectOf } from "../owner.js";
 import type { Owner } from "../meta.js";
 import type { Failure } from "../state.js";
 import type { Core } from "./core.js";
-import type { Pace } from "./pace.js";
+import { decodeReply } from "./frames.js";
+import type { MessageSizer } from "./message-sizer.js";
 
-export type Reply = DeviceReply;
+export type Reply = ClientReply | PieceReply;
 
-/** `cut`: the connection has ended, so the request can be made again at once. */
+/** `disconnected`: the connection has ended, so the request can be made again at once. */
 export type Answer<R extends Reply> =
   | { readonly type: "reply"; readonly reply: R; readonly tookMs: number }
   /** `isNoMember`: a space has no key for the user, not even a removal. */
   | { readonly type: "error"; readonly failure: Failure; readonly isNoMember: boolean }
-  | { readonly type: "cut" };
+  | { readonly type: "disconnected" };
 
 export interface Asked<R extends Reply = Reply> {
   /** The expected types of reply, apart from an error. */
@@ -23,7 +24,7 @@ export interface Asked<R extends Reply = Reply> {
   /** How much longer than the timeout the server may be silent. */
   readonly waitMs?: number | undefined;
   /** Is given the size and duration of this request, to size later messages. */
-  readonly pace?: Pace | undefined;
+  readonly sizer?: MessageSizer | undefined;
   done(answer: Answer<R>): void;
 }
 
@@ -74,7 +75,7 @@ export class Connection {
       code: "VC_PROTOCOL_VIOLATION",
       message: `${this.hello.name} broke the protocol`,
     };
-    const reply = decodeDeviceReply(body);
+    const reply = decodeReply(body);
     if (reply === undefined) return broken;
     const failure = reply.type === "errorReply" ? failureOfReply(reply) : undefined;
     if (failure?.code === "VC_STOPPED") return failure;
@@ -84,7 +85,7 @@ export class Connection {
     const tookMs = this.#core.nowMs - asked.atMs;
     if (failure === undefined) {
       this.isUseful = true;
-      asked.pace?.carried(Math.max(asked.bytes, body.length), tookMs);
+      asked.sizer?.carried(Math.max(asked.bytes, body.length), tookMs);
     }
     const isNoMember = reply.type === "errorReply" && reply.detail === "not-a-member";
     asked.done(failure ? { type: "error", failure, isNoMember } : { type: "reply", reply, tookMs });
@@ -94,8 +95,8 @@ export class Connection {
   /** @param isFault whether the link has failed, perhaps because a message was too long for it */
   end(isFault: boolean): void {
     for (const asked of this.#asked.values()) {
-      if (isFault) asked.pace?.shrink();
-      asked.done({ type: "cut" });
+      if (isFault) asked.sizer?.shrink();
+      asked.done({ type: "disconnected" });
     }
     this.#asked.clear();
   }

@@ -1,12 +1,13 @@
 /** What all parts of the machine share: the state, the time, and the effects of this step. */
 import type { Meta } from "../meta.js";
 import type { Draft, Failure, Source, State } from "../state.js";
-import type { Effect, MachineConfig, Outcome } from "./io.js";
+import type { Effect, MachineConfig, Now, Outcome } from "./io.js";
 
 const BACKOFF_MS_FIRST = 100;
 const BACKOFF_MS_MAX = 10_000;
 
 export class Core implements Source {
+  clock = "";
   nowMs = 0;
   wallMs = 0;
   effects: Effect[] = [];
@@ -31,6 +32,10 @@ export class Core implements Source {
     this.firstOffsetMs = source.state.meta.time?.offsetMs ?? 0;
   }
 
+  get now(): Now {
+    return { clock: this.clock, nowMs: this.nowMs, wallMs: this.wallMs };
+  }
+
   get state(): State {
     return this.#source.state;
   }
@@ -44,13 +49,18 @@ export class Core implements Source {
     return this.#storeBackoff.isOver;
   }
 
+  beginStep(now: Now): void {
+    Object.assign(this, now);
+    this.effects = [];
+    this.wakeAtMs = Infinity;
+  }
+
   nextId(): number {
     return ++this.#lastId;
   }
 
   randomId(): string {
-    const digit = (): string => Math.floor(32 * this.config.random()).toString(32);
-    return Array.from({ length: 20 }, digit).join("");
+    return idFrom(this.config.random);
   }
 
   /** Whether a time has come. If not, the machine is woken then. */
@@ -73,6 +83,11 @@ export class Core implements Source {
     this.#storing.get(id)?.(outcome as Outcome<never>);
     this.#storing.delete(id);
   }
+}
+
+/** An id of 100 random bits. */
+export function idFrom(random: () => number): string {
+  return Array.from({ length: 20 }, () => Math.floor(32 * random()).toString(32)).join("");
 }
 
 /** The pause after failures, which doubles with each. */

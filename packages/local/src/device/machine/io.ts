@@ -24,29 +24,37 @@ export interface MachineConfig {
 }
 
 export interface Now {
-  /** Never goes back. */
+  /** The id of the monotonic clock, which is different each time that a copy is opened. */
+  readonly clock: string;
+  /** The monotonic clock. It never goes back, but may stop during a suspend. */
   readonly nowMs: number;
   /** The device's clock, which can jump. */
   readonly wallMs: number;
 }
 
-/** No input about a connection follows the effect `close`, or the next `dial`. */
-export type Input =
+/**
+ * The answers to effects. No input about a connection follows the effect `close`, or the next
+ * `dial`.
+ */
+export type RunnerInput =
   /** The time has come, or the state has changed. */
   | { readonly type: "tick" }
-  /** An edit is about to be stored. A step that is asked for now shares its entry. */
-  | { readonly type: "editing" }
-  /** The network may be back, or the user may have signed in. */
-  | { readonly type: "retry" }
-  /** The state was replaced by one that may be older. */
-  | { readonly type: "rewound" }
   | TokenInput
   | { readonly type: "opened"; readonly hello: ServerHello }
   /** Bytes have arrived. `bodies` are those of the frames that they complete. */
   | { readonly type: "received"; readonly bodies: readonly Uint8Array[] }
   /** The connection has failed or ended, or the device is offline. */
   | { readonly type: "closed"; readonly failure: Failure }
-  | { readonly type: "stored"; readonly id: number; readonly outcome: Outcome<unknown> }
+  | { readonly type: "stored"; readonly id: number; readonly outcome: Outcome<unknown> };
+
+export type Input =
+  | RunnerInput
+  /** An edit is about to be stored. A step that is asked for now shares its entry. */
+  | { readonly type: "editing" }
+  /** The network may be back, or the user may have signed in. */
+  | { readonly type: "retry" }
+  /** The state was replaced by one that may be older. */
+  | { readonly type: "rewound" }
   /** The app waits until these prefixes are current, and nothing is pending. */
   | { readonly type: "wait"; readonly id: number; readonly prefixes: readonly string[] }
   | { readonly type: "cancel"; readonly id: number };
@@ -83,16 +91,19 @@ export interface Progress {
 }
 
 /** How the sync is doing. */
-export interface Link {
+export interface SyncStatus {
   /** Whether the last pull succeeded, and its connection has not failed since. */
   readonly online: boolean;
   readonly error: Failure | undefined;
   readonly progress: Progress | undefined;
 }
 
-export interface Effects {
+export interface RunnerEffects {
   readonly effects: readonly Effect[];
   /** When the machine needs a `tick`, by `nowMs`. */
   readonly wakeAtMs: number;
-  readonly link: Link;
+}
+
+export interface Effects extends RunnerEffects {
+  readonly syncStatus: SyncStatus;
 }

@@ -9,40 +9,44 @@
 import type { Source } from "../state.js";
 import { Access } from "./access.js";
 import { Core } from "./core.js";
-import type { Effects, Input, Link, MachineConfig, Now } from "./io.js";
-import { Line, SIGNED_OUT } from "./line.js";
+import type { Effects, Input, SyncStatus, MachineConfig, Now } from "./io.js";
+import { Connector, SIGNED_OUT } from "./connector.js";
+import { OwnerGuard } from "./owner-guard.js";
 import { Puller } from "./puller.js";
 import { Pusher } from "./pusher.js";
 import { Waits } from "./waits.js";
 
 export class Machine {
   readonly #core: Core;
-  readonly #line: Line;
+  readonly #connector: Connector;
   readonly #access: Access;
   readonly #puller: Puller;
   readonly #pusher: Pusher;
   readonly #waits: Waits;
 
   constructor(config: MachineConfig, source: Source) {
-    const core = (this.#core = new Core(config, source));
-    const line = (this.#line = new Line(core));
-    this.#access = new Access(core, line);
-    this.#puller = new Puller(core, line, this.#access);
-    this.#pusher = new Pusher(core, line, this.#puller);
-    this.#waits = new Waits(core, line, this.#access, this.#puller);
+    const core = new Core(config, source);
+    const connector = new Connector(core, { guard: new OwnerGuard(core) });
+    this.#core = core;
+    this.#connector = connector;
+    this.#access = new Access(core, connector);
+    this.#puller = new Puller(core, connector, this.#access);
+    this.#pusher = new Pusher(core, connector, this.#puller);
+    this.#waits = new Waits(core, connector, this.#access, this.#puller);
   }
 
   step(now: Now, input: Input): Effects {
-    const core = Object.assign(this.#core, now, { effects: [], wakeAtMs: Infinity });
+    const core = this.#core;
+    core.beginStep(now);
     this.#take(input);
-    this.#line.advance();
+    this.#connector.advance();
     this.#access.advance();
-    this.#waits.advance(this.#pusher.error === SIGNED_OUT && !this.#line.isSignedIn);
+    this.#waits.advance(this.#pusher.error === SIGNED_OUT && !this.#connector.isSignedIn);
     this.#puller.advance();
     if (this.#waits.allowsPush) this.#pusher.advance(input.type === "editing");
     // Runs again to schedule the timeouts of the requests that were just sent.
-    this.#line.advance();
-    return { effects: core.effects, wakeAtMs: core.wakeAtMs, link: this.#link() };
+    this.#connector.advance();
+    return { effects: core.effects, wakeAtMs: core.wakeAtMs, syncStatus: this.#syncStatus() };
   }
 
   #take(input: Input): void {
@@ -51,13 +55,13 @@ export class Machine {
       case "editing":
         return;
       case "token":
-        return this.#line.tookToken(input);
+        return this.#connector.tookToken(input);
       case "opened":
-        return this.#line.opened(input.hello);
+        return this.#connector.opened(input.hello);
       case "received":
-        return this.#line.received(input.bodies);
+        return this.#connector.received(input.bodies);
       case "closed":
-        return this.#line.closed(input.failure);
+        return this.#connector.closed(input.failure);
       case "stored":
         return this.#core.stored(input.id, input.outcome);
       case "retry":
@@ -75,13 +79,13 @@ export class Machine {
   }
 
   #retry(): void {
-    for (const part of [this.#line, this.#access, this.#puller, this.#pusher, this.#waits])
+    for (const part of [this.#connector, this.#access, this.#puller, this.#pusher, this.#waits])
       part.retry();
   }
 
-  #link(): Link {
+  #syncStatus(): SyncStatus {
     const { isOnline: online, progress } = this.#puller;
-    const parts = [this.#line, this.#puller, this.#pusher, this.#waits, this.#access];
+    const parts = [this.#connector, this.#puller, this.#pusher, this.#waits, this.#access];
     const error = this.#core.storeError ?? parts.find((part) => part.error)?.error;
     return { online, error, progress };
   }

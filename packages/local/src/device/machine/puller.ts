@@ -5,21 +5,22 @@
  * @see SPEC.md D-5, D-10
  */
 import { VersionVector } from "@vclock/clock";
-import type { ChangesReply } from "@vclock/protocol";
-import { type DeviceReadReply, FEW_PREFIXES_MAX, prefixesOf } from "@vclock/protocol/internal";
+import type { ChangesReply, ReadReply } from "@vclock/protocol";
+import { FEW_PREFIXES_MAX, prefixesOf } from "@vclock/protocol/internal";
 import { install } from "../cut/install.js";
 import { Pull, type PullRequest } from "../cut/pull.js";
 import { activeOf, hasKey, sessionOf, timeOf, type Witness } from "../meta.js";
 import { refuse } from "../prefixes.js";
 import type { Failure } from "../state.js";
-import { correctTime, hasTtl, offsetAfter, type Reading } from "../time.js";
+import { isSteady } from "../timeline.js";
 import type { Access } from "./access.js";
 import type { Answer, Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
-import type { Progress } from "./io.js";
-import type { Line } from "./line.js";
-import { Pace } from "./pace.js";
+import type { Now, Progress } from "./io.js";
+import type { Connector } from "./connector.js";
+import { MessageSizer } from "./message-sizer.js";
 import { isLive, isOtherCluster, type Survey, survey } from "./survey.js";
+import { Timekeeper } from "./timekeeper.js";
 
 /** How long a server may wait for a change. This is the heartbeat of an idle device. */
 const WAIT_MS = 24_000;
@@ -37,7 +38,6 @@ const WITNESS_MS = 80 * 86_400_000;
  * A cut with more keys is installed after a pause, so that the tab can run after the last reply.
  */
 const LONG_INSTALL_KEYS = 20_000;
-const JUMP_MS = 2_000;
 const PAGE_BYTES_MAX = 1024 * 1024;
 
 const BEHIND: Failure = {
@@ -56,6 +56,7 @@ interface Sent {
   readonly pull: Pull;
   readonly request: PullRequest;
   readonly connection: Connection;
+  readonly now: Now;
   readonly ticket: number;
   readonly witness: Witness | undefined;
 }
@@ -66,10 +67,11 @@ export class Puller {
   answered = 0;
   installed = 0;
   readonly #core: Core;
-  readonly #line: Line;
+  readonly #connector: Connector;
   readonly #access: Access;
   readonly #backoff: Backoff;
-  readonly #pace = new Pace(PAGE_BYTES_MAX);
+  readonly #timekeeper: Timekeeper;
+  readonly #sizer = new MessageSizer(PAGE_BYTES_MAX);
   #pull: Pull | undefined;
   #isBusy = false;
   /** The request that waits for a change. */
@@ -89,22 +91,19 @@ export class Puller {
   /** The number of connection failures at the last install. */
   #onlineAt: number | undefined;
   #hasInstalled = false;
-  #epochMs = 0;
-  /** Whether a server has reported its time since the last jump of the device's clock. */
-  #isTimed = false;
-  #reading: Reading | undefined;
   /** The pull's size is next checked when it has received this many bytes. */
   #checkAtBytes = 0;
 
-  constructor(core: Core, line: Line, access: Access) {
+  constructor(core: Core, connector: Connector, access: Access) {
     this.#core = core;
-    this.#line = line;
+    this.#connector = connector;
     this.#access = access;
     this.#backoff = new Backoff(core);
+    this.#timekeeper = new Timekeeper(core);
   }
 
   get isOnline(): boolean {
-    return this.#onlineAt === this.#line.faults;
+    return this.#onlineAt === this.#connector.faults;
   }
 
   get progress(): Progress | undefined {
@@ -163,14 +162,15 @@ export class Puller {
 
   advance(): void {
     this.#watchClock();
-    const connection = this.#line.ready;
+    if (!this.isOnline && (this.error ?? this.#connector.error)) this.#timekeeper.mark();
+    const connection = this.#connector.ready;
     if (connection === undefined || this.#isBusy || this.#access.blocksPulls) return;
     const { meta } = this.#core;
     const prefixes = this.prefixesAt(connection);
     this.#pull?.narrow(prefixes);
     if (this.#pull?.isStale(meta) || this.#pull?.prefixes.length === 0) this.discard();
     if (prefixes.length === 0) {
-      this.#onlineAt = this.#line.faults;
+      this.#onlineAt = this.#connector.faults;
       this.#doubt = this.error = undefined;
       this.#tried = connection;
       return;
@@ -190,19 +190,19 @@ export class Puller {
     const pull = (this.#pull ??= this.#begin(isFirst ? prefixes.filter(isCopied) : prefixes));
     this.#isBusy = true;
     if (this.#doubt !== undefined)
-      return survey(this.#core, this.#line, (result) => this.#surveyed(pull, connection, result));
+      return survey(this.#core, this.#connector, (result) =>
+        this.#surveyed(pull, connection, result),
+      );
     if (greets) pull.require(this.#wanted);
     if (pull.isComplete) this.#install(pull, connection);
-    else this.#ask(this.#sent(pull, connection, pull.request(this.#pace.bytes, greets)));
+    else this.#ask(this.#sent(pull, connection, pull.request(this.#sizer.bytes, greets)));
   }
 
   /** After a jump of its clock, or a suspend, the device asks the servers for the time. */
   #watchClock(): void {
-    const epochMs = this.#core.wallMs - this.#core.nowMs;
-    if (Math.abs(epochMs - this.#epochMs) <= JUMP_MS) return;
-    this.#epochMs = epochMs;
-    this.#greeted = this.#tried = undefined;
-    this.#isTimed = false;
+    if (!this.#timekeeper.noticeJump()) return;
+    this.#greeted = undefined;
+    this.#tried = undefined;
   }
 
   #begin(prefixes: readonly string[]): Pull {
@@ -211,21 +211,22 @@ export class Puller {
   }
 
   #sent(pull: Pull, connection: Connection, request: PullRequest): Sent {
-    return { pull, request, connection, ticket: this.#ticket, witness: this.#core.meta.witness };
+    const { now, meta } = this.#core;
+    return { pull, request, connection, now, ticket: this.#ticket, witness: meta.witness };
   }
 
   #ask(sent: Sent): void {
     const { request } = sent;
     const { timeoutMs } = this.#core.config;
     const isNew = this.#greeted !== sent.connection;
-    const done = (answer: Answer<ChangesReply | DeviceReadReply>): void => {
+    const done = (answer: Answer<ChangesReply | ReadReply>): void => {
       this.#isBusy = false;
       this.#take(sent, answer);
     };
     const replies = [request.type === "read" ? "readReply" : "changesReply"] as const;
-    this.#line.ask(
+    this.#connector.ask(
       request,
-      { replies, pace: this.#pace, done },
+      { replies, sizer: this.#sizer, done },
       isNew ? Math.min(timeoutMs, CATCH_UP_MS) : timeoutMs,
     );
   }
@@ -236,29 +237,35 @@ export class Puller {
    */
   #wait(connection: Connection, prefixes: readonly string[]): void {
     const pull = this.#begin(prefixes);
-    const request = { ...pull.request(this.#pace.bytes, false), waitMs: WAIT_MS };
+    const request = { ...pull.request(this.#sizer.bytes, false), waitMs: WAIT_MS };
     const sent = (this.#watch = this.#sent(pull, connection, request));
-    this.#line.ask<ChangesReply>(request, {
+    this.#connector.ask<ChangesReply>(request, {
       replies: ["changesReply"],
       waitMs: WAIT_MS,
       done: (answer) => {
         if (this.#watch === sent) this.#watch = undefined;
-        if (answer.type === "cut" || this.#isBusy || this.#pull || pull.isStale(this.#core.meta))
+        if (
+          answer.type === "disconnected" ||
+          this.#isBusy ||
+          this.#pull ||
+          pull.isStale(this.#core.meta)
+        )
           return;
         this.#pull = pull;
         this.#take(sent, answer);
-        if (this.#line.maySignIn) this.#line.askToken();
+        if (this.#connector.maySignIn) this.#connector.askToken();
       },
     });
   }
 
-  #take(sent: Sent, answer: Answer<ChangesReply | DeviceReadReply>): void {
+  #take(sent: Sent, answer: Answer<ChangesReply | ReadReply>): void {
     const { pull, request, connection } = sent;
-    if (answer.type === "cut" || pull !== this.#pull) return;
-    this.#isTimed ||= answer.type === "reply" && answer.reply.type === "changesReply";
-    // A pull that fails holds up no push, unless a wrong clock could end a TTL early.
-    if (this.#isTimed || !hasTtl(this.#core.state)) this.#tried = connection;
-    if (answer.type === "error") return this.#failed(pull.prefixes, answer.failure);
+    if (answer.type === "disconnected" || pull !== this.#pull) return;
+    if (answer.type === "error") {
+      this.#timekeeper.pullFailed();
+      if (this.#timekeeper.allowsPush) this.#tried = connection;
+      return this.#failed(pull.prefixes, answer.failure);
+    }
     const { reply, tookMs } = answer;
     if (this.#unfitSinceMs === Infinity) {
       this.error = undefined;
@@ -271,12 +278,12 @@ export class Puller {
       pull.take(
         reply,
         connection.hasDevices ? connection.hello.run : undefined,
-        this.#timeOf(reply, tookMs),
+        this.#timeOf(sent, reply, tookMs),
       );
     // The servers have caught up, or have issued the dots again. Only the receipts tell which.
     if (wasBehind && pull.session.covers(dot)) this.#greeted = undefined;
     if (request.type === "changes" && reply.type === "changesReply" && request.wantsReceipts) {
-      this.#greeted = connection;
+      if (this.#tried === connection) this.#greeted = connection;
       this.answered = sent.ticket;
       pull.lacksWitness ||= this.#lacksWitness(sent, prefixesOf(request), reply);
     }
@@ -285,13 +292,13 @@ export class Puller {
   }
 
   /** Corrects the device's clock by a reply. @returns the servers' time */
-  #timeOf({ timeMs }: ChangesReply, tookMs: number): number {
-    const { meta, wallMs } = this.#core;
-    const reading = (this.#reading = timeMs === undefined ? undefined : { timeMs, wallMs, tookMs });
-    if (reading === undefined) return timeOf(meta, wallMs);
-    const offsetMs = offsetAfter(meta, reading);
-    if (offsetMs !== meta.time?.offsetMs) this.#core.store((draft) => correctTime(draft, reading));
-    return wallMs + offsetMs;
+  #timeOf(sent: Sent, { timeMs }: ChangesReply, tookMs: number): number {
+    const { meta, now } = this.#core;
+    // A reply from before a suspend does not tell what time it is now.
+    if (!isSteady(sent.now, now)) return timeMs ?? timeOf(meta, now.wallMs);
+    const isFirst = this.#tried !== sent.connection;
+    this.#tried = sent.connection;
+    return this.#timekeeper.take(timeMs, tookMs, isFirst);
   }
 
   #lacksWitness(
@@ -341,7 +348,7 @@ export class Puller {
     const { meta } = this.#core;
     const isLost = this.#doubt === "lost";
     this.#isBusy = false;
-    if ("type" in result && result.type === "cut") return;
+    if ("type" in result && result.type === "disconnected") return;
     this.#doubt = undefined;
     // The survey asks about the first prefix of the copy, which the pull may not have.
     if ("type" in result) return this.#failed(activeOf(meta), result.failure);
@@ -374,7 +381,7 @@ export class Puller {
     this.#onlineAt = undefined;
     this.discard();
     this.#backoff.fail();
-    this.#line.leave();
+    this.#connector.leave();
   }
 
   #install(pull: Pull, { parts }: Connection): void {
@@ -387,8 +394,16 @@ export class Puller {
       writer: this.#core.randomId(),
       resends: config.resends && !this.#visit,
     };
-    const options = { ...device, mayReset, isFinal, parts, wallMs, reading: this.#reading };
-    const [{ faults }, { answered }] = [this.#line, this];
+    const options = {
+      ...device,
+      mayReset,
+      isFinal,
+      parts,
+      wallMs,
+      reading: this.#timekeeper.reading,
+    };
+    const { faults } = this.#connector;
+    const { answered } = this;
     this.#core.store(
       (draft) => install(draft, pull, options),
       (outcome) => {

@@ -2,66 +2,57 @@
  * Sends the outbox, one push at a time, and decides what each error means.
  * @see SPEC.md D-3, D-7
  */
-import { FRAME_HEADER_BYTES, type Receipt } from "@vclock/protocol";
-import {
-  type DeviceWriteReply,
-  encodeDeviceRequest,
-  type PieceReply,
-} from "@vclock/protocol/internal";
-import { failureOf } from "../failure.js";
+import type { Receipt, WriteReply } from "@vclock/protocol";
+import { isFinal } from "../failure.js";
 import { type Meta, timeOf } from "../meta.js";
-import { excessOf, PUSH_CHANGES_MAX } from "../outbox/check.js";
-import { acknowledged, isInFlight, refused, takeWriter } from "../outbox/outcome.js";
+import { PUSH_CHANGES_MAX } from "../outbox/check.js";
+import { acknowledged, isInFlight, takeWriter } from "../outbox/outcome.js";
 import { inFlight, nextPush, type PushOptions } from "../outbox/push.js";
+import { nextAttempt, type Round } from "../outbox/quota.js";
+import { refused } from "../outbox/refusal.js";
 import { mayActFor } from "../owner.js";
 import type { Draft, Failure } from "../state.js";
-import type { Answer, Connection } from "./connection.js";
+import type { Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
-import { type Line, SIGNED_OUT } from "./line.js";
-import { Pace } from "./pace.js";
+import { type Connector, SIGNED_OUT } from "./connector.js";
+import { encodeRequest } from "./frames.js";
 import type { Puller } from "./puller.js";
+import { RateShare } from "./rate-share.js";
+import { type Transmission, type Transmitted, Transmitter } from "./transmitter.js";
 
-/** A push exceeds this size only if its first group does. */
-const PUSH_BYTES_MAX = 256 * 1024;
 /** A device uses this share of its user's rate limit. The other devices need the rest. */
 const RATE_SHARE = 0.5;
 /** The pulls that a push causes also count against the rate limit. */
 const PULLS_PER_PUSH = 2;
-/** How slow the link may be for a long push that cannot be sent in pieces. */
-const BYTES_PER_MS_MIN = 4;
-
-const FINAL_CODES = new Set(["VC_BAD_REQUEST", "VC_TOO_LARGE", "VC_TOO_MANY_SIBLINGS"]);
+/**
+ * Servers forget pieces after this time (R-21). The push is then encoded again, because its ages
+ * and TTLs count from that moment.
+ */
+const UPLOAD_IDLE_MS = 120_000;
 
 /** A push that is stored, as a frame. */
-interface Sent {
-  readonly id: number;
-  readonly frame: Uint8Array;
+interface Sent extends Transmission<WriteReply> {
   readonly meta: Meta;
   readonly changes: number;
   readonly lastSerial: number;
-  /** Whether it travels in pieces. */
-  readonly isLong: boolean;
-}
-
-/** How much of a long push a server has received. */
-interface Upload {
-  readonly sent: Sent;
-  readonly offset: number;
-  readonly connection: Connection | undefined;
+  readonly atMs: number;
+  /** Its name, if it is an attempt of a round at the quota. */
+  readonly attempt: string | undefined;
 }
 
 export class Pusher {
   error: Failure | undefined;
   readonly #core: Core;
-  readonly #line: Line;
+  readonly #connector: Connector;
   readonly #puller: Puller;
   readonly #backoff: Backoff;
-  readonly #pace = new Pace(PUSH_BYTES_MAX);
-  readonly #sender: string;
+  readonly #transmitter: Transmitter<WriteReply>;
+  readonly #rate: RateShare;
   #isBusy = false;
-  #upload: Upload | undefined;
-  /** The earliest time for the next push, given the device's share of the rate limit. */
-  #paidAtMs = -Infinity;
+  /** The long push of which a server may have some pieces. */
+  #upload: Sent | undefined;
+  /** When its last piece was sent or confirmed, in the servers' time. */
+  #pieceAtMs = 0;
   /**
    * The last serial when the token function was called after a denial. A denial of changes up to it
    * is final (D-12).
@@ -71,18 +62,16 @@ export class Pusher {
   #hasAsked = false;
   /** The connection on which a push was denied, because the user is not signed in. */
   #deniedOn: Connection | undefined;
-  /**
-   * The serial of the last change that exceeded the quota, while the device looks for later changes
-   * that may pass it.
-   */
-  #blocked: number | undefined;
+  /** Set while the device looks for what may pass a change that has exceeded the quota. */
+  #round: Round | undefined;
 
-  constructor(core: Core, line: Line, puller: Puller) {
+  constructor(core: Core, connector: Connector, puller: Puller) {
     this.#core = core;
-    this.#line = line;
+    this.#connector = connector;
     this.#puller = puller;
     this.#backoff = new Backoff(core);
-    this.#sender = core.randomId();
+    this.#transmitter = new Transmitter(core, connector);
+    this.#rate = new RateShare(core, RATE_SHARE);
   }
 
   retry(): void {
@@ -97,28 +86,32 @@ export class Pusher {
    */
   advance(isEditing: boolean): void {
     const core = this.#core;
-    const connection = this.#line.ready;
-    const hasChanges = core.state.unsent.size > 0 || (isEditing && !this.#line.maySignIn);
+    const connection = this.#connector.ready;
+    const hasChanges = core.state.unsent.size > 0 || (isEditing && !this.#connector.maySignIn);
     if (core.meta.flight === undefined && !hasChanges) {
-      this.error = this.#upload = undefined;
+      this.error = undefined;
+      this.#upload = undefined;
+      this.#round = undefined;
+      this.#backoff.reset();
       return;
     }
     if (connection === undefined || this.#isBusy || !this.#puller.allowsPush(connection)) return;
-    if (!this.#backoff.isOver || !core.isDue(this.#paidAtMs)) return;
+    if (!this.#backoff.isOver || !this.#rate.isDue) return;
     const upload = this.#upload;
     const { forks } = core.meta;
     const isValid =
       upload &&
-      isInFlight(core.meta, upload.sent.meta) &&
-      upload.sent.meta.forks.at(-1)?.serial === forks.at(-1)?.serial;
-    if (isValid && connection.hasDevices) return this.#sendPiece(connection, upload);
+      timeOf(core.meta, core.wallMs) < this.#pieceAtMs + UPLOAD_IDLE_MS &&
+      isInFlight(core.meta, upload.meta) &&
+      upload.meta.forks.at(-1)?.serial === forks.at(-1)?.serial;
+    if (isValid && connection.hasDevices) return this.#send(connection, upload);
     this.#upload = undefined;
-    if (this.#line.maySignIn && !this.#hasAsked) {
+    if (this.#connector.maySignIn && !this.#hasAsked) {
       this.#hasAsked = true;
-      return this.#line.askToken();
+      return this.#connector.askToken();
     }
     this.#hasAsked = false;
-    if (this.#deniedOn === connection && !this.#line.isSignedIn) {
+    if (this.#deniedOn === connection && !this.#connector.isSignedIn) {
       this.#backoff.fail();
       return this.advance(isEditing);
     }
@@ -127,102 +120,89 @@ export class Pusher {
 
   #begin(connection: Connection): void {
     const core = this.#core;
-    const rate = RATE_SHARE * (connection.hello.requestsPerSecond ?? Infinity);
     const options = {
       parts: connection.parts,
-      bytesMax: this.#pace.bytes,
-      changesMax: Math.min(rate, PUSH_CHANGES_MAX),
-      blocked: this.#blocked,
+      bytesMax: this.#transmitter.bytes,
+      changesMax: Math.min(this.#rate.perSecond(connection), PUSH_CHANGES_MAX),
       random: core.config.random(),
     };
     const [id, { wallMs }] = [core.nextId(), core];
+    const round = this.#round;
     this.#isBusy = true;
     core.store(
       (draft) =>
-        this.#prepare(draft, connection, id, { ...options, nowMs: timeOf(draft.meta, wallMs) }),
+        this.#prepare(draft, connection, id, round, {
+          ...options,
+          nowMs: timeOf(draft.meta, wallMs),
+        }),
       (sent) => {
         this.#isBusy = false;
-        this.#blocked = undefined;
-        if (sent === undefined && options.blocked !== undefined) this.#backoff.fail();
-        if (sent === undefined || this.#line.ready !== connection) return;
-        const costMs = (1_000 * (sent.changes + PULLS_PER_PUSH)) / rate;
-        this.#paidAtMs = Math.max(this.#paidAtMs, core.nowMs - 1_000) + costMs;
-        if (sent.isLong) this.#sendPiece(connection, { sent, offset: 0, connection });
-        else this.#sendWhole(connection, sent);
+        if (round !== undefined) this.#continueRound(round, sent);
+        if (sent === undefined || this.#connector.ready !== connection) return;
+        this.#rate.spend(connection, sent.changes + PULLS_PER_PUSH);
+        this.#send(connection, sent);
       },
     );
+  }
+
+  #continueRound(round: Round, sent: Sent | undefined): void {
+    if (sent === undefined) {
+      this.#round = undefined;
+      if (this.#core.state.unsent.has(round.blocked)) this.#backoff.fail();
+    } else if (sent.attempt !== undefined) {
+      this.#round = { ...round, tried: new Set(round.tried).add(sent.attempt) };
+    }
   }
 
   #prepare(
     draft: Draft,
     connection: Connection,
     id: number,
+    round: Round | undefined,
     options: PushOptions,
   ): Sent | undefined {
     if (!mayActFor(draft.meta.owner, connection.user)) return undefined;
+    const limits = { parts: options.parts, valueBytesMax: this.#core.config.valueBytesMax };
+    const attempt = round && nextAttempt(draft, round, limits);
+    const chosen = round && (attempt?.changes ?? []);
     const encode = (): Uint8Array | undefined => {
-      const push = nextPush(draft, options);
-      return push && encodeDeviceRequest({ ...push, id, timeoutMs: this.#core.config.timeoutMs });
+      const push = nextPush(draft, { ...options, chosen });
+      return push && encodeRequest({ ...push, id, timeoutMs: this.#core.config.timeoutMs });
     };
     const first = encode();
     if (first === undefined) return undefined;
-    const isLong = connection.hasDevices && first.length > 2 * options.bytesMax;
+    const isLong = this.#transmitter.needsPieces(connection, first);
     // The last piece may be sent again, so a long push is a repeat from the start.
     const frame = (isLong && encode()) || first;
     const changes = inFlight(draft);
     const lastSerial = changes.at(-1)?.serial ?? 0;
-    return { id, frame, meta: draft.meta, changes: changes.length, lastSerial, isLong };
+    return {
+      id,
+      frame,
+      reply: "writeReply",
+      meta: draft.meta,
+      changes: changes.length,
+      lastSerial,
+      atMs: options.nowMs,
+      attempt: attempt?.name,
+      isLong,
+    };
   }
 
-  #sendWhole(connection: Connection, sent: Sent): void {
-    const { id, frame } = sent;
-    // An older server would close the connection without a reply.
-    const excess = connection.hasDevices
-      ? undefined
-      : excessOf(frame.length - FRAME_HEADER_BYTES, this.#core.config.valueBytesMax);
-    if (excess !== undefined) return this.#failed(connection, sent, failureOf(excess));
-    const waitMs = frame.length > 2 * this.#pace.bytes ? frame.length / BYTES_PER_MS_MIN : 0;
-    const done = (answer: Answer<DeviceWriteReply>): void =>
-      this.#answered(connection, sent, answer);
+  #send(connection: Connection, sent: Sent): void {
+    this.#upload = sent.isLong ? sent : undefined;
+    this.#pieceAtMs = timeOf(this.#core.meta, this.#core.wallMs);
     this.#isBusy = true;
-    this.#line.send(id, frame, { replies: ["writeReply"], waitMs, pace: this.#pace, done });
+    this.#transmitter.send(connection, sent, (result) => this.#answered(connection, sent, result));
   }
 
-  #sendPiece(connection: Connection, upload: Upload): void {
-    const { sent, offset } = upload;
-    const body = sent.frame.subarray(FRAME_HEADER_BYTES);
-    // On a new connection, an empty piece asks how much has arrived.
-    const bytes = body.subarray(
-      offset,
-      offset + (upload.connection === connection ? this.#pace.bytes : 0),
-    );
-    const piece = { id: sent.id, sender: this.#sender, size: body.length, offset, bytes };
-    this.#upload = upload;
-    this.#isBusy = true;
-    this.#line.send<DeviceWriteReply | PieceReply>(
-      sent.id,
-      encodeDeviceRequest({ type: "piece", ...piece }),
-      {
-        replies: ["writeReply", "pieceReply"],
-        pace: this.#pace,
-        done: (answer) => this.#answered(connection, sent, answer),
-      },
-    );
-  }
-
-  #answered(
-    connection: Connection,
-    sent: Sent,
-    answer: Answer<DeviceWriteReply | PieceReply>,
-  ): void {
+  #answered(connection: Connection, sent: Sent, result: Transmitted<WriteReply>): void {
     this.#isBusy = false;
-    if (answer.type === "cut") return;
+    if (result.type === "partial") this.#pieceAtMs = timeOf(this.#core.meta, this.#core.wallMs);
+    if (result.type === "disconnected" || result.type === "partial") return;
     this.#upload = undefined;
-    if (answer.type === "error") return this.#failed(connection, sent, answer.failure);
-    const { reply } = answer;
-    if (reply.type === "writeReply") this.#acknowledged(connection, sent, reply.receipt);
-    else if (reply.offset === undefined) this.#sendWhole(connection, sent);
-    else this.#upload = { sent, offset: reply.offset, connection };
+    if (result.type === "error") this.#failed(connection, sent, result.failure);
+    else this.#acknowledged(connection, sent, result.reply.receipt);
   }
 
   /** The next push is stored with this step, in one entry. */
@@ -238,27 +218,31 @@ export class Pusher {
     this.#backoff.reset();
   }
 
-  #failed(connection: Connection, { meta, lastSerial }: Sent, failure: Failure): void {
+  #failed(connection: Connection, { meta, lastSerial, atMs }: Sent, failure: Failure): void {
     const core = this.#core;
     const { code, detail } = failure;
     const isDenied = detail === "no-permission";
     if (detail === "id-reused") {
       const writer = core.randomId();
       core.store((draft) => isInFlight(draft.meta, meta) && takeWriter(draft, writer));
-    } else if (isDenied && this.#line.maySignIn) {
+    } else if (isDenied && this.#connector.maySignIn) {
       this.#deniedOn = connection;
       this.#pause(SIGNED_OUT);
     } else if (isDenied && lastSerial > this.#askedAfter) {
       this.#askedAfter = core.meta.serial;
-      this.#line.askToken();
-    } else if (isDenied || FINAL_CODES.has(code)) {
-      core.store((draft) => refused(draft, meta, failure));
+      this.#connector.askToken();
+    } else if (isDenied || isFinal(failure)) {
+      core.store((draft) => refused(draft, meta, failure, atMs));
     } else if (detail === "quota") {
       this.error = failure;
       this.#isBusy = true;
       core.store(
-        (draft) => refused(draft, meta, failure),
-        (blocked) => ([this.#blocked, this.#isBusy] = [blocked, false]),
+        (draft) => refused(draft, meta, failure, atMs),
+        (blocked) => {
+          this.#isBusy = false;
+          if (blocked !== undefined)
+            this.#round ??= { blocked, lastSerial: core.meta.serial, tried: new Set() };
+        },
       );
     } else {
       if (code === "VC_BEHIND" || code === "VC_LOST") this.#puller.doubt(failure);

@@ -1,12 +1,11 @@
 /** Asks what a majority of the servers has. @see SPEC.md D-10 */
 import type { NodeId, VersionVector } from "@vclock/clock";
-import type { ChangesReply, Consistency } from "@vclock/protocol";
-import type { DeviceReadReply } from "@vclock/protocol/internal";
+import type { ChangesReply, Consistency, ReadReply } from "@vclock/protocol";
 import { activeOf, type Meta } from "../meta.js";
 import { probe } from "./access.js";
 import type { Answer } from "./connection.js";
 import type { Core } from "./core.js";
-import type { Line } from "./line.js";
+import type { Connector } from "./connector.js";
 
 export interface Survey {
   /** The clock of a server that has everything that a majority has. */
@@ -23,26 +22,30 @@ type Failed = Exclude<Answer<never>, { type: "reply" }>;
 /** Reads any key. The reply's clock covers what was acknowledged at that level. */
 export function readClock(
   { meta }: Core,
-  line: Line,
+  connector: Connector,
   consistency: Consistency,
-  done: (answer: Answer<DeviceReadReply>) => void,
+  done: (answer: Answer<ReadReply>) => void,
 ): void {
   const key = activeOf(meta)[0] || "/";
-  // No value has this print, so the reply has none.
+  // No value has this fingerprint, so the reply has none.
   const slice = { print: 0, offset: 0, length: 0 };
-  line.ask(
+  connector.ask(
     { type: "read", key, consistency, session: undefined, slice },
     { replies: ["readReply"], done },
   );
 }
 
-export function survey(core: Core, line: Line, done: (result: Survey | Failed) => void): void {
+export function survey(
+  core: Core,
+  connector: Connector,
+  done: (result: Survey | Failed) => void,
+): void {
   // The workers of a site know nothing of other sites, whatever the level.
-  const isSite = line.ready?.hello.parts !== undefined;
-  const finish = ({ clock: session, unreachable }: DeviceReadReply, isOfAll: boolean): void => {
+  const isSite = connector.ready?.hello.parts !== undefined;
+  const finish = ({ clock: session, unreachable }: ReadReply, isOfAll: boolean): void => {
     // Ask for changes too: that reply's clock includes the finalised ids, and a read's does not.
     const request = { ...probe(core.meta.writer, activeOf(core.meta).slice(0, 1)), session };
-    line.ask<ChangesReply>(request, {
+    connector.ask<ChangesReply>(request, {
       replies: ["changesReply"],
       done: (answer) => {
         if (answer.type !== "reply") return done(answer);
@@ -51,11 +54,11 @@ export function survey(core: Core, line: Line, done: (result: Survey | Failed) =
       },
     });
   };
-  readClock(core, line, "quorum", (first) => {
+  readClock(core, connector, "quorum", (first) => {
     if (first.type !== "reply") done(first);
     else if (isSite || first.reply.unreachable.length > 0) finish(first.reply, false);
     else
-      readClock(core, line, "all", (all) =>
+      readClock(core, connector, "all", (all) =>
         all.type === "reply" ? finish(all.reply, true) : done(all),
       );
   });

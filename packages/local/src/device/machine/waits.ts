@@ -10,7 +10,7 @@ import type { Failure } from "../state.js";
 import type { Access } from "./access.js";
 import type { Connection } from "./connection.js";
 import { Backoff, type Core } from "./core.js";
-import { type Line, SIGNED_OUT } from "./line.js";
+import { type Connector, SIGNED_OUT } from "./connector.js";
 import type { Puller } from "./puller.js";
 import { readClock } from "./survey.js";
 
@@ -23,7 +23,7 @@ interface Wait {
 export class Waits {
   error: Failure | undefined;
   readonly #core: Core;
-  readonly #line: Line;
+  readonly #connector: Connector;
   readonly #access: Access;
   readonly #puller: Puller;
   readonly #backoff: Backoff;
@@ -33,9 +33,9 @@ export class Waits {
   /** Whether the last read was denied. */
   #wasDenied = false;
 
-  constructor(core: Core, line: Line, access: Access, puller: Puller) {
+  constructor(core: Core, connector: Connector, access: Access, puller: Puller) {
     this.#core = core;
-    this.#line = line;
+    this.#connector = connector;
     this.#access = access;
     this.#puller = puller;
     this.#backoff = new Backoff(core);
@@ -67,7 +67,7 @@ export class Waits {
 
   /** @param isSignedOut whether the outbox waits for the user to sign in */
   advance(isSignedOut: boolean): void {
-    const connection = this.#line.ready;
+    const connection = this.#connector.ready;
     if (connection === undefined || !this.#access.isIdle) return;
     const hasPulls = this.#puller.prefixesAt(connection).length > 0;
     const { answered, isSuspect } = this.#puller;
@@ -92,7 +92,7 @@ export class Waits {
       const isLeftOut = !connection.hasDevices && prefixes.some((each) => !pulled.includes(each));
       const message = `${connection.hello.name} runs an earlier release, with at most 16 prefixes`;
       const outdated = isLeftOut ? { code: "VC_OUTDATED_SERVER", message } : undefined;
-      const needsUser = failure?.detail === "no-permission" && this.#line.maySignIn;
+      const needsUser = failure?.detail === "no-permission" && this.#connector.maySignIn;
       effects.push({ type: "synced", id, failure: needsUser ? SIGNED_OUT : (failure ?? outdated) });
       this.#ofApp.delete(id);
     }
@@ -100,9 +100,9 @@ export class Waits {
 
   #ask(due: readonly Wait[]): void {
     this.#isBusy = true;
-    readClock(this.#core, this.#line, "quorum", (answer) => {
+    readClock(this.#core, this.#connector, "quorum", (answer) => {
       this.#isBusy = false;
-      if (answer.type === "cut") return;
+      if (answer.type === "disconnected") return;
       const isDenied = answer.type === "error" && answer.failure.detail === "no-permission";
       if (answer.type === "reply") {
         const ticket = this.#puller.want(answer.reply.clock);

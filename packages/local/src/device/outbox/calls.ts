@@ -6,20 +6,19 @@
  */
 import { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
-import { timeOf } from "../meta.js";
+import { type Moment, timeOf } from "../meta.js";
 import type { Draft, Edit, State } from "../state.js";
 import { afterForks, contextOf } from "../view.js";
 import { edit } from "./edit.js";
 
-export interface Asked extends Pick<Edit, "key" | "amount" | "context"> {
+export interface Asked extends Pick<Edit, "key" | "amount" | "context" | "isExpendable"> {
   readonly ttlMs?: number | undefined;
 }
 
 /** A change on its way to the storage. */
 export interface Call {
-  readonly edit: Edit & { readonly context: CausalContext };
-  /** The device's clock at the call. */
-  readonly wallMs: number;
+  readonly edit: Omit<Edit, "atMs"> & { readonly context: CausalContext };
+  readonly ttlMs: number | undefined;
   /** Set once the value is encoded. A delete and an increment have none. */
   value?: Value | undefined;
   /** The previous call for this key, if this one replaces it although its context lacks it. */
@@ -30,24 +29,26 @@ export interface Call {
 
 export class Calls {
   readonly #opening: string;
+  readonly #now: () => Moment;
   readonly #last = new Map<string, Call>();
   /** The last call for each key that was made with a context object, as a form's autosave does. */
   readonly #forms = new WeakMap<CausalContext, Map<string, Call>>();
   #increments = 0;
 
   /** @param opening random, and different each time that a copy is opened */
-  constructor(opening: string) {
+  constructor(opening: string, now: () => Moment) {
     this.#opening = opening;
+    this.#now = now;
   }
 
   /** Begins the changes of one atomic group. {@link end} must follow. */
-  begin(state: State, group: readonly Asked[], wallMs: number): Call[] {
-    const atMs = timeOf(state.meta, wallMs);
-    const calls = group.map(({ key, amount, context: given, ttlMs }): Call => {
+  begin(state: State, group: readonly Asked[]): Call[] {
+    const atMs = timeOf(state.meta, this.#now().wallMs);
+    const calls = group.map(({ key, amount, context: given, ttlMs, isExpendable }): Call => {
       const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
       const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
-      const own = { key, amount, id, context, expiresAtMs: ttlMs && atMs + ttlMs, atMs };
-      return { edit: own, wallMs, follows: this.#callsWith(given).get(key) };
+      const own = { key, amount, id, context, isExpendable };
+      return { edit: own, ttlMs, follows: this.#callsWith(given).get(key) };
     });
     for (const [at, call] of calls.entries()) {
       this.#last.set(call.edit.key, call);
@@ -75,12 +76,13 @@ export class Calls {
     calls: readonly Call[],
     check: (draft: Draft, edits: readonly Edit[]) => void,
   ): CausalContext[] {
-    const edits = calls.map(({ edit: own, wallMs, value, follows }) => {
+    // Timed in the step, so that the times of all tabs are in the order of their serials (D-13).
+    const made = this.#now();
+    const atMs = timeOf(draft.meta, made.wallMs);
+    const edits = calls.map(({ edit: own, ttlMs, value, follows }) => {
       const context = afterForks(draft.meta, own.context);
       const earlier = follows?.seen && afterForks(draft.meta, follows.seen);
-      // Another tab may have corrected the clock. The later time is the safer one (D-13).
-      const atMs = Math.max(own.atMs, timeOf(draft.meta, wallMs));
-      const times = { atMs, expiresAtMs: own.expiresAtMs && own.expiresAtMs + atMs - own.atMs };
+      const times = { made, atMs, expiresAtMs: ttlMs && atMs + ttlMs };
       return { ...own, ...times, value, context: earlier ? context.merge(earlier) : context };
     });
     check(draft, edits);

@@ -7,6 +7,8 @@ import { integerOf, versionsOf } from "../view.js";
 
 /** The receipt of a push counts as one more change. */
 export const PUSH_CHANGES_MAX: number = ENTRY_CHANGES_MAX - 1;
+/** The estimated size of a change's context. */
+export const CONTEXT_BYTES = 64;
 /** The limit for pending and rejected changes together. */
 const OUTBOX_MAX = 100_000;
 /** The minimum size of a change in a request, apart from its key and its value. */
@@ -35,11 +37,20 @@ export function checkEdits(draft: Draft, edits: readonly Edit[], valueBytesMax: 
 /**
  * The minimum size of a request with these edits. Their contexts are known only when it is sent.
  */
-export function bytesOf(edits: readonly Edit[]): number {
+export function bytesOf(edits: readonly Pick<Edit, "key" | "value">[]): number {
   return edits.reduce(
     (sum, { key, value }) => sum + CHANGE_BYTES_MIN + utf8Length(key) + (value?.bytes.length ?? 0),
     0,
   );
+}
+
+/** Whether a request with these edits, and contexts of the usual size, is within the limits. */
+export function fitsOneRequest(
+  edits: readonly Pick<Edit, "key" | "value">[],
+  valueBytesMax: number,
+): boolean {
+  const bytes = bytesOf(edits) + CONTEXT_BYTES * edits.length;
+  return edits.length <= PUSH_CHANGES_MAX && bytes <= requestFrameBytesMax(valueBytesMax);
 }
 
 /** The error for a request that is too long for the servers. */

@@ -1,9 +1,12 @@
 /** Puts the user's edits into the outbox. @see SPEC.md D-1, D-2 */
 import { CausalContext } from "@vclock/clock";
-import { localDot } from "../meta.js";
-import type { Change, Draft, Edit } from "../state.js";
+import { localDot, type Meta } from "../meta.js";
+import { bySerial, type Change, type Draft, type Edit } from "../state.js";
+import { isTimedAlike } from "../time.js";
 import { afterForks, contextOf } from "../view.js";
+import { originalsOf } from "./merged.js";
 import { isRemoval } from "./removals.js";
+import { joinSpans, spansOf } from "./traces.js";
 
 /**
  * Adds edits of different keys as one atomic group. An increment must be alone.
@@ -18,14 +21,10 @@ export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
       meta,
       each.context ?? contextOf(meta, each.key, draft.row(each.key), each.atMs),
     );
-    return { ...each, serial: group[0] + at, group, context };
+    return { ...each, serial: group[0] + at, group, context, replaces: each.replaces ?? [] };
   });
   const replaced = changes.flatMap(({ key, context }) => {
-    // A cleanup is never dropped, because the change that replaces it may be rejected. Nor is a
-    // removal of a member, because later changes rely on it.
-    const unsent = draft
-      .row(key)
-      .changes.filter((each) => !(each.push ?? each.isCleanup ?? isRemoval(meta, each)));
+    const unsent = draft.row(key).changes.filter((each) => mayDrop(meta, each));
     return unsent.filter((each) => context.covers(localDot(meta, each)));
   });
   const counts = new Map<number, number>();
@@ -39,18 +38,30 @@ export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
   );
 }
 
-function replace(draft: Draft, change: Change, dropped: ReadonlySet<Change>): CausalContext {
+/**
+ * A cleanup is never dropped, because the change that replaces it may be rejected. Nor is a removal
+ * of a member, because later changes rely on it.
+ */
+export function mayDrop(meta: Meta, change: Change): boolean {
+  return !(change.push ?? change.isCleanup ?? isRemoval(meta, change));
+}
+
+/** Drops changes of one key. The change that replaces them takes over their contexts. */
+export function replace(draft: Draft, change: Change, dropped: ReadonlySet<Change>): CausalContext {
   const { meta } = draft;
   const row = draft.row(change.key);
-  const kept = row.changes.filter((each) => !dropped.has(each));
-  let all = change.context;
-  for (const each of row.changes) if (dropped.has(each)) all = all.merge(each.context);
+  const kept = row.changes.filter((each) => !dropped.has(each) && each !== change);
+  const taken = row.changes.filter((each) => dropped.has(each));
+  const all = taken.reduce((sum, each) => sum.merge(each.context), change.context);
   // Drop the local dots that no longer name a change. Otherwise a context that is passed from each
   // update to the next would grow forever.
-  const serials = new Set([...row.aliases, ...kept].map(({ serial }) => serial));
+  const originals = kept.flatMap((each) => originalsOf(meta, each));
+  const serials = new Set([...row.aliases, ...originals].map(({ serial }) => serial));
   const dots = all.dots.filter(({ node, counter }) => node !== meta.node || serials.has(counter));
   const context = CausalContext.of(all.cut, dots);
-  draft.setRow(change.key, { changes: [...kept, { ...change, context }] });
+  const replaces =
+    change.replaces && joinSpans([...change.replaces, ...taken.flatMap(spansOf)], kept);
+  draft.setRow(change.key, { changes: [...kept, { ...change, context, replaces }].sort(bySerial) });
   return context.add(localDot(meta, change));
 }
 
@@ -68,9 +79,11 @@ function increment(draft: Draft, change: Change): CausalContext {
     !(last.push ?? last.wasSent ?? last.isRetry ?? change.isRetry) &&
     last.id?.split(".")[0] === change.id?.split(".")[0] &&
     Number.isSafeInteger(amount) &&
-    (last.expiresAtMs ?? Infinity) > change.atMs;
+    (last.expiresAtMs === undefined ||
+      (last.expiresAtMs > change.atMs && isTimedAlike(draft.meta, last, change)));
   const own = { ...change, context: CausalContext.empty };
-  const joined = { ...own, amount, id: last?.id, expiresAtMs: last?.expiresAtMs };
+  const replaces = last && joinSpans([...spansOf(last), ...(change.replaces ?? [])], []);
+  const joined = { ...own, amount, replaces, id: last?.id, expiresAtMs: last?.expiresAtMs };
   draft.setRow(change.key, {
     changes: joins ? [...changes.slice(0, -1), joined] : [...changes, own],
   });

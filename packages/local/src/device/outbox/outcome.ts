@@ -1,20 +1,20 @@
-/** What becomes of a push: a receipt, or a refusal. @see SPEC.md D-4, D-6, D-7 */
+/** How changes leave a push, and the outbox. @see SPEC.md D-4, D-6, D-7 */
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import { partOf, type Receipt } from "@vclock/protocol";
-import { spaceKeyOf } from "@vclock/protocol/internal";
 import { activeOf, hasKey, type Meta } from "../meta.js";
 import { learnName } from "../owner.js";
-import { type Change, type Copied, type Draft, type Failure, groupsOf } from "../state.js";
+import { type Change, type StoredVersion, type Draft, type Failure, groupsOf } from "../state.js";
 import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
+import { separate } from "./merged.js";
 import { inFlight } from "./push.js";
-import { isRemoval } from "./removals.js";
 
 const REPEATS_MAX = 32;
 
 export const UNSENT: Partial<Change> = {
   push: undefined,
   wasSent: true,
+  wasRefused: undefined,
   receipt: undefined,
   dot: undefined,
   isCopied: undefined,
@@ -98,7 +98,7 @@ export function settle(draft: Draft, changes: readonly Change[] = draft.sent()):
 function keepShowing(draft: Draft, change: Change): void {
   const { key, dot, atMs } = change;
   const shown = versionsOf(draft.meta, { ...draft.row(key), changes: [change] }, atMs);
-  const withDot = (each: Copied): Copied =>
+  const withDot = (each: StoredVersion): StoredVersion =>
     dot && each.dot.node === draft.meta.node ? { ...each, dot } : each;
   const versions = shown.map(withDot);
   draft.setRow(key, { versions });
@@ -112,6 +112,11 @@ export function leave(draft: Draft, change: Change, dot: Dot | undefined): void 
   const { versions, aliases } = draft.row(key);
   const kept = aliases.filter((alias) => versions.some((each) => dotsEqual(each.dot, alias.dot)));
   draft.setRow(key, { aliases: [...kept, { serial, dot }] });
+}
+
+/** Takes a change out of its push, so that it is sent again. */
+export function unsend(draft: Draft, change: Change, fields: Partial<Change> = {}): void {
+  separate(draft, change, { ...UNSENT, ...fields });
 }
 
 /** Moves changes from the outbox to the rejected ones. */
@@ -135,42 +140,12 @@ export function rejectUnsent(
 }
 
 /**
- * The server does not accept the push as it is. The device sends half of it next, until one group
- * is left. That is rejected, unless it can wait for room in the user's quota.
- *
- * @returns the serial of a change that waits for room
- */
-export function refused(draft: Draft, sent: Sending, error: Failure): number | undefined {
-  if (!isInFlight(draft.meta, sent)) return undefined;
-  const changes = inFlight(draft);
-  const [first] = changes;
-  const groups = [...groupsOf(changes)].length;
-  draft.setMeta({ flight: undefined, groupsMax: Math.ceil(groups / 2) });
-  // With a receipt, an earlier attempt was applied.
-  if (first?.receipt !== undefined) {
-    settle(draft, changes);
-    return undefined;
-  }
-  if (groups > 1 || error.detail === "quota") {
-    for (const change of changes) draft.setChange(change, UNSENT);
-    return groups > 1 ? undefined : first?.serial;
-  }
-  reject(draft, changes, first?.isRetry ? { ...error, detail: "maybe-applied" } : error);
-  for (const { key } of changes.filter((each) => isRemoval(draft.meta, each))) {
-    // The removal failed, so the member could read the later changes of the space.
-    const space = spaceKeyOf(key)?.space;
-    rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, error);
-  }
-  return undefined;
-}
-
-/**
  * The servers have other pushes of this writer: a copy of the storage is, or was, in use.
  * @param writer a new random id
  */
 export function takeWriter(draft: Draft, writer: string): void {
   const changes = inFlight(draft);
-  for (const change of changes) if (change.receipt === undefined) draft.setChange(change, UNSENT);
+  for (const change of changes) if (change.receipt === undefined) unsend(draft, change);
   draft.setMeta({ writer, flight: undefined, repeats: [], ahead: [], witness: undefined });
   settle(draft, changes);
 }

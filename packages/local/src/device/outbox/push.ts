@@ -13,12 +13,9 @@ import { assert } from "../assert.js";
 import { type Meta, sessionOf } from "../meta.js";
 import { type Change, type Draft, groupsOf } from "../state.js";
 import { dotsOf, withRealDots } from "../view.js";
-import { bytesOf } from "./check.js";
-import { nextWithoutRoom } from "./quota.js";
-import { unsentRemovals } from "./removals.js";
+import { bytesOf, CONTEXT_BYTES } from "./check.js";
+import { goesFirst, unsentRemovals } from "./removals.js";
 
-/** The estimated size of a change's context. */
-const CONTEXT_BYTES = 64;
 /**
  * In a site, an outbox with more changes is sent part by part, because a push has the keys of one
  * part.
@@ -39,8 +36,8 @@ export interface PushOptions {
   /** A push exceeds this size only if its first group does. */
   readonly bytesMax: number;
   readonly changesMax: number;
-  /** The serial of a change that waits for room in the user's quota. */
-  readonly blocked?: number | undefined;
+  /** What to send instead of the oldest changes, while these wait for room in the user's quota. */
+  readonly chosen?: readonly Change[] | undefined;
   readonly nowMs: number;
   /** From 0 to 1. */
   readonly random: number;
@@ -49,7 +46,7 @@ export interface PushOptions {
 /** The push in flight, to resend it, or else the next one. */
 export function nextPush(draft: Draft, options: PushOptions): Push | undefined {
   if (draft.meta.flight === undefined) {
-    const chosen = choose(draft, options);
+    const chosen = options.chosen ?? choose(draft, options);
     if (chosen.length === 0) return undefined;
     const push = nextNumber(draft.meta, chosen, options);
     for (const change of chosen) draft.setChange(change, { push });
@@ -80,9 +77,7 @@ function nextNumber(
 }
 
 function choose(draft: Draft, options: PushOptions): readonly Change[] {
-  if (options.blocked !== undefined) return nextWithoutRoom(draft, options.blocked);
-  // A removal in a larger group keeps its place, since its other keys may have earlier changes.
-  const removal = unsentRemovals(draft).find(({ group: [, size] }) => size === 1);
+  const removal = unsentRemovals(draft).find((change) => goesFirst(draft.meta, change));
   return removal === undefined ? oldest(draft, options) : [removal];
 }
 
@@ -93,12 +88,17 @@ function choose(draft: Draft, options: PushOptions): readonly Change[] {
 function oldest(draft: Draft, { parts, bytesMax, changesMax }: PushOptions): readonly Change[] {
   const chosen = new Map<string, Change>();
   let first: Change | undefined;
-  let [bytes, groups, part] = [0, 0, 0];
+  let bytes = 0;
+  let groups = 0;
+  let part = 0;
   let overtakes = draft.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
   const fits = ({ key, amount }: Change): boolean =>
     amount === undefined && !chosen.has(key) && partOf(key, parts) === part;
   for (const group of groupsOf(draft.unsent())) {
-    if (first === undefined) [first, part] = [group[0], partOf(group[0].key, parts)];
+    if (first === undefined) {
+      first = group[0];
+      part = partOf(first.key, parts);
+    }
     if (partOf(group[0].key, parts) !== part && (overtakes -= group.length) >= 0) continue;
     bytes += bytesOf(group) + CONTEXT_BYTES * group.length;
     const hasRoom = bytes <= bytesMax && chosen.size + group.length <= changesMax;

@@ -1,30 +1,146 @@
 /**
- * Finds the changes that may pass one which waits for room in the user's quota.
+ * Chooses what to send after the first group has exceeded the user's quota.
+ *
+ * The device does not know how much room is left, so it makes a round of attempts. Related groups
+ * go first if together they need no room. Then all others need some. So if the whole outbox fits,
+ * the first group fits too, together with those that are related to it.
+ *
  * @see SPEC.md D-7
  */
-import { lowersRole } from "@vclock/protocol/internal";
-import { type Change, type Draft, groupsOf } from "../state.js";
-import { unsentRemovals } from "./removals.js";
+import { hasKey } from "../meta.js";
+import type { Change, Draft } from "../state.js";
+import { PUSH_CHANGES_MAX } from "./check.js";
+import { type Group, relatedSets, takesAway, unsentGroups } from "./dependencies.js";
+import { merge, separateUnsent } from "./merged.js";
+import { NetEffect, type RequestLimits, type Trial } from "./net-effect.js";
+import { goesFirst } from "./removals.js";
 
-/** The first group after a serial that needs no room, as far as the device can tell. */
-export function nextWithoutRoom(draft: Draft, after: number): readonly Change[] {
-  const hasRemovals = unsentRemovals(draft).length > 0;
-  const isFirstOfKey = ({ key, serial }: Change): boolean =>
-    draft.row(key).changes.every((each) => each.serial >= serial || each.receipt !== undefined);
-  for (const group of groupsOf(draft.unsent())) {
-    if (group[0].serial <= after || group[0].amount !== undefined) continue;
-    const isFree = group.every(
-      ({ key, value }) => !value || lowersRole(key, value, () => draft.row(key).versions),
-    );
-    const growth = group.reduce((sum, change) => sum + growthOf(draft, change), 0);
-    if ((isFree || (growth <= 0 && !hasRemovals)) && group.every(isFirstOfKey)) return group;
-  }
-  return [];
+export interface Round {
+  /** The serial of a change in the group that was refused. */
+  readonly blocked: number;
+  /** Later changes wait for the next round, so that this one ends. Removals do not. */
+  readonly lastSerial: number;
+  /** The names of the attempts so far. */
+  readonly tried: ReadonlySet<string>;
 }
 
-/** By how many bytes a change raises the user's quota usage. */
-function growthOf(draft: Draft, { key, value }: Change): number {
-  const own = draft.row(key).versions.filter(({ user }) => user === draft.meta.owner.user);
-  const added = value === undefined ? 0 : key.length + value.bytes.length;
-  return own.reduce((left, each) => left - key.length - each.value.bytes.length, added);
+export interface Attempt {
+  readonly name: string;
+  readonly changes: readonly Change[];
+}
+
+interface Search {
+  readonly draft: Draft;
+  readonly limits: RequestLimits;
+  readonly blocked: Group;
+  /** The room that the blocked group needs, which is more than the user has. */
+  readonly blockedBytes: number;
+}
+
+/** Whether to add a group. Groups that build on one that is left out are left out too. */
+type Filter = (trial: Trial, net: NetEffect) => boolean;
+
+const ALL: Filter = () => true;
+const FITTING: Filter = ({ fitsRequest }) => fitsRequest;
+const FREEING: Filter = (trial, { totals }) =>
+  trial.fitsRequest && trial.growthBytes <= totals.growthBytes;
+
+/**
+ * Merges the groups of the next attempt, which must become a push in the same step.
+ * @returns `undefined` at the end of the round, or while a push is in flight
+ */
+export function nextAttempt(
+  draft: Draft,
+  round: Round,
+  limits: RequestLimits,
+): Attempt | undefined {
+  if (draft.meta.flight !== undefined) return undefined;
+  separateUnsent(draft);
+  for (const groups of candidates(draft, round, limits)) {
+    const [first] = groups;
+    if (first === undefined) continue;
+    const name = [first.changes[0].serial, groups.at(-1)?.changes[0].serial, groups.length].join();
+    if (round.tried.has(name)) continue;
+    if (groups.length === 1) return { name, changes: first.changes };
+    const net = new NetEffect(draft, limits);
+    for (const group of groups) net.with(group).keep();
+    return { name, changes: merge(draft, net.mergers()) };
+  }
+  return undefined;
+}
+
+/** What is worth an attempt, starting with what disturbs the order least. */
+function* candidates(
+  draft: Draft,
+  round: Round,
+  limits: RequestLimits,
+): Generator<readonly Group[]> {
+  const unsent = [...draft.unsent()];
+  const helpful = new Set(unsent.filter((change) => mayHelp(draft, change)));
+  if (helpful.size === 0) return;
+  const isHelpful = ({ changes }: Group): boolean => changes.some((each) => helpful.has(each));
+  const isUrgent = ({ changes }: Group): boolean => goesFirst(draft.meta, changes[0]);
+  const groups = unsentGroups(draft).filter(
+    (group) => group.changes[0].serial <= round.lastSerial || isUrgent(group),
+  );
+  // A cleanup is never merged (D-4).
+  const cleanups = unsent
+    .filter(({ isCleanup }) => isCleanup)
+    .map((change): Group => ({ changes: [change], buildsOn: new Set() }));
+  const blocked = [...groups, ...cleanups].find(
+    ({ changes }) => changes[0].serial === round.blocked,
+  );
+  if (blocked === undefined) return;
+  const search = {
+    draft,
+    limits,
+    blocked,
+    blockedBytes: new NetEffect(draft, limits).with(blocked).growthBytes,
+  };
+  const others = groups.filter((group) => group !== blocked && isHelpful(group));
+  const independent = others.filter(({ buildsOn }) => buildsOn.size === 0);
+
+  for (const group of [...independent.filter(isUrgent), ...cleanups]) yield [group];
+  // This one is the longest, and would differ after each success.
+  if (round.tried.size === 0) yield best(search, groups, ALL);
+  yield best(search, others, FREEING);
+  // Alone, a group that is not allowed gets rejected.
+  for (const group of independent) {
+    const isFree = group.changes.every((change) => takesAway(draft, change));
+    yield isFree ? [group] : best(search, [group], ALL);
+  }
+  // The set with the blocked group comes last, when the others have made room.
+  for (const related of relatedSets(groups).reverse()) {
+    if (related.length === 1 || !related.some(isHelpful)) continue;
+    yield best(search, related, ALL);
+    yield best(search, related, FITTING);
+  }
+}
+
+/** `false` for a change that just adds a key. A long outbox usually has little else. */
+function mayHelp(draft: Draft, change: Change): boolean {
+  const { versions, changes } = draft.row(change.key);
+  const isNew =
+    versions.length === 0 && changes.length === 1 && hasKey(draft.meta.copied, change.key);
+  return !isNew || change.value === undefined || goesFirst(draft.meta, change);
+}
+
+/** The start of a list that fits a request and needs the least room, if it has a chance. */
+function best(search: Search, groups: readonly Group[], filter: Filter): Group[] {
+  const { draft, limits, blocked, blockedBytes } = search;
+  const net = new NetEffect(draft, limits);
+  let found = { count: 0, growthBytes: Infinity };
+  for (const group of groups) {
+    const trial = net.supports(group) ? net.with(group) : undefined;
+    if (trial === undefined || !filter(trial, net)) continue;
+    const { keys, fitsRequest, growthBytes, unsureBytes } = trial;
+    if (keys > PUSH_CHANGES_MAX) break;
+    trial.keep();
+    const hasChance = net.groups.has(blocked)
+      ? growthBytes < blockedBytes
+      : growthBytes <= unsureBytes;
+    if (fitsRequest && hasChance && growthBytes <= found.growthBytes)
+      found = { count: net.groups.size, growthBytes };
+  }
+  return [...net.groups].slice(0, found.count);
 }

@@ -12,6 +12,11 @@ export function isRemoval({ owner }: Meta, { key, value }: Pick<Edit, "key" | "v
   return member !== undefined && member !== owner.user;
 }
 
+/** A removal in a larger group keeps its place, since its other keys may have earlier changes. */
+export function goesFirst(meta: Meta, change: Change): boolean {
+  return change.group[1] === 1 && isRemoval(meta, change);
+}
+
 /** Oldest first. */
 export function unsentRemovals(draft: Draft): Change[] {
   return union(draft.base.editedMembers, draft.rows.keys())

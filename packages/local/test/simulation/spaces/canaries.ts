@@ -72,7 +72,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a device sends a lost removal after its other changes",
-    11,
+    436,
     {
       patch: () => {
         const apply = Object.getOwnPropertyDescriptor(

@@ -113,7 +113,11 @@ export class Person {
     this.engine = new Engine(
       { ...own, ...limits, servers: servers.names.length, random: () => random.fraction() },
       {
-        now: () => ({ nowMs: world.nowMs, wallMs: 1_700_000_000_000 + world.nowMs }),
+        now: () => ({
+          clock: "world",
+          nowMs: world.nowMs,
+          wallMs: 1_700_000_000_000 + world.nowMs,
+        }),
         after: (ms, call) => world.after(ms, call),
         token: async () => ({ token: tokenOf(user) }),
         connect: (server, ...rest) =>

@@ -109,7 +109,7 @@ async function disturb(cast: Cast, step: number): Promise<void> {
     [removes, () => person.setRole("none")],
     [1, () => clients[0].ask({ ...demotion, session: undefined })],
     [1, () => edge.full.delete(person.user) || edge.full.add(person.user)],
-    [2, () => link.cut()],
+    [2, () => link.disconnect()],
     [3, () => (link.state = link.state === "up" ? "down" : "up")],
     [4, () => servers.isolate(random.pick(servers.names))],
     [2, () => servers.fail()],

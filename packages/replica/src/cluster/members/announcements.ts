@@ -46,7 +46,7 @@ export class Announcements {
       boot,
       capabilities,
       announced: false,
-      told: false,
+      isAnnouncementSent: false,
       forwards: new Once(),
     };
     if (retiredIds.has(node)) {
@@ -68,23 +68,23 @@ export class Announcements {
    * Takes in what a peer announces. Ends this replica if its storage went back in time or its id is
    * retired.
    */
-  received(member: Member, greet: Greet): void {
+  received(member: Member, announcement: Greet): void {
     const { state, outbox } = this.#deps.core;
     const { connection } = member;
     if (connection === undefined) return;
     const self = state.identity.node;
-    if (greet.retired.includes(self) || greet.closed.get(self) > 0) {
-      if (!this.#outlives(connection.node, greet.clock)) this.#endRetired(member);
+    if (announcement.retired.includes(self) || announcement.closed.get(self) > 0) {
+      if (!this.#outlives(connection.node, announcement.clock)) this.#endRetired(member);
       return;
     }
-    if (!this.checkStorage(member, greet.known)) return;
-    this.#deps.retiredIds.adopt(greet, state.durable.clock);
+    if (!this.checkStorage(member, announcement.known)) return;
+    this.#deps.retiredIds.adopt(announcement, state.durable.clock);
     if (member.node !== connection.node) return;
-    if (wentBack(member, connection, greet)) {
+    if (wentBack(member, connection, announcement)) {
       outbox.note("warn", "peer's storage went back in time", {
         peer: member.name,
         told: member.watermark,
-        has: greet.clock,
+        has: announcement.clock,
       });
       this.#deps.retiredIds.retire(connection.node);
       return;
@@ -93,9 +93,9 @@ export class Announcements {
       outbox.note("info", "peer greeted", { peer: member.name, node: member.node });
     connection.announced = true;
     member.hasAnnounced = true;
-    if (!greet.greeted) member.announcementDue = true;
-    member.learn(greet);
-    this.clockReceived(member, greet);
+    if (!announcement.greeted) member.announcementDue = true;
+    member.learn(announcement);
+    this.clockReceived(member, announcement);
   }
 
   /** Takes in a peer's durable clock. */
@@ -159,7 +159,7 @@ export class Announcements {
       const { connection } = member;
       if (!member.announcementDue || connection === undefined) continue;
       member.announcementDue = false;
-      connection.told = true;
+      connection.isAnnouncementSent = true;
       outbox.send(member.name, {
         type: "greet",
         clock,

@@ -1,4 +1,4 @@
-/** SPEC.md R-7: retired and closed ids. */
+/** SPEC.md R-7: retired and finalised ids. */
 import { formatDot, type NodeId, nodeId, VersionVector } from "@vclock/clock";
 import { describe, expect, it } from "vitest";
 import { inspectIdentity } from "../../inspect.js";
@@ -42,7 +42,7 @@ describe("a former id (R-7)", () => {
 });
 
 describe("a former id that is closed as soon as it is retired (R-7)", () => {
-  it("leaves nothing in the waiting room", () => {
+  it("leaves nothing in the queue", () => {
     const cluster = new Cluster(3);
     const { world } = cluster;
     const former = world.node("s1");
@@ -98,7 +98,7 @@ describe("an operation that waits when the id of its coordinator is retired (R-7
   });
 });
 
-describe("a closed id of which versions are alive (R-7)", () => {
+describe("a finalised id of which versions are alive (R-7)", () => {
   /** s2 wrote k and lost its disk; its former id is closed everywhere. */
   function closed(): { cluster: Cluster; former: NodeId } {
     const cluster = new Cluster(3);
@@ -111,7 +111,7 @@ describe("a closed id of which versions are alive (R-7)", () => {
     return { cluster, former };
   }
 
-  it("is named by a new life that heard of it before it had them: its contexts cover what it shows", () => {
+  it("is named by a new incarnation that heard of it before it had them: its contexts cover what it shows", () => {
     const { cluster, former } = closed();
     const { world } = cluster;
     world.loseDisk("s3");

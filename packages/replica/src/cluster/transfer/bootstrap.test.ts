@@ -10,7 +10,7 @@ const KEYS = ["k1", "k2", "k3", "k4", "k5"];
 
 /**
  * Three servers with five keys, of which one has siblings; s3 has lost its disk and begins a new
- * life.
+ * incarnation.
  */
 function lost(tuning: Partial<Tuning> = STAGED): Cluster {
   const cluster = new Cluster(3, tuning, true);

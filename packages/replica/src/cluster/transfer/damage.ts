@@ -14,7 +14,7 @@ export class Damage {
   readonly #core: Core;
   readonly #members: Members;
   /** The keys that were logged. */
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
 
   constructor(core: Core, members: Members) {
     this.#core = core;
@@ -45,17 +45,17 @@ export class Damage {
   /** Logs which keys are damaged, and which are repaired. */
   report(): void {
     const { state, outbox } = this.#core;
-    if (state.damaged.size === 0 && this.#told.size === 0) return;
+    if (state.damaged.size === 0 && this.#reported.size === 0) return;
     for (const key of state.damaged) {
-      if (this.#told.has(key)) continue;
-      this.#told.add(key);
+      if (this.#reported.has(key)) continue;
+      this.#reported.add(key);
       outbox.note("warn", "damaged value: reads of its key fail until another server has sent it", {
         key,
       });
     }
-    for (const key of this.#told) {
+    for (const key of this.#reported) {
       if (state.damaged.has(key)) continue;
-      this.#told.delete(key);
+      this.#reported.delete(key);
       outbox.note("info", "damaged value replaced", { key });
     }
   }

@@ -15,30 +15,30 @@ import { applyOperation, type CausalOperation, isNext } from "../../state/apply-
 import { reportConflict } from "../../state/conflicts.js";
 import type { Core } from "../../state/core.js";
 import type { PendingBatch } from "../../state/pending-batch.js";
-import { WaitingRoom, weight } from "./waiting-room.js";
+import { OperationQueue, weight } from "./operation-queue.js";
 
 /**
  * While this server does not serve, this many times more operations may wait. If one of them finds
  * no room, another transfer has to follow.
  */
-const ROOM_FACTOR = 4;
+const QUEUE_FACTOR = 4;
 
 export class Operations {
   readonly #core: Core;
   readonly #members: Members;
   readonly #retiredIds: RetiredIds;
-  readonly #room: WaitingRoom;
+  readonly #queue: OperationQueue;
 
   constructor(core: Core, members: Members, retiredIds: RetiredIds) {
     this.#core = core;
     this.#members = members;
     this.#retiredIds = retiredIds;
-    this.#room = new WaitingRoom(core.tuning);
+    this.#queue = new OperationQueue(core.tuning);
   }
 
   /** Operations that wait for others that they depend on. */
   get held(): number {
-    return this.#room.size;
+    return this.#queue.size;
   }
 
   /**
@@ -86,7 +86,7 @@ export class Operations {
 
   /** Drops what a transfer brings, and so makes room for what follows it. */
   dropCovered(clock: VersionVector): void {
-    this.#room.dropCovered(clock);
+    this.#queue.dropCovered(clock);
   }
 
   /**
@@ -94,18 +94,18 @@ export class Operations {
    * can be pulled from.
    */
   dropNode(node: NodeId): void {
-    this.#room.dropNode(node);
+    this.#queue.dropNode(node);
   }
 
   /** Drops what retired ids sent: only pulls bring what others have of them. */
   dropRetired(): void {
-    for (const node of this.#room.nodes())
-      if (this.#retiredIds.has(node)) this.#room.dropNode(node);
+    for (const node of this.#queue.nodes())
+      if (this.#retiredIds.has(node)) this.#queue.dropNode(node);
   }
 
   /** A batch was refused: drops all that waits. A pull brings it. */
   rolledBack(): void {
-    this.#room.clear();
+    this.#queue.clear();
   }
 
   readonly #send = ({ operations, joined }: PendingBatch): void => {
@@ -132,12 +132,12 @@ export class Operations {
       else for (const batch of state.pending) batch.onDurable(member.acknowledge);
     } else if (isServing && isNext(operation, state.open.clock)) {
       this.#apply(operation, member);
-    } else if (this.#room.hold(operation, isServing ? 1 : ROOM_FACTOR)) {
+    } else if (this.#queue.hold(operation, isServing ? 1 : QUEUE_FACTOR)) {
       outbox.event(heldBack(operation, state.open.clock));
     } else {
       // The sender has all that is missing: pull it now. A part of the message must not wait here,
       // or it could be applied alone.
-      this.#room.dropNode(dot.node);
+      this.#queue.dropNode(dot.node);
       member.lead = { clock: deps, sinceMs: nowMs - tuning.graceMs };
     }
   }
@@ -145,7 +145,7 @@ export class Operations {
   #applyReady(): void {
     if (this.#core.phase !== "serving") return;
     for (;;) {
-      const operation = this.#room.takeReady(this.#core.state.open.clock);
+      const operation = this.#queue.takeReady(this.#core.state.open.clock);
       if (operation === undefined) return;
       const { node } = operation.dot;
       if (this.#retiredIds.has(node)) continue;

@@ -41,7 +41,7 @@ it.each([
     expect(unpackContainer(bytes.subarray(start, reader.at))).toEqual({ key, versions: container });
     const [storeKey, record] = recordIn(bytes.slice(), reader);
     expect(Buffer.from(storeKey)).toEqual(Buffer.from(textKey(Table.containers, key)));
-    expect(Buffer.from(record)).toEqual(Buffer.from(encodeContainer(container)));
+    expect(Buffer.compare(record, encodeContainer(container))).toBe(0);
   },
 );
 

@@ -78,8 +78,8 @@ function nextKeys(
     .sort(order)
     .filter(
       (incoming) =>
-        (staged.cutAfter === undefined || order(incoming, staged.cutAfter) <= 0) &&
-        (local.cutAfter === undefined || order(incoming, local.cutAfter) <= 0),
+        (staged.stoppedAfter === undefined || order(incoming, staged.stoppedAfter) <= 0) &&
+        (local.stoppedAfter === undefined || order(incoming, local.stoppedAfter) <= 0),
     );
 }
 
@@ -87,17 +87,17 @@ function take<Value>(
   keysMax: number,
   pairs: Iterable<readonly [storeKey: Uint8Array, value: Value]>,
   versions: (value: Value) => CarriedVersion[],
-): { found: Incoming[]; cutAfter: Incoming | undefined } {
+): { found: Incoming[]; stoppedAfter: Incoming | undefined } {
   const found: Incoming[] = [];
   for (const [storeKey, value] of pairs) {
-    if (found.length >= keysMax) return { found, cutAfter: found.at(-1) };
+    if (found.length >= keysMax) return { found, stoppedAfter: found.at(-1) };
     found.push({
       storeKey: Uint8Array.from(storeKey),
       key: textOfKey(storeKey),
       versions: versions(value),
     });
   }
-  return { found, cutAfter: undefined };
+  return { found, stoppedAfter: undefined };
 }
 
 /** @returns whether there were any. */

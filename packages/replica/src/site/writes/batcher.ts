@@ -180,13 +180,17 @@ export class Batcher {
 function split(queue: readonly Write[], bytesMax: number): readonly (readonly Write[])[] {
   if (bytesMax === 0) return queue.map((write) => [write]);
   const entries: Write[][] = [];
-  let [writes, changes, bytes] = [[] as Write[], 0, Number.POSITIVE_INFINITY];
+  let writes = [] as Write[];
+  let changes = 0;
+  let bytes = Number.POSITIVE_INFINITY;
   for (const write of queue) {
     const own = bytesOf(write);
     changes += write.changes.length;
     bytes += own;
     if (changes > ENTRY_CHANGES_MAX || bytes > bytesMax) {
-      [writes, changes, bytes] = [[], write.changes.length, own];
+      writes = [];
+      changes = write.changes.length;
+      bytes = own;
       entries.push(writes);
     }
     writes.push(write);

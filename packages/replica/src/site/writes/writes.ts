@@ -19,7 +19,13 @@ import { storeFull } from "../../requests/replies/failures.js";
 import { roomFor } from "../../requests/limits.js";
 import type { Coordinated, Excess, Failure } from "../../requests/outcome.js";
 import { type Cost, costOf, excessOfQuota, quotaOf } from "../../requests/quota.js";
-import { decide, type NewReceipt, printOf, receiptAt, repeated } from "../../requests/receipts.js";
+import {
+  decide,
+  type NewReceipt,
+  fingerprintOf,
+  receiptAt,
+  repeated,
+} from "../../requests/receipts.js";
 import type { RequestTable } from "../../requests/request-table.js";
 import { authorOf, withStamp } from "../../requests/stamping.js";
 import { contextOf } from "../../requests/stored.js";
@@ -384,7 +390,7 @@ function coordinatedOnce(
 ): Coordinated | undefined {
   const { container, dot } = outcome.at(-1) as Applied;
   const receipt = receiptAt(container, dot);
-  if (receipt?.print !== printOf(request)) return undefined;
+  if (receipt?.print !== fingerprintOf(request)) return undefined;
   return { ...coordinatedOf(request, outcome.slice(0, -1)), receipt };
 }
 

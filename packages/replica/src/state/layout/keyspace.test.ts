@@ -77,7 +77,7 @@ describe("a range of users' keys", () => {
     },
   );
 
-  it("begins strictly after a key, also when that is the prefix or before it", () => {
+  it("begins strictly after a key, even when that is the prefix or before it", () => {
     const key = (text: string): Uint8Array => textKey(Table.containers, text);
     expect(isInside(key("a"), prefixRange(Table.containers, "a", "a"))).toBe(false);
     expect(isInside(key("a\0"), prefixRange(Table.containers, "a", "a"))).toBe(true);

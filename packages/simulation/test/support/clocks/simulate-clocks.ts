@@ -34,7 +34,7 @@ const FAULTS: Readonly<Record<string, Action>> = {
     const machine = world.machines.find(({ mayBeWrong }) => mayBeWrong);
     if (machine !== undefined) world.suspend(machine, longMs(random), "frozen");
   },
-  partition: (world, random) => void (random.pick(world.processes).isCutOff = random.chance(0.5)),
+  partition: (world, random) => void (random.pick(world.processes).isIsolated = random.chance(0.5)),
   restart: (world, random) => world.restart(random.pick(world.processes)),
 };
 
@@ -63,7 +63,7 @@ export function simulateClocks(
 
 /** A wrong clock stays wrong. */
 function heal(world: ClockWorld): void {
-  for (const process of world.processes) process.isCutOff = false;
+  for (const process of world.processes) process.isIsolated = false;
   for (let round = 0; round < HEALING_ROUNDS; round++) {
     for (const process of world.processes) {
       world.ask(process, () => false);

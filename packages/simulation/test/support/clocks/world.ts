@@ -25,7 +25,7 @@ export interface Process {
   readonly name: string;
   readonly machine: Machine;
   clocks: ReturnType<ClockSystem>;
-  isCutOff: boolean;
+  isIsolated: boolean;
   readonly contacts: Map<string, Contact>;
   /** The round in flight, and the replies that are on their way. */
   round: Round | undefined;
@@ -66,7 +66,7 @@ export class ClockWorld {
         name: `s${at + 1}`,
         machine,
         clocks: system(this.kind, machine.read(this.trueMs)),
-        isCutOff: false,
+        isIsolated: false,
         contacts: new Map(),
         round: undefined,
         knowsOfSuspend: true,
@@ -110,9 +110,9 @@ export class ClockWorld {
     const { unseenMs } = process.machine;
     const round: Round = { question, askedAtMs: this.trueMs, unseenMs, replies: new Map() };
     process.round = round;
-    if (process.isCutOff) return;
+    if (process.isIsolated) return;
     for (const other of this.processes) {
-      if (other === process || other.isCutOff || isLost()) continue;
+      if (other === process || other.isIsolated || isLost()) continue;
       round.replies.set(other.name, { machine: other.machine, reply: this.now(other).reply() });
     }
     if (this.log === undefined || isLost()) return;

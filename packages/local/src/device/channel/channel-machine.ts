@@ -1,0 +1,89 @@
+/**
+ * Makes the requests that do not go through the outbox. It has a connector of its own, so that any
+ * tab can use it, and edits never wait behind a long request. It connects only while it is needed.
+ *
+ * Reads and writes have a queue each, so that a download continues during an upload.
+ *
+ * @see SPEC.md D-15
+ */
+import { Connector } from "../machine/connector.js";
+import { Core } from "../machine/core.js";
+import type { MachineConfig, Now } from "../machine/io.js";
+import type { Source } from "../state.js";
+import type { ChannelEffects, ChannelInput, Settled, Submitted } from "./io.js";
+import { RequestQueue } from "./request-queue.js";
+
+/** The connection closes when no request has needed it for this long. */
+const IDLE_MS = 2_000;
+
+export class ChannelMachine {
+  readonly #core: Core;
+  readonly #connector: Connector;
+  readonly #queues: readonly [reads: RequestQueue, writes: RequestQueue];
+  readonly #settled: Settled[] = [];
+  #idleSinceMs: number | undefined;
+
+  constructor(config: MachineConfig, source: Source) {
+    this.#core = new Core(config, source);
+    this.#connector = new Connector(this.#core, {
+      onFault: (failure) => {
+        for (const queue of this.#queues) queue.faulted(failure);
+      },
+    });
+    const newQueue = (): RequestQueue =>
+      new RequestQueue(this.#core, this.#connector, (settled) => this.#settled.push(settled));
+    this.#queues = [newQueue(), newQueue()];
+  }
+
+  step(now: Now, input: ChannelInput): ChannelEffects {
+    const core = this.#core;
+    core.beginStep(now);
+    this.#take(input);
+    if (!this.#isIdle) this.#connector.advance();
+    for (const queue of this.#queues) queue.advance();
+    // Runs again to schedule the timeouts of the requests that were just sent.
+    if (!this.#isIdle) this.#connector.advance();
+    this.#closeIfIdle();
+    return { effects: core.effects, wakeAtMs: core.wakeAtMs, settled: this.#settled.splice(0) };
+  }
+
+  get #isIdle(): boolean {
+    return this.#queues.every(({ isIdle }) => isIdle);
+  }
+
+  #take(input: ChannelInput): void {
+    switch (input.type) {
+      case "request":
+        return this.#add(input.submitted);
+      case "cancel":
+        for (const queue of this.#queues) queue.cancel(input.id);
+        return;
+      case "retry":
+        for (const queue of this.#queues) queue.retry();
+        return this.#connector.endBackoff();
+      case "token":
+        return this.#connector.tookToken(input);
+      case "opened":
+        return this.#connector.opened(input.hello);
+      case "received":
+        return this.#connector.received(input.bodies);
+      case "closed":
+        return this.#connector.closed(input.failure);
+      case "stored":
+      case "tick":
+        return;
+    }
+  }
+
+  #add(submitted: Submitted): void {
+    const [reads, writes] = this.#queues;
+    const queue = submitted.request.type === "read" ? reads : writes;
+    queue.add(submitted);
+  }
+
+  #closeIfIdle(): void {
+    this.#idleSinceMs = this.#isIdle ? (this.#idleSinceMs ?? this.#core.nowMs) : undefined;
+    if (this.#idleSinceMs !== undefined && this.#core.isDue(this.#idleSinceMs + IDLE_MS))
+      this.#connector.disconnect();
+  }
+}

@@ -1,0 +1,49 @@
+/** What the machine of the request channel takes, and what it returns. */
+import type {
+  DeleteRequest,
+  ReadReply,
+  ReadRequest,
+  UpdateRequest,
+  WriteReply,
+} from "@vclock/protocol";
+import type { Request } from "../machine/connector.js";
+import type { Outcome, RunnerEffects, RunnerInput } from "../machine/io.js";
+import type { Owner } from "../meta.js";
+
+/** The channel adds the id and the timeout. */
+export type ChannelRequest = Request<ReadRequest | UpdateRequest | DeleteRequest>;
+export type ChannelReply = ReadReply | WriteReply;
+export type ReplyTo<R extends ChannelRequest> = R["type"] extends "read" ? ReadReply : WriteReply;
+
+export interface RequestTerms {
+  /** The request is sent only under this user's name. `{}` allows any user. */
+  readonly owner: Owner;
+  /**
+   * Names a long write that always has the same effect. If it fails for lack of a connection, and
+   * the next write has the same name, the channel continues with the pieces of the first.
+   */
+  readonly resumeAs?: string | undefined;
+}
+
+export interface Submitted extends RequestTerms {
+  /** Chosen by the caller. It is not the id on the wire. */
+  readonly id: number;
+  readonly request: ChannelRequest;
+}
+
+export type ChannelInput =
+  | RunnerInput
+  | { readonly type: "request"; readonly submitted: Submitted }
+  /** Nothing more of this request is sent, and it gets no result. */
+  | { readonly type: "cancel"; readonly id: number }
+  /** The network may be back, or the user may have signed in. */
+  | { readonly type: "retry" };
+
+export interface Settled {
+  readonly id: number;
+  readonly outcome: Outcome<ChannelReply>;
+}
+
+export interface ChannelEffects extends RunnerEffects {
+  readonly settled: readonly Settled[];
+}

@@ -1,0 +1,23 @@
+import { type NodeId, VersionVector } from "@vclock/clock";
+import { ValueTag } from "@vclock/protocol";
+import { expect, it } from "vitest";
+import { firstMeta } from "../meta.js";
+import { Draft, State } from "../state.js";
+import { safeOf } from "./compare.js";
+import { Pull } from "./pull.js";
+
+it("a version after a lost receipt does not prove that earlier dots survived a rollback", () => {
+  const node = "s1~00000001" as NodeId;
+  const clock = VersionVector.empty.with(node, 8);
+  const witness = { number: 1, dot: { node, counter: 7 }, key: "a/own", atMs: 0 };
+  const state = new State({ ...firstMeta("id"), clock, seen: clock, copied: ["a/"], witness });
+  const draft = new Draft(state);
+  const value = { tag: ValueTag.msgpack, bytes: Uint8Array.of(1) };
+  for (const counter of [3, 8])
+    draft.setRow(`a/${counter}`, { versions: [{ dot: { node, counter }, value }] });
+  state.apply(draft);
+  const pull = new Pull({ state }, ["a/"]);
+  expect(safeOf(draft, pull, true).get(node)).toBe(8);
+  pull.lacksWitness = true;
+  expect(safeOf(draft, pull, true).get(node)).toBe(3);
+});

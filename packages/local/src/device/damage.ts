@@ -1,0 +1,92 @@
+/**
+ * Makes a state safe to use after parts of its storage were dropped as damaged.
+ * @see SPEC.md D-17
+ */
+import { memberOf, spaceKeyOf } from "@vclock/protocol/internal";
+import type { Pair } from "./key-order.js";
+import type { FileJob, Meta } from "./meta.js";
+import { restored } from "./outbox/restore.js";
+import { reject, rejectUnsent } from "./outbox/outcome.js";
+import { type Draft, type Failure, groupsOf, isEdited, type Row } from "./state.js";
+
+/** What may be missing. Each level includes the lower ones. Entries store these numbers. */
+export const Loss = {
+  nothing: 0,
+  /** Versions, which the servers have too. */
+  versions: 1,
+  /** Steps of the sync, so that changes that had left the outbox can be back. */
+  steps: 2,
+  /** Changes, lost versions or jobs for files, which only this device had. */
+  changes: 3,
+  /** Changes to the members of a space. */
+  members: 4,
+} as const;
+export type Loss = (typeof Loss)[keyof typeof Loss];
+
+export interface Damage {
+  readonly loss: Loss;
+  /** The rows show the outcome of all pushes up to this number. */
+  readonly push: number;
+}
+
+const INCOMPLETE: Failure = {
+  code: "VC_STORE_FAILED",
+  detail: "damaged",
+  message: "The storage was damaged, and this change may depend on one that was lost",
+};
+
+export function worst(a: Loss, b: Loss): Loss {
+  return a > b ? a : b;
+}
+
+/** What the device loses with these rows of a patch. */
+export function lossOf(rows: readonly Pair<Row>[]): Loss {
+  const edited = rows.filter(([, row]) => isEdited(row));
+  if (edited.some(([key]) => memberOf(key) !== undefined)) return Loss.members;
+  return edited.length > 0 ? Loss.changes : Loss.steps;
+}
+
+/** @param meta the last one that the remaining rows certainly agree with */
+export function addLoss(damage: Damage | undefined, loss: Loss, meta: Meta): Damage {
+  const ended = meta.flight === undefined ? meta.push : meta.push - 1;
+  return {
+    loss: worst(damage?.loss ?? Loss.nothing, loss),
+    push: Math.min(damage?.push ?? Infinity, loss >= Loss.steps ? ended : Infinity),
+  };
+}
+
+export function recover(draft: Draft, { loss, push }: Damage): void {
+  // Without copied prefixes, contexts cover only what is shown, and the next pull compares all.
+  draft.setMeta({ copied: [], cuts: draft.meta.cuts + 1, syncedAtMs: undefined });
+  if (loss >= Loss.steps) {
+    // The push in flight may lack changes, so it cannot be repeated. But it may still arrive.
+    for (const change of draft.sent())
+      if (change.amount !== undefined) draft.setChange(change, { isRetry: true });
+    // The receipt of any later push now makes the device check its changes, as in D-11.
+    const serial = lastSerial(draft);
+    draft.setMeta({ push: Math.min(push, draft.meta.push), flight: undefined, serial });
+  }
+  restored(draft);
+  for (const group of Array.from(groupsOf(draft.unsent())))
+    if (group.length < group[0].group[1]) reject(draft, group, INCOMPLETE);
+  if (loss >= Loss.members) holdSpaces(draft);
+}
+
+/** The meta may be older than the rows. */
+function lastSerial(draft: Draft): number {
+  let last = draft.meta.serial;
+  for (const key of draft.editedKeys()) {
+    const { changes, rejected, lost } = draft.row(key);
+    for (const { serial } of [...changes, ...rejected, ...lost]) last = Math.max(last, serial);
+  }
+  return last;
+}
+
+/** The lost change may have removed a member, who must not read what followed it. */
+function holdSpaces(draft: Draft): void {
+  const isData = (key: string): boolean =>
+    spaceKeyOf(key) !== undefined && memberOf(key) === undefined;
+  rejectUnsent(draft, isData, INCOMPLETE);
+  const bar = (job: FileJob): FileJob => (job.after.length > 0 ? { ...job, isBarred: true } : job);
+  draft.setMeta({ files: draft.meta.files.map(bar) });
+}

@@ -1,0 +1,141 @@
+/**
+ * The queue of uploads and deletes, as pure steps. It is part of the copy's state, so all tabs
+ * share it, and it changes in order with the outbox.
+ *
+ * @see SPEC.md D-16
+ */
+import { memberOf, tagOf } from "@vclock/protocol/internal";
+import { StoreFullError } from "@vclock/sdk";
+import type { FileJob, Meta, Owner } from "../meta.js";
+import type { Change, Draft, Failure } from "../state.js";
+import { planSweep } from "./sweeps.js";
+
+type FileRef = FileJob["file"];
+
+/** A job, as the app sees it. */
+export interface PendingJob extends Pick<FileJob, "type" | "file"> {
+  readonly sentBytes: number;
+  readonly error: Failure | undefined;
+  readonly isFailed: boolean;
+}
+
+const JOBS_MAX = 1_000;
+
+const BARRED: Failure = {
+  code: "VC_NOT_ALLOWED",
+  detail: "no-permission",
+  message: "An earlier change of the members was rejected. Discard it, and then retry the file",
+};
+
+export function jobOf({ files }: Meta, { key }: Pick<FileRef, "key">): FileJob | undefined {
+  return files.find(({ file }) => file.key === key);
+}
+
+/** @param fields `undefined` removes the job */
+export function setJob(draft: Draft, file: FileRef, fields: Partial<FileJob> | undefined): void {
+  const job = jobOf(draft.meta, file);
+  if (job === undefined) return;
+  const changed = fields === undefined ? [] : [{ ...job, ...fields }];
+  draft.setMeta({ files: draft.meta.files.flatMap((each) => (each === job ? changed : [each])) });
+}
+
+/**
+ * Queues an upload, or a delete, which replaces a queued upload of the file.
+ * @param subject the subject of the user's token, which may be newer than what the copy knows
+ */
+export function add(draft: Draft, type: FileJob["type"], file: FileRef, subject?: string): void {
+  const earlier = jobOf(draft.meta, file);
+  setJob(draft, file, undefined);
+  if (earlier?.type === "upload" && earlier.sent === undefined) return;
+  const { files, owner: known, resets } = draft.meta;
+  if (files.length >= JOBS_MAX) {
+    const hint = "Wait for files.synced(), and retry or discard the failed ones.";
+    throw new StoreFullError(`${JOBS_MAX} files are waiting`, { detail: "device-full", hint });
+  }
+  const owner = subject === undefined || subject === known.subject ? known : { subject };
+  draft.setMeta({ files: [...files, { type, file, owner, resets, ...placeOf(draft, file) }] });
+}
+
+/**
+ * Takes over the jobs of a copy whose storage was evicted, after its changes. An upload whose
+ * content is gone too then fails, so that the app hears of it.
+ */
+export function adoptJobs(draft: Draft, former: Meta): void {
+  for (const job of former.files) {
+    if (jobOf(draft.meta, job.file) !== undefined) continue;
+    draft.setMeta({ files: [...draft.meta.files, { ...job, ...placeOf(draft, job.file) }] });
+  }
+}
+
+export function retry(draft: Draft, file: FileRef): void {
+  const fresh = { error: undefined, isFailed: undefined, isBarred: undefined };
+  if (hasFailed(draft, file)) setJob(draft, file, { ...fresh, ...placeOf(draft, file) });
+}
+
+/** Forgets a failed job. A sweep deletes what an upload has sent. @returns whether it had failed */
+export function discard(draft: Draft, file: FileRef, wallMs: number): boolean {
+  const job = jobOf(draft.meta, file);
+  if (job === undefined || !hasFailed(draft, file)) return false;
+  setJob(draft, file, undefined);
+  if (job.type === "upload" && job.sent !== undefined) planSweep(draft, job, 0, wallMs);
+  return true;
+}
+
+function hasFailed(draft: Draft, { key }: FileRef): boolean {
+  return pendingOf(draft).some(({ file, isFailed }) => isFailed && file.key === key);
+}
+
+/** The position of a new job in the order of the device's changes. */
+function placeOf(draft: Draft, file: FileRef): Pick<FileJob, "serial" | "after"> {
+  const tag = tagOf(file.key);
+  const changes = [...draft.list("changes"), ...draft.list("rejected")];
+  const members = changes.filter((change) => isOfMember(change) && tagOf(change.key) === tag);
+  return { serial: draft.meta.serial, after: members.map(({ serial }) => serial) };
+}
+
+/**
+ * Updates the owner of each job, if the copy has learnt more about the user since it was queued.
+ */
+export function learnOwner(draft: Draft): void {
+  const { files, owner } = draft.meta;
+  const isVaguer = ({ subject, user }: Owner): boolean =>
+    (subject ?? user) === undefined
+      ? (owner.subject ?? owner.user) !== undefined
+      : subject === owner.subject && user !== (owner.user ?? user);
+  for (const job of files) if (isVaguer(job.owner)) setJob(draft, job.file, { owner });
+}
+
+export function pendingOf(draft: Draft): PendingJob[] {
+  if (draft.meta.files.length === 0) return [];
+  const rejected = new Set(draft.list("rejected").map(({ serial }) => serial));
+  return draft.meta.files.map(({ type, file, sent = 0, after, error, ...job }) => {
+    const isBarred = type === "upload" && (job.isBarred || after.some((at) => rejected.has(at)));
+    const isFailed = isBarred || job.isFailed === true;
+    return { type, file, sentBytes: sent, error: isBarred ? BARRED : error, isFailed };
+  });
+}
+
+/**
+ * The uploads that may send now. An upload waits for the earlier changes with its tag, and for
+ * every change of that tag's members.
+ */
+export function freeUploads(draft: Draft): Set<FileJob> {
+  if (draft.meta.files.length === 0) return new Set();
+  const firstSerials = new Map<string | undefined, number>();
+  for (const key of draft.editedKeys()) {
+    const [change] = draft.row(key).changes;
+    if (change === undefined) continue;
+    const tag = tagOf(key);
+    const serial = isOfMember(change) ? 0 : change.serial;
+    firstSerials.set(tag, Math.min(serial, firstSerials.get(tag) ?? Infinity));
+  }
+  const pending = pendingOf(draft);
+  const live = draft.meta.files.filter((_, at) => pending[at]?.isFailed === false);
+  const isFree = ({ type, file, serial }: FileJob): boolean =>
+    type === "upload" && serial < (firstSerials.get(tagOf(file.key)) ?? Infinity);
+  return new Set(live.filter(isFree));
+}
+
+function isOfMember({ key }: Change): boolean {
+  return memberOf(key) !== undefined;
+}

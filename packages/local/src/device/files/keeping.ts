@@ -1,0 +1,33 @@
+/** Which files a device may have the content of. */
+import { spaceKeyOf } from "@vclock/protocol/internal";
+import { type Meta, wantedOf } from "../meta.js";
+import { jobOf } from "./jobs.js";
+
+export function mayKeep(meta: Meta, key: string): boolean {
+  const job = jobOf(meta, { key });
+  return job === undefined ? hasHome(meta, key) : job.type === "upload";
+}
+
+/** Whether a step has changed the prefixes, or has begun or ended a delete. */
+export function affectsCache(before: Meta, after: Meta): boolean {
+  const deletes = ({ files }: Meta): number =>
+    files.filter(({ type, isFailed }) => type === "delete" && !isFailed).length;
+  const ofPrefixes = ["refused", "followed", "opened"] as const;
+  return (
+    ofPrefixes.some((name) => before[name] !== after[name]) || deletes(before) !== deletes(after)
+  );
+}
+
+/**
+ * Whether a file may stay cached. Files under `X+files/` belong to the prefix `X/`, and are cached
+ * only while the copy follows that prefix.
+ */
+function hasHome(meta: Meta, key: string): boolean {
+  const end = key.lastIndexOf("+files/");
+  if (end < 0) return true;
+  const home = spaceKeyOf(key)?.space ?? `${key.slice(0, end)}/`;
+  const isRevoked = (prefix: string): boolean =>
+    meta.refused.some((each) => each.prefix === prefix && each.isRevoked);
+  const overlaps = (prefix: string): boolean => home.startsWith(prefix) || prefix.startsWith(home);
+  return wantedOf(meta).some((prefix) => overlaps(prefix) && !isRevoked(prefix));
+}

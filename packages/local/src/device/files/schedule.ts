@@ -1,0 +1,90 @@
+/**
+ * When one tab tries a task again. A failure pauses only the tasks that would fail for the same
+ * reason. The channel has already repeated the request, and has its own backoff for connections.
+ *
+ * @see SPEC.md D-16
+ */
+import type { Failure } from "../state.js";
+import { endsTask, type FileTask, isAtQuota, type TaskResult } from "./tasks.js";
+
+const PAUSE_MS_FIRST = 100;
+const PAUSE_MS_MAX = 30_000;
+/** An attempt above the quota wastes its chunks, so the pause is this much longer for each. */
+const QUOTA_FACTOR = 10;
+/** No user waits for a sweep. */
+const SWEEP_FACTOR = 100;
+
+type Reason = "servers" | "user" | "quota" | "sweep";
+
+export class Schedule {
+  readonly #random: () => number;
+  readonly #pauses = new Map<Reason, { readonly failures: number; readonly untilMs: number }>();
+  /** The keys of the files whose user was not signed in. */
+  readonly #withoutUser = new Set<string>();
+  /** The size of the smallest file that has not fitted the quota during this pause. */
+  #refusedBytes = Infinity;
+
+  constructor(random: () => number) {
+    this.#random = random;
+  }
+
+  dueAtMs(task: FileTask): number {
+    const { key, size } = task.job.file;
+    const reasons: Reason[] = ["servers"];
+    if (this.#withoutUser.has(key)) reasons.push("user");
+    if (task.type === "sweep") reasons.push("sweep");
+    if (task.type === "upload" && isAtQuota(task.job) && size >= this.#refusedBytes)
+      reasons.push("quota");
+    return Math.max(...reasons.map((reason) => this.#pauses.get(reason)?.untilMs ?? -Infinity));
+  }
+
+  /** The network may be back, or the user may have signed in. */
+  retry(): void {
+    this.#pauses.delete("servers");
+    this.#pauses.delete("user");
+  }
+
+  /** The user may have more room. */
+  retryQuota(): void {
+    this.#pauses.delete("quota");
+  }
+
+  /** @param chunks how many the attempt has written */
+  ended(task: FileTask, result: TaskResult, chunks: number, nowMs: number): void {
+    if (chunks > 0 || result.type === "done") this.#pauses.delete("servers");
+    if (result.type === "error") return this.#failed(task, result.failure, chunks, nowMs);
+    if (task.type === "sweep") this.#pauses.delete("sweep");
+    // The release after an attempt above the quota frees only what that attempt took.
+    if (task.type === "delete" || (task.type === "release" && !isAtQuota(task.job)))
+      this.retryQuota();
+  }
+
+  /** Pauses all tasks. */
+  pause(nowMs: number): void {
+    this.#pause("servers", 1, nowMs);
+  }
+
+  #failed({ type, job }: FileTask, failure: Failure, chunks: number, nowMs: number): void {
+    const { detail } = failure;
+    if (endsTask(failure)) return;
+    if (type === "sweep") {
+      this.#pause("sweep", SWEEP_FACTOR, nowMs);
+    } else if (detail === "other-user" || detail === "not-signed-in") {
+      if (this.#pause("user", 1, nowMs)) this.#withoutUser.clear();
+      this.#withoutUser.add(job.file.key);
+    } else if (detail === "quota" && type === "upload") {
+      if (this.#pause("quota", QUOTA_FACTOR * (chunks + 1), nowMs)) this.#refusedBytes = Infinity;
+      this.#refusedBytes = Math.min(this.#refusedBytes, job.file.size);
+    } else this.pause(nowMs);
+  }
+
+  /** @returns `false` if such a pause is running already */
+  #pause(reason: Reason, factor: number, nowMs: number): boolean {
+    const { failures = 0, untilMs = -Infinity } = this.#pauses.get(reason) ?? {};
+    if (untilMs > nowMs) return false;
+    const pauseMs = factor * Math.min(PAUSE_MS_FIRST * 2 ** failures, PAUSE_MS_MAX);
+    const jitter = 0.5 + this.#random() / 2;
+    this.#pauses.set(reason, { failures: failures + 1, untilMs: nowMs + jitter * pauseMs });
+    return true;
+  }
+}

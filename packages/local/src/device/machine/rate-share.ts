@@ -1,0 +1,33 @@
+/** Keeps requests within a share of the user's rate limit. @see SPEC.md D-15 */
+import type { Connection } from "./connection.js";
+import type { Core } from "./core.js";
+
+/** An unused share can be saved up for this long. */
+const BURST_MS = 1_000;
+
+export class RateShare {
+  readonly #core: Core;
+  readonly #share: number;
+  #paidAtMs = -Infinity;
+
+  /** @param share from 0 to 1 */
+  constructor(core: Core, share: number) {
+    this.#core = core;
+    this.#share = share;
+  }
+
+  /** Whether the next request may be sent. If not, the machine is woken then. */
+  get isDue(): boolean {
+    return this.#core.isDue(this.#paidAtMs);
+  }
+
+  perSecond({ hello }: Connection): number {
+    return this.#share * (hello.requestsPerSecond ?? Infinity);
+  }
+
+  /** @param requests servers count each key of a write as one */
+  spend(connection: Connection, requests: number): void {
+    const costMs = (1_000 * requests) / this.perSecond(connection);
+    this.#paidAtMs = Math.max(this.#paidAtMs, this.#core.nowMs - BURST_MS) + costMs;
+  }
+}

@@ -1,0 +1,165 @@
+/**
+ * Finds which unsent groups build on which. A group never passes one that it builds on, and does
+ * not outlive its discard.
+ *
+ * @see SPEC.md D-7, A-6
+ */
+import { lowersRole, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
+import { localDot, type Meta } from "../meta.js";
+import { type Change, type Draft, groupsOf } from "../state.js";
+import { goesFirst, isRemoval } from "./removals.js";
+
+export interface Group {
+  readonly changes: readonly [Change, ...Change[]];
+  /** Earlier groups. It also builds on all that these build on. */
+  readonly buildsOn: Set<Group>;
+}
+
+interface Entry {
+  readonly change: Change;
+  readonly group: Group;
+  /** Whether it builds on all earlier changes of its key, so that a search can end here. */
+  readonly followsAll: boolean;
+}
+
+/** The user's unsent groups, in the order in which they are due. */
+export function unsentGroups(draft: Draft): Group[] {
+  // While all changes are going to arrive, only a new key could show as half a record.
+  return link(draft, [...groupsOf(draft.unsent())], (change) => addsKey(draft, change));
+}
+
+/** The group of an unsent change, and then all groups that build on it. */
+export function withDependents(draft: Draft, { key, serial }: Change): Group[] {
+  // Linking is slow, and only keys with the same stem build on each other.
+  const stems = new Set([stemOf(key)]);
+  const near: Group["changes"][] = [];
+  for (const changes of groupsOf(draft.unsent())) {
+    if (!changes.some((each) => stems.has(stemOf(each.key)))) continue;
+    for (const each of changes) stems.add(stemOf(each.key));
+    near.push(changes);
+  }
+  const found = new Set<Group>();
+  for (const group of link(draft, near, () => true)) {
+    const isOwn = group.changes.some((each) => each.serial === serial);
+    if (isOwn || [...group.buildsOn].some((base) => found.has(base))) found.add(group);
+  }
+  return [...found];
+}
+
+/** What all keys of a record, or of a space, start with. */
+function stemOf(key: string): string {
+  const end = key.indexOf("}");
+  return end < 0 ? key : key.slice(0, end);
+}
+
+/** @param needsRecord whether a change builds on the other keys of its record */
+function link(
+  draft: Draft,
+  unsent: readonly Group["changes"][],
+  needsRecord: (change: Change) => boolean,
+): Group[] {
+  const all = unsent
+    .filter(([first]) => !first.isCleanup)
+    .map((changes): Group => ({ changes, buildsOn: new Set() }));
+  const isUrgent = ({ changes }: Group): boolean => goesFirst(draft.meta, changes[0]);
+  const groups = [...all.filter(isUrgent), ...all.filter((group) => !isUrgent(group))];
+  linkKeys(draft.meta, groups);
+  linkRecords(groups, needsRecord);
+  linkRemovals(draft, groups);
+  return groups;
+}
+
+/** Whether a change deletes or lowers a role. It needs no room, and reveals nothing. */
+export function takesAway(draft: Draft, { key, value, amount }: Change): boolean {
+  if (value === undefined) return amount === undefined;
+  return lowersRole(key, value, () => draft.row(key).versions);
+}
+
+/** Divides groups into sets that do not build on each other. Each set keeps their order. */
+export function relatedSets(groups: readonly Group[]): Group[][] {
+  const neighbours = new Map(groups.map((group) => [group, [...group.buildsOn]]));
+  for (const group of groups) for (const base of group.buildsOn) neighbours.get(base)?.push(group);
+  const sets = new Map<Group, Group[]>();
+  for (const group of groups) {
+    const set = sets.get(group) ?? [];
+    const reached = new Set(sets.has(group) ? [] : [group]);
+    for (const each of reached) {
+      sets.set(each, set);
+      for (const neighbour of neighbours.get(each) ?? []) reached.add(neighbour);
+    }
+    set.push(group);
+  }
+  return [...new Set(sets.values())];
+}
+
+function linkKeys(meta: Meta, groups: readonly Group[]): void {
+  const byKey = new Map<string, Entry[]>();
+  for (const group of groups) {
+    for (const change of group.changes) {
+      const entries = listIn(byKey, change.key);
+      let followsAll = true;
+      for (let at = entries.length - 1; at >= 0; at--) {
+        const earlier = entries[at] as Entry;
+        if (!follows(meta, change, earlier.change)) {
+          followsAll = false;
+          continue;
+        }
+        group.buildsOn.add(earlier.group);
+        if (earlier.followsAll) break;
+      }
+      entries.push({ change, group, followsAll });
+    }
+  }
+}
+
+/** Siblings have the same effect in any order, and so do increments. Roles do not. */
+function follows(meta: Meta, change: Change, earlier: Change): boolean {
+  if (change.amount !== undefined) return earlier.amount === undefined;
+  return change.context.covers(localDot(meta, earlier)) || memberOf(change.key) !== undefined;
+}
+
+/** A field builds on the head of its record, and a head on the fields (C-4). */
+function linkRecords(groups: readonly Group[], isMeant: (change: Change) => boolean): void {
+  const lastOfKey = new Map<string, Group>();
+  const fieldsSince = new Map<string, Group[]>();
+  for (const group of groups) {
+    for (const { key } of group.changes.filter(isMeant)) {
+      const heads = possibleHeads(key).flatMap((head) => lastOfKey.get(head) ?? []);
+      for (const base of [...heads, ...(fieldsSince.get(key) ?? [])]) group.buildsOn.add(base);
+      fieldsSince.delete(key);
+    }
+    for (const { key } of group.changes) {
+      lastOfKey.set(key, group);
+      for (const head of possibleHeads(key)) listIn(fieldsSince, head).push(group);
+    }
+  }
+}
+
+function addsKey(draft: Draft, change: Change): boolean {
+  const { versions, changes } = draft.row(change.key);
+  return change.value !== undefined && versions.length === 0 && changes[0] === change;
+}
+
+/** The outbox does not know the prefixes of collections, so any id in braces may end a head. */
+function possibleHeads(key: string): string[] {
+  return Array.from(key.matchAll(/\}\//g), ({ index }) => key.slice(0, index + 1));
+}
+
+/** A removed member must not read what is written in the space afterwards. */
+function linkRemovals(draft: Draft, groups: readonly Group[]): void {
+  const bySpace = new Map<string | undefined, Group[]>();
+  for (const group of groups) {
+    for (const change of bySpace.size > 0 ? group.changes : []) {
+      if (takesAway(draft, change) || isRemoval(draft.meta, change)) continue;
+      for (const base of bySpace.get(spaceKeyOf(change.key)?.space) ?? []) group.buildsOn.add(base);
+    }
+    for (const change of group.changes)
+      if (isRemoval(draft.meta, change)) listIn(bySpace, spaceKeyOf(change.key)?.space).push(group);
+  }
+}
+
+function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
+  const list = lists.get(key) ?? [];
+  lists.set(key, list);
+  return list;
+}

@@ -1,0 +1,131 @@
+/** Lists and discards changes for the app. @see SPEC.md D-7 */
+import { spaceKeyOf } from "@vclock/protocol/internal";
+import type { FileJob, PushedChanges } from "../meta.js";
+import { bySerial, type Change, type Draft, type Failure } from "../state.js";
+import { withDependents } from "./dependencies.js";
+import { originalsOf, separateUnsent } from "./merged.js";
+import { reject } from "./outcome.js";
+import { isRemoval } from "./removals.js";
+import { noteDiscarded } from "./traces.js";
+
+const BASE_DISCARDED: Failure = {
+  code: "VC_ABORTED",
+  detail: "earlier-discarded",
+  message: "The change builds on an earlier one that was discarded",
+};
+
+/** `in-flight`: the change is discarded if its push is refused. */
+export type DiscardResult = "discarded" | "absent" | "in-flight" | "maybe-applied";
+
+/** The user's changes in the outbox, as they were made, oldest first. */
+export function pendingOf(draft: Draft): Change[] {
+  const changes = draft.list("changes").filter(({ isCleanup }) => !isCleanup);
+  return changes.flatMap((change) => originalsOf(draft.meta, change)).sort(bySerial);
+}
+
+/**
+ * Forgets a rejected change, a lost version, or a pending change with its group.
+ * @param mayWait `false` also withdraws an earlier request for a change in flight
+ */
+export function discard(draft: Draft, serial: number, mayWait: boolean = false): DiscardResult {
+  const change = findPending(draft, serial);
+  if (change === undefined) return discardSetAside(draft, serial) ? "discarded" : "absent";
+  const isDoubtful = change.receipt !== undefined || change.isRetry === true;
+  if (change.push !== undefined) {
+    const waits = mayWait && !isDoubtful;
+    setUnwanted(draft, serial, waits);
+    return waits ? "in-flight" : "maybe-applied";
+  }
+  if (isDoubtful || (change.wasSent && !change.wasRefused)) return "maybe-applied";
+  discardUnsent(draft, change);
+  return "discarded";
+}
+
+/**
+ * Discards pending changes that have become redundant. Unlike {@link discard}, it leaves one that
+ * later changes build on. One that is in flight goes if its push is refused.
+ *
+ * @returns whether all are gone now
+ */
+export function withdraw(draft: Draft, serials: readonly number[]): boolean {
+  for (const serial of [...serials].sort((a, b) => b - a)) {
+    const change = findPending(draft, serial);
+    if (change === undefined) continue;
+    const { push, withdrawn } = draft.meta;
+    if (change.push === undefined) {
+      separateUnsent(draft);
+      if (withDependents(draft, change).length === 1) discardUnsent(draft, change);
+    } else {
+      const all = new Set(ofLastPush(draft, withdrawn)).add(serial);
+      draft.setMeta({ withdrawn: { push, serials: [...all] } });
+    }
+  }
+  return serials.every((serial) => findPending(draft, serial) === undefined);
+}
+
+/** Runs when the last push was refused. @returns whether a part of it was to be discarded */
+export function discardUnwanted(draft: Draft): boolean {
+  const unwanted = ofLastPush(draft, draft.meta.unwanted);
+  const withdrawn = ofLastPush(draft, draft.meta.withdrawn);
+  for (const serial of unwanted) discard(draft, serial);
+  withdraw(draft, withdrawn);
+  return unwanted.length + withdrawn.length > 0;
+}
+
+function findPending(draft: Draft, serial: number): Change | undefined {
+  const [unsent] = draft.unsent(serial);
+  const merged = unsent?.serial === serial ? [] : [...draft.unsent()].filter((each) => each.merged);
+  return [unsent ?? [], draft.sent(), merged]
+    .flat()
+    .flatMap((change) => originalsOf(draft.meta, change))
+    .find((change) => change.serial === serial && !change.isCleanup);
+}
+
+function ofLastPush({ meta }: Draft, changes: PushedChanges | undefined): readonly number[] {
+  return changes?.push === meta.push ? changes.serials : [];
+}
+
+function setUnwanted(draft: Draft, serial: number, isUnwanted: boolean): void {
+  const before = ofLastPush(draft, draft.meta.unwanted);
+  if (before.includes(serial) === isUnwanted) return;
+  const serials = isUnwanted ? [...before, serial] : before.filter((each) => each !== serial);
+  draft.setMeta({ unwanted: { push: draft.meta.push, serials } });
+}
+
+function discardSetAside(draft: Draft, serial: number): boolean {
+  const isOther = (each: { readonly serial: number }): boolean => each.serial !== serial;
+  for (const key of draft.editedKeys()) {
+    const { rejected, lost } = draft.row(key);
+    if ([...rejected, ...lost].every(isOther)) continue;
+    for (const each of rejected) if (!isOther(each)) noteDiscarded(draft, each, each.error);
+    draft.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
+    // An upload must not overtake a removal just because the app has dismissed its rejection.
+    barUploads(draft, (job) => job.after.includes(serial));
+    return true;
+  }
+  return false;
+}
+
+/**
+ * The groups that build on it are rejected, so that the app notices, and still has their values.
+ */
+function discardUnsent(draft: Draft, unwanted: Change): void {
+  separateUnsent(draft);
+  for (const [at, { changes }] of withDependents(draft, unwanted).entries()) {
+    if (at === 0) {
+      for (const change of changes) {
+        draft.setChange(change, undefined);
+        noteDiscarded(draft, change);
+      }
+    } else {
+      reject(draft, changes, BASE_DISCARDED);
+    }
+    for (const { key } of changes.filter((each) => isRemoval(draft.meta, each)))
+      barUploads(draft, ({ file }) => spaceKeyOf(file.key)?.space === spaceKeyOf(key)?.space);
+  }
+}
+
+function barUploads(draft: Draft, isMeant: (job: FileJob) => boolean): void {
+  const bar = (job: FileJob): FileJob => (isMeant(job) ? { ...job, isBarred: true } : job);
+  if (draft.meta.files.some(isMeant)) draft.setMeta({ files: draft.meta.files.map(bar) });
+}

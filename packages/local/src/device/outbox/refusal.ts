@@ -1,0 +1,85 @@
+/** What becomes of a push that a server refuses. @see SPEC.md D-2, D-7 */
+import { spaceKeyOf } from "@vclock/protocol/internal";
+import { localDot } from "../meta.js";
+import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
+import { discardUnwanted } from "./discard.js";
+import { mayDrop, replace } from "./edit.js";
+import { isInFlight, reject, rejectUnsent, type Sending, settle, unsend } from "./outcome.js";
+import { inFlight } from "./push.js";
+import { isRemoval } from "./removals.js";
+
+/**
+ * The server does not accept the push as it is. The device sends half of it next, until one group
+ * is left. That is rejected, unless it can wait for room in the user's quota.
+ *
+ * @param sentAtMs the time from which the request has counted its TTLs
+ * @returns the serial of a change that waits for room
+ */
+export function refused(
+  draft: Draft,
+  sent: Sending,
+  error: Failure,
+  sentAtMs: number,
+): number | undefined {
+  if (!isInFlight(draft.meta, sent)) return undefined;
+  const changes = inFlight(draft);
+  const [first] = changes;
+  const groups = [...groupsOf(changes)].length;
+  draft.setMeta({ flight: undefined, groupsMax: Math.ceil(groups / 2) });
+  // With a receipt, an earlier attempt was applied.
+  if (first === undefined || first.receipt !== undefined) {
+    settle(draft, changes);
+    return undefined;
+  }
+  for (const change of changes) unsend(draft, change, { wasRefused: true });
+  if (discardUnwanted(draft)) return undefined;
+  const isAlone = groups === 1 && first.merged === undefined;
+  if (error.detail !== "quota") {
+    if (isAlone) rejectGroup(draft, changes, error);
+    return undefined;
+  }
+  dropValues(draft, changes, sentAtMs);
+  const group = changes.flatMap(({ key, serial }) =>
+    draft.row(key).changes.filter((each) => each.serial === serial),
+  );
+  const hasShrunk = group.some(({ value }, at) => value !== changes[at]?.value);
+  if (!isAlone || hasShrunk || dropIfReplaced(draft, group)) return undefined;
+  for (const change of group) draft.setChange(change, { quotaError: error });
+  return first.serial;
+}
+
+function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): void {
+  reject(draft, group, group[0]?.isRetry ? { ...error, detail: "maybe-applied" } : error);
+  for (const { key } of group.filter((each) => isRemoval(draft.meta, each))) {
+    // The removal failed, so the member could read the later changes of the space.
+    const space = spaceKeyOf(key)?.space;
+    rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, error);
+  }
+}
+
+/** Turns updates into deletes: all expendable ones, and those that were sent after their TTL. */
+function dropValues(draft: Draft, sent: readonly Change[], sentAtMs: number): void {
+  const expired = sent.filter(({ expiresAtMs = Infinity }) => expiresAtMs <= sentAtMs);
+  const expendable = [...draft.unsent()].filter(({ isExpendable }) => isExpendable);
+  for (const change of [...expired, ...expendable])
+    if (change.value) draft.setChange(change, { value: undefined, expiresAtMs: undefined });
+}
+
+/**
+ * Drops a group that one later group replaces, which happens while it is in flight. Deletes may
+ * come from several groups, because they leave no part of it behind.
+ */
+function dropIfReplaced(draft: Draft, group: readonly Change[]): boolean {
+  const { meta } = draft;
+  const heirs = group.flatMap((change) => {
+    const later = draft.row(change.key).changes.filter(({ serial }) => serial > change.serial);
+    const heir = later.find(({ context }) => context.covers(localDot(meta, change)));
+    return heir && heir.push === undefined && mayDrop(meta, change) ? [heir] : [];
+  });
+  const isAtomic = new Set(heirs.map((heir) => heir.group[0])).size === 1;
+  const isDeleted = heirs.every(({ value }) => value === undefined);
+  if (heirs.length < group.length || !(isAtomic || isDeleted)) return false;
+  const dropped = new Set(group);
+  for (const heir of heirs) replace(draft, heir, dropped);
+  return true;
+}

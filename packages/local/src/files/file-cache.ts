@@ -1,0 +1,123 @@
+/** The files that are on this device: those that wait for their upload, and a bounded cache. */
+import { StoreFullError } from "@vclock/sdk";
+import {
+  failureOf,
+  type FileStorage,
+  type Foundation,
+  storageError,
+  type StoredFile,
+} from "../foundation/index.js";
+import type { FileRef } from "./api.js";
+import { hashOf } from "./layout.js";
+
+/**
+ * A new file is stored before its job. Its time of use lies this far in the future, so that no tab
+ * takes it for a cached one in between.
+ */
+const GRACE_MS = 600_000;
+/** Each file counts as at least this size, so that the number of files is bounded too. */
+const FILE_BYTES_MIN = 16 * 1024;
+
+export class FileCache {
+  cacheBytesMax: number = 100 * 1024 * 1024;
+  readonly #foundation: Foundation;
+  readonly #storage: FileStorage;
+  #trimming: Promise<void> = Promise.resolve();
+  #isTrimDue = false;
+
+  constructor(foundation: Foundation) {
+    this.#foundation = foundation;
+    this.#storage = foundation.files.openStorage();
+  }
+
+  /** Damaged content counts as absent. */
+  async read(file: FileRef): Promise<Blob | undefined> {
+    const name = this.#nameOf(file);
+    if (!this.#mayKeep(name)) return undefined;
+    const blob = await guarded(this.#storage.read(name, this.#foundation.now().wallMs));
+    const isIntact = blob?.size === file.size && (await hashOf(blob)) === file.hash;
+    return isIntact ? blob.slice(0, blob.size, file.type) : undefined;
+  }
+
+  /**
+   * Stores a new file, and then its job. If the storage is full, it clears the cache and retries.
+   */
+  async add(file: FileRef, blob: Blob, addJob: () => Promise<void>): Promise<void> {
+    const name = this.#nameOf(file);
+    const write = (): Promise<void> =>
+      guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs + GRACE_MS));
+    try {
+      await write().catch(async (error: unknown) => {
+        if (!(error instanceof StoreFullError)) throw error;
+        await this.trim(0);
+        await write();
+      });
+      await addJob();
+    } catch (error) {
+      await this.remove(file).catch(failureOf);
+      throw error;
+    }
+  }
+
+  /** Keeps a downloaded file, if it can. */
+  async cache(file: FileRef, blob: Blob): Promise<void> {
+    const name = this.#nameOf(file);
+    if (blob.size > this.cacheBytesMax || !this.#mayKeep(name)) return;
+    await guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs))
+      // This also fails if another tab has destroyed the copy, and has wiped the files already.
+      .then(() => this.trim())
+      .catch(() => this.remove(file).catch(failureOf));
+  }
+
+  remove(file: FileRef): Promise<void> {
+    return guarded(this.#storage.remove(this.#nameOf(file)));
+  }
+
+  /** Removes what the device may not keep, and then the cached files that were used longest ago. */
+  async trim(bytesMax: number = this.cacheBytesMax): Promise<void> {
+    const stored = await guarded(this.#storage.list());
+    // Refresh the state after listing the files, so that it is at least as new as the list.
+    await this.#foundation.files.refresh();
+    const nowMs = this.#foundation.now().wallMs;
+    const isNew = ({ usedAtMs }: StoredFile): boolean =>
+      usedAtMs > nowMs && usedAtMs <= nowMs + GRACE_MS;
+    const jobs = this.#foundation.files.pending().filter(({ type }) => type === "upload");
+    const uploads = new Set(jobs.map(({ file }) => this.#nameOf(file)));
+    const cached = stored.filter((each) => !uploads.has(each.name) && !isNew(each));
+    let bytes = 0;
+    for (const { name, size } of cached.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
+      const fits = this.#mayKeep(name) && (bytes += Math.max(size, FILE_BYTES_MIN)) <= bytesMax;
+      if (!fits) await guarded(this.#storage.remove(name));
+    }
+  }
+
+  /** Trims in the background, after a trim that is running. */
+  trimSoon(): void {
+    if (this.#isTrimDue) return;
+    this.#isTrimDue = true;
+    const start = async (): Promise<void> => {
+      this.#isTrimDue = false;
+      if (!this.#foundation.closed.aborted) await this.trim().catch(failureOf);
+    };
+    this.#trimming = this.#trimming.then(start);
+  }
+
+  /** Whether the device may no longer keep a file. */
+  isGone(file: FileRef): boolean {
+    return !this.#mayKeep(this.#nameOf(file));
+  }
+
+  #nameOf({ hash, key }: FileRef): string {
+    return `${this.#foundation.files.generation} ${hash} ${key}`;
+  }
+
+  #mayKeep(name: string): boolean {
+    const { files } = this.#foundation;
+    const [generation, , ...words] = name.split(" ");
+    return generation === files.generation && files.mayKeep(words.join(" "));
+  }
+}
+
+function guarded<T>(work: Promise<T>): Promise<T> {
+  return work.catch((error: unknown) => Promise.reject(storageError(error)));
+}

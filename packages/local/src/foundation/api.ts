@@ -1,0 +1,128 @@
+/**
+ * What a local copy offers to its layers: records, text, files and spaces. They use this interface
+ * and the public `Local`, and know nothing of the storage, the outbox or the connections.
+ *
+ * @see SPEC.md F-1 to F-4
+ */
+import type { Value } from "@vclock/protocol";
+import type { LocalWriteOptions, LocalWritten } from "../api.js";
+import type { Range } from "../device/key-order.js";
+import type { Outcome } from "../device/outbox/tracking.js";
+import type { Page } from "../query/reader.js";
+import type { RequestChannel } from "./channel.js";
+import type { FileQueue } from "./files.js";
+
+export interface Foundation extends Transactional {
+  /** The name that the servers have given the user. */
+  readonly user: string | undefined;
+  /** Fires when the copy closes. */
+  readonly closed: AbortSignal;
+  readonly channel: RequestChannel;
+  readonly files: FileQueue;
+  /** The values that a key shows now, without the app's schema. */
+  peek(key: string): readonly { readonly value: Value }[];
+  /**
+   * The feed of changes. After each step of any tab, the listener gets the keys under the prefix
+   * that have changed, in order. It is called synchronously, and must not throw.
+   *
+   * @returns removes the listener
+   */
+  watch(prefix: string, listener: (keys: readonly string[]) => void): () => void;
+  /**
+   * Runs a job that no user has asked for, such as a snapshot. It must build only on confirmed
+   * versions. It is never stored, so it ends with the tab. The copy's `synced` waits for it.
+   */
+  housekeep(job: (housekeeping: Housekeeping) => Promise<void>): Promise<void>;
+  /**
+   * Discards pending changes that a later write has made redundant, without waiting for a server.
+   * One that other changes build on stays. One in flight goes if the servers refuse it.
+   *
+   * @returns whether all are gone now
+   */
+  withdraw(ids: readonly number[]): Promise<boolean>;
+  /** The keys that are absent after a recent discard or withdrawal, in any tab. */
+  discardedKeys(): readonly string[];
+  /** Whether these writes are few and small enough to be atomic. */
+  fitsOneRequest(writes: readonly Write[]): boolean;
+  /** Ends the backoff after a failure, so that the device tries to sync at once. */
+  retry(): void;
+  /** The device's own clock, which can jump. */
+  now(): { readonly wallMs: number };
+  /** A timer, which the simulator can replace. @returns cancels it */
+  after(ms: number, call: () => void): () => void;
+  /** From 0 to 1. */
+  random(): number;
+}
+
+/** The part that a client of the SDK can offer too. */
+export interface Transactional {
+  /**
+   * Calls `body` at once. Its write is stored after those of earlier transactions, and before those
+   * of later ones. The copy's `synced`, `close` and `destroy` wait until it has ended.
+   *
+   * Until it writes or steps aside, the body must not await the copy except through its
+   * transaction, because the copy waits for the body.
+   *
+   * @param scope names what it reads, such as a record by the key of its head
+   */
+  transact<R>(
+    body: (transaction: Transaction) => Promise<R>,
+    scope?: readonly string[],
+  ): Promise<R>;
+  /** Waits for the transactions so far whose scope has a name with this prefix. Never rejects. */
+  settled(prefix: string): Promise<unknown>;
+  /** Up to `limit` keys from one moment, with all siblings, even equal ones. */
+  page(range: Range, limit: number): Promise<Page>;
+}
+
+export interface Transaction {
+  /** Resolves when the earlier transactions that share a name of its scope have ended. */
+  readonly ready: Promise<unknown>;
+  /** Whether no later transaction has begun. */
+  readonly isLast: boolean;
+  /** Sees the writes of the earlier transactions with its scope, and of those without a scope. */
+  page(range: Range, limit: number): Promise<Page>;
+  /**
+   * Changes keys atomically, here and at the servers. Resolves when that is stored.
+   *
+   * @throws {VclockError} as `Local.updateMany` does. The body may then try another write
+   */
+  write(writes: readonly Write[], options?: WriteOptions): Promise<readonly LocalWritten[]>;
+  /**
+   * Lets reads, and transactions of other scopes, go first. Call it before you await the app's
+   * code, which may be slow or read the copy.
+   */
+  stepAside(): void;
+}
+
+export interface Housekeeping {
+  /**
+   * Changes keys atomically at the servers, after the job's earlier writes. Reads show it when a
+   * pull has brought it back. A write without a context replaces all that the server has.
+   *
+   * @returns whether the servers have confirmed it. If not, it may still have been applied
+   */
+  write(writes: readonly Write[]): Promise<boolean>;
+}
+
+/** The value `remove` deletes the key. */
+export type Write = readonly [key: string, value: unknown, options?: KeyOptions | undefined];
+
+export interface KeyOptions extends LocalWriteOptions {
+  /** Whether a device deletes the key instead, if the user's quota has no room for the outbox. */
+  readonly isExpendable?: boolean | undefined;
+}
+
+export interface WriteOptions {
+  /** The keys are the layer's own: they skip the app's schema, and may be outside the prefixes. */
+  readonly isInternal?: boolean;
+  /** Whether it may use the reserve of a full storage. By default, only deletes may. */
+  readonly usesReserve?: boolean;
+  /**
+   * Gets `stored`, and later `confirmed`, `rejected` or `lost`, unless the copy closes first. It is
+   * called synchronously, and must not throw.
+   */
+  readonly onOutcome?: ((outcome: Outcome) => void) | undefined;
+  /** Ends the calls of `onOutcome`. */
+  readonly signal?: AbortSignal;
+}

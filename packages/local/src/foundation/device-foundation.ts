@@ -1,0 +1,170 @@
+/** The foundation of a local copy. The copy's own methods are built on it, as its layers are. */
+import type { Value } from "@vclock/protocol";
+import type { Values } from "@vclock/sdk/internal";
+import type { LocalWriteOptions } from "../api.js";
+import type { Range } from "../device/key-order.js";
+import { timeOf } from "../device/meta.js";
+import { fitsOneRequest } from "../device/outbox/check.js";
+import { withdraw } from "../device/outbox/discard.js";
+import type { Draft } from "../device/state.js";
+import { versionsOf } from "../device/view.js";
+import { type Page, Reader } from "../query/reader.js";
+import type { StepKind } from "../storage/database.js";
+import type { Engine } from "../sync/engine.js";
+import type { Foundation, Housekeeping, Transaction, Write } from "./api.js";
+import type { RequestChannel } from "./channel.js";
+import { changeOf } from "./encode.js";
+import { DeviceFileQueue } from "./file-queue.js";
+import { Housekeeper } from "./housekeeper.js";
+import { Outcomes } from "./outcomes.js";
+import { TransactionQueue, type Turn } from "./queue.js";
+import { Writer } from "./writer.js";
+
+export class DeviceFoundation implements Foundation {
+  readonly engine: Engine;
+  readonly reader: Reader;
+  readonly files: DeviceFileQueue;
+  readonly #writer: Writer;
+  readonly #housekeeper: Housekeeper;
+  readonly #queue = new TransactionQueue();
+
+  /** @param engine must be open */
+  constructor(engine: Engine, values: Values) {
+    this.engine = engine;
+    this.reader = new Reader(engine, values);
+    const outcomes = new Outcomes(engine);
+    this.#writer = new Writer(engine, values, outcomes);
+    this.#housekeeper = new Housekeeper(engine);
+    this.files = new DeviceFileQueue(engine, (step, kind) => this.step(step, kind));
+    engine.onChange = (rows) => {
+      outcomes.changed(rows);
+      this.reader.changed(rows);
+      this.#housekeeper.changed();
+      this.files.changed();
+    };
+  }
+
+  get user(): string | undefined {
+    return this.engine.state.meta.owner.user;
+  }
+
+  get closed(): AbortSignal {
+    return this.engine.closed;
+  }
+
+  get channel(): RequestChannel {
+    return this.engine.channel;
+  }
+
+  transact<R>(
+    body: (transaction: Transaction) => Promise<R>,
+    scope?: readonly string[],
+  ): Promise<R> {
+    return this.#queue.run((turn) => body(this.#transactionOf(turn)), scope);
+  }
+
+  settled(prefix: string): Promise<unknown> {
+    return this.#queue.settled(prefix);
+  }
+
+  async page(range: Range, limit: number): Promise<Page> {
+    await this.stored();
+    return this.reader.page(range, limit);
+  }
+
+  peek(key: string): readonly { readonly value: Value }[] {
+    const { state, platform } = this.engine;
+    return versionsOf(state.meta, state.row(key), timeOf(state.meta, platform.now().wallMs));
+  }
+
+  watch(prefix: string, listener: (keys: readonly string[]) => void): () => void {
+    return this.reader.watch(prefix, (rows) => listener(rows.map(([key]) => key)));
+  }
+
+  housekeep(job: (housekeeping: Housekeeping) => Promise<void>): Promise<void> {
+    return this.#housekeeper.run(job);
+  }
+
+  async withdraw(ids: readonly number[]): Promise<boolean> {
+    const areGone = await this.step((draft) => withdraw(draft, ids), "free");
+    this.engine.madeRoom();
+    return areGone;
+  }
+
+  discardedKeys(): readonly string[] {
+    const { discarded = [] } = this.engine.state.meta;
+    return discarded.flatMap(({ key }) => key ?? []).filter((key) => this.peek(key).length === 0);
+  }
+
+  fitsOneRequest(writes: readonly Write[]): boolean {
+    return fitsOneRequest(writes.map(changeOf), this.engine.options.valueBytesMax);
+  }
+
+  retry(): void {
+    this.engine.retry();
+  }
+
+  now(): { readonly wallMs: number } {
+    return this.engine.platform.now();
+  }
+
+  after(ms: number, call: () => void): () => void {
+    return this.engine.platform.after(ms, call);
+  }
+
+  random(): number {
+    return this.engine.options.random();
+  }
+
+  increment(key: string, amount: number, options: LocalWriteOptions | undefined): Promise<void> {
+    return this.#queue.run((turn) => this.#writer.increment(turn, key, amount, options));
+  }
+
+  /** Runs a step of the state machine as a transaction. */
+  step<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+    return this.#queue.run((turn) => this.#writer.step(turn, step, kind));
+  }
+
+  /** Like `step`, but also waits for the transactions that have stepped aside. */
+  lastStep<R>(step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+    return this.#queue.run((turn) => this.#writer.step(turn, step, kind), this.#queue.scope);
+  }
+
+  /** Waits until reads show the transactions so far, except those that have stepped aside. */
+  async stored(): Promise<void> {
+    await this.#queue.passed;
+    await this.engine.database.idle;
+  }
+
+  /** Waits until the storage has received all transactions so far. */
+  async drained(): Promise<void> {
+    await this.#queue.settled("");
+    await this.#queue.passed;
+  }
+
+  /** Includes housekeeping, or a program that closes after each sync would never finish any. */
+  async synced(signal: AbortSignal | undefined): Promise<void> {
+    const { confirmedCount } = this.#housekeeper;
+    await this.drained();
+    await this.engine.synced(signal);
+    await this.#housekeeper.idle(signal);
+    const hasWritten = this.#housekeeper.confirmedCount > confirmedCount;
+    // After an abort, this throws.
+    if (hasWritten || signal?.aborted) await this.engine.synced(signal);
+  }
+
+  #transactionOf(turn: Turn): Transaction {
+    return {
+      ready: turn.ready,
+      get isLast() {
+        return turn.isLast();
+      },
+      page: async (range, limit) => {
+        await Promise.all([turn.ready, turn.afterUnscoped]);
+        return this.reader.page(range, limit);
+      },
+      write: (writes, options) => this.#writer.write(turn, writes, options),
+      stepAside: turn.stepAside,
+    };
+  }
+}

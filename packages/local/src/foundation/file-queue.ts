@@ -1,0 +1,132 @@
+/** Offers the steps of `device/files` to the layer of files. */
+import type { VersionVector } from "@vclock/clock";
+import { failureOf } from "../device/failure.js";
+import { affectsCache, mayKeep } from "../device/files/keeping.js";
+import {
+  add,
+  discard,
+  learnOwner,
+  type PendingJob,
+  pendingOf,
+  retry,
+} from "../device/files/jobs.js";
+import { hasKey, type Meta, sessionOf, wantedOf } from "../device/meta.js";
+import { subjectOf } from "../device/owner.js";
+import { Draft } from "../device/state.js";
+import { fileStorageOf } from "../storage/file-storages.js";
+import type { Engine } from "../sync/engine.js";
+import { DeviceFileWorker } from "./file-worker.js";
+import type {
+  FileJob,
+  FileQueue,
+  FileStorage,
+  FileWorker,
+  PerformTask,
+  QueueChange,
+} from "./files.js";
+
+/** How long to wait for the token function. It may need the network, and saving a file must not. */
+const TOKEN_MS = 500;
+
+export class DeviceFileQueue implements FileQueue {
+  readonly hasServers: boolean;
+  readonly generation: string;
+  readonly #engine: Engine;
+  readonly #step: Engine["run"];
+  readonly #listeners: ((change: QueueChange) => void)[] = [];
+  #meta: Meta;
+
+  /** @param step runs a step as a transaction */
+  constructor(engine: Engine, step: Engine["run"]) {
+    this.#engine = engine;
+    this.#step = step;
+    this.#meta = engine.state.meta;
+    this.hasServers = engine.options.servers > 0;
+    this.generation = this.#meta.destroyed.at(-1) ?? "";
+    this.#learnOwner();
+  }
+
+  get session(): VersionVector {
+    return sessionOf(this.#engine.state.meta);
+  }
+
+  openStorage(): FileStorage {
+    return fileStorageOf(this.#engine.options.storage);
+  }
+
+  pending(): readonly PendingJob[] {
+    return pendingOf(new Draft(this.#engine.state));
+  }
+
+  isFollowed(key: string): boolean {
+    return hasKey(wantedOf(this.#engine.state.meta), key);
+  }
+
+  mayKeep(key: string): boolean {
+    return mayKeep(this.#engine.state.meta, key);
+  }
+
+  onChange(listener: (change: QueueChange) => void): void {
+    this.#listeners.push(listener);
+  }
+
+  async refresh(): Promise<void> {
+    await this.#engine.database.refresh();
+    // This fails if the copy was destroyed.
+    await this.#engine.run(() => {}, "sync");
+  }
+
+  subject(): Promise<string | undefined> {
+    const { platform } = this.#engine;
+    const asked = new AbortController();
+    return new Promise((resolve) => {
+      const end = (token?: string): void => {
+        cancelTimer();
+        asked.abort();
+        resolve(subjectOf(token));
+      };
+      const cancelTimer = platform.after(TOKEN_MS, () => end());
+      platform.token(asked.signal).then(
+        ({ token }) => end(token),
+        () => end(),
+      );
+    });
+  }
+
+  add(type: FileJob["type"], file: FileJob["file"], subject: string | undefined): Promise<void> {
+    const kind = type === "delete" ? "free" : "edit";
+    return this.#step((draft) => add(draft, type, file, subject), kind);
+  }
+
+  retry(file: FileJob["file"]): Promise<void> {
+    return this.#step((draft) => retry(draft, file), "edit");
+  }
+
+  discard(file: FileJob["file"]): Promise<boolean> {
+    return this.#step((draft) => discard(draft, file, this.#engine.platform.now().wallMs), "free");
+  }
+
+  work(perform: PerformTask): FileWorker {
+    const worker = new DeviceFileWorker(this.#engine, perform);
+    const advanceSoon = (): void => queueMicrotask(() => worker.advance());
+    this.onChange(advanceSoon);
+    advanceSoon();
+    return worker;
+  }
+
+  /** Must be called after each step of any tab. */
+  changed(): void {
+    const before = this.#meta;
+    const { meta } = this.#engine.state;
+    this.#meta = meta;
+    const hasNewOwner =
+      meta.owner.subject !== before.owner.subject || meta.owner.user !== before.owner.user;
+    if (hasNewOwner) this.#learnOwner();
+    for (const listener of this.#listeners)
+      listener({ affectsCache: affectsCache(before, meta), hasNewOwner });
+  }
+
+  #learnOwner(): void {
+    if (this.#meta.files.length > 0) void this.#engine.run(learnOwner, "sync").catch(failureOf);
+  }
+}

@@ -1,0 +1,18 @@
+/** All that records, text, files and spaces may import of the folders below them. */
+export type * from "./api.js";
+export type * from "./channel.js";
+export type { Outcome } from "../device/outbox/tracking.js";
+export { clientTransactions } from "./client.js";
+export type * from "./files.js";
+export { foundationOf, isLocal } from "./lookup.js";
+
+// Helpers without state.
+export { FailureError, failureOf } from "../device/failure.js";
+export { compareKeys, firstWhere } from "../device/key-order.js";
+export { idFrom } from "../device/machine/core.js";
+export type { PrefixState } from "../device/prefixes.js";
+export type { Failure } from "../device/state.js";
+export { isSameValue } from "../device/view.js";
+export { pacer } from "../query/pacer.js";
+export { randomId } from "../storage/database.js";
+export { storageError } from "../storage/storage.js";

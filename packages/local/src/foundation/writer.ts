@@ -1,0 +1,135 @@
+/** Checks and encodes the writes of a transaction, and puts them into the outbox in its turn. */
+import type { CausalContext } from "@vclock/clock";
+import { InvalidKeyError, NotAllowedError, remove, StoreFullError } from "@vclock/sdk";
+import { checkContext, checkKey, checkTtl, type Values } from "@vclock/sdk/internal";
+import type { LocalWriteOptions, LocalWritten } from "../api.js";
+import { failureOf } from "../device/failure.js";
+import { hasKey, type Meta } from "../device/meta.js";
+import { type Asked, type Call, Calls } from "../device/outbox/calls.js";
+import { checkEdits } from "../device/outbox/check.js";
+import { Tracker } from "../device/outbox/tracking.js";
+import type { Draft, Edit } from "../device/state.js";
+import { randomId, type StepKind } from "../storage/database.js";
+import type { Engine } from "../sync/engine.js";
+import type { KeyOptions, Write, WriteOptions } from "./api.js";
+import { encodeValue } from "./encode.js";
+import type { Outcomes } from "./outcomes.js";
+import type { Turn } from "./queue.js";
+
+/** What the step of a write returns. */
+interface Applied {
+  readonly contexts: readonly CausalContext[];
+  readonly meta: Meta;
+}
+
+export class Writer {
+  readonly #engine: Engine;
+  readonly #values: Values;
+  readonly #outcomes: Outcomes;
+  readonly #calls: Calls;
+
+  constructor(engine: Engine, values: Values, outcomes: Outcomes) {
+    this.#engine = engine;
+    this.#values = values;
+    this.#outcomes = outcomes;
+    this.#calls = new Calls(randomId(), () => engine.platform.now());
+  }
+
+  /** A write without a context gets that of this moment (D-1). */
+  async write(
+    turn: Turn,
+    writes: readonly Write[],
+    options: WriteOptions = {},
+  ): Promise<readonly LocalWritten[]> {
+    const { isInternal = false, onOutcome, signal } = options;
+    const usesReserve = options.usesReserve ?? writes.every(([, value]) => value === remove);
+    const calls = this.#begin(writes.map(([key, , own]) => this.#asked(key, own, isInternal)));
+    const encodings = writes.map(async ([key, value], at) => {
+      if (value === remove) return;
+      const encoding = isInternal ? encodeValue(value) : this.#values.codec.encode(key, value);
+      // StoredVersion at once, because the caller may change an array of bytes that it passed.
+      const { tag, bytes } = encoding instanceof Promise ? await encoding : encoding;
+      (calls[at] as Call).value = { tag, bytes: new Uint8Array(bytes) };
+    });
+    const kind = usesReserve ? "free" : "edit";
+    const { contexts, meta } = await this.#store(turn, calls, encodings, kind);
+    const keys = writes.map(([key]) => key);
+    if (onOutcome !== undefined) {
+      const firstSerial = meta.serial - keys.length + 1;
+      const changes = keys.map((key, at) => ({ key, serial: firstSerial + at }));
+      this.#outcomes.follow(new Tracker(meta, changes), keys, onOutcome, signal);
+    }
+    return contexts.map((context, at) => ({ key: keys[at] as string, context }));
+  }
+
+  async increment(
+    turn: Turn,
+    key: string,
+    amount: number,
+    options: LocalWriteOptions | undefined,
+  ): Promise<void> {
+    const calls = this.#begin([{ ...this.#asked(key, options, false), amount }]);
+    await this.#store(turn, calls, [], "edit");
+  }
+
+  /** Runs a step of the state machine, after those of earlier transactions. */
+  async step<R>(turn: Turn, step: (draft: Draft) => R, kind: StepKind): Promise<R> {
+    await turn.ready;
+    await turn.atFront;
+    const stored = this.#engine.edit(step, kind);
+    turn.pass();
+    return stored;
+  }
+
+  #asked(key: string, options: KeyOptions | undefined, isInternal: boolean): Asked {
+    checkKey(key);
+    if (!isInternal) checkWithin(this.#engine.prefixes, key);
+    const { ttlMs, context, isExpendable } = options ?? {};
+    return { key, ttlMs: checkTtl(ttlMs), context: checkContext(context), isExpendable };
+  }
+
+  #begin(group: readonly Asked[]): Call[] {
+    const { monitor, state } = this.#engine;
+    const { detail, message = "" } = monitor.status.error ?? {};
+    const hint = "Give each user a copy with its own name, or destroy this one.";
+    if (detail === "other-user") throw new NotAllowedError(message, { detail, hint });
+    return this.#calls.begin(state, group);
+  }
+
+  async #store(
+    turn: Turn,
+    calls: readonly Call[],
+    encodings: readonly Promise<void>[],
+    kind: StepKind,
+  ): Promise<Applied> {
+    const { database, monitor, options } = this.#engine;
+    const check = (draft: Draft, edits: readonly Edit[]): void =>
+      checkEdits(draft, edits, options.valueBytesMax);
+    const apply = (draft: Draft): Applied => {
+      const contexts = this.#calls.apply(draft, calls, check);
+      return { contexts, meta: draft.meta };
+    };
+    try {
+      await Promise.all(encodings);
+      const applied = await this.step(turn, apply, kind);
+      this.#calls.end(calls, true);
+      return applied;
+    } catch (error) {
+      // A failed call passes on the context of the call before it, which must be stored by then.
+      await turn.atFront;
+      await database.idle;
+      this.#calls.end(calls, false);
+      if (error instanceof StoreFullError)
+        monitor.emit({ type: "storage-full", error: failureOf(error) });
+      throw error;
+    }
+  }
+}
+
+/** @throws {InvalidKeyError} */
+export function checkWithin(prefixes: readonly string[], key: string): void {
+  if (hasKey(prefixes, key)) return;
+  throw new InvalidKeyError(`${JSON.stringify(key)} is outside the prefixes of this copy`, {
+    hint: `They are ${JSON.stringify(prefixes)}.`,
+  });
+}

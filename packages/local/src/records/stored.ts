@@ -1,0 +1,75 @@
+/** Reads the keys of records, from a local copy or from the servers. */
+import {
+  type AssembledRecord,
+  assembleRecord,
+  headKey,
+  isRecordId,
+  keyAfterRecord,
+  recordIdOf,
+  recordsPrefix,
+} from "@vclock/protocol/internal";
+import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
+import type { Transactional } from "../foundation/index.js";
+
+const PAGE_KEYS = 1_000;
+/** A guess, for the size of a page. */
+const KEYS_PER_RECORD = 8;
+
+export type Stored = AssembledRecord<ReadResult<unknown>>;
+/** A store, or a transaction. */
+type Source = Pick<Transactional, "page">;
+
+/** Which records to read. */
+export interface Span {
+  readonly id?: string | undefined;
+  readonly after?: string | undefined;
+  readonly reverse?: boolean | undefined;
+  /** How many records are needed, if that is known. More or fewer may come. */
+  readonly limit?: number | undefined;
+}
+
+interface RecordPage {
+  readonly records: readonly Stored[];
+  readonly isLast: boolean;
+}
+
+/** The next records of a span. All keys of one record are read from the same state. */
+export async function readRecords(source: Source, prefix: string, span: Span): Promise<RecordPage> {
+  const { id, after, reverse, limit = Infinity } = span;
+  const keysMax = Math.min(KEYS_PER_RECORD * (limit + 1), PAGE_KEYS);
+  const range = { prefix: id === undefined ? recordsPrefix(prefix) : headKey(prefix, id), reverse };
+  let from = after === undefined ? after : (reverse ? headKey : keyAfterRecord)(prefix, after);
+  const groups = new Map<string, ReadResult<unknown>[]>();
+  do {
+    const page = await source.page({ ...range, after: from }, keysMax);
+    for (const read of page.reads) {
+      const own = recordIdOf(prefix, read.key);
+      if (own === undefined || read.type === "absent") continue;
+      if (groups.has(own)) groups.get(own)?.push(read);
+      else groups.set(own, [read]);
+    }
+    from = page.after;
+    // The record may not fit into a short page, and two pages are from different moments.
+    if (from !== undefined && groups.size < 2 && keysMax < PAGE_KEYS)
+      return readRecords(source, prefix, { id, after, reverse });
+  } while (from !== undefined && groups.size < 2);
+  const records = [...groups].map(([own, reads]) => assembleRecord(prefix, own, reads));
+  // The page may end in the middle of its last record, so the next one starts with that record.
+  return { records: from === undefined ? records : records.slice(0, -1), isLast: !from };
+}
+
+export async function readRecord(source: Source, prefix: string, id: string): Promise<Stored> {
+  const { records } = await readRecords(source, prefix, { id });
+  return records[0] ?? assembleRecord(prefix, id, []);
+}
+
+/** A filter may need any number of records to reach its limit. */
+export function spanOf({ where, limit, ...span }: Span & { readonly where?: unknown }): Span {
+  return where === undefined ? { ...span, limit } : span;
+}
+
+/** @throws {InvalidKeyError} */
+export function checkId(id: string): string {
+  if (isRecordId(id)) return id;
+  throw new InvalidKeyError(`An id must be a non-empty string without "}", not ${id}`);
+}

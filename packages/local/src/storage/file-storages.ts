@@ -1,0 +1,105 @@
+/** Where browsers and `memoryStorage` keep the content of files. */
+import { InvalidOptionError } from "@vclock/sdk";
+import type {
+  DeviceStorage,
+  FilesInMemory,
+  FileStorage,
+  OwnStorage,
+  StoredFile,
+} from "./storage.js";
+
+/** Chromium keeps a `Blob`, or a value above 64 KiB, in a file that it sometimes loses. */
+const PIECE_BYTES = 60_000;
+const STORES = ["files", "pieces"];
+
+/**
+ * Where to keep a copy's files.
+ * @param storage the copy's storage, or the name of its database in IndexedDB
+ */
+export function fileStorageOf(storage: DeviceStorage | string): FileStorage {
+  if (typeof storage === "string") return inIndexedDb(`files:${storage}`);
+  const { files } = storage as OwnStorage;
+  if (files !== undefined) return files instanceof Map ? inMemory(files) : files;
+  throw new InvalidOptionError("This storage cannot keep files", {
+    hint: "Open the copy with `name` in a browser, or with diskStorage or memoryStorage.",
+  });
+}
+
+function inMemory(files: FilesInMemory): FileStorage {
+  return {
+    list: async () => [...files.values()],
+    async read(name, usedAtMs) {
+      const file = files.get(name);
+      if (file !== undefined) files.set(name, { ...file, usedAtMs });
+      return file?.blob;
+    },
+    write: async (name, blob, usedAtMs) =>
+      void files.set(name, { name, size: blob.size, usedAtMs, blob }),
+    remove: async (name) => void files.delete(name),
+  };
+}
+
+/** Each call opens the database anew, so that no tab keeps `destroy` from deleting it. */
+function inIndexedDb(database: string): FileStorage {
+  const transact = async <R>(
+    durability: IDBTransactionDurability,
+    work: (files: IDBObjectStore, pieces: IDBObjectStore) => IDBRequest<R>,
+  ): Promise<R> => {
+    const opening = indexedDB.open(database, 1);
+    opening.addEventListener("upgradeneeded", () => {
+      for (const store of STORES) opening.result.createObjectStore(store);
+    });
+    await ended(opening, "success", "error");
+    try {
+      const transaction = opening.result.transaction(STORES, "readwrite", { durability });
+      const request = work(transaction.objectStore("files"), transaction.objectStore("pieces"));
+      await ended(transaction, "complete", "abort");
+      return request.result;
+    } finally {
+      opening.result.close();
+    }
+  };
+  const piecesOf = (name: string): IDBKeyRange => IDBKeyRange.bound([name], [name, Infinity]);
+  return {
+    list: () => transact<StoredFile[]>("relaxed", (files) => files.getAll()),
+    async read(name, usedAtMs) {
+      const all = await transact<ArrayBuffer[]>("relaxed", (_, pieces) =>
+        pieces.getAll(piecesOf(name)),
+      );
+      if (all.length === 0) return undefined;
+      const blob = new Blob(all);
+      // Update the time of use. That fails if the storage is full, which must not fail the read.
+      await transact("relaxed", (files) => {
+        const found = files.get(name);
+        const touch = (): unknown => found.result && files.put({ ...found.result, usedAtMs }, name);
+        found.addEventListener("success", touch);
+        return found;
+      }).catch(() => {});
+      return blob;
+    },
+    async write(name, blob, usedAtMs) {
+      const bytes = await blob.arrayBuffer();
+      await transact("strict", (files, pieces) => {
+        for (let at = 0; at === 0 || at < blob.size; at += PIECE_BYTES)
+          pieces.put(bytes.slice(at, at + PIECE_BYTES), [name, at]);
+        return files.put({ name, size: blob.size, usedAtMs }, name);
+      });
+    },
+    remove: (name) =>
+      transact("strict", (files, pieces) => {
+        pieces.delete(piecesOf(name));
+        return files.delete(name);
+      }),
+  };
+}
+
+function ended(
+  target: IDBRequest | IDBTransaction,
+  done: string,
+  failed: string,
+): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    target.addEventListener(done, resolve);
+    target.addEventListener(failed, () => reject(target.error));
+  });
+}

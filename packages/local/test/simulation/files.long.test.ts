@@ -1,0 +1,18 @@
+/** Seeds of files, and the canaries. `VC_FILE_SEEDS=1000-1999` runs other seeds. */
+import { it } from "vitest";
+import { FILE_CANARIES } from "./files/canaries.js";
+import { simulateFiles } from "./files/run.js";
+import { expectCanary, testSeeds } from "./seeds.js";
+
+const SEEDS = { variable: "VC_FILE_SEEDS", long: "4", full: "4-200" };
+
+testSeeds("files keep their promises", SEEDS, simulateFiles);
+
+it.each(FILE_CANARIES)("finds the canary: %s", { timeout: 1_200_000 }, (_, check, first, canary) =>
+  expectCanary({
+    first,
+    check,
+    withCanary: (seed) => simulateFiles(seed, canary),
+    without: simulateFiles,
+  }),
+);

@@ -1,0 +1,115 @@
+/** The main paths of Yjs documents, and their quota. `yjs.long.test.ts` has the details. */
+import { describe, expect, it } from "vitest";
+import * as Y from "yjs";
+import { memoryStorage } from "../src/index.js";
+import { syncDoc } from "../src/yjs.js";
+import { deviceOf, freshText, keysOf, line, NOTE, noteOf, WRITER } from "./support/text.js";
+import { accessFileOf, eventually, open, startWorld } from "./support/world.js";
+
+const KB = 1_000;
+
+it("merges what two devices typed offline", async () => {
+  const world = await startWorld();
+  const ann = await deviceOf(world, {}, false);
+  const bob = await deviceOf(world, {}, false);
+  await ann.type("a");
+  await bob.type("b");
+  for (const { sync } of [ann, bob, ann]) await sync();
+  await eventually(() => expect(ann.read()).toMatch(/^(ab|ba)$/));
+  expect(bob.read()).toBe(ann.read());
+});
+
+it("stores a filled document that is closed before it has loaded", async () => {
+  const local = await open();
+  const doc = new Y.Doc();
+  doc.getText().insert(0, "draft");
+  await syncDoc(local, NOTE, doc).close();
+  expect((await noteOf(local)).read()).toBe("draft");
+});
+
+it("sends a discarded edit again with the next one, which builds on it", async () => {
+  const world = await startWorld();
+  const ann = await deviceOf(world, {}, false);
+  await ann.type(line("discarded"));
+  for (const { id } of await ann.local.pending()) await ann.local.discard(id);
+  await ann.type(line("next"));
+  await ann.sync();
+  expect(await freshText(world)).toBe(ann.read());
+});
+
+describe("a document that fits the quota syncs", () => {
+  async function withQuota(storageBytes: number, isOnline = true) {
+    const accessFile = await accessFileOf({ ann: { ...WRITER, storageBytes } });
+    const world = await startWorld({ accessFile });
+    const options = { token: "ann", storage: memoryStorage() };
+    const ann = await deviceOf(world, options, isOnline);
+    const untilAtQuota = () =>
+      eventually(() => expect(ann.local.status.error?.detail).toBe("quota"));
+    const expectSynced = async ({ local, sync }: Pick<typeof ann, "local" | "sync"> = ann) => {
+      await sync();
+      expect(await local.rejected()).toEqual([]);
+      expect((await freshText(world, { token: "ann" })) === ann.read()).toBe(true);
+    };
+    return { world, options, ann, untilAtQuota, expectSynced };
+  }
+
+  it("and is compacted, although it does not fit twice", async () => {
+    const { ann, expectSynced } = await withQuota(1_000 * KB, false);
+    await ann.type("x".repeat(550 * KB));
+    for (let at = 0; at < 90; at++) await ann.type(line(`${at}`));
+    await ann.sync();
+    await eventually(async () => expect((await keysOf(ann.local)).length).toBeLessThan(50));
+    await ann.type("more");
+    await expectSynced();
+  });
+
+  it.each([
+    { name: "one key", quota: 100, pasted: 200, kept: 50 },
+    { name: "several keys, of which the first fit", quota: 600, pasted: 900, kept: 400 },
+    { name: "more than one request", quota: 1_600, pasted: 2_000, kept: 1_400 },
+    { name: "a few lines", quota: 2, pasted: 3, kept: 1 },
+  ])("after the user has shortened a paste of $name", async ({ quota, pasted, kept }) => {
+    const { ann, untilAtQuota, expectSynced } = await withQuota(quota * KB);
+    await ann.type("before ");
+    await ann.type("x".repeat(pasted * KB));
+    await untilAtQuota();
+    ann.text.delete(10, (pasted - kept) * KB);
+    await ann.type(" after");
+    await expectSynced();
+  });
+
+  it("after the user has shortened it offline, even if it is never opened again", async () => {
+    const { world, options, ann, expectSynced } = await withQuota(100 * KB, false);
+    await ann.type("x".repeat(200 * KB));
+    ann.text.delete(10, 190 * KB);
+    await ann.local.close();
+    await expectSynced(await world.device(options));
+  });
+
+  it.each([true, false])("after all its text is replaced (in one edit: %s)", async (isOne) => {
+    const { ann, expectSynced } = await withQuota(100 * KB);
+    await ann.type("x".repeat(70 * KB));
+    await ann.sync();
+    ann.text.delete(0, 70 * KB);
+    if (!isOne) await ann.sync();
+    await ann.type("y".repeat(70 * KB));
+    await expectSynced();
+  });
+
+  it("and drops the snapshot that an earlier release has left in the outbox", async () => {
+    const { ann, expectSynced } = await withQuota(100 * KB);
+    await ann.type("x".repeat(70 * KB));
+    await ann.sync();
+    await ann.local.update(NOTE + "0".repeat(20), Y.encodeStateAsUpdate(ann.doc));
+    await expectSynced();
+  });
+
+  it("and frees the room of deleted text for other keys", async () => {
+    const { ann, expectSynced } = await withQuota(100 * KB);
+    await ann.type("x".repeat(70 * KB));
+    await ann.sync();
+    await ann.local.update("a/other", "y".repeat(70 * KB));
+    ann.text.delete(0, 69 * KB);
+    await expectSynced();
+  });
+});

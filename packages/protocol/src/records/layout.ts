@@ -1,0 +1,170 @@
+/**
+ * How a record is stored in keys. Stored data has these forms, so they never change.
+ *
+ * | key                | value                                                             |
+ * | ------------------ | ----------------------------------------------------------------- |
+ * | `todos/{17}`       | the head: `true`, or all fields of a record that is one key       |
+ * | `todos/{17}`       | after a delete: `{ $deleted: fields }`, with a TTL                |
+ * | `todos/{17}/title` | one field                                                         |
+ *
+ * The braces keep the keys of a record in one part of a site.
+ *
+ * @see SPEC.md C-1
+ */
+import type { Dot } from "@vclock/clock";
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** A decoded version, as the SDK returns it. One that waits on a device also has `pending`. */
+export type RecordVersion = {
+  readonly dot: Dot;
+  readonly user?: string | undefined;
+  readonly writtenAt?: Date | undefined;
+} & (
+  | { readonly type: "value"; readonly value: unknown }
+  | { readonly type: "undecodable"; readonly raw: unknown; readonly reason: string }
+);
+
+/** A key with its live versions, in the order of their dots. */
+export interface RecordKey {
+  readonly key: string;
+  readonly versions: readonly RecordVersion[];
+}
+
+/** Live versions, the latest first. */
+type Versions = readonly RecordVersion[];
+
+/** All keys of one record, from one moment. */
+export interface AssembledRecord<Read extends RecordKey = RecordKey> {
+  readonly id: string;
+  /** The key of the head. */
+  readonly key: string;
+  readonly reads: ReadonlyMap<string, Read>;
+  /**
+   * - `live`: it has a head.
+   * - `edited`: it was deleted, and a concurrent edit has survived.
+   * - `broken`: it has keys, but neither a head nor deleted content.
+   */
+  readonly state: "absent" | "live" | "deleted" | "edited" | "broken";
+  /** The versions of the head that are not deletes, and those that are. */
+  readonly heads: Versions;
+  readonly deletes: Versions;
+  /** Whether the head holds all fields; `undefined` if the keys do not show the layout. */
+  readonly isOneKey: boolean | undefined;
+  readonly versions: ReadonlyMap<string, Versions>;
+  /** The latest value of each field. */
+  readonly content: Fields;
+}
+
+export function isRecordId(id: unknown): boolean {
+  return typeof id === "string" && id !== "" && !id.includes("}");
+}
+
+/** What the keys of all records of a collection start with. */
+export function recordsPrefix(prefix: string): string {
+  return `${prefix}{`;
+}
+
+export function headKey(prefix: string, id: string): string {
+  return `${prefix}{${id}}`;
+}
+
+export function fieldKey(head: string, field: string): string {
+  return `${head}/${field}`;
+}
+
+export function fieldOfKey(head: string, key: string): string {
+  return key.slice(head.length + 1);
+}
+
+/** Sorts after all keys of a record, and before the next record: "0" follows "/". */
+export function keyAfterRecord(prefix: string, id: string): string {
+  return `${headKey(prefix, id)}0`;
+}
+
+/** The value of the head after a delete that can be undone. */
+export function deletedHead(content: Fields): Fields {
+  return { $deleted: content };
+}
+
+/** `undefined` for a key that is not part of a record. */
+export function recordIdOf(prefix: string, key: string): string | undefined {
+  if (!key.startsWith(prefix)) return undefined;
+  return /^\{([^}]+)\}(?:\/|$)/.exec(key.slice(prefix.length))?.[1];
+}
+
+/** Combines the reads of a record's keys. */
+export function assembleRecord<Read extends RecordKey>(
+  prefix: string,
+  id: string,
+  all: readonly Read[],
+): AssembledRecord<Read> {
+  const key = headKey(prefix, id);
+  const reads = new Map(all.map((read) => [read.key, read]));
+  const ofHead = latestFirst(reads.get(key)?.versions ?? []);
+  const deletes = ofHead.filter((each) => deletedContent(each) !== undefined);
+  const isHead = (each: RecordVersion): boolean =>
+    each.type === "value" && (each.value === true || isFields(each.value));
+  const heads = ofHead.filter((each) => isHead(each) && !deletes.includes(each));
+  const fieldReads = all.filter((read) => read.key !== key);
+
+  const versions = versionsInHead(heads, deletes);
+  for (const read of fieldReads)
+    versions.set(fieldOfKey(key, read.key), latestFirst(read.versions));
+  const shown = [...versions].map(([field, [latest]]) => [field, valueOfVersion(latest)] as const);
+  const content = Object.fromEntries(shown.filter(([, value]) => value !== undefined));
+
+  let state: AssembledRecord["state"] = all.length > 0 ? "broken" : "absent";
+  if (deletes.length > 0) state = fieldReads.length > 0 ? "edited" : "deleted";
+  if (heads.length > 0) state = "live";
+  const isOneKey = fieldReads.length > 0 ? false : heads[0] && valueOfVersion(heads[0]) !== true;
+  return { id, key, reads, state, heads, deletes, isOneKey, versions, content };
+}
+
+/**
+ * The fields that the head holds: those of a record that is one key, or else of its last delete.
+ */
+function versionsInHead(heads: Versions, [deleted]: Versions): Map<string, Versions> {
+  const holders =
+    heads.length === 0 && deleted !== undefined
+      ? [withValue(deleted, deletedContent(deleted))]
+      : heads.filter((head) => valueOfVersion(head) !== true);
+  const fields = new Set(
+    holders.flatMap((holder) => Object.keys(valueOfVersion(holder) as Fields)),
+  );
+  const versionsOf = (field: string): Versions =>
+    holders.map((holder) => withValue(holder, (valueOfVersion(holder) as Fields)[field]));
+  return new Map([...fields].map((field) => [field, versionsOf(field)]));
+}
+
+export function isWholeRecord({ state }: AssembledRecord): boolean {
+  return state === "live" || state === "edited";
+}
+
+export function valueOfVersion(version: RecordVersion | undefined): unknown {
+  return version?.type === "value" ? version.value : version?.raw;
+}
+
+export function isFields(value: unknown): value is Fields {
+  return Object.prototype.toString.call(value) === "[object Object]";
+}
+
+function deletedContent(version: RecordVersion): Fields | undefined {
+  const value = valueOfVersion(version);
+  return isFields(value) && isFields(value["$deleted"]) ? value["$deleted"] : undefined;
+}
+
+function withValue(version: RecordVersion, value: unknown): RecordVersion {
+  return { ...version, type: "value", value };
+}
+
+/**
+ * As with the resolver `latest`, the last dot wins among equal times. A pending version comes
+ * first, so that users see their own edits even if their clock is behind.
+ */
+function latestFirst(versions: Versions): Versions {
+  if (versions.length < 2) return versions;
+  const timeOf = (each: RecordVersion): number =>
+    "pending" in each ? Number.MAX_SAFE_INTEGER : (each.writtenAt?.getTime() ?? -1);
+  return [...versions].reverse().sort((a, b) => timeOf(b) - timeOf(a));
+}
