@@ -279,8 +279,6 @@ describe.skipIf(chromiumPath === undefined)(`keys on the page${skipped}`, () => 
   it("reads a large value only once while other keys change", async () => {
     await client.update("large", "x".repeat(900_000));
     const page = await shared.look("keys/large");
-    // Laying out this much text blocks the page for a long time on a busy machine.
-    page.setDefaultTimeout(60_000);
     await page.locator(".sibling").waitFor();
     await page.locator('.key-list [title="large"]').scrollIntoViewIfNeeded();
     await says(page.locator('.key-list [title="large"]'), "string");

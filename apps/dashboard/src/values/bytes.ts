@@ -2,7 +2,11 @@
 
 /** @throws DOMException if the text is not base64 */
 export function fromBase64(text: string): Uint8Array {
-  return Uint8Array.from(atob(text), (character) => character.codePointAt(0) ?? 0);
+  const characters = atob(text);
+  // `Uint8Array.from` iterates over the string, which is many times slower.
+  const bytes = new Uint8Array(characters.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = characters.codePointAt(i) ?? 0;
+  return bytes;
 }
 
 export function toBase64(bytes: Uint8Array): string {

@@ -12,14 +12,24 @@ export interface Shown {
   readonly kind: "string" | "number" | "JSON" | "data" | "bytes";
 }
 
-/** A cache, because the same value is rendered repeatedly while the page follows its key. */
-const shown = new WeakMap<RawValue, Shown>();
-
-export function show(value: RawValue): Shown {
-  const known = shown.get(value) ?? describe(value);
-  shown.set(value, known);
-  return known;
+/**
+ * Caches the result for each value. The dashboard renders once per second, and a slow machine can
+ * need longer than that to decode a large value.
+ */
+function oncePerValue<T>(compute: (value: RawValue) => T): (value: RawValue) => T {
+  const results = new WeakMap<RawValue, T>();
+  return (value) => {
+    if (!results.has(value)) results.set(value, compute(value));
+    return results.get(value) as T;
+  };
 }
+
+/** What a client stored; `undefined` for bytes that only clients can read. */
+export const dataOf: (value: RawValue) => Data | undefined = oncePerValue(
+  ({ tag, base64 }) => unpacked({ tag, bytes: fromBase64(base64) }) as Data | undefined,
+);
+
+export const show: (value: RawValue) => Shown = oncePerValue(describe);
 
 function describe(value: RawValue): Shown {
   const data = dataOf(value);
@@ -30,11 +40,6 @@ function describe(value: RawValue): Shown {
   if (typeof data === "string") return { text: data, kind: "string" };
   const kind = !isJson(data) ? "data" : typeof data === "number" ? "number" : "JSON";
   return { text: writeData(data), kind };
-}
-
-/** What a client stored; `undefined` for bytes that only clients can read. */
-export function dataOf({ tag, base64 }: RawValue): Data | undefined {
-  return unpacked({ tag, bytes: fromBase64(base64) }) as Data | undefined;
 }
 
 /** Whether a value is a number that a counter can add to. */

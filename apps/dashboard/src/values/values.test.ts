@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { unpackValue } from "@vclock/protocol";
 import { pack, unpack } from "msgpackr";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { toBase64 } from "./bytes.js";
 import { type Data, encode } from "./msgpack.js";
-import { quote, quoteApart, show, showShort } from "./show.js";
+import { isWhole, quote, quoteApart, show, showShort } from "./show.js";
 
 const json = fc.jsonValue({ maxDepth: 4 }) as fc.Arbitrary<Data>;
 /** JSON has no negative zero. */
@@ -19,6 +19,20 @@ describe("names of several values", () => {
     expect(namesOf("tea", "milk")).toEqual(["“tea”", "“milk”"]);
     expect(namesOf(`${begin}tea`, `${begin}milk`)).toEqual([`“${begin}tea”`, `“${begin}milk”`]);
     expect(new Set(namesOf(`${begin.repeat(9)}tea`, `${begin.repeat(9)}milk`)).size).toBe(2);
+  });
+});
+
+describe("a value that is rendered repeatedly", () => {
+  it.each([
+    ["a string", { tag: 1, base64: toBase64(pack("text")) }],
+    ["bytes", { tag: 0, base64: toBase64(Uint8Array.of(0, 255)) }],
+  ])("is decoded only for the first render: %s", (_, value) => {
+    const render = () => [show(value), isWhole(value), quote([{ value }])];
+    const first = render();
+    const decode = vi.spyOn(globalThis, "atob");
+    onTestFinished(() => decode.mockRestore());
+    expect(render()).toEqual(first);
+    expect(decode).not.toHaveBeenCalled();
   });
 });
 
