@@ -253,18 +253,26 @@ export function checkLayers(file, source) {
     .map((target) => `${file}: ${own}/ must not import ${target}/, which is above it`);
 }
 
+const deviceLayers = ["records", "text", "files", "spaces"];
+/** These files may use every layer. */
+const layerAdapters = new Set(["react.ts", "tanstack.ts"]);
+
 /** All that the layers of a device may import of their package, apart from their own folder. */
 const forDeviceLayers = new Set(["foundation/index.js", "api.js", "check-options.js"]);
 
 /** The imports by which records, text, files or spaces get round the foundation, as messages. */
 export function checkFoundation(file, source) {
-  const [, base, layer] = /^(packages\/local\/src)\/(records|text|files|spaces)\//.exec(file) ?? [];
-  if (layer === undefined || isTestFile(file)) return [];
+  const base = "packages/local/src";
+  const [own] = relative(base, file).split("/");
+  const usable = layerAdapters.has(own)
+    ? deviceLayers
+    : deviceLayers.filter((each) => each === own);
+  if (usable.length === 0 || isTestFile(file)) return [];
   return importsOf(source)
     .filter((name) => name.startsWith("."))
     .map((name) => relative(base, join(file, "..", name)))
-    .filter((target) => !target.startsWith(`${layer}/`) && !forDeviceLayers.has(target))
-    .map((target) => `${file}: ${layer}/ must use foundation/index.js, not ${target}`);
+    .filter((target) => !usable.includes(target.split("/")[0]) && !forDeviceLayers.has(target))
+    .map((target) => `${file}: a layer must use foundation/index.js, not ${target}`);
 }
 
 /** The folders that have too many source files, as messages. */

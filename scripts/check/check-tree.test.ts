@@ -120,6 +120,21 @@ it("lets the layers of a device import only its foundation", () => {
     expect(check(name)).toHaveLength(1);
 });
 
+it("lets the hooks import every layer, but nothing below the foundation", () => {
+  const check = (name: string) =>
+    checkFoundation("packages/local/src/react.ts", `import { a } from "${name}";`);
+  expect(check("./records/api.js")).toEqual([]);
+  expect(check("./files/use-file.js")).toEqual([]);
+  expect(check("./device/key-order.js")).toHaveLength(1);
+});
+
+it("imports go one way between the folders of the protocol", () => {
+  const check = (name: string) =>
+    checkLayers("packages/protocol/src/schema/a.ts", `import { a } from "${name}";`);
+  expect(check("../msgpack/b.js")).toEqual([]);
+  expect(check("../legacy/b.js")).toHaveLength(1);
+});
+
 it("lets the folders of the replica import the files beside them, but no folder above", () => {
   const check = (name: string) =>
     checkLayers("packages/replica/src/values/stamp.ts", `import { a } from "${name}";`);

@@ -14,7 +14,7 @@ import {
   useSyncExternalStore,
 } from "react";
 import type { Local, LocalStatus } from "./api.js";
-import { compareKeys } from "./device/key-order.js";
+import { compareKeys } from "./foundation/index.js";
 import type { LocalCollection, RecordQuery, StoredRecord } from "./records/api.js";
 import type { Records } from "./records/collection.js";
 
