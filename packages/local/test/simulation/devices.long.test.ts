@@ -17,6 +17,7 @@ it.each([
   [1_006_213, "an edit in a tab that has missed a correction of the clock"],
   [1_007_656, "a jump of the clock, and then a pull that fails"],
   [1_016_236, "servers that pass the last receipt again during the pull after a rollback"],
+  [1_018_194, "a TTL, and a clock that jumps forward before the first reply"],
   [1_024_745, "two tabs of a full device that count different receipts"],
 ])("devices keep their promises in seed %i: %s", async (seed) => {
   expect((await runSeeds(seed, 1)).failures).toEqual([]);
