@@ -38,7 +38,7 @@ interface Place {
 
 export function App() {
   const session = useSession();
-  // Another user begins with an empty page.
+  // Another user starts with an empty page.
   return <Page key={session.users} session={session} />;
 }
 

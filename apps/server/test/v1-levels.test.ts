@@ -106,7 +106,7 @@ describe("a level", () => {
     const denied = await ask(server, "/v1/keys?delimiters=/&prefix=c/", as("some"));
     expect(denied).toMatchObject({ status: 403, body: { code: "not-allowed" } });
     expect(denied.body.detail).toMatchInlineSnapshot(
-      `"some has no permission to list keys that begin with "c/""`,
+      `"some has no permission to list keys that start with "c/""`,
     );
   });
 

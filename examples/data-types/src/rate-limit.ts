@@ -6,7 +6,7 @@ export class RateLimit {
   readonly #requestsMax: number;
   readonly #windowMs: number;
 
-  /** Allows `requestsMax` requests in a window, which begins with the first of them. */
+  /** Allows `requestsMax` requests in a window, which starts with the first of them. */
   constructor(client: Client, requestsMax: number, windowMs: number) {
     this.#client = client;
     this.#requestsMax = requestsMax;

@@ -194,7 +194,7 @@ export function checkConfig(config: ReplicaConfig): void {
     }
   }
   if (nameOfNode(freshNode) !== name) {
-    throw new InvalidConfigError(`freshNode: ${freshNode} must begin with ${name}~`);
+    throw new InvalidConfigError(`freshNode: ${freshNode} must start with ${name}~`);
   }
   if (run.length < 8) throw new InvalidConfigError("run: use at least 64 random bits");
   checkTuning(tuning);

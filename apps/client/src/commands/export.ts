@@ -16,7 +16,7 @@ export default class Export extends VcCommand {
     "Prints one JSON object per line. The first line names the moment that the export shows: it has every update that was acknowledged before the command began, and never an update without those that it depends on. Updates continue meanwhile. If the servers stop answering during the export, it waits about a minute for them: --timeout is for each request. All types of values, and conflicting values, can be imported again, also those that the servers merge. A value that expires is exported with the time when it does. Until the export is complete, it is in a temporary file that only you can read.";
   static override examples = examples({
     "Export all keys": "vc export > keys.jsonl",
-    "Export the keys that begin with user:": "vc export user: > users.jsonl",
+    "Export the keys that start with user:": "vc export user: > users.jsonl",
     "Copy all keys to another cluster": "vc export | vc import - --hosts 10.0.0.9 --ports 9990",
   });
   static override exits = [EXIT.fileFailed, ...REQUEST_EXITS];
@@ -26,7 +26,7 @@ export default class Export extends VcCommand {
   };
   static override related = ["import", "backup", "watch"];
   static override args = {
-    prefix: optionalArg("export only keys that begin with this text"),
+    prefix: optionalArg("export only keys that start with this text"),
   };
   static override flags = clientFlags;
 

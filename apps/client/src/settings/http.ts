@@ -9,7 +9,7 @@ import type { Credentials } from "./credentials.js";
 export interface HttpTarget {
   readonly host: string;
   readonly port: number;
-  /** Begins with a slash. */
+  /** Starts with a slash. */
   readonly path: string;
 }
 

@@ -38,7 +38,7 @@ describe("a merge", () => {
       { a: 1, b: 2 },
     ],
     ["objects in objects", [{ a: { b: 1 } }, { a: { c: [2n] } }], { a: { b: 1, c: [2n] } }],
-  ])("of %s begins with all they have", (_, values, merged) => {
+  ])("of %s starts with all they have", (_, values, merged) => {
     expect(mergeOf(values).compose(AS_IT_BEGINS)).toEqual(merged);
   });
 

@@ -1,7 +1,7 @@
 /**
  * Merges values into one that the reader composes. Without their common ancestor, an item that only
- * one value has may have been added there or deleted elsewhere. So the merged value begins with the
- * items of all, and the reader leaves out what they do not want. With the ancestor, it begins with
+ * one value has may have been added there or deleted elsewhere. So the merged value starts with the
+ * items of all, and the reader leaves out what they do not want. With the ancestor, it starts with
  * the changes of all: what one value lacks is left out. Where only one value can stay, the reader
  * chooses it.
  */
@@ -24,7 +24,7 @@ export interface Choice {
   readonly path: string;
   readonly options: readonly Option[];
   /**
-   * Whether the other values have the same item at another place: the merged value begins with one
+   * Whether the other values have the same item at another place: the merged value starts with one
    * of them.
    */
   readonly isMoved: boolean;
@@ -32,7 +32,7 @@ export interface Choice {
    * Whether the two options are similar items of a list, which may also both stay: {@link BOTH}.
    */
   readonly areItems: boolean;
-  /** The option that the merged value begins with; `undefined` if the reader has to choose. */
+  /** The option that the merged value starts with; `undefined` if the reader has to choose. */
   readonly usual: number | undefined;
 }
 

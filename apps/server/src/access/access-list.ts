@@ -49,7 +49,7 @@ export interface IssuerEntry extends Omit<UserEntry, "tokens" | "administer" | "
   readonly jwks?: string;
   /** Instead of `jwks`: a file with a JWKS, or a public key as PEM. Relative to the access file. */
   readonly keyFile?: string;
-  /** Lets its end users create and join spaces, whose names begin with this: `"spaces/"`. */
+  /** Lets its end users create and join spaces, whose names start with this: `"spaces/"`. */
   readonly spaces?: string;
 }
 

@@ -42,7 +42,7 @@ describe("whyDenied", () => {
       `"ci has no permission to list keys"`,
     );
     expect(whyDenied(NOBODY, keys("x"))).toMatchInlineSnapshot(
-      `"ci has no permission to list keys that begin with "x""`,
+      `"ci has no permission to list keys that start with "x""`,
     );
     expect(whyDenied(NOBODY, { type: "trace" } as never)).toMatchInlineSnapshot(
       `"ci has no permission to administer servers"`,

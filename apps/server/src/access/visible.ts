@@ -37,7 +37,7 @@ export function denial({ name }: User, need: Need, key?: string): string {
   const what = `${name} has no permission to ${ACTIONS[need]}`;
   if (key === undefined) return what;
   if (need !== "list" && need !== "watch") return `${what} ${JSON.stringify(key)}`;
-  return key === "" ? what : `${what} that begin with ${JSON.stringify(key)}`;
+  return key === "" ? what : `${what} that start with ${JSON.stringify(key)}`;
 }
 
 /**

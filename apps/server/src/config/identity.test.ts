@@ -20,6 +20,6 @@ it("each letter of the alphabet is about as likely in each place", () => {
   }
 });
 
-it("a node id begins with the server's name", () => {
+it("a node id starts with the server's name", () => {
   expect(nameOfNode(freshNode("s1"))).toBe("s1");
 });

@@ -34,7 +34,7 @@ const BODY_MS = 30_000;
 /** For plaintext requests where TLS is required. */
 const REQUIRES_TLS = rawResponse(
   "400 Bad Request",
-  "This port requires TLS. Use an address that begins with https://",
+  "This port requires TLS. Use an address that starts with https://",
 );
 /**
  * Longer than the 60 seconds after which most load balancers close an idle connection, so that the

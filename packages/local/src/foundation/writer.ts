@@ -47,7 +47,7 @@ export class Writer {
     const encodings = writes.map(async ([key, value], at) => {
       if (value === remove) return;
       const encoding = isInternal ? encodeValue(value) : this.#values.codec.encode(key, value);
-      // StoredVersion at once, because the caller may change an array of bytes that it passed.
+      // Copied at once, because the caller may change an array of bytes that it passed.
       const { tag, bytes } = encoding instanceof Promise ? await encoding : encoding;
       (calls[at] as Call).value = { tag, bytes: new Uint8Array(bytes) };
     });

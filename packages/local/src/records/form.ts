@@ -50,7 +50,7 @@ export class Form {
    */
   constructor({ content, versions, heads }: Stored, shown: Fields, readAt: number, earlier?: Form) {
     this.#opened = { content, versions, heads };
-    // StoredVersion, because the app may change an array in place before it saves it.
+    // Copied, because the app may change an array in place before it saves it.
     this.#shown = omitUndefined(shown) as Fields;
     this.#readAt = readAt;
     this.#series = earlier ? earlier.#series : { saves: new Map(), isDeleted: false };

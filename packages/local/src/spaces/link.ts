@@ -25,7 +25,7 @@ export function formatLink(url: string, { space, secret }: Link): string {
   return `${url.split("#")[0]}#join=${code}`;
 }
 
-/** @param stem what the names of the app's spaces begin with */
+/** @param stem what the names of the app's spaces start with */
 export function parseLink(link: string, stem: string): Link {
   const [, code = ""] = /#join=([\w-]+)/.exec(link) ?? [];
   const found = spaceKeyOf(decode(code));

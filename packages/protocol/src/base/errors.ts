@@ -163,7 +163,7 @@ export class UnknownMessageError extends ProtocolError {
   ) {
     super(
       messageCode === undefined
-        ? `A ${expected} must begin with an integer code.`
+        ? `A ${expected} must start with an integer code.`
         : `Unknown code ${show(messageCode)} for a ${expected}.`,
     );
     this.messageCode = typeof messageCode === "number" ? messageCode : undefined;

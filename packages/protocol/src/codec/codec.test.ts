@@ -107,7 +107,7 @@ describe.each(rows)("%s", (_, message, encode, decode) => {
     );
   });
 
-  it("is one standard msgpack array that begins with a code", () => {
+  it("is one standard msgpack array that starts with a code", () => {
     fc.assert(
       fc.property(message, (sent) => {
         expect(readNaively(bodyOf(encode(sent as never)))).toEqual(

@@ -22,7 +22,7 @@ describe("readShort", () => {
     ["scalars", [null, false, true, 0, 127, 128, 255, 256, 65_536, 2 ** 32 - 1, -1, -32, 0.5]],
     ["a moment in milliseconds", 1_800_000_000_000],
     ["texts", ["", "a", "s1", "x".repeat(31), "x".repeat(32), "x".repeat(255), "né", "\uFEFFa"]],
-    ["a long text that begins with U+FEFF", `\uFEFF${"x".repeat(99)}`],
+    ["a long text that starts with U+FEFF", `\uFEFF${"x".repeat(99)}`],
     ["bytes", [new Uint8Array(0), Uint8Array.of(1, 2), new Uint8Array(300).fill(7)]],
     ["lists", [[], [[]], Array.from({ length: 20 }, (_, i) => i)]],
   ])("reads %s", (_, value) => {

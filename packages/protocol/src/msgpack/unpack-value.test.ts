@@ -22,7 +22,7 @@ describe("unpackValue", () => {
     ],
     ["long forms of lists and maps", "94 dc0000 dd00000000 de0000 df00000000", [[], [], {}, {}]],
     [
-      "a long text that begins with U+FEFF",
+      "a long text that starts with U+FEFF",
       `d946 efbbbf ${"61".repeat(67)}`,
       `\uFEFF${"a".repeat(67)}`,
     ],

@@ -69,7 +69,7 @@ export class MessageSet<M extends object> {
    */
   decode(plain: unknown): M {
     if (!Array.isArray(plain))
-      throw new ShapeError(this.label, "", "an array that begins with a code", plain);
+      throw new ShapeError(this.label, "", "an array that starts with a code", plain);
     const converter = this.byCode.get(plain[0]);
     if (converter === undefined) throw new UnknownMessageError(this.label, plain[0]);
     return converter.decode(plain);

@@ -32,7 +32,7 @@ const having = (items: readonly Plain[], index: number, item: Plain): Plain[] =>
 
 describe("a field of the wrong type is rejected with message, field and expectation", () => {
   it.each<[string, Plain, string]>([
-    ["no array", 16, "client request: expected an array that begins with a code, found 16."],
+    ["no array", 16, "client request: expected an array that starts with a code, found 16."],
     ["too few fields", read.slice(0, -1), "read: expected an array of 6, found an array of 5."],
     ["too many fields", [...read, null], "read: expected an array of 6, found an array of 7."],
     ["a negative id", having(read, 1, -1), "read.id: expected integer 0…2^53-1, found -1."],

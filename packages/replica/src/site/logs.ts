@@ -63,7 +63,7 @@ export class Logs {
     const log = this.#known(site);
     const before = log.lastBefore(first);
     if (before !== undefined) {
-      const reason = `the log ${site} begins with entry ${first}, but this worker has only those up to ${before}`;
+      const reason = `the log ${site} starts with entry ${first}, but this worker has only those up to ${before}`;
       const gap = VersionVector.of([[site, counterAfter(first - 1)]]);
       outbox.end = { type: "new-life", reason, gap };
       return;

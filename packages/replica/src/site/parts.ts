@@ -33,7 +33,7 @@ export class Parts {
     const { range } = this;
     const stored = readParts(core.store);
     if (core.store.get(FILLING_KEY) !== undefined)
-      throw new InvalidConfigError("the store was not filled completely: begin with an empty one");
+      throw new InvalidConfigError("the store was not filled completely: start with an empty one");
     if (stored === undefined) {
       this.#write();
       return;

@@ -229,7 +229,7 @@ describe("a start", () => {
     sites.start("e2");
     sites.settle();
     expect(sites.ends).toMatchObject([{ worker: "e2", end: { type: "new-life" } }]);
-    expect(sites.ends[0]?.end.reason).toMatch(/begins with entry 2, but .* only those up to 0/);
+    expect(sites.ends[0]?.end.reason).toMatch(/starts with entry 2, but .* only those up to 0/);
   });
 });
 

@@ -141,7 +141,7 @@ export class Pool {
   }
 
   /**
-   * The servers to try, beginning with the preferred one. Stalled ones come last, since they may
+   * The servers to try, starting with the preferred one. Stalled ones come last, since they may
    * recover.
    */
   #inOrder(excluded: ReadonlySet<Endpoint>): Endpoint[] {

@@ -50,6 +50,6 @@ function faultOf(
   if (!isSibling(merged) && !(Array.isArray(merged) && merged.some(isSibling))) return undefined;
   return [
     "siblings, not their values",
-    "A resolver gets objects with a `value`. Begin with `siblings.map(({ value }) => value)`.",
+    "A resolver gets objects with a `value`. Start with `siblings.map(({ value }) => value)`.",
   ];
 }

@@ -16,7 +16,7 @@ const FIELD_END: Readonly<Record<Separator, RegExp>> = {
 const LINE_END = /\r\n?|\n/g;
 const ROW_CHARACTERS_MAX = 64 << 20;
 const QUOTES_HINT =
-  'Add the second quote. If a text begins with a quote, write that one twice, within quotes:  """Yes"" is an answer"';
+  'Add the second quote. If a text starts with a quote, write that one twice, within quotes:  """Yes"" is an answer"';
 
 /** Splits text that arrives in parts into rows. */
 export class RowReader {

@@ -147,6 +147,6 @@ function place(list: string[], key: string, isIn: boolean): void {
 }
 
 function tooMany(): HttpError {
-  const message = `More than ${KEYS_MAX} keys begin with this prefix. Use a longer prefix, or list them without delimiters`;
+  const message = `More than ${KEYS_MAX} keys start with this prefix. Use a longer prefix, or list them without delimiters`;
   return new HttpError(400, "too-large", message);
 }

@@ -49,7 +49,7 @@ export const UNMERGED: Field<boolean> = flag(
 );
 
 export const PREFIX: Field<string> = {
-  schema: { type: "string", description: "Only keys that begin with this." },
+  schema: { type: "string", description: "Only keys that start with this." },
   parse: (given) => (given as string | undefined) ?? "",
 };
 

@@ -39,7 +39,7 @@ const applied = (key: string): Happening => {
 };
 
 describe("EventTracer", () => {
-  it("begins with the start of its process, and counts its own events from 1", () => {
+  it("starts with the start of its process, and counts its own events from 1", () => {
     const tracer = tracerOf("s1");
     tracer.record(applied("k"));
     expect(tracer.read(0, 10)).toEqual({

@@ -45,7 +45,7 @@ export class EventTracer {
   /** Called after an event was recorded, once. */
   #wake: (() => void) | undefined;
 
-  /** Begins with the event that the process has started. */
+  /** Starts with the event that the process has started. */
   constructor({ name, run, eventsMax, wallMs }: TracerParts) {
     this.host = nodeId(`${name}#${run}`);
     this.#wallMs = wallMs;

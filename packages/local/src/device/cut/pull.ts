@@ -185,7 +185,7 @@ export class Pull {
   }
 
   #follow(reply: ChangesReply, nowMs: number): void {
-    this.#checkFloor(reply, this.since.merge(this.#begun));
+    this.#checkDeleteHorizon(reply, this.since.merge(this.#begun));
     this.overlay.put(reply, nowMs);
     for (const { key } of reply.changes) this.reported.add(key);
     this.since = reply.next;
@@ -195,7 +195,7 @@ export class Pull {
   #list(listing: Listing, reply: ChangesReply, nowMs: number): void {
     // A digest hides deletes, so the changes that came meanwhile are followed afterwards.
     if (!listing.compares)
-      this.#checkFloor(reply, listing.since.merge(listing.begun ?? reply.clock));
+      this.#checkDeleteHorizon(reply, listing.since.merge(listing.begun ?? reply.clock));
     if (!listing.take(reply, this.overlay, nowMs)) return;
     const { prefixes, compares, begun = reply.clock } = listing;
     const isFirst = this.#followed.length === 0;
@@ -206,7 +206,7 @@ export class Pull {
     this.#isLevel = isFirst && !compares && this.since.dominates(this.#session);
   }
 
-  #checkFloor({ floor }: ChangesReply, known: VersionVector): void {
+  #checkDeleteHorizon({ floor }: ChangesReply, known: VersionVector): void {
     if (!known.dominates(floor)) this.hasGap = this.#mustCompare = true;
   }
 }

@@ -66,7 +66,7 @@ describe("additions", () => {
     for (const name of ["e1", "u1"]) expect(sites.numbers(name, "n"), name).toEqual([101]);
   });
 
-  it("begin with the number that the key has, once", () => {
+  it("start with the number that the key has, once", () => {
     const sites = started();
     sites.ask(
       "e1",
