@@ -13,9 +13,22 @@ export function checkRuntime(): void {
   const missing = NEEDED.filter(
     (path) => !path.split(".").reduce<unknown>((owner, name) => Object(owner)[name], globalThis),
   );
+  if (!missing.includes("TextDecoder") && !hasStrictDecoder()) {
+    missing.push("the options fatal and ignoreBOM of TextDecoder");
+  }
   if (missing.length === 0) return;
   const hint = "Update it, or load a polyfill first.";
   throw new InvalidOptionError(`This runtime lacks ${missing.join(", ")}`, { hint });
+}
+
+/** Some polyfills throw on the options that the protocol's codec passes. */
+function hasStrictDecoder(): boolean {
+  try {
+    new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(Uint8Array.of(0x61));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 export function platformOf(network: Network): Platform {
