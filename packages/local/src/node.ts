@@ -8,6 +8,7 @@ import { constants } from "node:os";
 import { join } from "node:path";
 import { StoreFailedError } from "@vclock/sdk";
 import { open } from "lmdb";
+import { saysDiskFull } from "./storage/disk-full.js";
 import { fileFolder } from "./storage/file-folder.js";
 import { isWhole } from "./storage/lmdb-file.js";
 import {
@@ -105,14 +106,10 @@ function sizeOf(file: string): number | undefined {
   return statSync(file, { throwIfNoEntry: false })?.size;
 }
 
-/** lmdb has the number in `code`, and Node has it, negated, in `errno`. */
 function isDiskFull(error: unknown, path: string): boolean {
-  const { code, errno } = error as { readonly code: unknown; readonly errno?: number };
-  const { ENOSPC, EDQUOT, EIO } = constants.errno;
+  if ((error as { readonly code: unknown }).code !== constants.errno.EIO)
+    return saysDiskFull(error);
   // LMDB reports a write that only partly fits as an I/O error.
-  if (code === EIO) {
-    const { bavail, bsize } = statfsSync(path);
-    return bavail * bsize < HALF_RESERVE_BYTES;
-  }
-  return [ENOSPC, EDQUOT].some((each) => code === each || errno === -each);
+  const { bavail, bsize } = statfsSync(path);
+  return bavail * bsize < HALF_RESERVE_BYTES;
 }

@@ -104,7 +104,9 @@ const FULL_CODES: ReadonlySet<unknown> = new Set([
 
 /** Whether an error of lmdb or of Node's file system says that there is no room. */
 export function isFull(error: unknown): boolean {
-  return FULL_CODES.has((error as { code?: unknown } | undefined)?.code);
+  const { code, errno } = (error ?? {}) as { code?: unknown; errno?: number };
+  // Node has no name for EDQUOT, and gives only its negated number.
+  return FULL_CODES.has(code) || errno === -EDQUOT;
 }
 
 /** There is no room; the message says where. */

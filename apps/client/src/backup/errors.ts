@@ -1,4 +1,6 @@
 /** The errors of `vc backup` and `vc restore`. */
+import { constants } from "node:os";
+
 import { CliError, ExitCode } from "../cli/errors.js";
 
 /**
@@ -13,9 +15,11 @@ export class BackupError extends CliError {
 /** Turns errors of the server's package and of the file system into one that `vc` reports. */
 export function toBackupError(error: unknown, what: string): CliError {
   if (error instanceof CliError) return error;
-  const { message, code, hint } = error as Error & { code?: string; hint?: string };
+  const { message, code, errno, hint } = error as NodeJS.ErrnoException & { hint?: string };
   if (typeof code !== "string") throw error;
+  // Node has no name for EDQUOT, and gives only its negated number.
+  const isFull = code === "ENOSPC" || code === "VC_STORE_FULL" || errno === -constants.errno.EDQUOT;
   // deploy/vm/vclock-backup looks for this sentence.
-  const known = code === "ENOSPC" || code === "VC_STORE_FULL" ? "The disk is full." : undefined;
+  const known = isFull ? "The disk is full." : undefined;
   return new BackupError(`${what}: ${message}`, known ?? hint, { cause: error });
 }

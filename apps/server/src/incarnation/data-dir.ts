@@ -4,6 +4,7 @@ import { mkdir, readdir, rename } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { MemoryStore, StoreFullError, type Store } from "@vclock/replica";
 import { openLmdbStore, StoreDirectoryError, type LostBatch } from "@vclock/store-lmdb";
+import { isFull } from "@vclock/store-lmdb/internal";
 import { codeOf, DataDirectoryError, InvalidOptionsError, messageOf } from "../errors/errors.js";
 
 const SET_ASIDE = ".set-aside-";
@@ -152,7 +153,7 @@ export function markProtected(dataDir: string): void {
     writeFileSync(marker, "");
   } catch (error) {
     // A full disk must not prevent the start, because reads still work. The next start tries again.
-    if (codeOf(error) !== "ENOSPC") throw error;
+    if (!isFull(error)) throw error;
   }
 }
 

@@ -5,6 +5,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, open, readdir, readFile, rm, stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
+import { saysDiskFull } from "./disk-full.js";
 import type { FileStorage, StoredFile } from "./storage.js";
 
 const LABEL = ".name";
@@ -43,9 +44,8 @@ export function fileFolder(folder: string): FileStorage & { clear(): Promise<voi
         // Windows cannot sync a folder.
         if (process.platform !== "win32") await writeDurably(folder, undefined);
       } catch (error) {
-        const { code = "", message } = error as NodeJS.ErrnoException;
-        const isFull = ["ENOSPC", "EDQUOT"].includes(code);
-        throw isFull ? new DOMException(message, "QuotaExceededError") : error;
+        if (!saysDiskFull(error)) throw error;
+        throw new DOMException((error as Error).message, "QuotaExceededError");
       }
     },
     async remove(name) {
