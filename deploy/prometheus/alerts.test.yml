@@ -154,6 +154,7 @@ tests:
   - name: a server for apps runs out of room, and loses its issuer and its devices
     interval: 1m
     input_series:
+      - { series: 'up{job="vclock", instance="s1"}', values: "1x300" }
       - { series: 'vclock_disk_size_bytes{instance="s1"}', values: "1000x90" }
       - { series: 'vclock_disk_free_bytes{instance="s1"}', values: "700-5x90" }
       - { series: 'vclock_disk_size_bytes{instance="s2"}', values: "1000x90" }
@@ -184,6 +185,7 @@ tests:
   - name: the access file cannot be reloaded for ten minutes
     interval: 1m
     input_series:
+      - { series: 'up{job="vclock", instance="s1"}', values: "1x300" }
       - { series: 'vclock_access_file_stale{instance="s1"}', values: "1x10 0x5" }
     promql_expr_test:
       - eval_time: 8m
@@ -221,6 +223,7 @@ tests:
               description: The other servers continue while they are a majority. It fetches what it missed when it is back.
       - { eval_time: 15m, alertname: VclockAllServersDown, exp_alerts: *all-down }
       - { eval_time: 40m, alertname: VclockAllServersDown, exp_alerts: *all-down }
+      - { eval_time: 30h, alertname: VclockAllServersDown, exp_alerts: *all-down }
 
   - name: there is no backup for two hours, and then the first one
     interval: 5m
@@ -248,3 +251,11 @@ tests:
     alert_rule_test:
       - { eval_time: 25h, alertname: VclockBackupOld, exp_alerts: [] }
       - { eval_time: 27h, alertname: VclockBackupOld, exp_alerts: *no-backup }
+
+  - name: the last backup is dated a year ahead
+    interval: 5m
+    input_series:
+      - series: 'vclock_last_backup_timestamp_seconds{job="vclock", instance="s1"}'
+        values: "31536000x24"
+    alert_rule_test:
+      - { eval_time: 90m, alertname: VclockBackupOld, exp_alerts: *no-backup }

@@ -2,11 +2,11 @@
 groups:
   - name: vclock
     rules:
-      # It looks back, because Prometheus drops the series of a pod that is gone.
+      # It also fires if the job has no targets, because Prometheus drops the series of a pod that is gone.
       - alert: VclockAllServersDown
-        expr: count by (job) (last_over_time(up{job="vclock"}[1d])) unless on (job) up{job="vclock"} == 1
+        expr: absent(up{job="vclock"} == 1)
         for: 1m
-        labels: { severity: critical }
+        labels: { severity: critical, job: vclock }
         annotations:
           summary: no server answers
           description: No client can read or write, and devices cannot sync.
@@ -68,9 +68,10 @@ groups:
           description: It is nearly full, or will be within four hours. vc users shows who stores the most.
 
       # A backup of any server counts, even if that server is down now. 0 means that there never was one.
+      # A time far in the future comes from a wrong clock, and would hide all later failures.
       - alert: VclockBackupOld
         expr: |
-          max by (job) (last_over_time(vclock_last_backup_timestamp_seconds[26h])) < time() - 25 * 3600
+          abs(time() - max by (job) (last_over_time(vclock_last_backup_timestamp_seconds[26h]))) > 25 * 3600
             or max by (job) (last_over_time(vclock_last_backup_timestamp_seconds[26h])) == 0
         for: 1h
         labels: { severity: warning }
