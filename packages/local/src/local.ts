@@ -256,7 +256,11 @@ export class LocalCopy implements Local {
     return count;
   }
 
-  discard(id: number): Promise<void> {
+  async discard(id: number): Promise<void> {
+    if (!Number.isSafeInteger(id)) {
+      const hint = "Pass the `id` of an item of pending(), rejected() or lost().";
+      throw new InvalidOptionError("The id of a change must be an integer", { hint });
+    }
     return this.#pending.discard(id, (step) => this.#foundation.step(step, "free"));
   }
 

@@ -29,6 +29,40 @@ test("another tab sees which change waits for the quota, and discards it with it
   expect(await all(client.entries("a/"))).toMatchObject([{ key: "a/3" }]);
 });
 
+test("a rejected group does not take along an earlier edit that it has replaced", async () => {
+  const { local, open: openDevice, client } = await startQuota();
+  await local.close();
+  const device = await openDevice({ prefixes: ["a/", "forbidden/"] });
+  await device.local.update("a/1", "allowed");
+  await device.local.updateMany(Object.entries({ "a/1": "rejected", "forbidden/1": 1 }));
+  device.goOnline();
+  await eventually(() => expect(device.local.status).toMatchObject({ pending: 0, rejected: 2 }));
+  expect(await client.get("a/1")).toBe("allowed");
+});
+
+test("an edit that waits for the quota stays if a forbidden group replaces it in flight", async () => {
+  const { local: first, open: openDevice } = await startQuota();
+  await first.close();
+  const device = await openDevice({ prefixes: ["a/", "forbidden/"] });
+  const { local } = device;
+  device.goOnline();
+  await eventually(() => expect(local.prefixes.get("a/")).toBe("current"));
+  await local.update("a/1", TOO_MUCH);
+  await local.updateMany(Object.entries({ "a/1": "short", "forbidden/1": 1 }));
+  await eventually(async () =>
+    expect((await local.pending())[0]).toMatchObject({ key: "a/1", error: { detail: "quota" } }),
+  );
+});
+
+test.each([[{ id: 1 }], ["1"], [undefined], [NaN], [1n]])(
+  "discard refuses the id %o",
+  async (id) => {
+    const local = await open();
+    await local.update("a/1", 1);
+    await expect(local.discard(id as number)).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
+  },
+);
+
 test("a change in flight is discarded if it is refused, and not if it is accepted", async () => {
   const { device, local, client } = await startQuota();
   await drain(device);

@@ -37,6 +37,57 @@ it("sends a discarded edit again with the next one, which builds on it", async (
   expect(await freshText(world)).toBe(ann.read());
 });
 
+describe.each([2 * KB, 600 * KB])("edits of %i bytes after a discarded one", (bytes) => {
+  const LATER = "y".repeat(bytes);
+
+  async function afterDiscard() {
+    const world = await startWorld();
+    const ann = await deviceOf(world, {}, false);
+    await ann.type(line("discarded"));
+    await ann.type(LATER);
+    await ann.local.discard((await ann.local.pending())[0]?.id ?? 0);
+    return { world, ann };
+  }
+
+  it("are rejected, because no other device could show them", async () => {
+    const { ann } = await afterDiscard();
+    expect(await ann.local.pending()).toEqual([]);
+    await eventually(() => expect(ann.provider.status.error?.detail).toBe("earlier-discarded"));
+  });
+
+  it("are sent with it if the document that has both retries", async () => {
+    const { world, ann } = await afterDiscard();
+    await ann.provider.retry();
+    await ann.sync();
+    expect(ann.provider.status.error).toBeUndefined();
+    expect((await freshText(world)) === line("discarded") + LATER).toBe(true);
+  });
+
+  it("stay rejected if a document that lacks it retries", async () => {
+    const { ann } = await afterDiscard();
+    await ann.provider.close();
+    const { provider } = await noteOf(ann.local);
+    await provider.retry();
+    expect(await ann.local.pending()).toEqual([]);
+    expect(provider.status.error?.detail).toBe("earlier-discarded");
+  });
+});
+
+it("retries an edit that does not need the discarded one, even after a reload", async () => {
+  const world = await startWorld();
+  const ann = await deviceOf(world, {}, false);
+  await ann.type("discarded");
+  const other = await noteOf(ann.local);
+  other.doc.getText("title").insert(0, "kept");
+  await Promise.all([ann.provider.close(), other.provider.close()]);
+  await ann.local.discard((await ann.local.pending())[0]?.id ?? 0);
+  await (await noteOf(ann.local)).provider.retry();
+  await ann.sync();
+  const { doc, read } = await noteOf(ann.local);
+  expect([read(), doc.getText("title").toJSON()]).toEqual(["", "kept"]);
+  expect(ann.local.status).toMatchObject({ pending: 0, rejected: 0 });
+});
+
 describe("a document that fits the quota syncs", () => {
   async function withQuota(storageBytes: number, isOnline = true) {
     const accessFile = await accessFileOf({ ann: { ...WRITER, storageBytes } });

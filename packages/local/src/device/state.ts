@@ -43,6 +43,8 @@ export interface Edit {
   readonly isCleanup?: boolean | undefined;
   /** Whether it becomes a delete if the user's quota has no room, as content for an undo does. */
   readonly isExpendable?: boolean | undefined;
+  /** Names changes of which each is useless without the earlier ones, as the updates of a text. */
+  readonly series?: string | undefined;
   /**
    * The serials of the changes of its key that were dropped for this one. Earlier releases do not
    * set it, so their changes may stand for any earlier one.

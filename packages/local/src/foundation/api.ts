@@ -111,6 +111,8 @@ export type Write = readonly [key: string, value: unknown, options?: KeyOptions 
 export interface KeyOptions extends LocalWriteOptions {
   /** Whether a device deletes the key instead, if the user's quota has no room for the outbox. */
   readonly isExpendable?: boolean | undefined;
+  /** If the app discards a pending change, the later ones of the same series are rejected. */
+  readonly series?: string | undefined;
 }
 
 export interface WriteOptions {

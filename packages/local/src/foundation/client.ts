@@ -24,7 +24,7 @@ function isPagedClient(client: unknown): client is PagedClient {
 
 /** A client has no outbox: if there is no room, the write fails, and its caller decides. */
 function updateOf([key, value, options]: Write): KeyUpdate {
-  const { isExpendable: _, ...known } = options ?? {};
+  const { isExpendable: _, series: _series, ...known } = options ?? {};
   return [key, value, known] as KeyUpdate;
 }
 

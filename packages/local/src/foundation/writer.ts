@@ -84,8 +84,8 @@ export class Writer {
   #asked(key: string, options: KeyOptions | undefined, isInternal: boolean): Asked {
     checkKey(key);
     if (!isInternal) checkWithin(this.#engine.prefixes, key);
-    const { ttlMs, context, isExpendable } = options ?? {};
-    return { key, ttlMs: checkTtl(ttlMs), context: checkContext(context), isExpendable };
+    const { ttlMs, context, isExpendable, series } = options ?? {};
+    return { key, ttlMs: checkTtl(ttlMs), context: checkContext(context), isExpendable, series };
   }
 
   #begin(group: readonly Asked[]): Call[] {

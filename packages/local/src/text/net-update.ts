@@ -26,6 +26,7 @@ import {
   split,
   type StoredUpdate,
   type Updates,
+  writeOf,
 } from "./updates.js";
 
 /** Below the quota, resending confirmed text must save this share of what is sent. */
@@ -114,14 +115,14 @@ function netUpdateOf(
 
   const ofPending = Y.encodeStateAsUpdate(scratch, beforePending);
   const narrow = {
-    groups: split(prefix, ofPending, MERGED).map((part) => [part]),
+    groups: split(prefix, ofPending, MERGED).map((part) => [writeOf(prefix, part)]),
     savedBytes: bytesOf(pending) - ofPending.length,
   };
   // If the user has deleted confirmed text, its room is freed only with the keys that hold it. What
   // replaces them must not rely on other users' keys, which those users may be replacing too.
   const whole = condense(scratch, [...own, ...pending]);
   const group = [
-    ...split(prefix, whole, MERGED),
+    ...split(prefix, whole, MERGED).map((part) => writeOf(prefix, part)),
     ...deletesOf(own.flatMap(({ entries }) => entries)),
   ];
   const wide = { groups: [group], savedBytes: bytesOf([...own, ...pending]) - whole.length };

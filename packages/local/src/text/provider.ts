@@ -4,6 +4,7 @@ import * as Y from "yjs";
 import type { Local, LocalEvent, RejectedChange } from "../api.js";
 import { type Failure, failureOf, foundationOf, type Outcome } from "../foundation/index.js";
 import { Compactor } from "./compactor.js";
+import { applyDependents, isDependent } from "./dependents.js";
 import { mergePending } from "./net-update.js";
 import { Reclaimer } from "./reclaimer.js";
 import { Saver } from "./saver.js";
@@ -140,15 +141,20 @@ class Provider implements DocProvider {
   async retry(): Promise<void> {
     await this.#readRejected();
     const rejected = this.#rejected;
-    for (const { key, value } of rejected) {
+    for (const { key, value } of rejected.filter((change) => !isDependent(change))) {
       if (!isBytes(value)) continue;
       // Resend a part of a split update under the same key, because the servers may have the other
       // parts.
       if (nameOf(this.#prefix, key)?.count !== 1) await this.#local.update(key, value);
       else if (tryApply(this.#doc, value, this)) this.#saver.save(value);
     }
+    const dependents = rejected.filter(isDependent);
+    const stuck = new Set(applyDependents(this.#doc, this.#prefix, dependents, this));
+    // This also stores the discarded edit again, if the document still has it.
+    if (dependents.length > 0) this.#saver.saveMissing(Y.encodeStateAsUpdate(this.#doc));
     await this.flush();
-    await Promise.all(rejected.map(({ id }) => this.#local.discard(id)));
+    const retried = rejected.filter((change) => !stuck.has(change));
+    await Promise.all(retried.map(({ id }) => this.#local.discard(id)));
     await this.#readRejected();
     this.#sweep();
   }

@@ -7,7 +7,7 @@ import {
   type Outcome,
   type Transaction,
 } from "../foundation/index.js";
-import { changeScratch, type Part, readUpdates, split } from "./updates.js";
+import { changeScratch, type Part, readUpdates, split, writeOf } from "./updates.js";
 
 /**
  * Keystrokes are added to one key until it has this size. That keeps the keys few, and lets the
@@ -94,7 +94,8 @@ export class Saver {
     const onOutcome = (outcome: Outcome): void => this.#events.outcome(outcome);
     const options = { onOutcome, signal: tracking.signal };
     try {
-      await Promise.all(parts.map((part) => transaction.write([part], options)));
+      const writes = parts.map((part) => writeOf(this.#prefix, part));
+      await Promise.all(writes.map((write) => transaction.write([write], options)));
     } catch (error) {
       this.#events.stored(failureOf(error));
       throw error;

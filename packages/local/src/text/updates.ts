@@ -5,7 +5,7 @@
 import type { Entry, ReadResult } from "@vclock/sdk";
 import { join } from "@vclock/sdk/internal";
 import * as Y from "yjs";
-import { randomId, type Transactional } from "../foundation/index.js";
+import { randomId, type Transactional, type Write } from "../foundation/index.js";
 
 const PART_BYTES = 256 * 1024;
 const NAME = /^([0-9a-v]{20})(?:\.(\d{1,4})\.(\d{1,4}))?$/;
@@ -35,6 +35,11 @@ export function split(prefix: string, update: Uint8Array, mark: string = ""): Pa
     `${prefix}${id}.${at}.${count}`,
     update.subarray(at * PART_BYTES, (at + 1) * PART_BYTES),
   ]);
+}
+
+/** Yjs applies an update only after the earlier ones, so those in the outbox form a series. */
+export function writeOf(prefix: string, [key, bytes]: Part): Write {
+  return [key, bytes, { series: prefix }];
 }
 
 /** `undefined` for a key that is not of this document, such as one of a document below it. */

@@ -11,7 +11,10 @@ import type { Draft, Edit, State } from "../state.js";
 import { afterForks, contextOf } from "../view.js";
 import { edit } from "./edit.js";
 
-export interface Asked extends Pick<Edit, "key" | "amount" | "context" | "isExpendable"> {
+export interface Asked extends Pick<
+  Edit,
+  "key" | "amount" | "context" | "isExpendable" | "series"
+> {
   readonly ttlMs?: number | undefined;
 }
 
@@ -44,12 +47,14 @@ export class Calls {
   /** Begins the changes of one atomic group. {@link end} must follow. */
   begin(state: State, group: readonly Asked[]): Call[] {
     const atMs = timeOf(state.meta, this.#now().wallMs);
-    const calls = group.map(({ key, amount, context: given, ttlMs, isExpendable }): Call => {
-      const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
-      const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
-      const own = { key, amount, id, context, isExpendable };
-      return { edit: own, ttlMs, follows: this.#callsWith(given).get(key) };
-    });
+    const calls = group.map(
+      ({ key, amount, context: given, ttlMs, isExpendable, series }): Call => {
+        const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
+        const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
+        const own = { key, amount, id, context, isExpendable, series };
+        return { edit: own, ttlMs, follows: this.#callsWith(given).get(key) };
+      },
+    );
     for (const [at, call] of calls.entries()) {
       this.#last.set(call.edit.key, call);
       this.#callsWith(group[at]?.context).set(call.edit.key, call);

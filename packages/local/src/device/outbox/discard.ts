@@ -1,7 +1,7 @@
 /** Lists and discards changes for the app. @see SPEC.md D-7 */
 import { spaceKeyOf } from "@vclock/protocol/internal";
 import type { FileJob, PushedChanges } from "../meta.js";
-import { bySerial, type Change, type Draft, type Failure } from "../state.js";
+import { bySerial, type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { withDependents } from "./dependencies.js";
 import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
@@ -38,7 +38,15 @@ export function discard(draft: Draft, serial: number, mayWait: boolean = false):
   }
   if (isDoubtful || (change.wasSent && !change.wasRefused)) return "maybe-applied";
   discardUnsent(draft, change);
+  rejectRestOfSeries(draft, change);
   return "discarded";
+}
+
+function rejectRestOfSeries(draft: Draft, { series, serial }: Change): void {
+  if (series === undefined) return;
+  const isLater = (change: Change): boolean => change.series === series && change.serial > serial;
+  for (const group of Array.from(groupsOf(draft.unsent())))
+    if (group.some(isLater)) reject(draft, group, BASE_DISCARDED);
 }
 
 /**

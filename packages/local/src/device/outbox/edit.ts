@@ -29,8 +29,10 @@ export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
   });
   const counts = new Map<number, number>();
   for (const { group: of } of replaced) counts.set(of[0], (counts.get(of[0]) ?? 0) + 1);
-  // A group is dropped only as a whole, or its other changes would arrive without this one.
-  const isDropped = ({ group: [first, size] }: Change): boolean => counts.get(first) === size;
+  // A group is dropped only for one with the same keys. With fewer, its other changes would arrive
+  // without this one. With more, the new group could be rejected for a key that it never touched.
+  const isDropped = ({ group: [first, size] }: Change): boolean =>
+    counts.get(first) === size && size === edits.length;
   const dropped = new Set(replaced.filter(isDropped));
   draft.setMeta({ serial: meta.serial + edits.length });
   return changes.map((change) =>

@@ -66,8 +66,8 @@ function dropValues(draft: Draft, sent: readonly Change[], sentAtMs: number): vo
 }
 
 /**
- * Drops a group that one later group replaces, which happens while it is in flight. Deletes may
- * come from several groups, because they leave no part of it behind.
+ * Drops a group that a later group with the same keys replaces, which happens while it is in
+ * flight. Deletes may come from any groups, because they leave no part of it behind.
  */
 function dropIfReplaced(draft: Draft, group: readonly Change[]): boolean {
   const { meta } = draft;
@@ -76,9 +76,11 @@ function dropIfReplaced(draft: Draft, group: readonly Change[]): boolean {
     const heir = later.find(({ context }) => context.covers(localDot(meta, change)));
     return heir && heir.push === undefined && mayDrop(meta, change) ? [heir] : [];
   });
-  const isAtomic = new Set(heirs.map((heir) => heir.group[0])).size === 1;
+  const isReplaced = heirs.every(
+    ({ group: [first, size] }) => first === heirs[0]?.group[0] && size === group.length,
+  );
   const isDeleted = heirs.every(({ value }) => value === undefined);
-  if (heirs.length < group.length || !(isAtomic || isDeleted)) return false;
+  if (heirs.length < group.length || !(isReplaced || isDeleted)) return false;
   const dropped = new Set(group);
   for (const heir of heirs) replace(draft, heir, dropped);
   return true;

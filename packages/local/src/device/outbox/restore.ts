@@ -130,6 +130,7 @@ export function adopt(draft: Draft, former: State): void {
             atMs,
             made,
             isExpendable: change.isExpendable,
+            series: change.series,
             replaces: spansOf(change),
             wasSent: true,
             context: withRealDots(former.meta, former.row(key), change),
