@@ -1,4 +1,5 @@
 /** An app lists the changes that wait, and discards them (SPEC.md D-7). */
+import { remove } from "@vclock/sdk";
 import { expect, test } from "vitest";
 import type { Local } from "../src/index.js";
 import { drain, reachQuota, SPACE, startQuota, TOO_MUCH } from "./support/quota.js";
@@ -40,7 +41,10 @@ test("a rejected group does not take along an earlier edit that it has replaced"
   expect(await client.get("a/1")).toBe("allowed");
 });
 
-test("an edit that waits for the quota stays if a forbidden group replaces it in flight", async () => {
+test.each([
+  ["replaces", "short"],
+  ["deletes", remove],
+])("an edit above the quota stays if a forbidden group %s it in flight", async (_, value) => {
   const { local: first, open: openDevice } = await startQuota();
   await first.close();
   const device = await openDevice({ prefixes: ["a/", "forbidden/"] });
@@ -48,7 +52,7 @@ test("an edit that waits for the quota stays if a forbidden group replaces it in
   device.goOnline();
   await eventually(() => expect(local.prefixes.get("a/")).toBe("current"));
   await local.update("a/1", TOO_MUCH);
-  await local.updateMany(Object.entries({ "a/1": "short", "forbidden/1": 1 }));
+  await local.updateMany(Object.entries({ "a/1": value, "forbidden/1": 1 }));
   await eventually(async () =>
     expect((await local.pending())[0]).toMatchObject({ key: "a/1", error: { detail: "quota" } }),
   );

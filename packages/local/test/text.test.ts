@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import * as Y from "yjs";
 import { memoryStorage } from "../src/index.js";
 import { syncDoc } from "../src/yjs.js";
-import { deviceOf, freshText, keysOf, line, NOTE, noteOf, WRITER } from "./support/text.js";
+import { deviceOf, freshText, keysOf, line, NOTE, noteOf, READER, WRITER } from "./support/text.js";
 import { accessFileOf, eventually, open, startWorld } from "./support/world.js";
 
 const KB = 1_000;
@@ -63,6 +63,14 @@ describe.each([2 * KB, 600 * KB])("edits of %i bytes after a discarded one", (by
     expect((await freshText(world)) === line("discarded") + LATER).toBe(true);
   });
 
+  it("are sent with it by the next edit, which needs both", async () => {
+    const { world, ann } = await afterDiscard();
+    await eventually(() => expect(ann.provider.status.error).toBeDefined());
+    await ann.type("next");
+    await ann.sync();
+    expect((await freshText(world)) === `${line("discarded")}${LATER}next`).toBe(true);
+  });
+
   it("stay rejected if a document that lacks it retries", async () => {
     const { ann } = await afterDiscard();
     await ann.provider.close();
@@ -71,6 +79,38 @@ describe.each([2 * KB, 600 * KB])("edits of %i bytes after a discarded one", (by
     expect(await ann.local.pending()).toEqual([]);
     expect(provider.status.error?.detail).toBe("earlier-discarded");
   });
+});
+
+it("does not retry half of a replacement that needs the discarded edit", async () => {
+  const world = await startWorld();
+  const ann = await deviceOf(world, {}, false);
+  await ann.type("hello");
+  await ann.type(line("discarded").repeat(2));
+  ann.doc.transact(() => {
+    ann.text.delete(0, 5);
+    ann.text.insert(0, "howdy");
+  });
+  await ann.provider.close();
+  await ann.local.discard((await ann.local.pending())[1]?.id ?? 0);
+  const { provider, read } = await noteOf(ann.local);
+  await provider.retry();
+  expect(read()).toBe("hello");
+});
+
+it("rejects what follows a long edit that is retried, and then discarded", async () => {
+  const world = await startWorld({ accessFile: await accessFileOf({ bob: READER }) });
+  const storage = memoryStorage();
+  const bob = await deviceOf(world, { token: "bob", storage });
+  await bob.type("x".repeat(300 * KB));
+  await eventually(() => expect(bob.local.status).toMatchObject({ pending: 0, rejected: 2 }));
+  await bob.provider.close();
+  await bob.local.close();
+  const local = await open({ storage });
+  const { provider, type } = await noteOf(local);
+  await provider.retry();
+  await type("next");
+  await local.discard((await local.pending())[0]?.id ?? 0);
+  expect(await local.pending()).toEqual([]);
 });
 
 it("retries an edit that does not need the discarded one, even after a reload", async () => {

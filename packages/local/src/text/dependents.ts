@@ -24,11 +24,18 @@ export function applyDependents(
     const id = nameOf(prefix, change.key)?.id;
     byId.set(id, [...(byId.get(id) ?? []), change]);
   }
-  const stuck = [...byId.values()].filter((parts) => {
+  if (byId.size === 0) return [];
+  // Yjs applies the deletions of an update even if it sets the rest aside, so try each on a copy.
+  const scratch = new Y.Doc();
+  Y.applyUpdate(scratch, Y.encodeStateAsUpdate(doc));
+  const stuck: RejectedChange[] = [];
+  for (const parts of byId.values()) {
     const update = updateOf(prefix, parts);
-    return update !== undefined && tryApply(doc, update, origin) && !hasAll(doc, update);
-  });
-  return stuck.flat();
+    if (update === undefined || !tryApply(scratch, update, undefined)) continue;
+    if (hasAll(scratch, update)) Y.applyUpdate(doc, update, origin);
+    else stuck.push(...parts);
+  }
+  return stuck;
 }
 
 /** `undefined` for the remaining parts of the discarded update itself. */

@@ -145,7 +145,7 @@ class Provider implements DocProvider {
       if (!isBytes(value)) continue;
       // Resend a part of a split update under the same key, because the servers may have the other
       // parts.
-      if (nameOf(this.#prefix, key)?.count !== 1) await this.#local.update(key, value);
+      if (nameOf(this.#prefix, key)?.count !== 1) await this.#saver.savePart([key, value]);
       else if (tryApply(this.#doc, value, this)) this.#saver.save(value);
     }
     const dependents = rejected.filter(isDependent);
@@ -230,14 +230,19 @@ class Provider implements DocProvider {
     this.#report();
   }
 
+  /** Whether the servers have rejected an edit, and so would probably reject it again. */
+  get #isRefused(): boolean {
+    return !this.#rejected.every(isDependent);
+  }
+
   #save(update: Uint8Array): void {
-    if (!this.#hasGap || this.#rejected.length > 0) return this.#saver.save(update);
+    if (!this.#hasGap || this.#isRefused) return this.#saver.save(update);
     this.#hasGap = false;
     this.#saver.saveMissing(Y.encodeStateAsUpdate(this.#doc));
   }
 
   async #mergePending(): Promise<boolean> {
-    if (this.#rejected.length > 0) return false;
+    if (this.#isRefused) return false;
     this.#saver.endBatch();
     return mergePending(this.#local, this.#prefix, this.#doc);
   }

@@ -61,6 +61,12 @@ export class Saver {
     void this.#foundation.transact(body, [this.#prefix]).catch(failureOf);
   }
 
+  /** Stores a part of a split update again. */
+  async savePart(part: Part): Promise<void> {
+    const writes = [writeOf(this.#prefix, part)];
+    await this.#foundation.transact((transaction) => transaction.write(writes), [this.#prefix]);
+  }
+
   /** Resolves when these and all earlier edits are stored. */
   flush(updates: Uint8Array[] = []): Promise<void> {
     const body = async (transaction: Transaction): Promise<void> => {

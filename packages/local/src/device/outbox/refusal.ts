@@ -67,7 +67,7 @@ function dropValues(draft: Draft, sent: readonly Change[], sentAtMs: number): vo
 
 /**
  * Drops a group that a later group with the same keys replaces, which happens while it is in
- * flight. Deletes may come from any groups, because they leave no part of it behind.
+ * flight. Several groups may do so if they only delete, because they leave no part of it behind.
  */
 function dropIfReplaced(draft: Draft, group: readonly Change[]): boolean {
   const { meta } = draft;
@@ -79,9 +79,15 @@ function dropIfReplaced(draft: Draft, group: readonly Change[]): boolean {
   const isReplaced = heirs.every(
     ({ group: [first, size] }) => first === heirs[0]?.group[0] && size === group.length,
   );
-  const isDeleted = heirs.every(({ value }) => value === undefined);
-  if (heirs.length < group.length || !(isReplaced || isDeleted)) return false;
+  if (heirs.length < group.length || !(isReplaced || onlyDelete(draft, heirs))) return false;
   const dropped = new Set(group);
   for (const heir of heirs) replace(draft, heir, dropped);
   return true;
+}
+
+/** Whether the groups of these unsent changes have nothing but deletes. */
+function onlyDelete(draft: Draft, changes: readonly Change[]): boolean {
+  const groups = new Set(changes.map(({ group: [first] }) => first));
+  const all = [...draft.unsent()].filter(({ group: [first] }) => groups.has(first));
+  return all.every(({ value }) => value === undefined);
 }
