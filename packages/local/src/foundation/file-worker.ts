@@ -117,6 +117,7 @@ export class DeviceFileWorker implements FileWorker {
 
   async #attempt(task: FileTask): Promise<void> {
     const { resets } = this.#engine.state.meta;
+    const startMs = this.#now.nowMs;
     let chunks = 0;
     const attempt: Attempt = {
       resets,
@@ -130,7 +131,8 @@ export class DeviceFileWorker implements FileWorker {
       type: "error",
       failure: failureOf(error),
     }));
-    this.#schedule.ended(task, result, chunks, this.#now.nowMs);
+    const { nowMs } = this.#now;
+    this.#schedule.ended(task, result, { chunks, tookMs: nowMs - startMs }, nowMs);
     await this.#inTurn((draft) => finish(draft, task, result, this.#now.wallMs));
   }
 }

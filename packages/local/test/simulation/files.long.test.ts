@@ -1,12 +1,16 @@
 /** Seeds of files, and the canaries. `VC_FILE_SEEDS=1000-1999` runs other seeds. */
-import { it } from "vitest";
+import { expect, it } from "vitest";
 import { FILE_CANARIES } from "./files/canaries.js";
 import { simulateFiles } from "./files/run.js";
-import { expectCanary, testSeeds } from "./seeds.js";
+import { expectCanary, runSeeds, testSeeds } from "./seeds.js";
 
 const SEEDS = { variable: "VC_FILE_SEEDS", long: "4", full: "4-200" };
 
 testSeeds("files keep their promises", SEEDS, simulateFiles);
+
+it("two tabs on a slow link leave it idle between uploads that exceed the quota", async () => {
+  expect((await runSeeds(2_000_022, 1, simulateFiles)).failures).toEqual([]);
+});
 
 it.each(FILE_CANARIES)("finds the canary: %s", { timeout: 1_200_000 }, (_, check, first, canary) =>
   expectCanary({

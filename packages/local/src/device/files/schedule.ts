@@ -11,8 +11,19 @@ const PAUSE_MS_FIRST = 100;
 const PAUSE_MS_MAX = 30_000;
 /** An attempt above the quota wastes its chunks, so the pause is this much longer for each. */
 const QUOTA_FACTOR = 10;
+/** That pause is also this much longer than the attempt, or tabs would keep a slow link busy. */
+const QUOTA_IDLE_FACTOR = 10;
+/** The time of an attempt can include a suspend. */
+const QUOTA_IDLE_MS_MAX = 3_600_000;
 /** No user waits for a sweep. */
 const SWEEP_FACTOR = 100;
+
+/** What an attempt has cost. */
+export interface Effort {
+  /** How many it has written. */
+  readonly chunks: number;
+  readonly tookMs: number;
+}
 
 type Reason = "servers" | "user" | "quota" | "sweep";
 
@@ -49,10 +60,9 @@ export class Schedule {
     this.#pauses.delete("quota");
   }
 
-  /** @param chunks how many the attempt has written */
-  ended(task: FileTask, result: TaskResult, chunks: number, nowMs: number): void {
-    if (chunks > 0 || result.type === "done") this.#pauses.delete("servers");
-    if (result.type === "error") return this.#failed(task, result.failure, chunks, nowMs);
+  ended(task: FileTask, result: TaskResult, effort: Effort, nowMs: number): void {
+    if (effort.chunks > 0 || result.type === "done") this.#pauses.delete("servers");
+    if (result.type === "error") return this.#failed(task, result.failure, effort, nowMs);
     if (task.type === "sweep") this.#pauses.delete("sweep");
     // The release after an attempt above the quota frees only what that attempt took.
     if (task.type === "delete" || (task.type === "release" && !isAtQuota(task.job)))
@@ -64,7 +74,7 @@ export class Schedule {
     this.#pause("servers", 1, nowMs);
   }
 
-  #failed({ type, job }: FileTask, failure: Failure, chunks: number, nowMs: number): void {
+  #failed({ type, job }: FileTask, failure: Failure, effort: Effort, nowMs: number): void {
     const { detail } = failure;
     if (endsTask(failure)) return;
     if (type === "sweep") {
@@ -73,16 +83,19 @@ export class Schedule {
       if (this.#pause("user", 1, nowMs)) this.#withoutUser.clear();
       this.#withoutUser.add(job.file.key);
     } else if (detail === "quota" && type === "upload") {
-      if (this.#pause("quota", QUOTA_FACTOR * (chunks + 1), nowMs)) this.#refusedBytes = Infinity;
+      const factor = QUOTA_FACTOR * (effort.chunks + 1);
+      const pauseMsMin = Math.min(QUOTA_IDLE_FACTOR * effort.tookMs, QUOTA_IDLE_MS_MAX);
+      if (this.#pause("quota", factor, nowMs, pauseMsMin)) this.#refusedBytes = Infinity;
       this.#refusedBytes = Math.min(this.#refusedBytes, job.file.size);
     } else this.pause(nowMs);
   }
 
   /** @returns `false` if such a pause is running already */
-  #pause(reason: Reason, factor: number, nowMs: number): boolean {
+  #pause(reason: Reason, factor: number, nowMs: number, pauseMsMin: number = 0): boolean {
     const { failures = 0, untilMs = -Infinity } = this.#pauses.get(reason) ?? {};
     if (untilMs > nowMs) return false;
-    const pauseMs = factor * Math.min(PAUSE_MS_FIRST * 2 ** failures, PAUSE_MS_MAX);
+    const backoffMs = factor * Math.min(PAUSE_MS_FIRST * 2 ** failures, PAUSE_MS_MAX);
+    const pauseMs = Math.max(backoffMs, pauseMsMin);
     const jitter = 0.5 + this.#random() / 2;
     this.#pauses.set(reason, { failures: failures + 1, untilMs: nowMs + jitter * pauseMs });
     return true;
