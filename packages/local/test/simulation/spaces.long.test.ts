@@ -8,8 +8,11 @@ const SEEDS = { variable: "VC_SPACE_SEEDS", long: "1-3", full: "1-150" };
 
 testSeeds("a removed member gets no secret", SEEDS, simulateSpaces);
 
-it("a device recovers from a restore although its first prefix is denied (seed 1045)", async () => {
-  expect((await runSeeds(1_045, 1, simulateSpaces)).failures).toEqual([]);
+it.each([
+  [1_045, "a device recovers from a restore although its first prefix is denied"],
+  [2_000_441, "a removal reaches a server that takes a new id after healing"],
+])("seed %i: %s", async (seed) => {
+  expect((await runSeeds(seed, 1, simulateSpaces)).failures).toEqual([]);
 });
 
 it.each(SPACE_CANARIES)("finds the canary: %s", { timeout: 1_200_000 }, (_, first, canary) =>

@@ -85,6 +85,8 @@ async function drain({ world, devices }: Cast): Promise<void> {
     });
   for (const untilMs = world.nowMs + HEALED_MS; world.nowMs < untilMs;) {
     await world.run(2_000);
+    // A server that has taken a new id meanwhile connects to its peers again.
+    world.servers.repair();
     for (const device of devices) await device.refresh();
     if (devices.every(isDrained)) return;
   }

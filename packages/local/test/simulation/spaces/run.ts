@@ -164,6 +164,8 @@ async function finish({ world, edge, clients, people, hasRestores }: Cast): Prom
   edge.full.clear();
   for (const { link } of people) link.state = "up";
   await world.run(15_000);
+  // A server that has taken a new id meanwhile connects to its peers again.
+  world.servers.repair();
   const isDrained = ({ engine }: Person): boolean =>
     engine.state.pendingCount === 0 && engine.monitor.status.online;
   if (!(await world.run(HEALED_MS, () => people.every(isDrained))))
