@@ -8,8 +8,11 @@ const SEEDS = { variable: "VC_FILE_SEEDS", long: "4", full: "4-200" };
 
 testSeeds("files keep their promises", SEEDS, simulateFiles);
 
-it("two tabs on a slow link leave it idle between uploads that exceed the quota", async () => {
-  expect((await runSeeds(2_000_022, 1, simulateFiles)).failures).toEqual([]);
+it.each([
+  [2_000_022, "two tabs on a slow link leave it idle between uploads that exceed the quota"],
+  [2_100_540, "a restore loses a removal by the second user of a device"],
+])("seed %i: %s", async (seed) => {
+  expect((await runSeeds(seed, 1, simulateFiles)).failures).toEqual([]);
 });
 
 it.each(FILE_CANARIES)("finds the canary: %s", { timeout: 1_200_000 }, (_, check, first, canary) =>

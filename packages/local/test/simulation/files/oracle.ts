@@ -88,11 +88,18 @@ async function drain({ world, devices }: Cast): Promise<void> {
     // A server that has taken a new id meanwhile connects to its peers again.
     world.servers.repair();
     for (const device of devices) await device.refresh();
+    for (const device of devices) device.signedIn = userNeeded(device);
     if (devices.every(isDrained)) return;
   }
   const stuck = devices.filter((device) => !isDrained(device));
   const states = stuck.map(({ pending, tabs }) => [tabs[0]?.local.status, pending.slice(0, 2)]);
   fail("stuck", JSON.stringify(states));
+}
+
+/** Pending changes, such as a removal that is sent again, wait for their own user (D-12). */
+function userNeeded({ tabs: [tab], user }: FileDevice): string {
+  const state = tab?.engine.state;
+  return (state?.pendingCount ? state.meta.owner.user : undefined) ?? user;
 }
 
 async function nextDay(cast: Cast, device: FileDevice): Promise<void> {
