@@ -99,7 +99,7 @@ export interface LostVersion {
   readonly value: unknown;
   readonly writtenAt: Date | undefined;
   readonly user: string | undefined;
-  /** Whether the user of this copy wrote it, so that `resend` writes it again. */
+  /** Whether the user of this copy wrote it or wrote it back, so that `resend` writes it again. */
   readonly isOwn: boolean;
 }
 
@@ -135,6 +135,8 @@ export interface RejectedChange {
  *   is reloaded. This event and `damaged` also reach the listeners that are added after them.
  * - `reset`: the servers lost updates that this device had seen, as when a backup is restored. The
  *   copy now shows what they have, and the field `lost` counts the versions added to `lost()`.
+ * - `lost`: the servers refused to take back a record or other lost versions. They are in `lost()`,
+ *   and `resend` tries again.
  * - `revoked`: the user may no longer read a prefix. Its data is removed, and its pending changes
  *   are rejected.
  * - `destroyed`: a tab has called `destroy`. This copy is closed.
@@ -147,6 +149,7 @@ export type LocalEvent =
   // A copy always sends `lost`, but code that builds an event may leave it out. With an optional
   // field in place of this signature, listeners would get `number | undefined`.
   | { readonly type: "reset"; readonly [field: `lost${string}`]: number }
+  | { readonly type: "lost"; readonly key: string; readonly error: Failure }
   | { readonly type: "damaged"; readonly mayHaveLostChanges: boolean }
   | { readonly type: "outdated"; readonly error: Failure }
   | { readonly type: "revoked"; readonly prefix: string }
@@ -224,8 +227,9 @@ export interface Local {
    */
   lost(): Promise<readonly LostVersion[]>;
   /**
-   * Writes the user's lost versions again, with their times. While `status.error` has the detail
-   * `other-cluster`, it first moves the copy to that cluster.
+   * Writes the user's lost versions again, with their times, and those of other users that they
+   * need. While `status.error` has the detail `other-cluster`, it first moves the copy to that
+   * cluster.
    *
    * @returns how many
    */
