@@ -6,10 +6,11 @@
 import type { CollectionConfig, PendingMutation, SyncConfig } from "@tanstack/db";
 import { InvalidOptionError } from "@vclock/sdk";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
-import { apply, type Change, insert, remove, update } from "./records/changes.js";
+import { apply, type Change } from "./records/apply.js";
+import { insert, remove, update } from "./records/changes.js";
 import type { Records } from "./records/collection.js";
 import type { LiveQuery } from "./records/live.js";
-import type { AnyRecord } from "./records/shape.js";
+import type { AnyRecord } from "./records/decode.js";
 
 /** The `utils` of the TanStack collection. */
 export type RecordUtils<T> = {

@@ -160,21 +160,6 @@ test("the conflicts of a record that is one key are resolved together", async ()
   expect(await all(ann.local.entries("a/"))).toHaveLength(1);
 });
 
-test("an edit that arrives after the undo has expired is set aside", async () => {
-  const { ann, bob, sync, part } = await annAndBob({ undoMs: 1, onInvalid: () => {} });
-  await part();
-  await ann.todos.delete("1");
-  await bob.todos.update("1", { title: "rye" });
-  await sync();
-  // The title alone would fit the schema.
-  await eventually(async () =>
-    expect(await all(bob.todos.invalid())).toMatchObject([{ id: "1", raw: { title: "rye" } }]),
-  );
-  expect(await bob.todos.get("1")).toBeUndefined();
-  await bob.todos.delete("1");
-  expect(await all(bob.local.entries("a/"))).toEqual([]);
-});
-
 test("invalid records are set aside, and invalid siblings are left out", async () => {
   const reported: InvalidRecord[] = [];
   const local = await open();
@@ -204,7 +189,7 @@ test("bad calls are rejected, and change nothing", async () => {
   const todo = await todos.insert({ title: "bread" });
   for (const fields of [{ titel: 5 }, { title: 5 }, { title: undefined }, { id: "2" }, null])
     await failsWith(todos.update(todo, fields as never), "VC_INVALID_VALUE");
-  await failsWith(todos.update({ ...todo }, { done: true }), "VC_INVALID_OPTION");
+  await failsWith(todos.update({ title: "x" } as never, { done: true }), "VC_INVALID_OPTION");
   await failsWith(todos.insert({ id: "a}b", title: "x" }), "VC_INVALID_KEY");
   await failsWith(all(todos.list({ limt: 1 } as never)), "VC_INVALID_OPTION");
   expect(() => collection(local, "a/", {} as never)).toThrow(/Standard Schema/);

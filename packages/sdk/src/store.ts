@@ -224,6 +224,15 @@ export class RoutedAccess implements Access {
     return readPage(this, prefix, { after, limit });
   }
 
+  /** For the same collections, which write values back with their old times. */
+  updateAged(
+    updates: readonly KeyUpdate[],
+    id: string,
+    agesMs: readonly number[],
+  ): Promise<readonly unknown[]> {
+    return changeMany(this, updates, { id }, agesMs);
+  }
+
   changes<T>(prefix = "", options: ChangesOptions = {}): Changes<T> {
     checkRequestOptions(options);
     const { route, state } = this;

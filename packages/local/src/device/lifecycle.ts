@@ -31,8 +31,9 @@ export function open(draft: Draft, valueBytesMax: number): void {
 
 /** How many changes, versions and files of the user exist only on this device. */
 export function countUnsaved(draft: Draft): number {
-  const lost = lostOf(draft).filter(({ version }) => isOwn(draft.meta, version));
-  return [draft.list("changes"), draft.list("rejected"), lost, draft.meta.files].flat().length;
+  const lost = lostOf(draft).filter((each) => isOwn(draft.meta, each));
+  const changes = draft.list("changes").filter(({ writeBack }) => writeBack?.by !== "bystander");
+  return [changes, draft.list("rejected"), lost, draft.meta.files].flat().length;
 }
 
 /**

@@ -39,6 +39,10 @@ export interface Meta {
   /** How often the servers have lost what the device had, and how many versions the last time. */
   readonly resets: number;
   readonly lostCount: number;
+  /** The last time that the servers refused to take back a lost version, and how often they have. */
+  readonly notTakenBack?: NotTakenBack | undefined;
+  /** The prefixes of collections, whose records the device rescues; the newest last (C-6). */
+  readonly collections?: readonly string[] | undefined;
 
   readonly writer: string;
   /** The number of the last push, and whether it still lacks a reply. */
@@ -72,6 +76,12 @@ export interface FileSweep extends Pick<FileJob, "file" | "owner" | "resets"> {
   /** How often the file was deleted, and when last by the device's own clock. */
   readonly round: number;
   readonly atMs: number;
+}
+
+export interface NotTakenBack {
+  readonly count: number;
+  readonly key: string;
+  readonly error: { code: string; detail?: string | undefined; message: string };
 }
 
 export interface PushedChanges {
@@ -205,6 +215,7 @@ export function firstMeta(id: string): Meta {
     forks: [],
     resets: 0,
     lostCount: 0,
+    collections: [],
     writer: id,
     push: 0,
     repeats: [],

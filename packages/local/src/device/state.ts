@@ -22,6 +22,8 @@ export interface StoredVersion extends Pick<Version, "dot" | "value"> {
   readonly expiresAtMs?: number | undefined;
   /** For a counter or a merged value: the dots of all its parts. */
   readonly parts?: readonly Dot[] | undefined;
+  /** Only in the view: whether it is pending, but has the time of an earlier value. */
+  readonly isWrittenBack?: true;
 }
 
 /** What the user did to one key. With neither `value` nor `amount`, a delete. */
@@ -45,6 +47,8 @@ export interface Edit {
   readonly isExpendable?: boolean | undefined;
   /** Names changes of which each is useless without the earlier ones, as the updates of a text. */
   readonly series?: string | undefined;
+  /** Set if it writes an earlier value again. `atMs` is then the time of that value. */
+  readonly writeBack?: WriteBack | undefined;
   /**
    * The serials of the changes of its key that were dropped for this one. Earlier releases do not
    * set it, so their changes may stand for any earlier one.
@@ -56,6 +60,19 @@ export interface Edit {
   readonly atMs: number;
   /** When the app made it. If it is adopted after an eviction, its serial does not tell when. */
   readonly made?: (Moment & { readonly isAdopted?: boolean }) | undefined;
+}
+
+export interface WriteBack {
+  /**
+   * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend` or a
+   * `rescue` goes to the lost versions. A rescue by a `bystander`, who has made neither the edit nor
+   * the delete, is dropped.
+   */
+  readonly by: "undo" | "resend" | "rescue" | "bystander";
+  /** Who wrote the value first, if that is known. */
+  readonly user?: string | undefined;
+  /** For the copy of a pending edit: the value to write back if that edit is rejected. */
+  readonly instead?: { readonly value: Value; readonly atMs: number } | undefined;
 }
 
 /** An edit in the outbox. */
@@ -105,6 +122,8 @@ export interface Lost {
   readonly version: StoredVersion;
   /** The versions that came back in its place, which it had replaced. */
   readonly context: CausalContext;
+  /** Whether this device has tried to write it back, so that it counts as the user's. */
+  readonly wasRefused?: boolean | undefined;
 }
 
 /** Everything about one key. */

@@ -13,7 +13,10 @@ export function versionsOf(meta: Meta, row: Row, nowMs: number): readonly Stored
   for (const change of row.changes) {
     if (change.isCopied === true) continue;
     const { value, amount, expiresAtMs, dot } = change;
-    const own = { dot: localDot(meta, change), expiresAtMs, writtenAtMs: change.atMs };
+    const timed = { dot: localDot(meta, change), expiresAtMs, writtenAtMs: change.atMs };
+    const own: Omit<StoredVersion, "value"> = change.writeBack
+      ? { ...timed, isWrittenBack: true }
+      : timed;
     if (amount === undefined) {
       const context = withRealDots(meta, row, change);
       versions = versions.filter((each) => !context.covers(each.dot));
@@ -43,6 +46,12 @@ export function hasExpired({ expiresAtMs = Infinity }: StoredVersion, nowMs: num
 /** The dots of the stored versions that a version stands for. */
 export function dotsOf({ dot, parts = [dot] }: StoredVersion): readonly Dot[] {
   return parts;
+}
+
+/** Encodes a value to which the app's schema does not apply. */
+export function encodeValue(value: unknown): Value {
+  if (value instanceof Uint8Array) return { tag: ValueTag.bytes, bytes: value };
+  return { tag: ValueTag.msgpack, bytes: packValue(value) };
 }
 
 export function isSameValue(a: Value, b: Value): boolean {

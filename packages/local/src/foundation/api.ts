@@ -4,6 +4,7 @@
  *
  * @see SPEC.md F-1 to F-4
  */
+import type { CausalContext, Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
@@ -40,6 +41,22 @@ export interface Foundation extends Transactional {
    * @returns whether all are gone now
    */
   withdraw(ids: readonly number[]): Promise<boolean>;
+  /**
+   * Puts lost versions of any user into the outbox, with their times. If the servers refuse them,
+   * they are lost again.
+   */
+  resend(ids: readonly number[]): Promise<void>;
+  /** Notes that a prefix has records, so that the device rescues them even while it is not open. */
+  declareCollection(prefix: string): void;
+  /** Rescues a record whose editor and deleter have not. A refusal is not reported. */
+  rescue(head: string): Promise<void>;
+  /**
+   * If a pending change was rejected or discarded since, what it had replaced, as far as that is
+   * known. Without the dot of its version, any change of the key counts.
+   */
+  undone(key: string, dot?: Dot): CausalContext | undefined;
+  /** How often the servers have lost what the copy had. */
+  readonly resets: number;
   /** The keys that are absent after a recent discard or withdrawal, in any tab. */
   discardedKeys(): readonly string[];
   /** Whether these writes are few and small enough to be atomic. */
@@ -89,6 +106,16 @@ export interface Transaction {
    */
   write(writes: readonly Write[], options?: WriteOptions): Promise<readonly LocalWritten[]>;
   /**
+   * Like `write`, for several atomic groups. Those of a sequence keep their order. A device stores
+   * all or none; a client that fails may have applied some.
+   */
+  writeAll(
+    sequences: readonly Sequence[],
+    options?: WriteOptions,
+  ): Promise<readonly LocalWritten[]>;
+  /** Takes back the delete of a record, if it was never sent. @returns whether it did */
+  cancelDelete(head: string): Promise<boolean>;
+  /**
    * Lets reads, and transactions of other scopes, go first. Call it before you await the app's
    * code, which may be slow or read the copy.
    */
@@ -108,11 +135,16 @@ export interface Housekeeping {
 /** The value `remove` deletes the key. */
 export type Write = readonly [key: string, value: unknown, options?: KeyOptions | undefined];
 
+/** Atomic groups of writes. */
+export type Sequence = readonly (readonly Write[])[];
+
 export interface KeyOptions extends LocalWriteOptions {
   /** Whether a device deletes the key instead, if the user's quota has no room for the outbox. */
   readonly isExpendable?: boolean | undefined;
   /** If the app discards a pending change, the later ones of the same series are rejected. */
   readonly series?: string | undefined;
+  /** The old time of a value that is written back. It then hides no later one. */
+  readonly writtenAtMs?: number | undefined;
 }
 
 export interface WriteOptions {

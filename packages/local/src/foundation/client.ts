@@ -1,9 +1,18 @@
 /** Transactions through a client of the SDK, for the records of a backend. */
-import type { Access, KeyUpdate } from "@vclock/sdk";
-import type { Transaction, Transactional, Write } from "./api.js";
+import { type Access, type KeyUpdate, OutdatedServerError } from "@vclock/sdk";
+import type { LocalWritten } from "../api.js";
+import { randomId } from "../storage/database.js";
+import type { Sequence, Transaction, Transactional, Write } from "./api.js";
 import { TransactionQueue, type Turn } from "./queue.js";
 
-type PagedClient = Access & Pick<Transactional, "page">;
+type PagedClient = Access &
+  Pick<Transactional, "page"> & {
+    /** Clients of earlier releases lack it. */
+    updateAged?(updates: KeyUpdate[], id: string, agesMs: number[]): Promise<LocalWritten[]>;
+  };
+
+/** How many sequences of a transaction are in flight. */
+const PARALLEL_MAX = 16;
 
 /**
  * All collections of a client share one queue, so that the changes of a record keep their order.
@@ -24,27 +33,66 @@ function isPagedClient(client: unknown): client is PagedClient {
 
 /** A client has no outbox: if there is no room, the write fails, and its caller decides. */
 function updateOf([key, value, options]: Write): KeyUpdate {
-  const { isExpendable: _, series: _series, ...known } = options ?? {};
-  return [key, value, known] as KeyUpdate;
+  return [key, value, { context: options?.context, ttlMs: options?.ttlMs }] as KeyUpdate;
+}
+
+async function writeGroup(
+  client: PagedClient,
+  writes: readonly Write[],
+): Promise<readonly LocalWritten[]> {
+  const updates = writes.map(updateOf);
+  const nowMs = Date.now();
+  const agesMs = writes.map(([, , options]) =>
+    Math.max(0, nowMs - (options?.writtenAtMs ?? nowMs)),
+  );
+  try {
+    if (client.updateAged && agesMs.some((ageMs) => ageMs > 0))
+      return await client.updateAged(updates, randomId(), agesMs);
+  } catch (error) {
+    // Servers without receipts cannot date a write. The values then come back with new times.
+    if (!(error instanceof OutdatedServerError)) throw error;
+  }
+  return client.updateMany(updates, { atomic: true });
+}
+
+/** After a failure, it starts no more groups, and waits for those in flight. */
+async function writeSequences(
+  client: PagedClient,
+  sequences: readonly Sequence[],
+): Promise<LocalWritten[]> {
+  const written: LocalWritten[] = [];
+  for (let at = 0; at < sequences.length; at += PARALLEL_MAX) {
+    const writing = sequences.slice(at, at + PARALLEL_MAX).map(async (groups) => {
+      for (const group of groups) written.push(...(await writeGroup(client, group)));
+    });
+    await Promise.allSettled(writing);
+    await Promise.all(writing);
+  }
+  return written;
 }
 
 /** Like the client's own requests, transactions of different scopes do not wait for each other. */
 function transactionsOf(client: PagedClient): Transactional {
   const queue = new TransactionQueue();
-  const transactionOf = (turn: Turn): Transaction => ({
-    ready: turn.ready,
-    get isLast() {
-      return turn.isLast();
-    },
-    page: (range, limit) => turn.ready.then(() => client.page(range, limit)),
-    write: async (writes, options) => {
+  const transactionOf = (turn: Turn): Transaction => {
+    const writeAll: Transaction["writeAll"] = async (sequences, options) => {
       await turn.ready;
-      const written = await client.updateMany(writes.map(updateOf), { atomic: true });
+      const written = await writeSequences(client, sequences);
       options?.onOutcome?.({ type: "confirmed" });
       return written;
-    },
-    stepAside: turn.stepAside,
-  });
+    };
+    return {
+      ready: turn.ready,
+      get isLast() {
+        return turn.isLast();
+      },
+      page: (range, limit) => turn.ready.then(() => client.page(range, limit)),
+      write: (writes, options) => writeAll([[writes]], options),
+      writeAll,
+      cancelDelete: () => Promise.resolve(false),
+      stepAside: turn.stepAside,
+    };
+  };
   return {
     transact: (body, scope) => queue.run((turn) => body(transactionOf(turn)), scope),
     settled: (prefix) => queue.settled(prefix),

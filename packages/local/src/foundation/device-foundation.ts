@@ -1,11 +1,17 @@
 /** The foundation of a local copy. The copy's own methods are built on it, as its layers are. */
+import type { CausalContext, Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions } from "../api.js";
+import { lostOf, resendVersions } from "../device/cut/lost.js";
+import { rescueAsBystander } from "../device/cut/rescue.js";
+import { failureOf } from "../device/failure.js";
 import type { Range } from "../device/key-order.js";
 import { timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
-import { withdraw } from "../device/outbox/discard.js";
+import { cancelDelete, withdraw } from "../device/outbox/discard.js";
+import { undoneIn } from "../device/outbox/traces.js";
+import { declareCollection } from "../device/records.js";
 import type { Draft } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
@@ -91,6 +97,34 @@ export class DeviceFoundation implements Foundation {
     return areGone;
   }
 
+  async resend(ids: readonly number[]): Promise<void> {
+    const wanted = new Set(ids);
+    await this.step((draft) => {
+      const chosen = lostOf(draft).filter(({ serial }) => wanted.has(serial));
+      resendVersions(draft, chosen, timeOf(draft.meta, this.now().wallMs));
+    }, "edit");
+  }
+
+  declareCollection(prefix: string): void {
+    if (this.engine.state.meta.collections?.includes(prefix)) return;
+    // If this fails, so does the next change, which reports the error.
+    this.engine.run((draft) => declareCollection(draft, prefix), "sync").catch(failureOf);
+  }
+
+  rescue(head: string): Promise<void> {
+    const step = (draft: Draft): void =>
+      rescueAsBystander(draft, head, timeOf(draft.meta, this.now().wallMs));
+    return this.step(step, "edit");
+  }
+
+  undone(key: string, dot?: Dot): CausalContext | undefined {
+    return undoneIn(this.engine.state, key, dot?.counter);
+  }
+
+  get resets(): number {
+    return this.engine.state.meta.resets;
+  }
+
   discardedKeys(): readonly string[] {
     const { discarded = [] } = this.engine.state.meta;
     return discarded.flatMap(({ key }) => key ?? []).filter((key) => this.peek(key).length === 0);
@@ -163,7 +197,9 @@ export class DeviceFoundation implements Foundation {
         await Promise.all([turn.ready, turn.afterUnscoped]);
         return this.reader.page(range, limit);
       },
-      write: (writes, options) => this.#writer.write(turn, writes, options),
+      write: (writes, options) => this.#writer.write(turn, [writes], options),
+      writeAll: (sequences, options) => this.#writer.write(turn, sequences.flat(), options),
+      cancelDelete: (head) => this.#writer.step(turn, (draft) => cancelDelete(draft, head), "free"),
       stepAside: turn.stepAside,
     };
   }

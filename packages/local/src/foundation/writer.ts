@@ -9,10 +9,10 @@ import { type Asked, type Call, Calls } from "../device/outbox/calls.js";
 import { checkEdits } from "../device/outbox/check.js";
 import { Tracker } from "../device/outbox/tracking.js";
 import type { Draft, Edit } from "../device/state.js";
+import { encodeValue } from "../device/view.js";
 import { randomId, type StepKind } from "../storage/database.js";
 import type { Engine } from "../sync/engine.js";
-import type { KeyOptions, Write, WriteOptions } from "./api.js";
-import { encodeValue } from "./encode.js";
+import type { KeyOptions, Sequence, WriteOptions } from "./api.js";
 import type { Outcomes } from "./outcomes.js";
 import type { Turn } from "./queue.js";
 
@@ -38,12 +38,17 @@ export class Writer {
   /** A write without a context gets that of this moment (D-1). */
   async write(
     turn: Turn,
-    writes: readonly Write[],
+    groups: Sequence,
     options: WriteOptions = {},
   ): Promise<readonly LocalWritten[]> {
+    const writes = groups.flat();
     const { isInternal = false, onOutcome, signal } = options;
     const usesReserve = options.usesReserve ?? writes.every(([, value]) => value === remove);
-    const calls = this.#begin(writes.map(([key, , own]) => this.#asked(key, own, isInternal)));
+    const asked = groups.map((group) =>
+      group.map(([key, , own]) => this.#asked(key, own, isInternal)),
+    );
+    const begun = asked.map((group) => this.#begin(group));
+    const calls = begun.flat();
     const encodings = writes.map(async ([key, value], at) => {
       if (value === remove) return;
       const encoding = isInternal ? encodeValue(value) : this.#values.codec.encode(key, value);
@@ -52,7 +57,7 @@ export class Writer {
       (calls[at] as Call).value = { tag, bytes: new Uint8Array(bytes) };
     });
     const kind = usesReserve ? "free" : "edit";
-    const { contexts, meta } = await this.#store(turn, calls, encodings, kind);
+    const { contexts, meta } = await this.#store(turn, begun, encodings, kind);
     const keys = writes.map(([key]) => key);
     if (onOutcome !== undefined) {
       const firstSerial = meta.serial - keys.length + 1;
@@ -69,7 +74,7 @@ export class Writer {
     options: LocalWriteOptions | undefined,
   ): Promise<void> {
     const calls = this.#begin([{ ...this.#asked(key, options, false), amount }]);
-    await this.#store(turn, calls, [], "edit");
+    await this.#store(turn, [calls], [], "edit");
   }
 
   /** Runs a step of the state machine, after those of earlier transactions. */
@@ -84,8 +89,9 @@ export class Writer {
   #asked(key: string, options: KeyOptions | undefined, isInternal: boolean): Asked {
     checkKey(key);
     if (!isInternal) checkWithin(this.#engine.prefixes, key);
-    const { ttlMs, context, isExpendable, series } = options ?? {};
-    return { key, ttlMs: checkTtl(ttlMs), context: checkContext(context), isExpendable, series };
+    const { ttlMs, context, isExpendable, series, writtenAtMs } = options ?? {};
+    const checked = { ttlMs: checkTtl(ttlMs), context: checkContext(context) };
+    return { key, ...checked, isExpendable, series, writtenAtMs };
   }
 
   #begin(group: readonly Asked[]): Call[] {
@@ -98,15 +104,22 @@ export class Writer {
 
   async #store(
     turn: Turn,
-    calls: readonly Call[],
+    groups: readonly (readonly Call[])[],
     encodings: readonly Promise<void>[],
     kind: StepKind,
   ): Promise<Applied> {
     const { database, monitor, options } = this.#engine;
+    const calls = groups.flat();
     const check = (draft: Draft, edits: readonly Edit[]): void =>
       checkEdits(draft, edits, options.valueBytesMax);
     const apply = (draft: Draft): Applied => {
-      const contexts = this.#calls.apply(draft, calls, check);
+      // A step that fails must change nothing, so no group may fail after the first is added.
+      for (const group of groups.slice(1))
+        check(
+          draft,
+          group.map(({ edit, value }) => ({ key: edit.key, value, atMs: 0 })),
+        );
+      const contexts = groups.flatMap((group) => this.#calls.apply(draft, group, check));
       return { contexts, meta: draft.meta };
     };
     try {

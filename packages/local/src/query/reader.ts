@@ -101,6 +101,9 @@ export class Reader {
     const result = (decoded: readonly Version<T>[]): ReadResult<T> => {
       for (const version of decoded)
         if (version.dot.node === meta.node) Object.assign(version, { pending: true });
+      // Only layers get this mark, and their reads have all versions.
+      for (const [at, { isWrittenBack }] of keepsEqual ? shown.entries() : [])
+        if (isWrittenBack) Object.assign(decoded[at] as object, { isWrittenBack });
       const context = distinct(contextOf(meta, key, row, nowMs));
       return this.#values.result(key, meta.clock, decoded, context);
     };

@@ -21,7 +21,8 @@ export function pendingChange(meta: Meta, change: Change): PendingChange {
 }
 
 export function lostVersions(draft: Draft): LostVersion[] {
-  return lostOf(draft).map(({ serial: id, key, version }) => {
+  return lostOf(draft).map((lost) => {
+    const { serial: id, key, version } = lost;
     const { dot, value, writtenAtMs, user } = version;
     const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
     return {
@@ -30,7 +31,7 @@ export function lostVersions(draft: Draft): LostVersion[] {
       value: decoded(dot, value),
       writtenAt,
       user,
-      isOwn: isOwn(draft.meta, version),
+      isOwn: isOwn(draft.meta, lost),
     };
   });
 }

@@ -16,6 +16,15 @@ export interface CollectionOptions<T, Input = T> {
    * record can have both old and new fields.
    */
   readonly upgrade?: ((stored: Record<string, unknown>) => object) | undefined;
+  /** How concurrent edits of a field combine. By default, they conflict. */
+  readonly merge?: { readonly [Field in keyof T]?: FieldMerge | undefined } | undefined;
+  /** The earlier names of renamed fields. They stay in the keys, so old apps edit the same field. */
+  readonly storedAs?: { readonly [Field in keyof T]?: string | undefined } | undefined;
+  /**
+   * Records that always exist, by their ids, such as settings. These values are never stored, so
+   * they cannot hide an edit. Deleting such a record resets it.
+   */
+  readonly defaults?: Readonly<Record<string, NoInfer<Input>>> | undefined;
   /** Stores each new record as one key. Concurrent edits of different fields then conflict. */
   readonly oneKey?: boolean | undefined;
   /** How long a deleted record can be restored; default 30 days. */
@@ -24,12 +33,44 @@ export interface CollectionOptions<T, Input = T> {
   readonly onInvalid?: ((invalid: InvalidRecord) => void) | undefined;
 }
 
+/**
+ * - `set`: an array of distinct strings, numbers or booleans. Each member is added and removed by
+ *   itself, and an add wins over a concurrent removal.
+ * - `fields`: an object, whose fields are edited like those of a record.
+ * - `latest`: the latest value wins, without a conflict.
+ */
+export type FieldMerge = "set" | "fields" | "latest";
+
 /** A record as reads return it. Each field has its latest value. */
 export type StoredRecord<T> = T & {
   readonly id: string;
   /** Only if the record has conflicts. */
   readonly $conflicts?: Conflicts<T>;
+  /** Only in a query with `deleted`. */
+  readonly $deleted?: Deletion;
 };
+
+/** Who deleted a record, and when. */
+export interface Deletion extends Omit<FieldVersion<true>, "value"> {
+  /** Until then, the record can be restored. */
+  readonly expiresAt: Date | undefined;
+}
+
+/**
+ * A record that fails the schema, as when two valid edits do not fit together. It has the values as
+ * they are stored. `update`, `resolve` or a draft can repair it.
+ */
+export type UncheckedRecord<T> = { readonly [Field in keyof T]?: unknown } & {
+  readonly id: string;
+  /** A human-readable explanation. */
+  readonly $invalid: string;
+  readonly $conflicts?: Conflicts<{ [Field in keyof T]: unknown }>;
+};
+
+/** Check `$invalid` before you rely on the types of the fields. */
+export type MaybeValidRecord<T> =
+  | (StoredRecord<T> & { readonly $invalid?: undefined })
+  | UncheckedRecord<T>;
 
 /**
  * The different values of each field in conflict, the shown one first. `$deleted` lists the deletes
@@ -65,8 +106,50 @@ export interface RecordQuery<T> {
   /** Start after this id, in the direction of the listing. */
   readonly after?: string | undefined;
   readonly limit?: number | undefined;
-  /** Only in a local copy. */
+  /** Through a client, only with `orderBy`. */
   readonly reverse?: boolean | undefined;
+  /**
+   * Sorts by a field, or by the result of a function: a string, number, boolean or date, or an array
+   * of these. Missing values come last. It reads all records, and does not work with `after`.
+   */
+  readonly orderBy?: (keyof T & string) | ((record: StoredRecord<T>) => unknown) | undefined;
+  /** Selects the deleted records that can be restored, in place of the others. */
+  readonly deleted?: boolean | undefined;
+}
+
+/** Also selects the records that fail the schema. */
+export interface QueryWithInvalid<T> extends Omit<RecordQuery<T>, "where" | "orderBy"> {
+  readonly includeInvalid: true;
+  readonly where?: ((record: MaybeValidRecord<T>) => boolean) | undefined;
+  readonly orderBy?: (keyof T & string) | ((record: MaybeValidRecord<T>) => unknown) | undefined;
+}
+
+/**
+ * The edits of one record that are not saved yet, as in a form. It saves only the fields that were
+ * set, and a value that the user had not seen stays as a conflict. In a local copy, the other fields
+ * follow remote changes until `close`.
+ */
+export interface Draft<T, Input = T> {
+  readonly id: string;
+  /** The record with the edits on top. It is a new object after each change. */
+  readonly values: T;
+  /** The record as it is stored; `undefined` while it is deleted or invalid. */
+  readonly record: StoredRecord<T> | undefined;
+  /** Whether some edits are not saved. Those of a save that the servers reject count again. */
+  readonly isDirty: boolean;
+  /** Changes `values` at once. Only `save` checks them. `undefined` removes a field. */
+  set(fields: Partial<Input>): void;
+  /**
+   * Stores the edits. If it fails, they stay in the draft.
+   * @throws {InvalidValueError | NoRecordError}
+   */
+  save(): Promise<void>;
+  /** Drops the edits that are not saved. */
+  reset(): void;
+  /** Calls the listener after each change of the draft. @returns removes the listener */
+  subscribe(listener: () => void): () => void;
+  /** Stops following remote changes. It does not save, but `save` still works. */
+  close(): void;
 }
 
 /**
@@ -79,27 +162,51 @@ export interface Collection<T, Input = T> {
   readonly prefix: string;
   /** @throws {InvalidValueError | RecordExistsError} */
   insert(fields: Input & { readonly id?: string | undefined }): Promise<StoredRecord<T>>;
+  /**
+   * Checks all records, and then stores them. Unlike a transaction, it takes any number, and other
+   * users can see some before the rest.
+   * @throws {InvalidValueError | RecordExistsError}
+   */
+  insertMany(
+    records: Iterable<Input & { readonly id?: string | undefined }>,
+  ): Promise<StoredRecord<T>[]>;
+  /**
+   * Updates these fields if the record exists, and inserts it otherwise.
+   * @throws {InvalidValueError}
+   */
+  upsert(fields: Input & { readonly id: string }): Promise<void>;
   /** `undefined` if the record is absent, deleted or invalid. */
   get(id: string): Promise<StoredRecord<T> | undefined>;
   /** Reads the records page by page, as the loop asks for them. */
+  list(query: QueryWithInvalid<T>): AsyncIterableIterator<MaybeValidRecord<T>>;
   list(query?: RecordQuery<T>): AsyncIterableIterator<StoredRecord<T>>;
+  /** The records that have `$conflicts`, and those that fail the schema. */
+  conflicts(): AsyncIterableIterator<MaybeValidRecord<T>>;
+  /**
+   * Starts to edit a record. Close the draft when the form closes.
+   * @throws {NoRecordError}
+   */
+  draft(id: string): Promise<Draft<T, Input>>;
   /**
    * Writes the fields that differ from the record. `undefined` removes a field.
    *
-   * A form passes the record that it opened, for every save. A value that has arrived since then
-   * stays as a conflict. With an id, the update replaces the values that are shown now.
+   * A value that has arrived since the record was read stays as a conflict. With an id, the update
+   * replaces the values that are shown now. For a form, use {@link Collection.draft}.
    *
    * @throws {InvalidValueError | NoRecordError}
    */
-  update(record: StoredRecord<T> | string, fields: Partial<Input>): Promise<void>;
+  update(
+    record: StoredRecord<T> | UncheckedRecord<T> | string,
+    fields: Partial<Input>,
+  ): Promise<void>;
   /** Replaces all values that `record.$conflicts` lists for these fields. */
-  resolve(record: StoredRecord<T>, fields: Partial<Input>): Promise<void>;
+  resolve(record: StoredRecord<T> | UncheckedRecord<T>, fields: Partial<Input>): Promise<void>;
   /**
    * Deletes a record. Its content stays for `undoMs`, unless `forever` is set or the copy waits for
    * room in the user's quota.
    */
   delete(
-    record: StoredRecord<T> | string,
+    record: StoredRecord<T> | UncheckedRecord<T> | string,
     options?: { readonly forever?: boolean | undefined },
   ): Promise<void>;
   /**
@@ -126,6 +233,10 @@ export interface LocalCollection<T, Input = T> extends Collection<T, Input> {
    *
    * @returns ends the subscription
    */
+  subscribe(
+    listener: (records: readonly MaybeValidRecord<T>[], isComplete: boolean) => void,
+    query: QueryWithInvalid<T>,
+  ): () => void;
   subscribe(
     listener: (records: readonly StoredRecord<T>[], isComplete: boolean) => void,
     query?: RecordQuery<T>,

@@ -1,36 +1,30 @@
 /** The methods of a collection, and transactions over several. */
 import { type Fields, headKey, recordsPrefix } from "@vclock/protocol/internal";
 import { type Access, InvalidOptionError } from "@vclock/sdk";
-import { checkCount, checkPrefix } from "@vclock/sdk/internal";
 import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
-import { clientTransactions, foundationOf, isLocal, pacer } from "../foundation/index.js";
+import { pacer } from "../foundation/index.js";
 import type {
   Collection,
   CollectionOptions,
+  Draft,
   FieldVersion,
   InvalidRecord,
   LocalCollection,
-  RecordQuery,
   RecordTransaction,
 } from "./api.js";
-import {
-  apply,
-  type Change,
-  insert,
-  purge,
-  remove,
-  restore,
-  type Table,
-  type Target,
-  update,
-} from "./changes.js";
+import { apply, applyEach, type Change } from "./apply.js";
+import { insert, purge, remove, restore, type Target, update, upsert } from "./changes.js";
+import { type AnyRecord, decode, fieldVersion } from "./decode.js";
+import { openDraft } from "./draft.js";
+import { FieldsView } from "./fields.js";
 import { Form, tick } from "./form.js";
-import { checkId, readRecord, readRecords, type Span, spanOf, type Stored } from "./stored.js";
-import { type Listener, LiveQuery, type Read } from "./live.js";
-import { type AnyRecord, decode, fieldVersion } from "./shape.js";
-
-const UNDO_MS = 30 * 24 * 3_600_000;
+import { type Listener, LiveQuery } from "./live.js";
+import { mergedVersions } from "./parts.js";
+import { checkQuery, ordered, type Query, readPage, select, unordered } from "./query.js";
+import { checkNotRecursive, earlierChanges } from "./schema.js";
+import { checkId, readRecord, type Stored } from "./stored.js";
+import { type Table, tableOf } from "./table.js";
 
 /**
  * The records under a prefix, in a local copy or through a client of the SDK. The call reads
@@ -54,23 +48,11 @@ export function collection(
   prefix: string,
   options: CollectionOptions<Fields>,
 ): object {
-  checkOptions(options, "schema", "upgrade", "oneKey", "undoMs", "onInvalid");
-  if (typeof options?.schema?.["~standard"]?.validate !== "function")
-    throw new InvalidOptionError("A collection needs a Standard Schema, such as one of Zod");
-  const { schema, upgrade, oneKey = false, undoMs = UNDO_MS } = options;
-  checkCount(undoMs, "undoMs");
-  const table = {
-    ...storeOf(store),
-    prefix: checkPrefix(prefix),
-    schema,
-    upgrade,
-    oneKey,
-    undoMs,
-  };
-  const warn = ({ id, reason }: InvalidRecord): void =>
-    console.warn(`vclock: left out the record ${headKey(prefix, id)}. ${reason}`);
+  const table = tableOf(store, prefix, options);
+  // Before any change, because an earlier release may have made edits that need a rescue.
+  table.foundation?.declareCollection(table.prefix);
   // Vue does not wrap a frozen object in a proxy, through which private fields would throw.
-  return Object.freeze(new Records(table, options.onInvalid ?? warn));
+  return Object.freeze(new Records(table));
 }
 
 /**
@@ -81,16 +63,16 @@ export function collection(
  */
 export async function transact<R>(build: (transaction: RecordTransaction) => R): Promise<R> {
   const changes: Change[] = [];
-  const tableOf = (of: object): Table => (of as Records).table;
+  const of = (records: object): Table => (records as Records).table;
   const result = build({
     insert(into, fields) {
-      const change = insert(tableOf(into), fields);
+      const change = insert(of(into), fields);
       changes.push(change);
       return change.id;
     },
-    update: (of, record, fields) =>
-      void changes.push(update(tableOf(of), record, fields, "changed")),
-    delete: (of, record) => void changes.push(remove(tableOf(of), record, false)),
+    update: (records, record, fields) =>
+      void changes.push(update(of(records), record, fields, "changed")),
+    delete: (records, record) => void changes.push(remove(of(records), record, false)),
   });
   if (result instanceof Promise) {
     const hint = "Read the records first, and then call transact.";
@@ -103,16 +85,10 @@ export async function transact<R>(build: (transaction: RecordTransaction) => R):
 export class Records {
   readonly table: Table;
   readonly prefix: string;
-  readonly #read: Read;
 
-  constructor(table: Table, onInvalid: (invalid: InvalidRecord) => void) {
+  constructor(table: Table) {
     this.table = table;
     this.prefix = table.prefix;
-    this.#read = async (stored, readAt, earlier) => {
-      const decoded = await decode(table, stored, readAt, earlier);
-      if (decoded.type === "invalid") queueMicrotask(() => onInvalid(decoded.invalid));
-      return decoded.type === "record" ? decoded.record : undefined;
-    };
   }
 
   async insert(fields: object): Promise<AnyRecord> {
@@ -121,28 +97,59 @@ export class Records {
     return record as AnyRecord;
   }
 
-  async get(id: string): Promise<AnyRecord | undefined> {
-    const { store, prefix } = this.table;
-    await store.settled(headKey(prefix, checkId(id)));
-    return this.#read(await readRecord(store, prefix, id), tick());
+  async insertMany(all: Iterable<object>): Promise<AnyRecord[]> {
+    if (typeof all?.[Symbol.iterator] !== "function")
+      throw new InvalidOptionError("insertMany needs an array of records");
+    const records: AnyRecord[] = [];
+    await applyEach(
+      Array.from(all, (fields, at) => insert(this.table, fields, (made) => (records[at] = made))),
+    );
+    return records;
   }
 
-  async *list(query: RecordQuery<Fields> = {}): AsyncGenerator<AnyRecord, void, undefined> {
+  async upsert(fields: object): Promise<void> {
+    if (typeof (fields as { id?: unknown } | undefined)?.id !== "string")
+      throw new InvalidOptionError("upsert needs the id of the record among its fields");
+    await apply([upsert(this.table, fields)]);
+  }
+
+  async get(id: string): Promise<AnyRecord | undefined> {
+    const { store, prefix } = this.table;
+    await earlierChanges(this.table, headKey(prefix, checkId(id)));
+    const readAt = tick();
+    return select(this.table, {}, await readRecord(store, prefix, id), readAt);
+  }
+
+  async *list(query: Query = {}): AsyncGenerator<AnyRecord, void, undefined> {
     checkQuery(query);
+    if (query.orderBy !== undefined) {
+      const records: AnyRecord[] = [];
+      for await (const record of this.list(unordered(query))) records.push(record);
+      return yield* ordered(records, query);
+    }
     let left = query.limit ?? Infinity;
-    for await (const stored of this.#all(spanOf(query))) {
-      const record = await this.#read(stored, tick());
-      if (record === undefined || !(query.where?.(record) ?? true)) continue;
+    for await (const stored of this.#all(query)) {
+      const record = await select(this.table, query, stored, tick());
+      if (record === undefined) continue;
       yield record;
       if (--left === 0) return;
     }
   }
 
+  conflicts(): AsyncGenerator<AnyRecord, void, undefined> {
+    const where = (record: AnyRecord): boolean => "$conflicts" in record || "$invalid" in record;
+    return this.list({ includeInvalid: true, where });
+  }
+
   async *invalid(): AsyncGenerator<InvalidRecord, void, undefined> {
     for await (const stored of this.#all({})) {
-      const decoded = await decode(this.table, stored, tick());
-      if (decoded.type === "invalid") yield decoded.invalid;
+      const invalid = (await decode(this.table, stored, { readAt: tick() }))?.invalid;
+      if (invalid !== undefined) yield invalid;
     }
+  }
+
+  draft(id: string): Promise<Draft<Fields>> {
+    return openDraft(this.table, id);
   }
 
   async update(record: Target, fields: object): Promise<void> {
@@ -170,26 +177,43 @@ export class Records {
   }
 
   versionOf(record: AnyRecord, field: string): FieldVersion<unknown> | undefined {
-    const [latest] = Form.of(record).seen.versions.get(field) ?? [];
-    return latest && fieldVersion(latest, record[field]);
+    const form = Form.of(record);
+    if (form === undefined) {
+      const hint = "A copy of a record, as from { ...record } or JSON, has only its values.";
+      throw new InvalidOptionError("versionOf needs a record that a collection returned", { hint });
+    }
+    const { id, named } = form.opened;
+    const [latest] = mergedVersions(new FieldsView(this.table, id, named).stored(field));
+    return latest?.dot && fieldVersion(latest, record[field]);
   }
 
-  subscribe(listener: Listener, query: RecordQuery<Fields> = {}): () => void {
+  subscribe(listener: Listener, query: Query = {}): () => void {
     const live = this.live(listener, query);
     return () => live.stop();
   }
 
-  live(listener: Listener, query: RecordQuery<Fields> = {}): LiveQuery {
-    checkQuery(query);
-    return new LiveQuery(this.table, { ...query }, this.#read, listener);
+  live(listener: Listener, given: Query = {}): LiveQuery {
+    checkQuery(given);
+    const query = { ...given };
+    if (query.orderBy === undefined) return new LiveQuery(this.table, query, listener);
+    let shown: readonly AnyRecord[] | undefined;
+    // Any record may come first, so a part of the collection says nothing.
+    return new LiveQuery(this.table, unordered(query), (all, isComplete) => {
+      if (!isComplete) return;
+      const records = ordered(all, query);
+      if (shown?.length === records.length && shown.every((each, at) => each === records[at]))
+        return;
+      shown = records;
+      listener([...records], true);
+    });
   }
 
-  async *#all(span: Span): AsyncGenerator<Stored, void, undefined> {
-    const { store, prefix } = this.table;
+  async *#all(query: Query): AsyncGenerator<Stored, void, undefined> {
+    if (query.id === undefined) checkNotRecursive(this.table);
     const pace = pacer();
-    await store.settled(recordsPrefix(prefix));
-    for (let { after } = span; ;) {
-      const { records, isLast } = await readRecords(store, prefix, { ...span, after });
+    await earlierChanges(this.table, recordsPrefix(this.prefix));
+    for (let { after } = query; ;) {
+      const { records, isLast } = await readPage(this.table, query, after);
       for (const stored of records) {
         yield stored;
         await pace();
@@ -198,17 +222,4 @@ export class Records {
       after = records.at(-1)?.id;
     }
   }
-}
-
-function storeOf(given: Local | Access): Pick<Table, "store" | "local"> {
-  if (isLocal(given)) return { store: foundationOf(given), local: given };
-  const store = clientTransactions(given);
-  if (store !== undefined) return { store, local: undefined };
-  throw new InvalidOptionError("A collection needs a local copy or a client of this release");
-}
-
-function checkQuery(query: RecordQuery<Fields>): void {
-  checkOptions(query, "id", "where", "after", "limit", "reverse");
-  if (query.limit !== undefined) checkCount(query.limit, "limit");
-  for (const id of [query.id, query.after]) if (id !== undefined) checkId(id);
 }

@@ -4,14 +4,25 @@
  *
  * @see SPEC.md C-2
  */
-import type { Fields } from "@vclock/protocol/internal";
-import { InvalidOptionError } from "@vclock/sdk";
-import { isEqual, omitUndefined } from "@vclock/sdk/internal";
-import type { Stored } from "./stored.js";
-import { patched, type Seen } from "./writes.js";
+import { CausalContext } from "@vclock/clock";
+import {
+  fieldKey,
+  type Fields,
+  headKey,
+  isFields,
+  isReserved,
+  type RecordVersion,
+  valueOfVersion,
+} from "@vclock/protocol/internal";
+import type { Outcome } from "../foundation/index.js";
+import { fieldOfName, type Named } from "./fields.js";
+import { among } from "./parts.js";
+import type { Table } from "./table.js";
+import { copyOf, isSame, own } from "./values.js";
 
-/** A record's form is behind a function, which Vue and Svelte do not wrap in a proxy. */
+/** Vue and Svelte wrap records in proxies, which a weak map does not know. They leave functions. */
 const FORM = Symbol.for("vclock.form");
+const forms = new WeakMap<object, Form>();
 
 let ticks = 0;
 
@@ -20,8 +31,65 @@ export function tick(): number {
   return ++ticks;
 }
 
-interface Save {
+/** A record as it was read. */
+export interface Opened {
+  readonly id: string;
+  readonly named: Named;
+  readonly heads: readonly RecordVersion[];
+  /** The fields as the app has got them, and whether they have passed the schema. */
+  readonly shown: Fields;
+  readonly isChecked: boolean;
+}
+
+/** One call that has stored some fields. */
+export class Attempt {
+  /** By key: what the call has replaced and written. */
+  contexts: ReadonlyMap<string, CausalContext> = new Map();
+  readonly #ended = new AbortController();
+  readonly #table: Table;
+  readonly #resets: number | undefined;
+  readonly #listeners: ((outcome: Outcome) => void)[] = [];
+  /** The fields that no later save has replaced. */
+  readonly #fields: Set<string>;
+  #hasFailed = false;
+
+  constructor(table: Table, fields: Iterable<string>) {
+    this.#table = table;
+    this.#resets = table.foundation?.resets;
+    this.#fields = new Set(fields);
+  }
+
+  get signal(): AbortSignal {
+    return this.#ended.signal;
+  }
+
+  /** Whether it was rejected or discarded, or the servers may have lost it. */
+  get isDoubtful(): boolean {
+    return this.#hasFailed || this.#resets !== this.#table.foundation?.resets;
+  }
+
+  take(outcome: Outcome): void {
+    if (outcome.type !== "rejected" && outcome.type !== "lost") return;
+    this.#hasFailed = true;
+    for (const listener of this.#listeners.splice(0)) listener(outcome);
+  }
+
+  onFailure(listener: (outcome: Outcome) => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Otherwise an offline autosave would follow the outcomes of all its keystrokes. */
+  release(field: string): void {
+    if (this.#fields.delete(field) && this.#fields.size === 0) this.#ended.abort();
+  }
+}
+
+/** The last save of a field. */
+export interface Save {
   readonly value: unknown;
+  /** The versions that the user knows under the names that their saves have changed. */
+  readonly named: Named;
+  readonly attempt: Attempt;
   /** The names of all fields in the last call that passed this value. */
   readonly passed: readonly string[];
   /** The tick at which the saving form was read; `at` is the tick at which the value was stored. */
@@ -29,77 +97,144 @@ interface Save {
   readonly at: number;
 }
 
+export interface FailedWrite {
+  readonly name: string;
+  readonly key: string;
+  /** What it had replaced, which the next write must replace too. */
+  readonly context: CausalContext;
+}
+
 /** Shared by the forms that one subscription makes for a record, one after each change. */
 interface Series {
   readonly saves: Map<string, Save>;
-  isDeleted: boolean;
+  /** The values that other changes have replaced since the user last saved these fields. */
+  readonly replaced: Map<string, unknown>;
 }
 
 export class Form {
   /** Whether the record is from a subscription, so that a row and a form may both save it. */
   isShared = false;
-  readonly #opened: Seen;
-  readonly #shown: Fields;
-  readonly #readAt: number;
+  readonly opened: Opened;
+  readonly readAt: number;
+  readonly #table: Table;
   readonly #saves = new Map<string, Save>();
   readonly #series: Series;
 
-  /**
-   * @param shown the fields as the app gets them
-   * @param earlier the previous form of the same subscription
-   */
-  constructor({ content, versions, heads }: Stored, shown: Fields, readAt: number, earlier?: Form) {
-    this.#opened = { content, versions, heads };
-    // Copied, because the app may change an array in place before it saves it.
-    this.#shown = omitUndefined(shown) as Fields;
-    this.#readAt = readAt;
-    this.#series = earlier ? earlier.#series : { saves: new Map(), isDeleted: false };
+  /** @param earlier the previous form of the same subscription */
+  constructor(table: Table, opened: Opened, readAt: number, earlier?: Form) {
+    // Copied, because the app may change a value in place before it saves it.
+    this.opened = { ...opened, shown: copyOf(opened.shown) };
+    this.readAt = readAt;
+    this.#table = table;
+    this.#series = earlier ? earlier.#series : { saves: new Map(), replaced: new Map() };
+    if (earlier) this.#noteReplaced(earlier.opened.shown);
   }
 
-  static of(record: object): Form {
-    const form = (record as { [FORM]?: () => Form } | undefined)?.[FORM]?.();
-    if (form !== undefined) return form;
-    const hint = "A copy of a record, as from { ...record } or JSON, does not tell what was read.";
-    throw new InvalidOptionError("Pass a record that a collection returned, or its id", { hint });
+  /** `undefined` for a copy of a record, as from `{ ...record }` or JSON. */
+  static of(record: object): Form | undefined {
+    return forms.get(record) ?? (record as { [FORM]?: () => Form })[FORM]?.();
   }
 
+  /** A backend's records get no symbol, because React's server components refuse those. */
   attachTo<R extends object>(record: R): R {
-    return Object.defineProperty(record, FORM, { value: () => this });
+    this.standFor(record);
+    const isInApp = this.#table.local !== undefined || "document" in globalThis;
+    return isInApp ? Object.defineProperty(record, FORM, { value: () => this }) : record;
   }
 
-  get seen(): Seen {
-    return { ...this.#opened, content: patched(this.#opened.content, this.#saved()) };
+  standFor(copy: object): void {
+    forms.set(copy, this);
   }
 
-  /** Whether the user has deleted the record through this form, or through one of its series. */
-  get isDeleted(): boolean {
-    return this.#series.isDeleted;
+  /** What the user has seen, with their own saves. */
+  get named(): Named {
+    const saves = [...this.#saved().values()].filter(({ attempt }) => !attempt.isDoubtful);
+    const opened = Array.from(this.opened.named, ([name, versions]) => {
+      const left = versions.filter((each) => this.#undone(name, each) === undefined);
+      return [name, left] as const;
+    });
+    return new Map([...opened, ...saves.flatMap(({ named }) => [...named])]);
   }
 
-  /** The fields that the user has changed since the last save. */
-  changed(fields: Fields): Fields {
-    const before = { ...this.#shown, ...this.#saved() };
-    const isChanged = ([field, value]: [string, unknown]): boolean =>
-      !isEqual(value, before[field]) && !this.#isBehindRow(field, fields);
-    return Object.fromEntries(Object.entries(fields).filter(isChanged));
+  /** The value that the user believes a field to have. */
+  valueOf(field: string): unknown {
+    const save = this.#saved().get(field);
+    return save && !save.attempt.isDoubtful ? save.value : own(this.opened.shown, field);
   }
 
-  /** @param fields all that the call has passed, changed or not */
-  didSave(patch: Fields, fields: Fields): void {
-    this.#series.isDeleted = false;
+  /**
+   * The writes of a field that may have failed: its last save, or a pending value that the record
+   * had when it was read. The field can then have any earlier value.
+   */
+  failed(field: string): FailedWrite[] {
+    const save = this.#saved().get(field);
+    if (save === undefined) {
+      const own = [...this.opened.named].filter(
+        ([name]) => fieldOfName(this.#table, name) === field,
+      );
+      return own.flatMap(([name, all]) => all.flatMap((each) => this.#undone(name, each) ?? []));
+    }
+    return [...(save.attempt.isDoubtful ? save.named.keys() : [])].map((name) => {
+      const key = this.#keyOf(name);
+      return { name, key, context: save.attempt.contexts.get(key) ?? CausalContext.empty };
+    });
+  }
+
+  /** Whether the user has changed one of the passed fields since the last save. */
+  isChanged(field: string, fields: Fields): boolean {
+    if (this.failed(field).length > 0) return true;
+    return !isSame(fields[field], this.valueOf(field)) && !this.#isBehindRow(field, fields);
+  }
+
+  /** Whether a value is the one that another change has just replaced. */
+  setsBack(field: string, value: unknown): boolean {
+    const { replaced } = this.#series;
+    return replaced.has(field) && isSame(replaced.get(field), value);
+  }
+
+  didSave(field: string, saved: Pick<Save, "value" | "named" | "attempt" | "passed">): void {
+    const before = this.#saves.get(field);
+    const known = before && !before.attempt.isDoubtful ? before.named : [];
+    const named = new Map([...known, ...saved.named]);
+    const save = { ...saved, named, readAt: this.readAt, at: tick() };
+    // Each save of a field that merges writes other keys, so its outcome still matters.
+    if (named.size === saved.named.size) before?.attempt.release(field);
+    else before?.attempt.onFailure((outcome) => this.#saves.get(field)?.attempt.take(outcome));
+    this.#saves.set(field, save);
+    this.#series.saves.set(field, save);
+    this.#series.replaced.delete(field);
+  }
+
+  /** @param fields all that a call has passed, changed or not */
+  didPass(fields: Fields): void {
     const passed = Object.keys(fields);
     for (const [field, save] of this.#saves)
-      if (passed.includes(field) && isEqual(fields[field], save.value))
+      if (passed.includes(field) && isSame(fields[field], save.value))
         this.#saves.set(field, { ...save, passed });
-    for (const [field, value] of Object.entries(patch)) {
-      const save = { value, passed, readAt: this.#readAt, at: tick() };
-      this.#saves.set(field, save);
-      this.#series.saves.set(field, save);
-    }
   }
 
-  didDelete(): void {
-    this.#series.isDeleted = true;
+  #undone(name: string, version: RecordVersion): FailedWrite | undefined {
+    if (!("pending" in version)) return undefined;
+    const key = this.#keyOf(name);
+    const context = this.#table.foundation?.undone(key, version.dot);
+    return context && { name, key, context };
+  }
+
+  #keyOf(name: string): string {
+    const head = headKey(this.#table.prefix, this.opened.id);
+    const isInHead = !isReserved(name) && isFields(valueOfVersion(this.opened.heads[0]));
+    return isInHead ? head : fieldKey(head, name);
+  }
+
+  #noteReplaced(before: Fields): void {
+    const { shown } = this.opened;
+    const { saves, replaced } = this.#series;
+    for (const field of Object.keys({ ...before, ...shown })) {
+      const value = own(shown, field);
+      const isOwn = saves.has(field) && isSame(saves.get(field)?.value, value);
+      if (!isOwn && !replaced.has(field) && !isSame(own(before, field), value))
+        replaced.set(field, own(before, field));
+    }
   }
 
   /**
@@ -111,18 +246,27 @@ export class Form {
     if (!this.isShared || passed === undefined) return false;
     const isPart = passed.every((name) => Object.hasOwn(fields, name));
     const isByRow = isPart && passed.length < Object.keys(fields).length;
-    return isByRow && isEqual(fields[field], this.#shown[field]);
+    return isByRow && isSame(fields[field], own(this.opened.shown, field));
   }
 
   /**
    * An input that saves each keystroke gets a new record after each one. A keystroke that was saved
    * through the previous record, too late for this one to show it, counts as a save of this form.
    */
-  #saved(): Fields {
+  #saved(): ReadonlyMap<string, Save> {
     for (const [field, save] of this.#series.saves) {
-      const knownAt = this.#saves.get(field)?.at ?? this.#readAt;
-      if (save.readAt < this.#readAt && save.at > knownAt) this.#saves.set(field, save);
+      const knownAt = this.#saves.get(field)?.at ?? this.readAt;
+      if (save.readAt >= this.readAt || save.at <= knownAt) continue;
+      if (this.#shows(save)) this.#saves.delete(field);
+      else this.#saves.set(field, save);
     }
-    return Object.fromEntries([...this.#saves].map(([field, { value }]) => [field, value]));
+    return this.#saves;
+  }
+
+  #shows({ named }: Save): boolean {
+    return [...named].every(([name, [saved]]) => {
+      const values = (this.opened.named.get(name) ?? []).map(valueOfVersion);
+      return saved ? among(values)(valueOfVersion(saved)) : values[0] === undefined;
+    });
   }
 }

@@ -2,14 +2,14 @@
  * Keeps the result of a query current. It reads only as many records as the limit needs, and after
  * a change only those that changed.
  */
-import { type Fields, headKey, recordIdOf } from "@vclock/protocol/internal";
+import { headKey, recordIdOf } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
-import { compareKeys, firstWhere, foundationOf, pacer } from "../foundation/index.js";
-import type { RecordQuery } from "./api.js";
-import type { Table } from "./changes.js";
+import { firstWhere, pacer } from "../foundation/index.js";
+import type { AnyRecord } from "./decode.js";
 import { Form, tick } from "./form.js";
-import { readRecord, readRecords, spanOf, type Stored } from "./stored.js";
-import type { AnyRecord } from "./shape.js";
+import { type Query, readPage, select } from "./query.js";
+import { compareIds, readRecord, type Stored } from "./stored.js";
+import type { Table } from "./table.js";
 
 /**
  * Changes are delivered in steps of this many records, which is more than one atomic update can
@@ -18,12 +18,10 @@ import type { AnyRecord } from "./shape.js";
 const STEP_RECORDS = 1_000;
 
 export type Listener = (records: readonly AnyRecord[], isComplete: boolean) => void;
-export type Read = (stored: Stored, readAt: number, form?: Form) => Promise<AnyRecord | undefined>;
 
 export class LiveQuery {
   readonly #table: Table;
-  readonly #query: RecordQuery<Fields>;
-  readonly #read: Read;
+  readonly #query: Query;
   readonly #listener: Listener;
   readonly #unwatch: () => void;
   /** The matching records up to `#last`, in the order of the query. */
@@ -39,16 +37,15 @@ export class LiveQuery {
   #working: Promise<void> | undefined;
   #isStopped = false;
 
-  constructor(table: Table, query: RecordQuery<Fields>, read: Read, listener: Listener) {
+  constructor(table: Table, query: Query, listener: Listener) {
     this.#table = table;
     this.#query = query;
-    this.#read = read;
     this.#listener = listener;
     this.#last = query.after;
-    if (table.local === undefined)
+    if (table.foundation === undefined)
       throw new InvalidOptionError("Only a local copy has subscriptions");
     const prefix = query.id === undefined ? table.prefix : headKey(table.prefix, query.id);
-    this.#unwatch = foundationOf(table.local).watch(prefix, (keys) => this.#changed(keys));
+    this.#unwatch = table.foundation.watch(prefix, (keys) => this.#changed(keys));
     this.#working = this.#work();
   }
 
@@ -104,9 +101,8 @@ export class LiveQuery {
   }
 
   async #extend(pace: () => Promise<void>): Promise<void> {
-    const { store, prefix } = this.#table;
     const readAt = tick();
-    const page = await readRecords(store, prefix, { ...spanOf(this.#query), after: this.#last });
+    const page = await readPage(this.#table, this.#query, this.#last);
     for (const stored of page.records) {
       if (this.#isFull || this.#isStopped) return;
       this.#last = stored.id;
@@ -135,12 +131,18 @@ export class LiveQuery {
   /** Adds, replaces or removes one record. */
   async #take(stored: Stored, readAt: number): Promise<void> {
     const records = this.#records;
-    const { where, limit = Infinity } = this.#query;
+    const { limit = Infinity } = this.#query;
     const at = firstWhere(records, ({ id }) => this.#compare(id, stored.id) >= 0);
     const before = records[at]?.id === stored.id ? records[at] : undefined;
-    const record = await this.#read(stored, readAt, before && Form.of(before));
-    if (record !== undefined) Form.of(record).isShared = true;
-    const matching = record !== undefined && (where?.(record) ?? true) ? [record] : [];
+    const record = await select(
+      this.#table,
+      this.#query,
+      stored,
+      readAt,
+      before && Form.of(before),
+    );
+    if (record !== undefined) (Form.of(record) as Form).isShared = true;
+    const matching = record === undefined ? [] : [record];
     if (before === undefined && matching.length === 0) return;
     records.splice(at, before ? 1 : 0, ...matching);
     if (at < limit) this.#hasNews = true;
@@ -158,8 +160,7 @@ export class LiveQuery {
     queueMicrotask(() => this.#isStopped || this.#listener(records, isComplete));
   }
 
-  /** The order of the keys of two records. */
   #compare(a: string, b: string): number {
-    return compareKeys(headKey("", a), headKey("", b)) * (this.#query.reverse ? -1 : 1);
+    return compareIds(a, b) * (this.#query.reverse ? -1 : 1);
   }
 }

@@ -9,7 +9,7 @@ import {
   recordsPrefix,
 } from "@vclock/protocol/internal";
 import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
-import type { Transactional } from "../foundation/index.js";
+import { compareKeys, type Transactional } from "../foundation/index.js";
 
 const PAGE_KEYS = 1_000;
 /** A guess, for the size of a page. */
@@ -63,9 +63,31 @@ export async function readRecord(source: Source, prefix: string, id: string): Pr
   return records[0] ?? assembleRecord(prefix, id, []);
 }
 
-/** A filter may need any number of records to reach its limit. */
-export function spanOf({ where, limit, ...span }: Span & { readonly where?: unknown }): Span {
-  return where === undefined ? { ...span, limit } : span;
+/** The same, with the records of these ids even if they have no keys. */
+export async function readRecordsWith(
+  source: Source,
+  prefix: string,
+  span: Span,
+  ids: readonly string[],
+): Promise<RecordPage> {
+  const page = await readRecords(source, prefix, span);
+  const { records, isLast } = page;
+  const compare = (a: string, b: string): number => compareIds(a, b) * (span.reverse ? -1 : 1);
+  const isMissing = (id: string): boolean =>
+    (span.id ?? id) === id &&
+    (span.after === undefined || compare(id, span.after) > 0) &&
+    (isLast || compare(id, (records.at(-1) as Stored).id) < 0) &&
+    !records.some((each) => each.id === id);
+  const missing = ids
+    .filter(isMissing)
+    .map((id) => assembleRecord<ReadResult<unknown>>(prefix, id, []));
+  if (missing.length === 0) return page;
+  return { records: [...records, ...missing].sort((a, b) => compare(a.id, b.id)), isLast };
+}
+
+/** The order of the keys of two records. */
+export function compareIds(a: string, b: string): number {
+  return compareKeys(headKey("", a), headKey("", b));
 }
 
 /** @throws {InvalidKeyError} */

@@ -97,10 +97,13 @@ export class Monitor {
     if (error.detail === "device-full") this.emit({ type: "storage-full", error });
   }
 
-  #reportLosses({ resets, lostCount, refused }: Meta, prefixes: readonly string[]): void {
+  #reportLosses(meta: Meta, prefixes: readonly string[]): void {
+    const { resets, lostCount, refused, notTakenBack } = meta;
     const before = this.#meta;
     if (before === undefined) return;
     if (resets > before.resets) this.emit({ type: "reset", lost: lostCount });
+    if (notTakenBack && notTakenBack.count > (before.notTakenBack?.count ?? 0))
+      this.emit({ type: "lost", key: notTakenBack.key, error: notTakenBack.error });
     for (const { prefix, isRevoked } of refused === before.refused ? [] : refused) {
       const wasRevoked = before.refused.some((each) => each.prefix === prefix && each.isRevoked);
       if (isRevoked && !wasRevoked && prefixes.includes(prefix))

@@ -6,6 +6,7 @@
  * | `todos/{17}`       | the head: `true`, or all fields of a record that is one key       |
  * | `todos/{17}`       | after a delete: `{ $deleted: fields }`, with a TTL                |
  * | `todos/{17}/title` | one field                                                         |
+ * | `todos/{17}/$…`    | a part of a field that merges. Earlier releases ignore it         |
  *
  * The braces keep the keys of a record in one part of a site.
  *
@@ -15,7 +16,10 @@ import type { Dot } from "@vclock/clock";
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** A decoded version, as the SDK returns it. One that waits on a device also has `pending`. */
+/**
+ * A decoded version, as the SDK returns it. One that waits on a device also has `pending`, and
+ * `isWrittenBack` if it has an old time.
+ */
 export type RecordVersion = {
   readonly dot: Dot;
   readonly user?: string | undefined;
@@ -82,9 +86,9 @@ export function keyAfterRecord(prefix: string, id: string): string {
   return `${headKey(prefix, id)}0`;
 }
 
-/** The value of the head after a delete that can be undone. */
-export function deletedHead(content: Fields): Fields {
-  return { $deleted: content };
+/** Whether a name is the library's own, and not that of a field. */
+export function isReserved(name: string): boolean {
+  return name.startsWith("$");
 }
 
 /** `undefined` for a key that is not part of a record. */
@@ -103,22 +107,32 @@ export function assembleRecord<Read extends RecordKey>(
   const reads = new Map(all.map((read) => [read.key, read]));
   const ofHead = latestFirst(reads.get(key)?.versions ?? []);
   const deletes = ofHead.filter((each) => deletedContent(each) !== undefined);
+  // A delete that keeps nothing cannot stand in for the head.
+  const restorable = deletes.filter((each) => !(valueOfVersion(each) as Fields)["$isForever"]);
   const isHead = (each: RecordVersion): boolean =>
     each.type === "value" && (each.value === true || isFields(each.value));
   const heads = ofHead.filter((each) => isHead(each) && !deletes.includes(each));
   const fieldReads = all.filter((read) => read.key !== key);
 
-  const versions = versionsInHead(heads, deletes);
+  const versions = versionsInHead(heads, restorable);
   for (const read of fieldReads)
     versions.set(fieldOfKey(key, read.key), latestFirst(read.versions));
   const shown = [...versions].map(([field, [latest]]) => [field, valueOfVersion(latest)] as const);
   const content = Object.fromEntries(shown.filter(([, value]) => value !== undefined));
 
-  let state: AssembledRecord["state"] = all.length > 0 ? "broken" : "absent";
-  if (deletes.length > 0) state = fieldReads.length > 0 ? "edited" : "deleted";
+  const hasContent = fieldReads.length > 0 || ofHead.length > deletes.length;
+  let state: AssembledRecord["state"] = hasContent ? "broken" : "absent";
+  if (restorable.length > 0) state = fieldReads.length > 0 ? "edited" : "deleted";
   if (heads.length > 0) state = "live";
-  const isOneKey = fieldReads.length > 0 ? false : heads[0] && valueOfVersion(heads[0]) !== true;
+  const hasFieldKeys = fieldReads.some((read) => !isReserved(fieldOfKey(key, read.key)));
+  const isOneKey = hasFieldKeys ? false : heads[0] && valueOfVersion(heads[0]) !== true;
   return { id, key, reads, state, heads, deletes, isOneKey, versions, content };
+}
+
+/** The same for a reader that knows only the key of the head, and needs no id. */
+export function assembleRecordAt(head: string, all: readonly RecordKey[]): AssembledRecord {
+  const start = head.lastIndexOf("{");
+  return assembleRecord(head.slice(0, start), head.slice(start + 1, -1), all);
 }
 
 /**
@@ -159,12 +173,14 @@ function withValue(version: RecordVersion, value: unknown): RecordVersion {
 }
 
 /**
- * As with the resolver `latest`, the last dot wins among equal times. A pending version comes
+ * As with the resolver `latest`, the last dot wins among equal times. A pending edit comes
  * first, so that users see their own edits even if their clock is behind.
  */
-function latestFirst(versions: Versions): Versions {
+export function latestFirst(versions: Versions): Versions {
   if (versions.length < 2) return versions;
   const timeOf = (each: RecordVersion): number =>
-    "pending" in each ? Number.MAX_SAFE_INTEGER : (each.writtenAt?.getTime() ?? -1);
+    "pending" in each && !("isWrittenBack" in each)
+      ? Number.MAX_SAFE_INTEGER
+      : (each.writtenAt?.getTime() ?? -1);
   return [...versions].reverse().sort((a, b) => timeOf(b) - timeOf(a));
 }

@@ -28,14 +28,17 @@ import { throwToCaller } from "../connection/throw-to-caller.js";
 
 type Result<T> = Written<T> | DeleteResult<T>;
 
+/** @param agesMs how long ago each change was made. It needs `options.id` */
 export async function changeMany<T>(
   requester: Requester,
   updates: Iterable<KeyUpdate>,
   options: UpdateManyOptions,
+  agesMs?: readonly number[],
 ): Promise<readonly Result<T>[]> {
   const given = [...updates];
   checkKeys(given.map(([key]) => key));
-  const writer = writerOf(options.id);
+  const single = writerOf(options.id);
+  const writer = single && { ...single, agesMs };
   // Create all requests up front, so that they have the same deadline.
   const accesses = new Map(
     given.map(([key]) => [key, new KeyRequests<T>(requester, key, options, writer)]),

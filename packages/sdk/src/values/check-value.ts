@@ -82,8 +82,7 @@ class Walk {
   }
 
   #plainObject(value: Record<string, unknown>): void {
-    if (Object.getOwnPropertySymbols(value).length > 0)
-      this.#fail("An object with symbols for keys cannot be stored");
+    if (hasSymbolKey(value)) this.#fail("An object with symbols for keys cannot be stored");
     for (const key of Object.keys(value)) {
       this.#text(key, "A property name");
       this.#child(key, value[key]);
@@ -125,4 +124,11 @@ function hintFor(value: object): string {
   if (value instanceof Set) return "Use an array: [...set].";
   if (ArrayBuffer.isView(value)) return "Use a Uint8Array of its buffer, or an array of numbers.";
   return "Store plain data: null, booleans, numbers, strings, Uint8Array, Date, arrays, plain objects.";
+}
+
+/** A symbol that is not enumerable holds no data. Libraries mark objects with such symbols. */
+export function hasSymbolKey(value: object): boolean {
+  return Object.getOwnPropertySymbols(value).some((symbol) =>
+    Object.prototype.propertyIsEnumerable.call(value, symbol),
+  );
 }

@@ -5,6 +5,7 @@ import { InvalidValueError } from "../api/errors.js";
 import { RawValue } from "../api/raw-value.js";
 import type { Version } from "../api/read-result.js";
 import { validate, type Invalid, type SchemaOf } from "../api/schema.js";
+import { hasSymbolKey } from "./check-value.js";
 import { decodeVersion, encodeValue } from "./value-codec.js";
 
 export interface CodecOptions {
@@ -81,7 +82,7 @@ function faultOf({ message, path }: Invalid): string {
 export function omitUndefined(value: unknown, depth = 0): unknown {
   if (typeof value !== "object" || value === null || depth > VALUE_DEPTH_MAX) return value;
   if (Array.isArray(value)) return [...value].map((item) => omitUndefined(item, depth + 1));
-  if (!isPlainObject(value) || Object.getOwnPropertySymbols(value).length > 0) return value;
+  if (!isPlainObject(value) || hasSymbolKey(value)) return value;
   const present: Record<string, unknown> = {};
   // A local copy passes all its rows through here, and `Object.fromEntries` takes several times as
   // long.

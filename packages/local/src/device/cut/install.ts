@@ -12,6 +12,7 @@ import { correctTime, type Reading } from "../time.js";
 import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
 import { forgetFound, fork, resend, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
+import { rescueAfterPull, RowsOfRecords } from "./rescue.js";
 
 const RUNS_MAX = 32;
 
@@ -67,9 +68,10 @@ export function install(
     syncedAtMs: options.wallMs,
   });
   if (pull.isCheck) draft.setMeta({ isUnchecked: undefined });
-  installRows(draft, pull);
+  const replaced = installRows(draft, pull);
   takeReceipts(draft, pull, options, nowMs);
   if (isReset && options.resends) resend(draft, nowMs);
+  rescueAfterPull(draft, replaced, nowMs);
   if (options.reading !== undefined) correctTime(draft, options.reading);
   endLeases(draft, before.syncedAtMs ?? 0);
   return "done";
@@ -83,7 +85,8 @@ function loseSetAside({ overlay, prefixes }: Pull, kept: VersionVector): void {
   overlay.remove([""], (each, key) => !hasKey(prefixes, key) && !isIn(kept, each));
 }
 
-function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): void {
+/** @returns the earlier rows of the records that have changed */
+function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): RowsOfRecords {
   const { copied, runs, ahead, clock } = draft.meta;
   // An entry stores only the fields that are new objects.
   if (prefixes.length !== copied.length || prefixes.some((prefix) => !copied.includes(prefix)))
@@ -91,14 +94,20 @@ function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): voi
   if (more.size > 0) draft.setMeta({ runs: [...runs, ...more].slice(-RUNS_MAX) });
   if (ahead.length > 0) draft.setMeta({ ahead: ahead.filter(({ dot }) => !clock.covers(dot)) });
   const edited = draft.editedKeys();
+  const replaced = new RowsOfRecords(draft.meta);
   for (const [key, versions] of overlay.rows) {
-    const old = draft.row(key).versions;
+    const row = draft.row(key);
+    const old = row.versions;
     const isKept = (version: StoredVersion, at: number): boolean =>
       isSameVersion(version, old[at] as StoredVersion) &&
       (version.expiresAtMs ?? version.parts) === undefined;
-    if (old.length !== versions.length || !versions.every(isKept)) draft.setRow(key, { versions });
+    if (old.length !== versions.length || !versions.every(isKept)) {
+      if (hasKey(prefixes, key) && copied.length > 0) replaced.add(key, row);
+      draft.setRow(key, { versions });
+    }
     if (edited.has(key)) forgetFound(draft, key);
   }
+  return replaced;
 }
 
 function takeReceipts(draft: Draft, pull: Pull, options: InstallOptions, nowMs: number): void {

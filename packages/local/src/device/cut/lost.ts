@@ -4,10 +4,21 @@ import type { Meta } from "../meta.js";
 import { edit } from "../outbox/edit.js";
 import { takeWriter, unsend, UNSENT } from "../outbox/outcome.js";
 import { isRemoval, unsentRemovals } from "../outbox/removals.js";
+import { queueWriteBack } from "../outbox/write-back.js";
 import { ANONYMOUS } from "../owner.js";
-import { bySerial, type StoredVersion, type Draft, type Lost } from "../state.js";
+import { hasHead, headFinder, isDeletedRecord } from "../records.js";
+import {
+  bySerial,
+  type Change,
+  type Draft,
+  type Edit,
+  type Lost,
+  type StoredVersion,
+} from "../state.js";
 import { dotsOf, hasExpired, isSameValue, within, withRealDots } from "../view.js";
 import { isIn, isSameVersion, returned } from "./compare.js";
+
+type LostOfKey = Lost & { readonly key: string };
 
 /** Beyond this many forks, the oldest two are merged. At worst, that leaves more siblings. */
 const FORKS_MAX = 8;
@@ -87,6 +98,8 @@ function keepLost(
     const others = [...fresh, ...lost.map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
     if (stays || isTwice || hasExpired(version, nowMs) || isInOutbox(version)) continue;
+    // The restore may have been meant to undo the delete, which is no edit to keep.
+    if (isDeletedRecord(key, version.value)) continue;
     // The total of a counter includes those of its parts that the servers still have.
     const replaced = [...back, version].flatMap(dotsOf).filter((dot) => safe.covers(dot));
     const context = CausalContext.of(VersionVector.empty, replaced);
@@ -112,33 +125,62 @@ export function forgetFound(draft: Draft, key: string): void {
 }
 
 /** All lost versions, in the order in which they were lost. */
-export function lostOf(draft: Draft): (Lost & { readonly key: string })[] {
+export function lostOf(draft: Draft): LostOfKey[] {
   return [...draft.editedKeys()]
     .flatMap((key) => draft.row(key).lost.map((each) => Object.assign({ key }, each)))
     .sort(bySerial);
 }
 
-export function isOwn({ owner }: Meta, { user = ANONYMOUS }: StoredVersion): boolean {
-  return user === (owner.user ?? ANONYMOUS);
+export function isOwn({ owner }: Meta, { version, wasRefused = false }: Lost): boolean {
+  return wasRefused || (version.user ?? ANONYMOUS) === (owner.user ?? ANONYMOUS);
 }
 
-/** Puts the user's lost versions into the outbox, with their times. @returns how many */
+/**
+ * Puts the user's lost versions into the outbox, and those of other users without which the user's
+ * records would be incomplete. The restore may have been meant to undo the rest.
+ *
+ * @returns how many
+ */
 export function resend(draft: Draft, nowMs: number): number {
+  const all = lostOf(draft);
+  const headOf = headFinder(draft.meta);
+  const own = all.filter((each) => isOwn(draft.meta, each));
+  const edited = [...own, ...draft.list("changes")].filter((each) => !isDelete(each));
+  const lacking = new Set(edited.flatMap(({ key }) => headOf(key) ?? []));
+  for (const head of lacking) if (hasHead(draft.row(head).versions)) lacking.delete(head);
+  const filled = new Set(edited.map(({ key }) => key));
+  const isNeeded = ({ key }: LostOfKey): boolean =>
+    lacking.has(headOf(key) ?? "") && !filled.has(key);
+  const chosen = all.filter((each) => isOwn(draft.meta, each) || isNeeded(each));
+  return resendVersions(draft, chosen, nowMs);
+}
+
+function isDelete(each: LostOfKey | Change): boolean {
+  const value = "version" in each ? each.version.value : each.value;
+  return value === undefined || isDeletedRecord(each.key, value);
+}
+
+/** Puts lost versions into the outbox, with their times. @returns how many */
+export function resendVersions(draft: Draft, chosen: readonly LostOfKey[], nowMs: number): number {
   const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
-  const own = lostOf(draft).filter(({ version }) => isOwn(draft.meta, version));
-  let count = 0;
-  for (const lost of own.sort((a, b) => timeOf(a) - timeOf(b))) {
+  const headOf = headFinder(draft.meta);
+  /** The versions of a record go together, and each other version by itself. */
+  const batches = new Map<string | number, Edit[]>();
+  for (const lost of [...chosen].sort((a, b) => timeOf(a) - timeOf(b))) {
     const { key, serial, version } = lost;
     draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each.serial !== serial) });
-    if (hasExpired(version, nowMs)) continue;
+    if (hasExpired(version, nowMs) || isDelete(lost)) continue;
     // After a later fork, the dots in the context may stand for other versions.
     const later = draft.meta.forks.filter((each) => each.serial > serial);
     const context = later.reduce((left, { safe }) => within(draft.meta, left, safe), lost.context);
-    const { value, expiresAtMs } = version;
-    edit(draft, [{ key, value, context, expiresAtMs, atMs: timeOf(lost), wasSent: true }]);
-    count++;
+    const { value, expiresAtMs, user } = version;
+    const writeBack = { by: "resend", user } as const;
+    const batch = batches.get(headOf(key) ?? serial) ?? [];
+    batch.push({ key, value, context, expiresAtMs, atMs: timeOf(lost), wasSent: true, writeBack });
+    batches.set(headOf(key) ?? serial, batch);
   }
-  return count;
+  for (const batch of batches.values()) queueWriteBack(draft, batch.reverse());
+  return [...batches.values()].flat().length;
 }
 
 /** Leaves a cluster for another one: everything in the cut counts as lost. */

@@ -7,21 +7,26 @@
 import { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import { type Moment, timeOf } from "../meta.js";
-import type { Draft, Edit, State } from "../state.js";
+import type { Draft, Edit, State, WriteBack } from "../state.js";
 import { afterForks, contextOf } from "../view.js";
 import { edit } from "./edit.js";
+
+const UNDO: WriteBack = { by: "undo" };
 
 export interface Asked extends Pick<
   Edit,
   "key" | "amount" | "context" | "isExpendable" | "series"
 > {
   readonly ttlMs?: number | undefined;
+  /** The time of a value that is written back. */
+  readonly writtenAtMs?: number | undefined;
 }
 
 /** A change on its way to the storage. */
 export interface Call {
   readonly edit: Omit<Edit, "atMs"> & { readonly context: CausalContext };
   readonly ttlMs: number | undefined;
+  readonly writtenAtMs: number | undefined;
   /** Set once the value is encoded. A delete and an increment have none. */
   value?: Value | undefined;
   /** The previous call for this key, if this one replaces it although its context lacks it. */
@@ -47,14 +52,13 @@ export class Calls {
   /** Begins the changes of one atomic group. {@link end} must follow. */
   begin(state: State, group: readonly Asked[]): Call[] {
     const atMs = timeOf(state.meta, this.#now().wallMs);
-    const calls = group.map(
-      ({ key, amount, context: given, ttlMs, isExpendable, series }): Call => {
-        const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
-        const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
-        const own = { key, amount, id, context, isExpendable, series };
-        return { edit: own, ttlMs, follows: this.#callsWith(given).get(key) };
-      },
-    );
+    const calls = group.map(({ context: given, ttlMs, writtenAtMs, ...asked }): Call => {
+      const { key, amount } = asked;
+      const context = given ?? contextOf(state.meta, key, state.row(key), atMs);
+      const id = amount === undefined ? undefined : `${this.#opening}.${++this.#increments}`;
+      const follows = this.#callsWith(given).get(key);
+      return { edit: { ...asked, id, context }, ttlMs, writtenAtMs, follows };
+    });
     for (const [at, call] of calls.entries()) {
       this.#last.set(call.edit.key, call);
       this.#callsWith(group[at]?.context).set(call.edit.key, call);
@@ -84,10 +88,13 @@ export class Calls {
     // Timed in the step, so that the times of all tabs are in the order of their serials (D-13).
     const made = this.#now();
     const atMs = timeOf(draft.meta, made.wallMs);
-    const edits = calls.map(({ edit: own, ttlMs, value, follows }) => {
+    const edits = calls.map(({ edit: own, ttlMs, writtenAtMs, value, follows }): Edit => {
       const context = afterForks(draft.meta, own.context);
       const earlier = follows?.seen && afterForks(draft.meta, follows.seen);
-      const times = { made, atMs, expiresAtMs: ttlMs && atMs + ttlMs };
+      const times =
+        writtenAtMs === undefined
+          ? { made, atMs, expiresAtMs: ttlMs && atMs + ttlMs }
+          : { atMs: Math.min(writtenAtMs, atMs), writeBack: UNDO };
       return { ...own, ...times, value, context: earlier ? context.merge(earlier) : context };
     });
     check(draft, edits);

@@ -8,6 +8,7 @@ import { lowersRole, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
 import { localDot, type Meta } from "../meta.js";
 import { type Change, type Draft, groupsOf } from "../state.js";
 import { goesFirst, isRemoval } from "./removals.js";
+import { isRescue } from "./write-back.js";
 
 export interface Group {
   readonly changes: readonly [Change, ...Change[]];
@@ -34,7 +35,8 @@ export function withDependents(draft: Draft, { key, serial }: Change): Group[] {
   const stems = new Set([stemOf(key)]);
   const near: Group["changes"][] = [];
   for (const changes of groupsOf(draft.unsent())) {
-    if (!changes.some((each) => stems.has(stemOf(each.key)))) continue;
+    // A rescue outlives the discard of an edit, if another one needs it.
+    if (isRescue(changes[0]) || !changes.some((each) => stems.has(stemOf(each.key)))) continue;
     for (const each of changes) stems.add(stemOf(each.key));
     near.push(changes);
   }

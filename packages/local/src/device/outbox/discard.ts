@@ -7,6 +7,7 @@ import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
 import { isRemoval } from "./removals.js";
 import { noteDiscarded } from "./traces.js";
+import { isRescue, NO_EFFECT, takeOutOfRescue } from "./write-back.js";
 
 const BASE_DISCARDED: Failure = {
   code: "VC_ABORTED",
@@ -19,8 +20,8 @@ export type DiscardResult = "discarded" | "absent" | "in-flight" | "maybe-applie
 
 /** The user's changes in the outbox, as they were made, oldest first. */
 export function pendingOf(draft: Draft): Change[] {
-  const changes = draft.list("changes").filter(({ isCleanup }) => !isCleanup);
-  return changes.flatMap((change) => originalsOf(draft.meta, change)).sort(bySerial);
+  const changes = draft.list("changes").flatMap((change) => originalsOf(draft.meta, change));
+  return changes.filter((change) => !change.isCleanup && !isRescue(change)).sort(bySerial);
 }
 
 /**
@@ -69,6 +70,27 @@ export function withdraw(draft: Draft, serials: readonly number[]): boolean {
     }
   }
   return serials.every((serial) => findPending(draft, serial) === undefined);
+}
+
+/**
+ * Takes back the delete of a record, if no server can have it and no change builds on it.
+ * @returns whether it did
+ */
+export function cancelDelete(draft: Draft, head: string): boolean {
+  const last = draft.row(head).changes.at(-1);
+  if (last?.value === undefined || !last.isExpendable || last.push !== undefined) return false;
+  const [group = []] = groupsOf(draft.unsent(last.group[0]));
+  const own = group.filter(({ key }) => key === head || key.startsWith(`${head}/`));
+  const mayGo = (change: Change): boolean =>
+    !(change.wasSent && !change.wasRefused) &&
+    change.merged === undefined &&
+    change.replaces?.length === 0 &&
+    draft.row(change.key).changes.at(-1) === change;
+  if (!own.includes(last) || !own.every(mayGo)) return false;
+  // The rest of a transaction stays, and a group must keep its size.
+  for (const change of own)
+    draft.setChange(change, own.length < group.length ? NO_EFFECT : undefined);
+  return true;
 }
 
 /** Runs when the last push was refused. @returns whether a part of it was to be discarded */
@@ -125,6 +147,7 @@ function discardUnsent(draft: Draft, unwanted: Change): void {
         draft.setChange(change, undefined);
         noteDiscarded(draft, change);
       }
+      takeOutOfRescue(draft, changes);
     } else {
       reject(draft, changes, BASE_DISCARDED);
     }

@@ -23,7 +23,9 @@ export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
     );
     return { ...each, serial: group[0] + at, group, context, replaces: each.replaces ?? [] };
   });
-  const replaced = changes.flatMap(({ key, context }) => {
+  // A delete that can be undone drops nothing, so that an undo can simply cancel it (C-5).
+  const dropping = edits.some(({ isExpendable }) => isExpendable) ? [] : changes;
+  const replaced = dropping.flatMap(({ key, context }) => {
     const unsent = draft.row(key).changes.filter((each) => mayDrop(meta, each));
     return unsent.filter((each) => context.covers(localDot(meta, each)));
   });

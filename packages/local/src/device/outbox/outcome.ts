@@ -8,6 +8,7 @@ import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
 import { separate } from "./merged.js";
 import { inFlight } from "./push.js";
+import { giveUpWriteBack, isLibraryWriteBack, takeOutOfRescue } from "./write-back.js";
 
 const REPEATS_MAX = 32;
 
@@ -119,14 +120,20 @@ export function unsend(draft: Draft, change: Change, fields: Partial<Change> = {
   separate(draft, change, { ...UNSENT, ...fields });
 }
 
-/** Moves changes from the outbox to the rejected ones. */
-export function reject(draft: Draft, changes: readonly Change[], error: Failure): void {
+/** Moves a group from the outbox to the rejected changes, if it is the user's. */
+export function reject(draft: Draft, given: readonly Change[], error: Failure): void {
+  // The rejection of an earlier group may have changed this one.
+  const changes = given.flatMap(({ key, serial }) =>
+    draft.row(key).changes.filter((each) => each.serial === serial),
+  );
+  if (changes.some(isLibraryWriteBack)) return giveUpWriteBack(draft, changes, error);
   for (const change of changes) {
     draft.setChange(change, undefined);
     const { rejected } = draft.row(change.key);
     if (!change.isCleanup)
       draft.setRow(change.key, { rejected: [...rejected, { ...change, error }] });
   }
+  takeOutOfRescue(draft, changes);
 }
 
 /** Rejects each unsent group that has one of these keys. */

@@ -131,6 +131,7 @@ export function adopt(draft: Draft, former: State): void {
             made,
             isExpendable: change.isExpendable,
             series: change.series,
+            writeBack: change.writeBack,
             replaces: spansOf(change),
             wasSent: true,
             context: withRealDots(former.meta, former.row(key), change),

@@ -5,8 +5,9 @@
  *
  * @see SPEC.md D-2
  */
+import { CausalContext } from "@vclock/clock";
 import type { Discarded, Meta, Span } from "../meta.js";
-import type { Change, Draft, Failure } from "../state.js";
+import type { Change, Draft, Failure, State } from "../state.js";
 
 /**
  * Beyond these limits, the oldest traces are joined, and then name more changes than they should.
@@ -66,4 +67,16 @@ export function findDiscarded(meta: Meta, id: ChangeId, after: number): Discarde
   const names = ({ number, key = id.key, spans }: Discarded): boolean =>
     number > after && key === id.key && hasSerial(spans, id.serial);
   return [...(meta.discarded ?? [])].reverse().find(names);
+}
+
+/**
+ * What a change had replaced, if it was rejected or discarded. A discard leaves no context.
+ * @param serial `undefined` stands for any change of the key
+ */
+export function undoneIn(state: State, key: string, serial?: number): CausalContext | undefined {
+  const isMeant = (spans: readonly Span[]): boolean =>
+    serial === undefined || hasSerial(spans, serial);
+  const rejected = state.row(key).rejected.find((each) => isMeant(spansOf(each)));
+  const isDiscarded = state.meta.discarded?.some((each) => each.key === key && isMeant(each.spans));
+  return rejected?.context ?? (isDiscarded ? CausalContext.empty : undefined);
 }

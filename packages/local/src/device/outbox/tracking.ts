@@ -116,6 +116,6 @@ class ChangeTracker {
     const dot = this.#dot;
     return lost
       .filter((each) => each.serial > serial)
-      .some(({ version }) => (dot ? dotsEqual(version.dot, dot) : isOwn(meta, version)));
+      .some((each) => (dot ? dotsEqual(each.version.dot, dot) : isOwn(meta, each)));
   }
 }

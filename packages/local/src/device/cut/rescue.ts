@@ -1,0 +1,181 @@
+/**
+ * Writes a record back if one of its edits has survived a delete. Without that, the record would
+ * fall apart when the deleted content expires or is purged.
+ *
+ * It happens in the step that installs the delete, because that is the last moment at which the
+ * device has the values of a purged record.
+ *
+ * @see SPEC.md C-6
+ */
+import { CausalContext, dotsEqual } from "@vclock/clock";
+import {
+  type AssembledRecord,
+  assembleRecordAt,
+  type DatedValue,
+  inRounds,
+  keptValues,
+  liveValues,
+  type RecordVersion,
+} from "@vclock/protocol/internal";
+import { decodeVersion } from "@vclock/sdk";
+import { isEqual } from "@vclock/sdk/internal";
+import type { Meta } from "../meta.js";
+import { queueWriteBack } from "../outbox/write-back.js";
+import { hasHead, headFinder } from "../records.js";
+import type { Draft, Edit, Row, StoredVersion, WriteBack } from "../state.js";
+import { encodeValue, versionsOf } from "../view.js";
+
+type Rows = ReadonlyMap<string, Row>;
+
+/** Collects rows, by the heads of their records. It ignores keys outside collections. */
+export class RowsOfRecords {
+  readonly byHead: Map<string, Map<string, Row>> = new Map();
+  readonly #headOf: (key: string) => string | undefined;
+
+  constructor(meta: Meta) {
+    this.#headOf = headFinder(meta);
+  }
+
+  add(key: string, row: Row): void {
+    const head = this.#headOf(key);
+    if (head === undefined) return;
+    this.byHead.set(head, (this.byHead.get(head) ?? new Map<string, Row>()).set(key, row));
+  }
+}
+
+/** @param replaced the rows that the pull has changed, as they were before it */
+export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: number): void {
+  const headless = [...replaced.byHead].filter(([head]) => lacksHead(draft.row(head)));
+  if (headless.length === 0) return;
+  const keysOf = keyFinder(draft);
+  for (const [head, before] of headless) {
+    const keys = keysOf(head);
+    const survivors = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
+    if (survivors.length === 0) continue;
+    const rowBefore = (key: string): Row => before.get(key) ?? draft.row(key);
+    const isEditor = survivors.some((key) => hasOwnEdit(draft.row(key), rowBefore(head)));
+    if (isEditor || hasOwnDelete(rowBefore(head)) || hasOwnDelete(draft.row(head)))
+      rescue(draft, { head, keys, before, by: "rescue", nowMs });
+  }
+}
+
+/** For a record whose editor and deleter have not rescued it, as apps of earlier releases do not. */
+export function rescueAsBystander(draft: Draft, head: string, nowMs: number): void {
+  const keys = keyFinder(draft)(head);
+  if (lacksHead(draft.row(head)) && keys.some((key) => key !== head && isShown(draft, key, nowMs)))
+    rescue(draft, { head, keys, before: new Map(), by: "bystander", nowMs });
+}
+
+/** A head with a pending change is looked at when that change has come back in a pull. */
+function lacksHead({ versions, changes }: Row): boolean {
+  const isChanging = changes.some(
+    ({ isCopied, value, context }) => !isCopied && (value !== undefined || !context.isEmpty),
+  );
+  return !isChanging && !hasHead(versions);
+}
+
+function isShown(draft: Draft, key: string, nowMs: number): boolean {
+  return versionsOf(draft.meta, draft.row(key), nowMs).length > 0;
+}
+
+/**
+ * A field that was written together with the head is no edit. It outlives the head only while
+ * someone deletes the keys one by one.
+ */
+function hasOwnEdit(row: Row, head: Row): boolean {
+  const heads = head.versions.filter(({ expiresAtMs }) => expiresAtMs === undefined);
+  const isEdit = ({ writtenAtMs }: StoredVersion): boolean =>
+    writtenAtMs === undefined || !heads.some((each) => each.writtenAtMs === writtenAtMs);
+  const isPending = row.changes.some(({ value, isCopied }) => value !== undefined && !isCopied);
+  return isPending || row.versions.some((each) => isOwn(row, each) && isEdit(each));
+}
+
+function hasOwnDelete(head: Row): boolean {
+  const isDelete = head.changes.some(({ value, isCleanup }) => value === undefined && !isCleanup);
+  return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(head, each));
+}
+
+/** Whether this device wrote it. Other devices of the same user would only add equal values. */
+function isOwn({ aliases, changes }: Row, version: StoredVersion): boolean {
+  return [...aliases, ...changes].some(({ dot }) => dot && dotsEqual(dot, version.dot));
+}
+
+/** Returns a function that lists the keys of a record, including those that the draft has emptied. */
+function keyFinder(draft: Draft): (head: string) => string[] {
+  const headOf = headFinder(draft.meta);
+  const drafted = new RowsOfRecords(draft.meta);
+  for (const [key, row] of draft.rows) drafted.add(key, row);
+  return (head) => {
+    const stored = Array.from(draft.base.rows.range({ prefix: head }), ([key]) => key);
+    const own = stored.filter((key) => headOf(key) === head);
+    return [...new Set([head, ...own, ...(drafted.byHead.get(head)?.keys() ?? [])])];
+  };
+}
+
+interface Rescue {
+  readonly head: string;
+  readonly keys: readonly string[];
+  readonly before: Rows;
+  readonly by: WriteBack["by"];
+  readonly nowMs: number;
+}
+
+/**
+ * Writes the head and all fields, even those that have survived: another delete may be removing
+ * them. The copies replace nothing, so the survivors keep their authors.
+ */
+function rescue(draft: Draft, { head, keys, before, by, nowMs }: Rescue): void {
+  const recordOf = (versions: (key: string) => readonly StoredVersion[]): AssembledRecord => {
+    const reads = keys.map((key) => ({ key, versions: versions(key).map(decoded) }));
+    return assembleRecordAt(
+      head,
+      reads.filter((read) => read.versions.length > 0),
+    );
+  };
+  // This includes a delete that the device hides as expired.
+  const now = recordOf((key) =>
+    key === head ? draft.row(key).versions : versionsOf(draft.meta, draft.row(key), nowMs),
+  );
+  const earlier = recordOf((key) => (before.get(key) ?? draft.row(key)).versions);
+  const [needed, all] = missingValues(draft, now, earlier);
+  if (!needed.some(({ key }) => key === head)) return;
+
+  const editOf = ({ key, value, atMs }: DatedValue): Edit => {
+    const isPending = draft.row(key).changes.some((each) => each.value !== undefined);
+    const [hidden] = isPending
+      ? inRounds(
+          all.filter((each) => each.key === key),
+          isEqual,
+        ).flat()
+      : [];
+    const instead = hidden && { value: encodeValue(hidden.value), atMs: hidden.atMs };
+    const { empty: context } = CausalContext;
+    return { key, value: encodeValue(value), atMs, context, writeBack: { by, instead } };
+  };
+  queueWriteBack(
+    draft,
+    inRounds([...liveValues(now), ...needed], isEqual)
+      .flat()
+      .map(editOf),
+  );
+}
+
+/** What the delete has removed: the values that the record needs, and all of them. */
+function missingValues(
+  draft: Draft,
+  now: AssembledRecord,
+  earlier: AssembledRecord,
+): [needed: DatedValue[], all: DatedValue[]] {
+  const from = [now, earlier].find(({ state }) => state === "edited" || state === "deleted");
+  if (from !== undefined) return [keptValues(now, false, from), keptValues(now, true, from)];
+  // The delete has kept nothing. This device knows which values its own changes have replaced.
+  const all = liveValues(earlier);
+  const isMissing = ({ key }: DatedValue): boolean =>
+    key === now.key || (!now.reads.has(key) && draft.row(key).changes.length === 0);
+  return [all.filter(isMissing), all];
+}
+
+function decoded({ dot, value, writtenAtMs }: StoredVersion): RecordVersion {
+  const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
+  return { ...decodeVersion({ dot, value }), writtenAt };
+}

@@ -1,0 +1,43 @@
+/** Recognises the keys of records, whose layout the device otherwise ignores. @see SPEC.md C-6 */
+import type { Value } from "@vclock/protocol";
+import { isDeletedHead } from "@vclock/protocol/internal";
+import { decodeVersion } from "@vclock/sdk";
+import type { Dot } from "@vclock/clock";
+import type { Meta } from "./meta.js";
+import type { Draft, StoredVersion } from "./state.js";
+
+/** Beyond this many, the oldest is forgotten until the app uses it again. */
+const COLLECTIONS_MAX = 1_024;
+const ANY_DOT = {} as Dot;
+
+export function declareCollection(draft: Draft, prefix: string): void {
+  const { collections = [] } = draft.meta;
+  if (!collections.includes(prefix))
+    draft.setMeta({ collections: [...collections, prefix].slice(-COLLECTIONS_MAX) });
+}
+
+/** Returns a function that gives the head of a key's record, if the key is in a collection. */
+export function headFinder({ collections }: Meta): (key: string) => string | undefined {
+  const prefixes = new Set(collections);
+  return (key) => {
+    if (prefixes.size === 0) return undefined;
+    // The last brace comes first, because a collection can be under the key of another's record.
+    for (let at = key.lastIndexOf("{"); at >= 0; at = at > 0 ? key.lastIndexOf("{", at - 1) : -1) {
+      const end = key.indexOf("}", at) + 1;
+      const isId = end > at + 2 && (key[end] ?? "/") === "/";
+      if (isId && prefixes.has(key.slice(0, at))) return key.slice(0, end);
+    }
+    return undefined;
+  };
+}
+
+/** Whether the versions of a head's key include one that is no delete. Only deletes have a TTL. */
+export function hasHead(versions: readonly StoredVersion[]): boolean {
+  return versions.some(({ expiresAtMs }) => expiresAtMs === undefined);
+}
+
+export function isDeletedRecord(key: string, value: Value): boolean {
+  if (!key.endsWith("}")) return false;
+  const version = decodeVersion({ dot: ANY_DOT, value });
+  return version.type === "value" && isDeletedHead(key, version.value);
+}

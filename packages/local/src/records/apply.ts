@@ -1,0 +1,149 @@
+/** Reads the records that changes are meant for, and stores the writes that they plan. */
+import { assembleRecord, headKey } from "@vclock/protocol/internal";
+import { InvalidOptionError, StoreFullError, TooLargeError } from "@vclock/sdk";
+import type { Sequence, Transaction, WriteOptions } from "../foundation/index.js";
+import type { Attempt } from "./form.js";
+import { rescueAfterWrite } from "./rescue.js";
+import { checkId, readRecord, type Stored } from "./stored.js";
+import type { Table } from "./table.js";
+
+/** How many keys one atomic update can have. */
+const KEYS_MAX = 999;
+
+export interface Change {
+  readonly table: Table;
+  readonly id: string;
+  /** Whether the id was generated for this change, so that there is nothing to read. */
+  readonly isNew?: boolean;
+  /** Runs after the earlier changes of the same record. */
+  plan(now: Stored, table: Table, transaction: Transaction): Promise<Plan> | Plan;
+}
+
+export interface Plan {
+  readonly writes: Sequence;
+  /** For a delete: the writes that keep no content for an undo. */
+  readonly withoutUndo?: () => Sequence;
+  /** Gets the outcome. */
+  readonly attempt?: Attempt;
+  /** Runs when the writes are stored. */
+  readonly done?: () => void;
+}
+
+type Store = (transaction: Transaction, plans: readonly Plan[]) => Promise<void>;
+
+/** Applies changes as one atomic update. */
+export function apply(changes: readonly Change[]): Promise<void> {
+  return run(changes, storeTogether);
+}
+
+/** Checks all changes, and then applies each as an atomic update of its own. */
+export function applyEach(changes: readonly Change[]): Promise<void> {
+  return run(changes, storeEach);
+}
+
+async function run(changes: readonly Change[], store: Store): Promise<void> {
+  const [first] = changes;
+  if (first === undefined) return;
+  if (changes.some(({ table }) => table.store !== first.table.store))
+    throw new InvalidOptionError("The collections of a transaction must share a copy or a client");
+  const heads = changes.map(({ table, id }) => headKey(table.prefix, checkId(id)));
+  if (new Set(heads).size < heads.length)
+    throw new InvalidOptionError("One call can change each record only once");
+  for (const { foundation, prefix } of new Set(changes.map(({ table }) => table)))
+    foundation?.declareCollection(prefix);
+
+  const body = async (transaction: Transaction): Promise<void> => {
+    const prepare = async (change: Change): Promise<{ now: Stored; plan: Plan }> => {
+      const { table, id, isNew } = change;
+      const now = isNew
+        ? assembleRecord(table.prefix, id, [])
+        : await readRecord(transaction, table.prefix, id);
+      const onAsync = (): void => transaction.stepAside();
+      return { now, plan: await change.plan(now, { ...table, onAsync }, transaction) };
+    };
+    const prepared = await Promise.all(changes.map(prepare));
+    await store(
+      transaction,
+      prepared.map(({ plan }) => plan),
+    );
+    for (const { plan } of prepared) plan.done?.();
+    // A device notices a concurrent delete or edit when it pulls. A client has to look.
+    if (first.table.local !== undefined) return;
+    const written = changes.flatMap(({ table }, at) => {
+      const { now, plan } = prepared[at] as (typeof prepared)[number];
+      return plan.writes.length > 0 && now.state !== "absent" ? [{ table, now }] : [];
+    });
+    await Promise.all(written.map(({ table, now }) => rescueAfterWrite(transaction, table, now)));
+  };
+  return first.table.store.transact(body, heads);
+}
+
+async function storeTogether(transaction: Transaction, plans: readonly Plan[]): Promise<void> {
+  const store = async (sequences: readonly Sequence[]): Promise<void> => {
+    const count = sequences.reduce((most, { length }) => Math.max(most, length), 0);
+    const groups = Array.from({ length: count }, (_, at) =>
+      sequences.flatMap((each) => each[at] ?? []),
+    );
+    const keys = groups[0]?.length ?? 0;
+    if (keys > KEYS_MAX) throw tooMany(plans.length, keys);
+    await write(transaction, [groups], plans);
+  };
+  try {
+    await store(plans.map(({ writes }) => writes));
+  } catch (error) {
+    // Records must be deletable even if there is no room for their undo.
+    const lacksRoom = error instanceof StoreFullError || error instanceof TooLargeError;
+    if (lacksRoom && areDeletes(plans))
+      return store(plans.map((each) => each.withoutUndo?.() ?? []));
+    const isByBytes = error instanceof TooLargeError && plans.length > 1 && error.hint !== SPLIT;
+    if (!isByBytes) throw error;
+    const message = `${plans.length} records are too large for one transaction: ${error.message}`;
+    throw new TooLargeError(message, { hint: SPLIT, cause: error });
+  }
+}
+
+async function storeEach(transaction: Transaction, plans: readonly Plan[]): Promise<void> {
+  try {
+    await write(
+      transaction,
+      plans.map(({ writes }) => writes),
+      plans,
+    );
+  } catch (error) {
+    const lacksRoom = error instanceof StoreFullError || error instanceof TooLargeError;
+    if (!lacksRoom || !areDeletes(plans)) throw error;
+    // Only the records that are too large lose their undo.
+    for (const plan of plans) await storeTogether(transaction, [plan]);
+  }
+}
+
+async function write(
+  transaction: Transaction,
+  sequences: readonly Sequence[],
+  plans: readonly Plan[],
+): Promise<void> {
+  const filled = sequences.map((groups) => groups.filter(({ length }) => length > 0));
+  if (filled.every(({ length }) => length === 0)) return;
+  const attempts = plans.flatMap(({ attempt }) => attempt ?? []);
+  const options: WriteOptions = {
+    onOutcome: (outcome) => attempts.forEach((attempt) => attempt.take(outcome)),
+    ...(attempts.length === 1 && { signal: (attempts[0] as Attempt).signal }),
+  };
+  const written = await transaction.writeAll(filled, attempts.length > 0 ? options : {});
+  const contexts = new Map(written.map(({ key, context }) => [key, context]));
+  for (const attempt of attempts) attempt.contexts = contexts;
+}
+
+function areDeletes(plans: readonly Plan[]): boolean {
+  return plans.every(({ withoutUndo }) => withoutUndo !== undefined);
+}
+
+const SPLIT = "Split it, or use calls that need not be atomic, such as insertMany.";
+
+function tooMany(records: number, keys: number): TooLargeError {
+  if (records === 1)
+    return new TooLargeError(`The change has ${keys} fields and members; at most ${KEYS_MAX}`);
+  const fitting = Math.floor((records * KEYS_MAX) / keys);
+  const message = `A transaction of ${records} records is too large; about ${fitting} such records fit`;
+  return new TooLargeError(message, { hint: SPLIT });
+}

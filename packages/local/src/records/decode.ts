@@ -1,0 +1,126 @@
+/** Makes the record that the app gets from the keys that are stored. */
+import { type Fields, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
+import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "./api.js";
+import { contentOf, exists, FieldsView, isField, type Named, namedOf } from "./fields.js";
+import { Form } from "./form.js";
+import { check } from "./schema.js";
+import type { Stored } from "./stored.js";
+import type { Table } from "./table.js";
+import { copyOf, isSame, own, patched } from "./values.js";
+
+export type AnyRecord = StoredRecord<Fields>;
+
+export interface Decoded {
+  /** It has `$invalid` if it fails the schema. */
+  readonly record: AnyRecord;
+  readonly invalid: InvalidRecord | undefined;
+}
+
+interface Reading {
+  /** A tick from before the read. */
+  readonly readAt: number;
+  /** The previous form of the same subscription. */
+  readonly earlier?: Form | undefined;
+  /** Whether to decode only a record that is deleted. */
+  readonly deleted?: boolean | undefined;
+}
+
+const INCOMPLETE = "It is incomplete: an edit has outlived a delete, or an insert was rejected";
+
+/** Never throws for what another user has stored. @returns `undefined` if there is no record */
+export async function decode(
+  table: Table,
+  stored: Stored,
+  { readAt, earlier, deleted = false }: Reading,
+): Promise<Decoded | undefined> {
+  const { id, state, deletes } = stored;
+  const isBroken = state === "broken" && !exists(table, stored);
+  if (deleted ? state !== "deleted" : !exists(table, stored) && !isBroken) return undefined;
+  const named = deleted ? stored.versions : namedOf(table, stored);
+  const versions = new FieldsView(table, id, named).versions();
+  const content = contentOf(versions);
+  const fault = isBroken ? INCOMPLETE : undecodableIn(versions);
+  const checked = fault === undefined ? await check(table, content) : { reason: fault };
+  const output = "fields" in checked ? checked.fields : copyOf(content);
+  const reason = "reason" in checked ? checked.reason : undefined;
+  const shown = Object.fromEntries(Object.entries(output).filter(([name]) => isField(name)));
+
+  const conflicts = await conflictsOf(table, versions, shown, reason === undefined);
+  if (deletes.length > 0 && state !== "deleted")
+    conflicts.set(
+      "$deleted",
+      deletes.map((each) => fieldVersion(each, true)),
+    );
+  const record = {
+    id,
+    ...shown,
+    ...(conflicts.size > 0 && { $conflicts: Object.fromEntries(conflicts) }),
+    ...(deleted && { $deleted: deletionOf(deletes) }),
+    ...(reason !== undefined && { $invalid: reason }),
+  } as AnyRecord;
+  const opened = { id, named, heads: stored.heads, shown, isChecked: reason === undefined };
+  new Form(table, opened, readAt, earlier).attachTo(record);
+  return {
+    record,
+    invalid: reason === undefined ? undefined : { id, raw: copyOf(content), reason },
+  };
+}
+
+/**
+ * The value that the app gets for one of a field's versions. `undefined` if its type may be wrong,
+ * so that an app can trust the types of its conflicts.
+ */
+export async function choiceOf(
+  table: Table,
+  content: Fields,
+  field: string,
+  version: RecordVersion,
+): Promise<{ readonly value: unknown } | undefined> {
+  if (version.type !== "value") return undefined;
+  const checked = await check(table, patched(content, { [field]: version.value }));
+  if (checked.type === "valid") return { value: own(checked.fields, field) };
+  // It is a real edit, which only does not fit the shown values of the other fields.
+  return checked.mistyped(field) ? undefined : { value: copyOf(version.value) };
+}
+
+async function conflictsOf(
+  table: Table,
+  versions: Named,
+  shown: Fields,
+  isChecked: boolean,
+): Promise<Map<string, FieldVersion<unknown>[]>> {
+  const conflicts = new Map<string, FieldVersion<unknown>[]>();
+  for (const [field, siblings] of versions) {
+    if (siblings.length < 2 || !isField(field) || table.merge.get(field) === "latest") continue;
+    const [first, ...others] = siblings as [RecordVersion, ...RecordVersion[]];
+    const choices = [fieldVersion(first, own(shown, field))];
+    for (const sibling of others) {
+      if (isSame(valueOfVersion(sibling), valueOfVersion(first))) continue;
+      const choice = isChecked
+        ? await choiceOf(table, contentOf(versions), field, sibling)
+        : { value: copyOf(valueOfVersion(sibling)) };
+      if (choice && !choices.some(({ value }) => isSame(value, choice.value)))
+        choices.push(fieldVersion(sibling, choice.value));
+    }
+    if (choices.length > 1) conflicts.set(field, choices);
+  }
+  return conflicts;
+}
+
+export function fieldVersion<V>(version: RecordVersion, value: V): FieldVersion<V> {
+  const { user, writtenAt } = version;
+  return { value, user, writtenAt: copyOf(writtenAt), pending: "pending" in version };
+}
+
+function deletionOf(deletes: readonly RecordVersion[]): Deletion {
+  const { user, writtenAt, pending } = fieldVersion(deletes[0] as RecordVersion, true);
+  const ttlMs = Math.max(...deletes.map((each) => (each as { ttlMs?: number }).ttlMs ?? Infinity));
+  const expiresAt = ttlMs < Infinity ? new Date(Date.now() + ttlMs) : undefined;
+  return { user, writtenAt, pending, expiresAt };
+}
+
+function undecodableIn(versions: Named): string | undefined {
+  for (const [field, [latest]] of versions)
+    if (latest?.type === "undecodable") return `${latest.reason} (at ${field})`;
+  return undefined;
+}

@@ -1,0 +1,203 @@
+/**
+ * The unsaved edits of one record. Each edited field keeps the form of the record that the user saw
+ * when they started to edit it.
+ *
+ * @see SPEC.md C-9
+ */
+import { type Fields, headKey } from "@vclock/protocol/internal";
+import { InvalidValueError } from "@vclock/sdk";
+import { failureOf } from "../foundation/index.js";
+import type { Draft } from "./api.js";
+import { apply } from "./apply.js";
+import { noRecord, save } from "./changes.js";
+import type { AnyRecord } from "./decode.js";
+import type { Wish } from "./edits.js";
+import { isField } from "./fields.js";
+import { type Attempt, Form, tick } from "./form.js";
+import { select } from "./query.js";
+import { earlierChanges, fieldsOf } from "./schema.js";
+import { checkId, readRecord } from "./stored.js";
+import type { Table } from "./table.js";
+import { copyOf, isSame, own, patched } from "./values.js";
+
+/** @throws {NoRecordError} */
+export async function openDraft(table: Table, id: string): Promise<Draft<Fields>> {
+  const key = headKey(table.prefix, checkId(id));
+  await earlierChanges(table, key);
+  const record = await read(table, id, undefined);
+  if (record === undefined) throw noRecord({ key });
+  // Vue does not wrap a frozen object in a proxy, through which private fields would throw.
+  return Object.freeze(new RecordDraft(table, record));
+}
+
+async function read(
+  table: Table,
+  id: string,
+  earlier: Form | undefined,
+): Promise<AnyRecord | undefined> {
+  const readAt = tick();
+  const stored = await readRecord(table.store, table.prefix, id);
+  return select(table, { includeInvalid: true }, stored, readAt, earlier);
+}
+
+/** The methods are bound, so that an app can pass them as handlers. */
+class RecordDraft implements Draft<Fields> {
+  readonly id: string;
+  readonly #table: Table;
+  readonly #listeners = new Set<() => void>();
+  /** The edits that `#latest` does not show yet. */
+  readonly #edits = new Map<string, Wish>();
+  /** The edits that a save is storing, and the last one of each field that it has taken. */
+  readonly #saving = new Map<Wish, Promise<void>>();
+  readonly #saved = new Map<string, Wish>();
+  /** The value of each field when the app last set it, or when the draft was opened. */
+  #passed: Fields;
+  /** The record as it was last read. It stays when the record is deleted. */
+  #latest: AnyRecord;
+  #isDeleted = false;
+  /** The form of the record whose values the app has last looked at. */
+  #seen: Form;
+  #values: Fields | undefined;
+  #refreshing: Promise<void> = Promise.resolve();
+  #unwatch: (() => void) | undefined;
+
+  constructor(table: Table, record: AnyRecord) {
+    this.id = record.id;
+    this.#table = table;
+    this.#latest = record;
+    this.#seen = this.#form;
+    this.#passed = this.#form.opened.shown;
+    this.#follow();
+  }
+
+  get values(): Fields {
+    this.#seen = this.#form;
+    if (this.#values !== undefined) return this.#values;
+    const shown = Object.entries(this.#latest).filter(([name]) => isField(name));
+    const edits = Array.from(this.#edits.values(), ({ field, value }) => [field, copyOf(value)]);
+    return (this.#values = patched(Object.fromEntries(shown), Object.fromEntries(edits) as Fields));
+  }
+
+  get record(): AnyRecord | undefined {
+    return this.#isDeleted || "$invalid" in this.#latest ? undefined : this.#latest;
+  }
+
+  get isDirty(): boolean {
+    return this.#edits.size > 0;
+  }
+
+  readonly set = (given: object): void => {
+    const fields = fieldsOf(given);
+    if (((given as { id?: string }).id ?? this.id) !== this.id)
+      throw new InvalidValueError("The id of a record cannot change", "id");
+    const entries = Object.entries(fields);
+    for (const [field, value] of entries) {
+      // A form library passes all its fields, and does not follow the changes of other users.
+      if (entries.length > 1 && isSame(value, own(this.#passed, field))) continue;
+      const edit = this.#edits.get(field);
+      if (isSame(value, edit ? edit.value : own(this.#form.opened.shown, field))) continue;
+      this.#edits.set(field, { field, value, form: edit?.form ?? this.#seen });
+    }
+    this.#passed = patched(this.#passed, fields);
+    this.#changed();
+  };
+
+  readonly save = async (): Promise<void> => {
+    const edits = [...this.#edits.values()];
+    const earlier = edits.flatMap((edit) => this.#saving.get(edit) ?? []);
+    const [first, ...others] = edits.filter((edit) => !this.#saving.has(edit));
+    if (first !== undefined) {
+      const storing = this.#store([first, ...others]);
+      for (const edit of [first, ...others]) this.#saving.set(edit, storing);
+      earlier.push(storing);
+    }
+    await Promise.all(earlier);
+  };
+
+  readonly reset = (): void => {
+    for (const [field, edit] of this.#edits) if (!this.#saving.has(edit)) this.#edits.delete(field);
+    const saving = Array.from(this.#edits.values(), ({ field, value }) => [field, value]);
+    this.#passed = patched(this.#form.opened.shown, Object.fromEntries(saving) as Fields);
+    this.#changed();
+  };
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const own = (): void => listener();
+    this.#listeners.add(own);
+    this.#follow();
+    return () => void this.#listeners.delete(own);
+  };
+
+  readonly close = (): void => {
+    this.#unwatch?.();
+    this.#unwatch = undefined;
+  };
+
+  get #form(): Form {
+    return Form.of(this.#latest) as Form;
+  }
+
+  #follow(): void {
+    const { foundation, prefix } = this.#table;
+    if (foundation === undefined || this.#unwatch !== undefined) return;
+    this.#unwatch = foundation.watch(headKey(prefix, this.id), () => void this.#refresh());
+    // The record may have changed since it was read.
+    void this.#refresh();
+  }
+
+  async #store(edits: readonly [Wish, ...Wish[]]): Promise<void> {
+    let isRejected = false;
+    const started = (attempt: Attempt): void => {
+      for (const edit of edits) this.#saved.set(edit.field, edit);
+      attempt.onFailure(({ type }) => {
+        isRejected = type === "rejected";
+        if (isRejected) this.#takeBack(edits);
+      });
+    };
+    try {
+      await apply([save(this.#table, edits, started)]);
+      // Until then, `values` would go back to the record before the save.
+      await this.#refresh();
+      for (const edit of isRejected ? [] : edits)
+        if (this.#edits.get(edit.field) === edit) this.#edits.delete(edit.field);
+    } finally {
+      for (const edit of edits) this.#saving.delete(edit);
+    }
+    this.#changed();
+  }
+
+  /** The user gets rejected values back, unless they have changed these fields again. */
+  #takeBack(edits: readonly Wish[]): void {
+    for (const edit of edits) {
+      const isLast = this.#saved.get(edit.field) === edit && !this.#edits.has(edit.field);
+      if (isLast) this.#edits.set(edit.field, edit);
+    }
+    queueMicrotask(() => this.#changed());
+  }
+
+  /** Never rejects. If a client cannot read, the draft keeps its values. */
+  #refresh(): Promise<void> {
+    const refresh = async (): Promise<void> => {
+      const record = await read(this.#table, this.id, this.#form);
+      const isNew = record && !isSame(versionsOf(record), versionsOf(this.#latest));
+      if (!isNew && this.#isDeleted === (record === undefined)) return;
+      this.#isDeleted = record === undefined;
+      this.#latest = record ?? this.#latest;
+      queueMicrotask(() => this.#changed());
+      this.#values = undefined;
+    };
+    this.#refreshing = this.#refreshing.then(refresh).catch((error) => void failureOf(error));
+    return this.#refreshing;
+  }
+
+  #changed(): void {
+    this.#values = undefined;
+    for (const listener of [...this.#listeners]) listener();
+  }
+}
+
+/** All that a record was made from. */
+function versionsOf(record: AnyRecord): unknown {
+  const { named } = (Form.of(record) as Form).opened;
+  return [record.$conflicts, ...named].map((each) => copyOf(each));
+}

@@ -1,0 +1,129 @@
+/** Turns the names in a record's keys into the app's fields: renamed, merged and with defaults. */
+import type { Dot } from "@vclock/clock";
+import {
+  type Fields,
+  isReserved,
+  isWholeRecord,
+  latestFirst,
+  type RecordVersion,
+  valueOfVersion,
+} from "@vclock/protocol/internal";
+import {
+  mergedVersions,
+  type NameEdit,
+  parsePartName,
+  type PartKind,
+  type StoredField,
+} from "./parts.js";
+import type { Stored } from "./stored.js";
+import type { Table } from "./table.js";
+import { own } from "./values.js";
+
+/** Versions by name, latest first. */
+export type Named = Stored["versions"];
+
+type Parts = Map<string | number | boolean, readonly RecordVersion[]>;
+
+/** A version that is in no key. Without a time, it is older than all others. */
+export function unstored(value: unknown): RecordVersion {
+  return { type: "value", value, dot: undefined as unknown as Dot };
+}
+
+export function exists(table: Table, stored: Stored): boolean {
+  return isWholeRecord(stored) || table.defaults.has(stored.id);
+}
+
+/** The versions that count. A delete resets a record with defaults. */
+export function namedOf(table: Table, stored: Stored): Named {
+  return stored.state === "deleted" && table.defaults.has(stored.id) ? new Map() : stored.versions;
+}
+
+/** The app's name for a name in the keys, or for the field that it is a part of. */
+export function fieldOfName({ storedAs }: Table, name: string): string {
+  const stored = (isReserved(name) && parsePartName(name)?.[1]) || name;
+  for (const [field, earlier] of storedAs) if (earlier === stored) return field;
+  return stored;
+}
+
+/**
+ * The names under which a field's base is stored. An app that had renamed the field without
+ * `storedAs` has written the new name too.
+ */
+export function baseNames(table: Table, field: string): [string, ...string[]] {
+  const name = table.storedAs.get(field) ?? field;
+  return name !== field && fieldOfName(table, field) === field ? [name, field] : [name];
+}
+
+/** The fields of a record, by the app's names. */
+export class FieldsView {
+  readonly #table: Table;
+  readonly #named: Named;
+  readonly #defaults: Fields | undefined;
+  /** By the stored name of their field, and by kind. */
+  readonly #parts = new Map<string, Map<PartKind, Parts>>();
+
+  constructor(table: Table, id: string, named: Named) {
+    this.#table = table;
+    this.#named = named;
+    this.#defaults = table.defaults.get(id);
+    for (const [name, versions] of named) {
+      const part = isReserved(name) && versions.length > 0 ? parsePartName(name) : undefined;
+      if (part === undefined) continue;
+      const [kind, field, member] = part;
+      const kinds = this.#parts.get(field) ?? new Map<PartKind, Parts>();
+      kinds.set(kind, (kinds.get(kind) ?? (new Map() as Parts)).set(member, versions));
+      this.#parts.set(field, kinds);
+    }
+  }
+
+  stored(field: string): StoredField {
+    const [name, also] = baseNames(this.#table, field);
+    let base = this.#named.get(name) ?? [];
+    if (also !== undefined) {
+      const both = [base, this.#named.get(also) ?? []].filter(([first]) => hasValue(first));
+      if (both.length > 0) base = latestFirst(both.flat());
+    }
+    const fallback = own(this.#defaults, field);
+    if (fallback !== undefined && !base.some(hasValue)) base = [unstored(fallback)];
+    const option = this.#table.merge.get(field);
+    const kinds = this.#parts.get(name);
+    const kind = option === "set" || option === "fields" ? option : kinds?.keys().next().value;
+    return { name, base, kind, parts: (kind && kinds?.get(kind)) ?? new Map() };
+  }
+
+  /** The versions of each field, the shown one first. */
+  versions(): Named {
+    const { merge, storedAs } = this.#table;
+    if (merge.size + storedAs.size + this.#parts.size === 0 && this.#defaults === undefined)
+      return this.#named;
+    const names = Array.from(this.#named.keys(), (name) => fieldOfName(this.#table, name));
+    const fields = new Set([...Object.keys(this.#defaults ?? {}), ...names]);
+    return new Map(Array.from(fields, (field) => [field, mergedVersions(this.stored(field))]));
+  }
+}
+
+/** The shown value of each field, before `upgrade` and the schema. */
+export function contentOf(versions: Named): Fields {
+  const shown = [...versions].filter(([name, [first]]) => isField(name) && hasValue(first));
+  return Object.fromEntries(shown.map(([name, [first]]) => [name, valueOfVersion(first)]));
+}
+
+export function isField(name: string): boolean {
+  return name !== "id" && !isReserved(name);
+}
+
+/** The versions of the edited names, once the edits are stored. */
+export function afterEdits(named: Named, edits: readonly NameEdit[]): Named {
+  const pending = (value: unknown): RecordVersion =>
+    Object.assign(unstored(value), { pending: true });
+  return new Map(
+    edits.map(({ name, values, replaces }) => {
+      const kept = (named.get(name) ?? []).filter((each) => !replaces(valueOfVersion(each)));
+      return [name, [...values.map(pending), ...kept]];
+    }),
+  );
+}
+
+function hasValue(version: RecordVersion | undefined): boolean {
+  return valueOfVersion(version) !== undefined;
+}

@@ -1,0 +1,201 @@
+/**
+ * Fields that merge. The field's own key keeps the value that it was created with, its _base_. Each
+ * later change is a _part_ with a key of its own, so that concurrent changes do not meet:
+ *
+ * | name                           | value                                                   |
+ * | ------------------------------ | ------------------------------------------------------- |
+ * | `$set["labels","red"]`         | `true`, or `false` to remove a member of the base       |
+ * | `$fields["details","due"]`     | `{ value, was }`; `was` has the base values it replaces |
+ *
+ * So a field keeps its value when it starts to merge, and apps of earlier releases can still read
+ * and write the base. Stored data has these forms, so they never change.
+ *
+ * @see SPEC.md C-7
+ */
+import { latestFirst, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
+import { InvalidValueError } from "@vclock/sdk";
+import { isObject, isSame, own, patched, unique } from "./values.js";
+
+export type PartKind = "set" | "fields";
+type Member = string | number | boolean;
+/** Latest first. */
+type Versions = readonly RecordVersion[];
+
+/** What is stored for one field. */
+export interface StoredField {
+  /** Its name in the keys. */
+  readonly name: string;
+  readonly base: Versions;
+  /** `undefined` unless it merges, by an option or because it has parts. */
+  readonly kind: PartKind | undefined;
+  /** By member, or by nested field. */
+  readonly parts: ReadonlyMap<Member, Versions>;
+}
+
+/** Writes values under one name, in place of those that pass a test. */
+export interface NameEdit {
+  readonly name: string;
+  /** The first one is shown, and the others are in conflict with it. */
+  readonly values: readonly unknown[];
+  readonly replaces: (value: unknown) => boolean;
+}
+
+export function partName(kind: PartKind, field: string, member: Member): string {
+  return `$${kind}${JSON.stringify([field, member])}`;
+}
+
+export function parsePartName(name: string): [PartKind, string, Member] | undefined {
+  const [, kind, json] = /^\$(set|fields)(\[.*\])$/s.exec(name) ?? [];
+  if (json === undefined) return undefined;
+  try {
+    const [field, member] = JSON.parse(json) as unknown[];
+    if (typeof field !== "string" || !isMember(member)) return undefined;
+    const isCanonical = partName(kind as PartKind, field, member) === name;
+    return isCanonical ? [kind as PartKind, field, member] : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function isContainer(kind: PartKind | undefined, value: unknown): boolean {
+  return kind === "set" ? Array.isArray(value) : kind === "fields" && isObject(value);
+}
+
+/** The merged value, and then one for each value that is in conflict with it. */
+export function mergedVersions(field: StoredField): Versions {
+  const { kind, base, parts } = field;
+  if (parts.size === 0 && !isContainer(kind, valueOfVersion(base[0]))) return base;
+  const [latest] = latestFirst([...base, ...[...parts.values()].flat()]) as [RecordVersion];
+  const others = base.filter((each) => !isContainer(kind, valueOfVersion(each)));
+  if (kind === "set") return [withValue(latest, membersOf(field)), ...others];
+  const nested = [...nestedVersions(field)];
+  const firsts = nested.map(([name, [first]]) => [name, valueOfVersion(first)] as const);
+  const shown = patched({}, Object.fromEntries(firsts));
+  const inConflict = nested.filter(
+    ([, versions]) => unique(versions.map(valueOfVersion)).length > 1,
+  );
+  const losers = inConflict.flatMap(([name, [, ...versions]]) =>
+    versions.map((each) => withValue(each, patched(shown, { [name]: valueOfVersion(each) }))),
+  );
+  return [withValue(inConflict[0]?.[1][0] ?? latest, shown), ...losers, ...others];
+}
+
+/** The members of the base come first, and the others in the order in which they were added. */
+function membersOf({ base, parts }: StoredField): unknown[] {
+  const added = [...parts].flatMap(([member, versions]) => {
+    const add = versions.filter((each) => valueOfVersion(each) === true).at(-1);
+    return add ? [withValue(add, member)] : [];
+  });
+  const present = new Set(added.map(valueOfVersion));
+  const kept = baseMembers(base).filter((each) => !parts.has(each as Member) || present.has(each));
+  return [...new Set([...kept, ...[...latestFirst(added)].reverse().map(valueOfVersion)])];
+}
+
+function baseMembers(base: Versions): unknown[] {
+  return base.flatMap((each) => [valueOfVersion(each)].filter(Array.isArray).flat() as unknown[]);
+}
+
+/** A base value that no part has replaced is a version too, as after an edit by an earlier app. */
+function nestedVersions({ base, parts }: StoredField): Map<string, Versions> {
+  const objects = base.filter((each) => isObject(valueOfVersion(each)));
+  const names = objects.flatMap((each) => Object.keys(valueOfVersion(each) as object));
+  const versionsOf = (name: string): Versions => {
+    const stored = parts.get(name) ?? [];
+    const replaced = stored.flatMap((each) => wasOf(valueOfVersion(each)));
+    const ofBase = objects
+      .map((each) => withValue(each, own(valueOfVersion(each), name)))
+      .filter((each) => valueOfVersion(each) !== undefined)
+      .filter((each) => !replaced.some(among([valueOfVersion(each)])));
+    const ofParts = stored.map((each) => withValue(each, own(valueOfVersion(each), "value")));
+    // As with the fields of a record, a removal loses to a concurrent edit.
+    return latestFirst(
+      [...ofBase, ...ofParts].filter((each) => valueOfVersion(each) !== undefined),
+    );
+  };
+  const all = new Set([...names, ...Array.from(parts.keys(), String)]);
+  return new Map([...all].map((name) => [name, versionsOf(name)]));
+}
+
+function wasOf(part: unknown): unknown[] {
+  const was = own(part, "was");
+  return Array.isArray(was) ? was : [];
+}
+
+/** Adds and removes the members by which a value differs from the one that the user has seen. */
+export function setEdits(
+  seen: StoredField,
+  now: StoredField,
+  value: readonly unknown[],
+): NameEdit[] {
+  const before = new Set(membersOf(seen));
+  const after = new Set(value);
+  const inBase = new Set(baseMembers([...seen.base, ...now.base]));
+  const changed = [...new Set([...after, ...before])].filter(
+    (member) => before.has(member) !== after.has(member),
+  );
+  return checkMembers(seen.name, changed).map((member) => {
+    const isStored = after.has(member) || inBase.has(member);
+    const values = isStored ? [after.has(member)] : [];
+    return { name: partName("set", seen.name, member), values, replaces: () => true };
+  });
+}
+
+/** @throws {InvalidValueError} */
+export function checkMembers(field: string, members: readonly unknown[]): readonly Member[] {
+  if (members.every(isMember)) return members;
+  const message = `The members of the set ${field} must be strings, numbers or booleans`;
+  throw new InvalidValueError(message, field);
+}
+
+/**
+ * Writes the nested fields of a value that the user has changed.
+ *
+ * @param values the value, and any that differ from it only in properties that the app cannot see
+ * @param resolves whether to replace the values in conflict, too
+ */
+export function nestedEdits(
+  seen: StoredField,
+  values: readonly unknown[],
+  { isChanged, resolves }: { isChanged: (name: string) => boolean; resolves: boolean },
+): NameEdit[] {
+  const before = nestedVersions(seen);
+  return [...new Set([...before.keys(), ...Object.keys(values[0] as object)])].flatMap((name) => {
+    const read = unique((before.get(name) ?? []).map(valueOfVersion));
+    const [first, ...others] = unique(values.map((each) => own(each, name)));
+    if (!isChanged(name) && !(resolves && read.length > 1 && others.length === 0)) return [];
+    const isReplaced = among(resolves || first === undefined ? read : read.slice(0, 1));
+    const replaces = (part: unknown): boolean =>
+      own(part, "value") === undefined || isReplaced(own(part, "value"));
+    const parts = (seen.parts.get(name) ?? []).map(valueOfVersion);
+    const isGone = among(parts.flatMap(wasOf));
+    const ofBase = seen.base.map((each) => own(valueOfVersion(each), name));
+    const was = unique(
+      ofBase.filter((each) => each !== undefined && (isReplaced(each) || isGone(each))),
+    );
+    const written = [first, ...others].filter((value) => value !== undefined || was.length > 0);
+    const stored = written.map((value) => patched({ was }, { value }));
+    return [{ name: partName("fields", seen.name, name), values: stored, replaces }];
+  });
+}
+
+/** Removes all parts that the user has seen. */
+export function removingParts({ kind, name, parts }: StoredField): NameEdit[] {
+  return Array.from(parts, ([member, versions]) => ({
+    name: partName(kind as PartKind, name, member),
+    values: [],
+    replaces: among(versions.map(valueOfVersion)),
+  }));
+}
+
+/** Returns a test for whether a value equals one of these. */
+export function among(values: readonly unknown[]): (value: unknown) => boolean {
+  return (value) => values.some((each) => isSame(each, value));
+}
+
+export function withValue(version: RecordVersion, value: unknown): RecordVersion {
+  return { ...version, type: "value", value };
+}
+
+function isMember(value: unknown): value is Member {
+  return typeof value === "string" || typeof value === "boolean" || Number.isFinite(value);
+}

@@ -1,0 +1,107 @@
+/** Which records a query selects, and in which order. */
+import type { Fields } from "@vclock/protocol/internal";
+import { InvalidOptionError } from "@vclock/sdk";
+import { checkCount } from "@vclock/sdk/internal";
+import { checkOptions } from "../check-options.js";
+import type { RecordQuery } from "./api.js";
+import { type AnyRecord, decode } from "./decode.js";
+import type { Form } from "./form.js";
+import { rescueAfterRead } from "./rescue.js";
+import { checkId, compareIds, readRecordsWith, type Stored } from "./stored.js";
+import type { Table } from "./table.js";
+import { own } from "./values.js";
+
+export interface Query extends RecordQuery<Fields> {
+  readonly includeInvalid?: boolean | undefined;
+}
+
+/** @throws {InvalidOptionError | InvalidKeyError} */
+export function checkQuery(query: Query): void {
+  const known = [
+    "id",
+    "where",
+    "after",
+    "limit",
+    "reverse",
+    "orderBy",
+    "deleted",
+    "includeInvalid",
+  ];
+  checkOptions(query, ...known);
+  const { limit, id, after, orderBy } = query;
+  if (limit !== undefined) checkCount(limit, "limit");
+  for (const each of [id, after]) if (each !== undefined) checkId(each);
+  if (orderBy === undefined) return;
+  if (typeof orderBy !== "string" && typeof orderBy !== "function")
+    throw new InvalidOptionError("orderBy must be the name of a field, or a function");
+  const hint = "To get more records, raise the limit.";
+  if (after !== undefined)
+    throw new InvalidOptionError("after does not work with orderBy", { hint });
+}
+
+/** The next records that a query has to look at, in the order of their keys. */
+export function readPage(
+  { store, prefix, defaults }: Table,
+  { id, reverse, limit, where, deleted }: Query,
+  after: string | undefined,
+): ReturnType<typeof readRecordsWith> {
+  // A filter may need any number of records to reach its limit.
+  const span = { id, reverse, after, limit: where === undefined && !deleted ? limit : undefined };
+  return readRecordsWith(store, prefix, span, [...defaults.keys()]);
+}
+
+/** The record, if the query selects it. */
+export async function select(
+  table: Table,
+  { where, deleted, includeInvalid }: Query,
+  stored: Stored,
+  readAt: number,
+  earlier?: Form,
+): Promise<AnyRecord | undefined> {
+  rescueAfterRead(table, stored);
+  const decoded = await decode(table, stored, { readAt, earlier, deleted });
+  if (decoded === undefined) return undefined;
+  const { record, invalid } = decoded;
+  if (invalid === undefined || includeInvalid)
+    return (where?.(record) ?? true) ? record : undefined;
+  queueMicrotask(() => table.onInvalid(invalid));
+  return undefined;
+}
+
+/** What a query with `orderBy` has to read. */
+export function unordered(query: Query): Query {
+  return { ...query, orderBy: undefined, reverse: undefined, limit: undefined };
+}
+
+export function ordered(
+  records: readonly AnyRecord[],
+  { orderBy, reverse, limit }: Query,
+): AnyRecord[] {
+  const rankOf =
+    typeof orderBy === "function" ? orderBy : (each: AnyRecord) => own(each, orderBy as string);
+  const sign = reverse ? -1 : 1;
+  return records
+    .map((record) => ({ record, rank: rankOf(record) }))
+    .sort((a, b) => compare(a.rank, b.rank, sign) || sign * compareIds(a.record.id, b.record.id))
+    .slice(0, limit)
+    .map(({ record }) => record);
+}
+
+/** Strings are in the order of their code units, as fractional indexes need. */
+function compare(a: unknown, b: unknown, sign: number): number {
+  if (isMissing(a) || isMissing(b)) return Number(isMissing(a)) - Number(isMissing(b));
+  if (Array.isArray(a) && Array.isArray(b)) {
+    for (const at of a.keys()) {
+      const order = at < b.length ? compare(a[at], b[at], sign) : 0;
+      if (order !== 0) return order;
+    }
+    return sign * (a.length - b.length);
+  }
+  // Values of different types need some order too, or the sort would be inconsistent.
+  const [x, y] = typeof a === typeof b ? [a as string, b as string] : [typeof a, typeof b];
+  return sign * (Number(x > y) - Number(x < y));
+}
+
+function isMissing(value: unknown): boolean {
+  return value === undefined || value === null || Number.isNaN(value);
+}

@@ -1,0 +1,159 @@
+/** Runs `upgrade` and the schema, which are the app's code: they may throw, hang or read records. */
+import { type Fields, isFields } from "@vclock/protocol/internal";
+import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
+import { unref } from "@vclock/sdk/internal";
+import { isField } from "./fields.js";
+import type { Table } from "./table.js";
+import { copyOf } from "./values.js";
+
+const DEADLINE_MS = 10_000;
+/** A read waits this long for a change whose schema is running, because the schema may be the reader. */
+const PATIENCE_MS = 1_000;
+/** What the library or TanStack DB adds to a record, and the app may pass back with it. */
+const ANNOTATIONS =
+  /^\$(?:conflicts|deleted|invalid|synced|origin|key|collectionId|hasPendingWrites)$/;
+
+export interface Valid {
+  readonly type: "valid";
+  /** What the schema has got, and what it has returned. */
+  readonly input: Fields;
+  readonly fields: Fields;
+}
+
+export interface Invalid {
+  readonly type: "invalid";
+  readonly reason: string;
+  readonly path: string;
+  /** The fields whose values may have the wrong type, as opposed to failing a refinement. */
+  readonly mistyped: (field: string) => boolean;
+}
+
+export type Checked = Valid | Invalid;
+type Result = Awaited<ReturnType<Table["schema"]["~standard"]["validate"]>>;
+
+/** The asynchronous runs of schemas for one copy or client. */
+interface Runs {
+  readonly open: Set<{ readonly startMs: number }>;
+  /** Until then, schemas fail at once, which ends a recursion. */
+  failsUntilMs: number;
+}
+
+const runsOfStores = new WeakMap<object, Runs>();
+/** The collection whose schema is on the call stack. */
+let running: Table | undefined;
+
+export async function check(table: Table, content: Fields): Promise<Checked> {
+  try {
+    const input = table.upgrade ? table.upgrade(copyOf(content)) : content;
+    const result = await validate(table, copyOf(input));
+    if (result.issues === undefined) {
+      if (!isFields(result.value)) throw new TypeError("it did not return an object");
+      return { type: "valid", input: input as Fields, fields: copyOf(result.value) };
+    }
+    const stepsOf = ({ path = [] }: (typeof result.issues)[number]): string[] =>
+      path.map((step) => String(typeof step === "object" ? step.key : step));
+    const [first = { message: "invalid" }] = result.issues;
+    const path = stepsOf(first).join(".");
+    const reason = `The record does not fit the schema: ${first.message}${path && ` (at ${path})`}`;
+    const mistyped = (field: string): boolean =>
+      result.issues.some((each) => !isRefinement(each) && (stepsOf(each)[0] ?? field) === field);
+    return { type: "invalid", reason, path, mistyped };
+  } catch (error) {
+    const reason = `The schema or upgrade failed: ${String(error)}`;
+    return { type: "invalid", reason, path: "", mistyped: () => true };
+  }
+}
+
+/** @throws {InvalidValueError} */
+export function valid(checked: Checked): Valid {
+  if (checked.type === "valid") return checked;
+  throw new InvalidValueError(checked.reason, checked.path);
+}
+
+/**
+ * Copies the fields that the app passes, without `id`.
+ * @throws {InvalidValueError}
+ */
+export function fieldsOf(given: unknown): Fields {
+  if (!isFields(given)) throw new InvalidValueError("The fields must be an object", "");
+  const entries = Object.entries(given).filter(
+    ([name]) => name !== "id" && !ANNOTATIONS.test(name),
+  );
+  for (const [name] of entries.filter(([each]) => !isField(each)))
+    throw new InvalidValueError(`The field ${name} cannot be stored: "$" is reserved`, name);
+  const isData = (symbol: symbol): boolean =>
+    Object.prototype.propertyIsEnumerable.call(given, symbol) &&
+    typeof Reflect.get(given, symbol) !== "function";
+  if (Object.getOwnPropertySymbols(given).some(isData))
+    throw new InvalidValueError("A field whose name is a symbol cannot be stored", "");
+  return Object.fromEntries(entries.map(([name, value]) => [name, copyOf(value)]));
+}
+
+/** Waits until reads show the earlier changes of these keys. */
+export async function earlierChanges({ store }: Table, prefix: string): Promise<void> {
+  if (running !== undefined) return;
+  const settled = store.settled(prefix).then(() => true);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const waited = (): Promise<boolean> =>
+    new Promise((resolve) => {
+      timer = setTimeout(() => resolve(Boolean(runsOfStores.get(store)?.open.size)), PATIENCE_MS);
+    });
+  while (!(await Promise.race([settled, waited()])));
+  clearTimeout(timer);
+}
+
+/** @throws {InvalidOptionError} */
+export function checkNotRecursive({ store, prefix }: Table): void {
+  if (running?.store !== store || running.prefix !== prefix) return;
+  throw new InvalidOptionError("A schema cannot list its own collection, because reads run it too");
+}
+
+function validate(table: Table, input: unknown): Result | Promise<Result> {
+  const runs = runsOfStores.get(table.store);
+  const [oldest] = runs?.open ?? [];
+  // A recursion may give timers no turn.
+  if (
+    runs &&
+    oldest &&
+    (Date.now() < runs.failsUntilMs || Date.now() > oldest.startMs + DEADLINE_MS)
+  )
+    throw overdue(runs);
+  const outer = running;
+  running = table;
+  try {
+    const result = table.schema["~standard"].validate(input);
+    return "then" in result ? withDeadline(table, result) : result;
+  } finally {
+    running = outer;
+  }
+}
+
+async function withDeadline(table: Table, result: PromiseLike<Result>): Promise<Result> {
+  table.onAsync?.();
+  const runs = runsOfStores.get(table.store) ?? { open: new Set(), failsUntilMs: 0 };
+  const run = { startMs: Date.now() };
+  runsOfStores.set(table.store, runs);
+  runs.open.add(run);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const deadline = new Promise<never>((_, fail) => {
+    timer = unref(setTimeout(() => fail(overdue(runs)), DEADLINE_MS));
+  });
+  try {
+    return await Promise.race([result, deadline]);
+  } finally {
+    clearTimeout(timer);
+    runs.open.delete(run);
+  }
+}
+
+function overdue(runs: Runs): Error {
+  runs.failsUntilMs = Date.now() + PATIENCE_MS;
+  const cause = "It must not change records, or read those whose schema reads it in turn";
+  return new Error(`a schema did not finish within ${DEADLINE_MS / 1_000} s. ${cause}`);
+}
+
+/** Standard Schema has no word for this, so these are the marks of Zod, ArkType and Valibot. */
+function isRefinement(issue: object): boolean {
+  const { code, type } = issue as { code?: unknown; type?: unknown };
+  return code === "custom" || code === "predicate" || String(type).endsWith("check");
+}

@@ -1,0 +1,117 @@
+/** The settings of a collection, from the app's options. */
+import { type Fields, headKey, isFields, isReserved } from "@vclock/protocol/internal";
+import { type Access, InvalidOptionError } from "@vclock/sdk";
+import { checkCount, checkPrefix } from "@vclock/sdk/internal";
+import type { Local } from "../api.js";
+import { checkOptions } from "../check-options.js";
+import {
+  clientTransactions,
+  type Foundation,
+  foundationOf,
+  isLocal,
+  type Transactional,
+} from "../foundation/index.js";
+import type { CollectionOptions, FieldMerge, InvalidRecord } from "./api.js";
+import { checkId } from "./stored.js";
+import { copyOf } from "./values.js";
+
+const UNDO_MS = 30 * 24 * 3_600_000;
+const MERGES: ReadonlySet<unknown> = new Set<FieldMerge>(["set", "fields", "latest"]);
+
+export interface Table extends Pick<CollectionOptions<unknown>, "schema" | "upgrade"> {
+  readonly store: Transactional;
+  /** Both are `undefined` for a client of the SDK. */
+  readonly local: Local | undefined;
+  readonly foundation: Foundation | undefined;
+  readonly prefix: string;
+  readonly oneKey: boolean;
+  readonly undoMs: number;
+  /** By the app's names of the fields. */
+  readonly merge: ReadonlyMap<string, FieldMerge>;
+  readonly storedAs: ReadonlyMap<string, string>;
+  /** By id. */
+  readonly defaults: ReadonlyMap<string, Fields>;
+  readonly onInvalid: (invalid: InvalidRecord) => void;
+  /** Called whenever the schema turns out to be asynchronous. */
+  readonly onAsync?: () => void;
+}
+
+/** The warnings that each copy or client has printed. */
+const printed = new WeakMap<object, Set<string>>();
+
+/** @throws {InvalidOptionError} */
+export function tableOf(
+  store: Local | Access,
+  prefix: string,
+  options: CollectionOptions<Fields>,
+): Table {
+  const known = ["schema", "upgrade", "merge", "storedAs", "defaults", "oneKey", "undoMs"];
+  checkOptions(options, ...known, "onInvalid");
+  if (typeof options?.schema?.["~standard"]?.validate !== "function")
+    throw new InvalidOptionError("A collection needs a Standard Schema, such as one of Zod");
+  const { schema, upgrade, oneKey = false, undoMs = UNDO_MS } = options;
+  checkCount(undoMs, "undoMs");
+  const print = ({ id, reason }: InvalidRecord): void =>
+    console.warn(`vclock: left out the record ${headKey(prefix, id)}. ${reason}`);
+  const defaults = mapOf(copyOf(options.defaults), "defaults", "an object of fields", isFields);
+  for (const id of defaults.keys()) checkId(id);
+  return {
+    ...storeOf(store),
+    prefix: checkPrefix(prefix),
+    schema,
+    upgrade,
+    oneKey,
+    undoMs,
+    merge: mapOf(options.merge, "merge", '"set", "fields" or "latest"', isMerge),
+    storedAs: renamesOf(options.storedAs),
+    defaults,
+    onInvalid: options.onInvalid ?? print,
+  };
+}
+
+/** Prints each message once, because an autosave would repeat it with every keystroke. */
+export function warn({ store, prefix }: Table, message: string): void {
+  const messages = printed.get(store) ?? new Set();
+  const text = `vclock: in the collection ${prefix}, ${message}`;
+  if (!messages.has(text)) console.warn(text);
+  printed.set(store, messages.add(text));
+}
+
+function storeOf(given: Local | Access): Pick<Table, "store" | "local" | "foundation"> {
+  if (isLocal(given)) {
+    const foundation = foundationOf(given);
+    return { store: foundation, local: given, foundation };
+  }
+  const store = clientTransactions(given);
+  if (store !== undefined) return { store, local: undefined, foundation: undefined };
+  throw new InvalidOptionError("A collection needs a local copy or a client of this release");
+}
+
+function isMerge(value: unknown): value is FieldMerge {
+  return MERGES.has(value);
+}
+
+function renamesOf(given: unknown): ReadonlyMap<string, string> {
+  const isName = (name: unknown): name is string =>
+    typeof name === "string" && name !== "id" && !isReserved(name);
+  const renames = mapOf(given, "storedAs", "the name of a field", isName);
+  if (new Set(renames.values()).size === renames.size) return renames;
+  throw new InvalidOptionError("storedAs gives two fields the same name");
+}
+
+function mapOf<Value>(
+  given: unknown,
+  option: string,
+  expected: string,
+  isValid: (value: unknown) => value is Value,
+): Map<string, Value> {
+  if (given !== undefined && !isFields(given))
+    throw new InvalidOptionError(`${option} must be an object`);
+  const map = new Map<string, Value>();
+  for (const [name, value] of Object.entries(given ?? {})) {
+    if (isValid(value)) map.set(name, value);
+    else if (value !== undefined)
+      throw new InvalidOptionError(`${option}.${name} must be ${expected}`);
+  }
+  return map;
+}
