@@ -119,7 +119,7 @@ export interface RecordQuery<T> {
 
 /** Also selects the records that fail the schema. */
 export interface QueryWithInvalid<T> extends Omit<RecordQuery<T>, "where" | "orderBy"> {
-  readonly includeInvalid: true;
+  readonly includeInvalid: boolean;
   readonly where?: ((record: MaybeValidRecord<T>) => boolean) | undefined;
   readonly orderBy?: (keyof T & string) | ((record: MaybeValidRecord<T>) => unknown) | undefined;
 }
@@ -131,13 +131,19 @@ export interface QueryWithInvalid<T> extends Omit<RecordQuery<T>, "where" | "ord
  */
 export interface Draft<T, Input = T> {
   readonly id: string;
-  /** The record with the edits on top. It is a new object after each change. */
+  /**
+   * The record with the edits on top. It is a new object after each change. If the record becomes
+   * invalid, its last valid values stay. A draft that opens an invalid one has the stored values.
+   */
   readonly values: T;
   /** The record as it is stored; `undefined` while it is deleted or invalid. */
   readonly record: StoredRecord<T> | undefined;
   /** Whether some edits are not saved. Those of a save that the servers reject count again. */
   readonly isDirty: boolean;
-  /** Changes `values` at once. Only `save` checks them. `undefined` removes a field. */
+  /**
+   * Changes `values` at once. Pass only the fields that the user has changed; `undefined` removes
+   * one. Only `save` checks them.
+   */
   set(fields: Partial<Input>): void;
   /**
    * Stores the edits. If it fails, they stay in the draft.

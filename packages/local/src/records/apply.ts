@@ -36,8 +36,17 @@ export function apply(changes: readonly Change[]): Promise<void> {
   return run(changes, storeTogether);
 }
 
-/** Checks all changes, and then applies each as an atomic update of its own. */
+/** As one atomic update if they fit into one, and otherwise like {@link applySeparately}. */
 export function applyEach(changes: readonly Change[]): Promise<void> {
+  return run(changes, async (transaction, plans) => {
+    const writes = plans.flatMap((plan) => plan.writes[0] ?? []);
+    const fits = changes[0]?.table.foundation?.fitsOneRequest(writes);
+    await (fits ? storeTogether : storeEach)(transaction, plans);
+  });
+}
+
+/** Checks all changes, and then applies each as an atomic update of its own. */
+export function applySeparately(changes: readonly Change[]): Promise<void> {
   return run(changes, storeEach);
 }
 

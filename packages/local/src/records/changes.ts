@@ -20,7 +20,7 @@ import { check, fieldsOf } from "./schema.js";
 import { readRecord, type Stored } from "./stored.js";
 import { type Table, warn } from "./table.js";
 import { copyOf, isSame, own, patched } from "./values.js";
-import { deleting, editing, inserting, restoring, type Seen } from "./writes.js";
+import { deleting, editing, GROUP_KEYS_MAX, inserting, restoring, type Seen } from "./writes.js";
 
 export type Target = AnyRecord | string;
 
@@ -226,7 +226,8 @@ export function restore(table: Table, target: Target): Change {
   const isUndo = typeof target !== "string" && target.$conflicts?.$deleted === undefined;
   const plan: Change["plan"] = async (stored, _, transaction) => {
     const isPending = stored.deletes.some((each) => "pending" in each);
-    const isCancelled = isPending && (await transaction.cancelDelete(stored.key));
+    const isOneGroup = stored.versions.size < GROUP_KEYS_MAX;
+    const isCancelled = isPending && isOneGroup && (await transaction.cancelDelete(stored.key));
     const now = isCancelled ? await readRecord(transaction, table.prefix, id) : stored;
     if (now.state === "absent" || now.state === "broken") {
       // Another delete has removed the record for good meanwhile. This one had kept its values.

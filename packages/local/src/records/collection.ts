@@ -13,7 +13,7 @@ import type {
   LocalCollection,
   RecordTransaction,
 } from "./api.js";
-import { apply, applyEach, type Change } from "./apply.js";
+import { apply, applySeparately, type Change } from "./apply.js";
 import { insert, purge, remove, restore, type Target, update, upsert } from "./changes.js";
 import { type AnyRecord, decode, fieldVersion } from "./decode.js";
 import { openDraft } from "./draft.js";
@@ -22,7 +22,7 @@ import { Form, tick } from "./form.js";
 import { type Listener, LiveQuery } from "./live.js";
 import { mergedVersions } from "./parts.js";
 import { checkQuery, ordered, type Query, readPage, select, unordered } from "./query.js";
-import { checkNotRecursive, earlierChanges } from "./schema.js";
+import { earlierChanges, isRecursion } from "./schema.js";
 import { checkId, readRecord, type Stored } from "./stored.js";
 import { type Table, tableOf } from "./table.js";
 
@@ -101,7 +101,7 @@ export class Records {
     if (typeof all?.[Symbol.iterator] !== "function")
       throw new InvalidOptionError("insertMany needs an array of records");
     const records: AnyRecord[] = [];
-    await applyEach(
+    await applySeparately(
       Array.from(all, (fields, at) => insert(this.table, fields, (made) => (records[at] = made))),
     );
     return records;
@@ -209,7 +209,7 @@ export class Records {
   }
 
   async *#all(query: Query): AsyncGenerator<Stored, void, undefined> {
-    if (query.id === undefined) checkNotRecursive(this.table);
+    if (query.id === undefined && isRecursion(this.table)) return;
     const pace = pacer();
     await earlierChanges(this.table, recordsPrefix(this.prefix));
     for (let { after } = query; ;) {

@@ -52,11 +52,13 @@ class RecordDraft implements Draft<Fields> {
   readonly #saved = new Map<string, Wish>();
   /** The value of each field when the app last set it, or when the draft was opened. */
   #passed: Fields;
-  /** The record as it was last read. It stays when the record is deleted. */
+  /** The record as it was last read. It stays when the record is deleted, or becomes invalid. */
   #latest: AnyRecord;
-  #isDeleted = false;
+  /** Whether the stored record is not `#latest`, for one of these reasons. */
+  #isOutdated = false;
   /** The form of the record whose values the app has last looked at. */
   #seen: Form;
+  readonly #opened: Form;
   #values: Fields | undefined;
   #refreshing: Promise<void> = Promise.resolve();
   #unwatch: (() => void) | undefined;
@@ -65,6 +67,7 @@ class RecordDraft implements Draft<Fields> {
     this.id = record.id;
     this.#table = table;
     this.#latest = record;
+    this.#opened = this.#form;
     this.#seen = this.#form;
     this.#passed = this.#form.opened.shown;
     this.#follow();
@@ -79,7 +82,7 @@ class RecordDraft implements Draft<Fields> {
   }
 
   get record(): AnyRecord | undefined {
-    return this.#isDeleted || "$invalid" in this.#latest ? undefined : this.#latest;
+    return this.#isOutdated || "$invalid" in this.#latest ? undefined : this.#latest;
   }
 
   get isDirty(): boolean {
@@ -90,13 +93,17 @@ class RecordDraft implements Draft<Fields> {
     const fields = fieldsOf(given);
     if (((given as { id?: string }).id ?? this.id) !== this.id)
       throw new InvalidValueError("The id of a record cannot change", "id");
-    const entries = Object.entries(fields);
-    for (const [field, value] of entries) {
-      // A form library passes all its fields, and does not follow the changes of other users.
-      if (entries.length > 1 && isSame(value, own(this.#passed, field))) continue;
+    const differing = Object.entries(fields).filter(([field, value]) => {
       const edit = this.#edits.get(field);
-      if (isSame(value, edit ? edit.value : own(this.#form.opened.shown, field))) continue;
-      this.#edits.set(field, { field, value, form: edit?.form ?? this.#seen });
+      return !isSame(value, edit ? edit.value : own(this.#form.opened.shown, field));
+    });
+    for (const [field, value] of differing) {
+      // A form library passes all its fields, and does not follow the changes of other users.
+      const mayBeStale = Object.keys(fields).length > 1 && isSame(value, own(this.#passed, field));
+      if (mayBeStale && differing.length > 1) continue;
+      // As the only difference, it is probably meant. In doubt, it conflicts with the newer value.
+      const form = this.#edits.get(field)?.form ?? (mayBeStale ? this.#opened : this.#seen);
+      this.#edits.set(field, { field, value, form });
     }
     this.#passed = patched(this.#passed, fields);
     this.#changed();
@@ -158,7 +165,7 @@ class RecordDraft implements Draft<Fields> {
       await apply([save(this.#table, edits, started)]);
       // Until then, `values` would go back to the record before the save.
       await this.#refresh();
-      for (const edit of isRejected ? [] : edits)
+      for (const edit of isRejected || this.#isOutdated ? [] : edits)
         if (this.#edits.get(edit.field) === edit) this.#edits.delete(edit.field);
     } finally {
       for (const edit of edits) this.#saving.delete(edit);
@@ -178,10 +185,12 @@ class RecordDraft implements Draft<Fields> {
   /** Never rejects. If a client cannot read, the draft keeps its values. */
   #refresh(): Promise<void> {
     const refresh = async (): Promise<void> => {
-      const record = await read(this.#table, this.id, this.#form);
+      const found = await read(this.#table, this.id, this.#form);
+      const hasTurnedInvalid = found && "$invalid" in found && !("$invalid" in this.#latest);
+      const record = hasTurnedInvalid ? undefined : found;
       const isNew = record && !isSame(versionsOf(record), versionsOf(this.#latest));
-      if (!isNew && this.#isDeleted === (record === undefined)) return;
-      this.#isDeleted = record === undefined;
+      if (!isNew && this.#isOutdated === (record === undefined)) return;
+      this.#isOutdated = record === undefined;
       this.#latest = record ?? this.#latest;
       queueMicrotask(() => this.#changed());
       this.#values = undefined;

@@ -217,10 +217,11 @@ function editsOf(table: Table, field: string, change: FieldChange): NameEdit[] {
   const { kind } = seen.kind ? seen : now;
   const base = seen.base.map(valueOfVersion);
   const ofBase = (written: readonly unknown[], replaces: NameEdit["replaces"]): NameEdit[] =>
-    baseNames(table, field).map((name, at) => ({
+    baseNames(table, field).map((name, at, all) => ({
       name,
       values: at === 0 ? written : [],
-      replaces,
+      // A head has the value under only one of the names.
+      replaces: (each) => (all.length > 1 && each === undefined) || replaces(each),
     }));
 
   if (!isContainer(kind, value)) {

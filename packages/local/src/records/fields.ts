@@ -4,7 +4,7 @@ import {
   type Fields,
   isReserved,
   isWholeRecord,
-  latestFirst,
+  byTime,
   type RecordVersion,
   valueOfVersion,
 } from "@vclock/protocol/internal";
@@ -81,7 +81,7 @@ export class FieldsView {
     let base = this.#named.get(name) ?? [];
     if (also !== undefined) {
       const both = [base, this.#named.get(also) ?? []].filter(([first]) => hasValue(first));
-      if (both.length > 0) base = latestFirst(both.flat());
+      if (both.length > 0) base = byTime(both.flat());
     }
     const fallback = own(this.#defaults, field);
     if (fallback !== undefined && !base.some(hasValue)) base = [unstored(fallback)];

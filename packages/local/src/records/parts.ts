@@ -12,7 +12,7 @@
  *
  * @see SPEC.md C-7
  */
-import { latestFirst, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
+import { byTime, latestFirst, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
 import { isObject, isSame, own, patched, unique } from "./values.js";
 
@@ -65,7 +65,7 @@ export function isContainer(kind: PartKind | undefined, value: unknown): boolean
 export function mergedVersions(field: StoredField): Versions {
   const { kind, base, parts } = field;
   if (parts.size === 0 && !isContainer(kind, valueOfVersion(base[0]))) return base;
-  const [latest] = latestFirst([...base, ...[...parts.values()].flat()]) as [RecordVersion];
+  const [latest] = byTime([...[...parts.values()].flat(), ...base]) as [RecordVersion];
   const others = base.filter((each) => !isContainer(kind, valueOfVersion(each)));
   if (kind === "set") return [withValue(latest, membersOf(field)), ...others];
   const nested = [...nestedVersions(field)];
@@ -108,9 +108,7 @@ function nestedVersions({ base, parts }: StoredField): Map<string, Versions> {
       .filter((each) => !replaced.some(among([valueOfVersion(each)])));
     const ofParts = stored.map((each) => withValue(each, own(valueOfVersion(each), "value")));
     // As with the fields of a record, a removal loses to a concurrent edit.
-    return latestFirst(
-      [...ofBase, ...ofParts].filter((each) => valueOfVersion(each) !== undefined),
-    );
+    return byTime([...ofParts, ...ofBase].filter((each) => valueOfVersion(each) !== undefined));
   };
   const all = new Set([...names, ...Array.from(parts.keys(), String)]);
   return new Map([...all].map((name) => [name, versionsOf(name)]));

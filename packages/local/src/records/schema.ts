@@ -1,6 +1,6 @@
 /** Runs `upgrade` and the schema, which are the app's code: they may throw, hang or read records. */
 import { type Fields, isFields } from "@vclock/protocol/internal";
-import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
+import { InvalidValueError } from "@vclock/sdk";
 import { unref } from "@vclock/sdk/internal";
 import { isField } from "./fields.js";
 import type { Table } from "./table.js";
@@ -40,7 +40,7 @@ interface Runs {
 
 const runsOfStores = new WeakMap<object, Runs>();
 /** The collection whose schema is on the call stack. */
-let running: Table | undefined;
+let running: { readonly table: Table; isRecursive: boolean } | undefined;
 
 export async function check(table: Table, content: Fields): Promise<Checked> {
   try {
@@ -102,10 +102,15 @@ export async function earlierChanges({ store }: Table, prefix: string): Promise<
   clearTimeout(timer);
 }
 
-/** @throws {InvalidOptionError} */
-export function checkNotRecursive({ store, prefix }: Table): void {
-  if (running?.store !== store || running.prefix !== prefix) return;
-  throw new InvalidOptionError("A schema cannot list its own collection, because reads run it too");
+/**
+ * Whether a collection is being listed by its own schema, which each read would run again. That run
+ * then fails. The listing must not throw: Zod drops a promise of the app, and its rejection would
+ * end the process.
+ */
+export function isRecursion({ store, prefix }: Table): boolean {
+  if (running?.table.store !== store || running.table.prefix !== prefix) return false;
+  running.isRecursive = true;
+  return true;
 }
 
 function validate(table: Table, input: unknown): Result | Promise<Result> {
@@ -119,9 +124,14 @@ function validate(table: Table, input: unknown): Result | Promise<Result> {
   )
     throw overdue(runs);
   const outer = running;
-  running = table;
+  const run = { table, isRecursive: false };
+  running = run;
   try {
     const result = table.schema["~standard"].validate(input);
+    if (run.isRecursive) {
+      void Promise.resolve(result).catch(() => {});
+      throw new Error("a schema cannot list its own collection, because reads run it too");
+    }
     return "then" in result ? withDeadline(table, result) : result;
   } finally {
     running = outer;

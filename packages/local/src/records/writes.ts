@@ -39,7 +39,7 @@ import { isObject, isSame, own, patched, unique } from "./values.js";
 const SIBLINGS_MAX = 48;
 const SIBLING_BYTES_MAX = 10 << 20;
 /** One request has at most 999 keys. Only a large set makes a record need several. */
-const GROUP_KEYS_MAX = 900;
+export const GROUP_KEYS_MAX = 900;
 
 /** What the user has seen, with their own saves. */
 export interface Seen {

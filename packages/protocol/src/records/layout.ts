@@ -177,10 +177,14 @@ function withValue(version: RecordVersion, value: unknown): RecordVersion {
  * first, so that users see their own edits even if their clock is behind.
  */
 export function latestFirst(versions: Versions): Versions {
-  if (versions.length < 2) return versions;
+  return versions.length < 2 ? versions : byTime([...versions].reverse());
+}
+
+/** The same for versions that are not in the order of their dots. Equal times keep their order. */
+export function byTime(versions: Versions): Versions {
   const timeOf = (each: RecordVersion): number =>
     "pending" in each && !("isWrittenBack" in each)
       ? Number.MAX_SAFE_INTEGER
       : (each.writtenAt?.getTime() ?? -1);
-  return [...versions].reverse().sort((a, b) => timeOf(b) - timeOf(a));
+  return [...versions].sort((a, b) => timeOf(b) - timeOf(a));
 }

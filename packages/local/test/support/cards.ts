@@ -1,0 +1,88 @@
+/** A board of cards that three users share, for the tests of what an app sees. */
+import { TcpLink } from "@vclock/toolkit/tcp-link";
+import { LOOPBACK } from "@vclock/toolkit/ports";
+import { onTestFinished, vi } from "vitest";
+import { z } from "zod";
+import type { Local, LocalEvent, LocalOptions } from "../../src/index.js";
+import { collection, type CollectionOptions } from "../../src/records.js";
+import { clientOf, startCluster } from "./servers.js";
+import { accessFileOf, eventually, open } from "./world.js";
+
+export const LAYOUTS = [{ oneKey: false }, { oneKey: true }];
+
+export const Card = z.object({
+  title: z.string(),
+  assignee: z.string().optional(),
+  labels: z.array(z.string()).default([]),
+  details: z.object({ priority: z.number(), due: z.date().optional() }).optional(),
+  updatedAt: z.number().optional(),
+});
+type Options = Partial<CollectionOptions<z.output<typeof Card>, z.input<typeof Card>>>;
+
+export function cardsOf(store: object, options: Options = {}) {
+  return collection(store as Local, "a/cards/", { schema: Card, ...options });
+}
+
+export const RIGHTS = { read: ["a/"], list: ["a/"], write: ["a/"], watch: ["a/"] };
+
+/** Ann and Bob both have the card "1". Eve may only read. */
+export async function startBoard(options: Options = {}, users: Record<string, object> = {}) {
+  const eve = { read: ["a/"], watch: ["a/"] };
+  const accessFile = await accessFileOf({ ann: RIGHTS, bob: RIGHTS, cy: RIGHTS, eve, ...users });
+  const cluster = await startCluster(1, { accessFile, admin: { host: LOOPBACK, port: 0 } });
+  const device = async (token: LocalOptions["token"], more: Partial<LocalOptions> = {}) => {
+    const link = await TcpLink.open({ host: LOOPBACK, port: cluster.ports[0] });
+    onTestFinished(() => link.close());
+    const local = await open({ servers: [link.address], token, ...more });
+    const events: LocalEvent[] = [];
+    local.onEvent((event) => event.type === "status" || events.push(event));
+    const goOffline = async (): Promise<void> => {
+      link.set("reset");
+      link.disconnect();
+      await eventually(() => {
+        if (local.status.online) throw new Error("still online");
+      });
+    };
+    // The pull that ends one sync can start a rescue.
+    const sync = async (): Promise<void> => {
+      link.set("pass");
+      await local.synced();
+      await local.synced();
+    };
+    return {
+      local,
+      events,
+      goOffline,
+      sync,
+      /** A getter, so that a test can leave the collection closed. */
+      get cards() {
+        return cardsOf(local, options);
+      },
+      card: async () => (await cardsOf(local, options).get("1"))!,
+    };
+  };
+  const [ann, bob] = [await device("ann"), await device("bob")];
+  const sync = async (): Promise<void> => {
+    for (const each of [ann, bob, ann]) await each.sync();
+  };
+  const part = () => Promise.all([ann.goOffline(), bob.goOffline()]);
+  const backend = async () => cardsOf(await clientOf(cluster.ports, "cy"), options);
+  await ann.cards.insert({ id: "1", title: "bread", labels: ["food"], details: { priority: 1 } });
+  await sync();
+  /** Leaves the assignees "ann" and "bob" in conflict. */
+  const conflict = async (): Promise<void> => {
+    await part();
+    await ann.cards.update("1", { assignee: "ann" });
+    await bob.cards.update("1", { assignee: "bob" });
+    await sync();
+  };
+  return { cluster, accessFile, ann, bob, sync, part, device, backend, conflict };
+}
+
+/** Collects warnings until the test ends. */
+export function warnings(): string[] {
+  const messages: string[] = [];
+  const spy = vi.spyOn(console, "warn").mockImplementation((text) => void messages.push(text));
+  onTestFinished(() => spy.mockRestore());
+  return messages;
+}
