@@ -45,6 +45,12 @@ export interface LocalOptions<T = Data> extends Pick<ConnectOptions<T>, Shared> 
   readonly timeoutMs?: number | undefined;
   /** What to do with the user's versions that the servers have lost; default `"keep"`. */
   readonly afterReset?: "keep" | "resend" | undefined;
+  /**
+   * Moves a guest's changes and files to the user's prefixes before anything is sent, as in
+   * `{ "users/guest/": "users/ann/" }`. It includes those that the servers did not allow. They
+   * conflict with the account's data, and never replace it. Pass it whenever a user is signed in.
+   */
+  readonly move?: Readonly<Record<string, string>> | undefined;
 }
 
 /** `undefined` or `null` while the user is signed out. */
@@ -229,9 +235,9 @@ export interface Local {
   /**
    * Writes the user's lost versions again, with their times, and those of other users that they
    * need. While `status.error` has the detail `other-cluster`, it first moves the copy to that
-   * cluster.
+   * cluster. The user's lost files are uploaded again in the background, if this device has them.
    *
-   * @returns how many
+   * @returns how many versions
    */
   resend(): Promise<number>;
   /**

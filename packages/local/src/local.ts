@@ -27,8 +27,10 @@ import type {
   RejectedChange,
   Token,
 } from "./api.js";
+import { checkMoves } from "./check-moves.js";
 import { checkOptions } from "./check-options.js";
 import { resend, startOver } from "./device/cut/lost.js";
+import { resendFiles } from "./device/files/uploaded.js";
 import { countUnsaved, destroy } from "./device/lifecycle.js";
 import { timeOf } from "./device/meta.js";
 import { notCounter } from "./device/outbox/check.js";
@@ -74,7 +76,7 @@ export function openLocal<T = Data>(
 export function openLocal<T = Data>(options: LocalOptions<T> & TokenOption): Promise<Local>;
 export async function openLocal<T>(options: Given<T>): Promise<Local> {
   checkRuntime();
-  checkOptions(options, "name", "storage", "prefixes", ...OF_CONNECTIONS, ...OF_VALUES);
+  checkOptions(options, "name", "storage", "prefixes", "move", ...OF_CONNECTIONS, ...OF_VALUES);
   const { name, storage, prefixes: given, timeoutMs = 10_000, afterReset = "keep" } = options;
   if (storage === undefined ? !name || typeof indexedDB === "undefined" : name !== undefined) {
     throw new InvalidOptionError("Pass `name` in a browser, or else `storage`, but not both", {
@@ -85,12 +87,15 @@ export async function openLocal<T>(options: Given<T>): Promise<Local> {
     throw new InvalidOptionError(`prefixes must list 1 to ${PREFIXES_MAX} prefixes`);
   if (afterReset !== "keep" && afterReset !== "resend")
     throw new InvalidOptionError('afterReset must be "keep" or "resend"');
+  const prefixes = [...new Set(given.map(checkPrefix))];
+  const moves = checkMoves(options.move, prefixes);
   const agent = "@vclock/local";
   const { network, values } = await openParts({ ...options, timeoutMs, agent });
   const { valueBytesMax = VALUE_BYTES_MAX } = options;
   const config = {
     storage: storage ?? `vclock:${name}`,
-    prefixes: [...new Set(given.map(checkPrefix))],
+    prefixes,
+    moves,
     servers: network.servers,
     timeoutMs,
     valueBytesMax,
@@ -248,8 +253,9 @@ export class LocalCopy implements Local {
   async resend(): Promise<number> {
     const isOther = this.status.error?.detail === "other-cluster";
     const count = await this.#foundation.step((draft) => {
-      const nowMs = timeOf(draft.meta, Date.now());
+      const nowMs = timeOf(draft.meta, this.#engine.platform.now().wallMs);
       if (isOther) startOver(draft, nowMs);
+      resendFiles(draft);
       return resend(draft, nowMs);
     }, "edit");
     this.#engine.retry();
@@ -303,6 +309,8 @@ export class LocalCopy implements Local {
       });
     }, "free");
     await this.#engine.close();
+    // A later save may still be writing its content.
+    await this.#foundation.drained();
     await this.#engine.removeFiles();
   }
 

@@ -70,12 +70,21 @@ export interface Meta {
   readonly fileTurn?: { readonly tab: string; readonly atMs: number } | undefined;
   /** The deletes that `files/sweeps.ts` will repeat. Earlier releases ignore them. */
   readonly fileSweeps?: readonly FileSweep[] | undefined;
+  /** The list of `files/uploaded.ts`, oldest first. Earlier releases ignore it. */
+  readonly filesUploaded?: readonly UploadedFile[] | undefined;
+}
+
+export interface UploadedFile extends Pick<FileJob, "file" | "owner"> {
+  /** How often a check was asked for since the last one ended. */
+  readonly checks?: number | undefined;
 }
 
 export interface FileSweep extends Pick<FileJob, "file" | "owner" | "resets"> {
   /** How often the file was deleted, and when last by the device's own clock. */
   readonly round: number;
   readonly atMs: number;
+  /** When it was first deleted, in the servers' time. */
+  readonly deletedAtMs?: number | undefined;
 }
 
 export interface NotTakenBack {
@@ -112,6 +121,10 @@ export interface FileJob {
   readonly isFailed?: boolean | undefined;
   /** Whether the chunks of an upload must be deleted before its next attempt. */
   readonly needsRelease?: boolean | undefined;
+  /** The newest boot id that the device knew when it last deleted the chunks. */
+  readonly releasedIn?: string | undefined;
+  /** When the device found that the servers had lost the file, in their time. */
+  readonly resentAtMs?: number | undefined;
 }
 
 /** A range of serials. */
@@ -224,6 +237,7 @@ export function firstMeta(id: string): Meta {
     discarded: [],
     files: [],
     fileSweeps: [],
+    filesUploaded: [],
   };
 }
 

@@ -75,6 +75,9 @@ export interface Files {
   retry(file: FileRef): Promise<void>;
   /** Forgets a failed upload or delete. To give up an upload that still waits, call `delete`. */
   discard(file: FileRef): Promise<void>;
-  /** Makes the device try at once, and resolves when all of `pending` is done or has failed. */
+  /**
+   * Makes the device try at once, and resolves when all of `pending` is done or has failed. After
+   * `resend`, that includes the files that the servers have lost.
+   */
   synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
 }

@@ -10,11 +10,6 @@ import {
 import type { FileRef } from "./api.js";
 import { hashOf } from "./layout.js";
 
-/**
- * A new file is stored before its job. Its time of use lies this far in the future, so that no tab
- * takes it for a cached one in between.
- */
-const GRACE_MS = 600_000;
 /** Each file counts as at least this size, so that the number of files is bounded too. */
 const FILE_BYTES_MIN = 16 * 1024;
 
@@ -44,8 +39,9 @@ export class FileCache {
    */
   async add(file: FileRef, blob: Blob, addJob: () => Promise<void>): Promise<void> {
     const name = this.#nameOf(file);
+    const { newFileMs } = this.#foundation.files;
     const write = (): Promise<void> =>
-      guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs + GRACE_MS));
+      guarded(this.#storage.write(name, blob, this.#foundation.now().wallMs + newFileMs));
     try {
       await write().catch(async (error: unknown) => {
         if (!(error instanceof StoreFullError)) throw error;
@@ -80,7 +76,7 @@ export class FileCache {
     await this.#foundation.files.refresh();
     const nowMs = this.#foundation.now().wallMs;
     const isNew = ({ usedAtMs }: StoredFile): boolean =>
-      usedAtMs > nowMs && usedAtMs <= nowMs + GRACE_MS;
+      usedAtMs > nowMs && usedAtMs <= nowMs + this.#foundation.files.newFileMs;
     const jobs = this.#foundation.files.pending().filter(({ type }) => type === "upload");
     const uploads = new Set(jobs.map(({ file }) => this.#nameOf(file)));
     const cached = stored.filter((each) => !uploads.has(each.name) && !isNew(each));
@@ -107,8 +103,8 @@ export class FileCache {
     return !this.#mayKeep(this.#nameOf(file));
   }
 
-  #nameOf({ hash, key }: FileRef): string {
-    return `${this.#foundation.files.generation} ${hash} ${key}`;
+  #nameOf(file: FileRef): string {
+    return this.#foundation.files.nameOf(file);
   }
 
   #mayKeep(name: string): boolean {

@@ -72,6 +72,8 @@ class LocalFiles implements Files {
   readonly #worker: FileWorker;
   readonly #fetcher: Fetcher;
   readonly #listeners = new Set<(pending: readonly PendingFile[]) => void>();
+  /** Called after each step of any tab. */
+  readonly #stepListeners = new Set<(value: undefined) => void>();
   readonly #watchers = new Set<Watcher>();
 
   constructor(local: Local, foundation: Foundation) {
@@ -109,6 +111,8 @@ class LocalFiles implements Files {
     return this.#inOrder(async () => {
       const file = refOf({ key, size: blob.size, type: blob.type, hash: await hashOf(blob) });
       const user = await subject;
+      // No content must reach the storage of a copy that is being removed.
+      if (this.#foundation.closed.aborted) throw new ClosedError("The local copy is closed");
       await this.cache.add(file, blob, () => this.#queue.add("upload", file, user));
       if (this.#local.status.online) this.#worker.retry();
       return { ...file };
@@ -116,10 +120,11 @@ class LocalFiles implements Files {
   }
 
   get(file: FileRef): Promise<Outcome> {
-    return this.#load({ file, parts: [], signal: this.#foundation.closed });
+    return this.#load({ file: this.#moved(file), parts: [], signal: this.#foundation.closed });
   }
 
-  watch(file: FileRef, listener: (state: FileState) => void): () => void {
+  watch(given: FileRef, listener: (state: FileState) => void): () => void {
+    const file = this.#moved(given);
     const stopped = new AbortController();
     const { signal } = stopped;
     const forget = onAbort(this.#foundation.closed, () => stopped.abort());
@@ -163,7 +168,7 @@ class LocalFiles implements Files {
   }
 
   async delete(given: FileRef): Promise<void> {
-    const file = refOf(given);
+    const file = this.#moved(refOf(given));
     const subject = this.#queue.subject();
     await this.#inOrder(async () => {
       await this.#queue.add("delete", file, await subject);
@@ -173,13 +178,13 @@ class LocalFiles implements Files {
   }
 
   async retry(given: FileRef): Promise<void> {
-    const file = refOf(given);
+    const file = this.#moved(refOf(given));
     await this.#inOrder(() => this.#queue.retry(file));
     this.#worker.retryAll();
   }
 
   async discard(given: FileRef): Promise<void> {
-    const file = refOf(given);
+    const file = this.#moved(refOf(given));
     await this.#inOrder(async () => {
       if (await this.#queue.discard(file)) await this.cache.remove(file);
     });
@@ -194,7 +199,7 @@ class LocalFiles implements Files {
     this.#foundation.retry();
     this.#worker.retryAll();
     this.#wake();
-    while (this.pending.some(({ isFailed }) => !isFailed)) {
+    while (this.#queue.isChecking || this.pending.some(({ isFailed }) => !isFailed)) {
       if (closed.aborted) throw new ClosedError("The local copy is closed");
       if (options.signal?.aborted)
         throw new AbortedError("The caller aborted the wait", { cause: options.signal.reason });
@@ -204,10 +209,18 @@ class LocalFiles implements Files {
       const forgets: (() => void)[] = [];
       await new Promise<unknown>((go) => {
         forgets.push(this.#local.onEvent((event) => event.type === "outdated" && go(event)));
-        forgets.push(this.onPending(go), ...signals.map((each) => onAbort(each, () => go(each))));
+        forgets.push(...signals.map((each) => onAbort(each, () => go(each))));
+        this.#stepListeners.add(go);
+        forgets.push(() => this.#stepListeners.delete(go));
       });
       for (const forget of forgets) forget();
     }
+  }
+
+  /** A move cannot rewrite every reference, such as one inside a text. */
+  #moved(given: FileRef): FileRef {
+    const file = checkedRef(given);
+    return file === undefined ? given : { ...file, key: this.#queue.movedKey(file.key) };
   }
 
   #checkSave(key: string, blob: Blob): void {
@@ -279,6 +292,7 @@ class LocalFiles implements Files {
     const pending = this.#queue.pending();
     if (affectsCache || pending.length < this.pending.length) this.cache.trimSoon();
     if (affectsCache || hasNewOwner) queueMicrotask(() => this.#wake());
+    for (const listener of this.#stepListeners) listener(undefined);
     if (JSON.stringify(pending) === JSON.stringify(this.pending)) return;
     this.pending = pending;
     for (const listener of this.#listeners) queueMicrotask(() => listener(pending));

@@ -1,7 +1,8 @@
 /**
  * The keys of a file. `KEY/0`, `KEY/1`, … have its chunks. `KEY/index` is written last, and lists a
  * fingerprint of each chunk, by which a device asks for slices of it. A delete leaves `null` there
- * for a while, so that a device that is still uploading the file stops.
+ * for a while, so that a device that is still uploading the file stops. `KEY/again` has the time
+ * at which a device began to upload the file again after a restore.
  */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
@@ -20,6 +21,10 @@ export function newKey(prefix: string, random: () => number): string {
 
 export function indexKey({ key }: Pick<FileRef, "key">): string {
   return `${key}/index`;
+}
+
+export function againKey({ key }: FileRef): string {
+  return `${key}/again`;
 }
 
 export function chunkKey({ key }: FileRef, at: number): string {

@@ -14,7 +14,7 @@ import {
   type RequestOptions,
 } from "../foundation/index.js";
 import type { FileRef } from "./api.js";
-import { CHUNK_BYTES, chunkKey, chunkKeys, indexKey, readChunk } from "./layout.js";
+import { againKey, CHUNK_BYTES, chunkKey, chunkKeys, indexKey, readChunk } from "./layout.js";
 
 /** How long a deleted file is remembered. */
 const DELETED_MS = 30 * 86_400_000;
@@ -62,9 +62,19 @@ export class RemoteFile {
   }
 
   /** The write has an empty context, so it cannot replace the mark of a delete. */
-  async writeIndex(fingerprints: readonly number[]): Promise<void> {
-    const index = { key: indexKey(this.#file), value: packed(fingerprints) };
-    await this.#request({ type: "update", ...WRITE, ...index, context: CausalContext.empty });
+  async writeIndex(fingerprints: readonly number[], resentAtMs: number | undefined): Promise<void> {
+    const context = CausalContext.empty;
+    const index = { key: indexKey(this.#file), value: packed(fingerprints), context };
+    const again = { key: againKey(this.#file), context, ttlMs: DELETED_MS };
+    const others = resentAtMs === undefined ? undefined : [{ ...again, value: packed(resentAtMs) }];
+    await this.#request({ type: "update", ...WRITE, ...index, others });
+  }
+
+  /** Whether the file is complete, and was not uploaded again after this time. */
+  async isRestored(deletedAtMs: number): Promise<boolean> {
+    if (!Array.isArray(await this.index())) return false;
+    const times = await this.#values(againKey(this.#file));
+    return !times.some((atMs) => Number(atMs) > deletedAtMs);
   }
 
   /** The bytes from an offset on, as many as suit the link; `undefined` if their chunk is gone. */
@@ -117,8 +127,12 @@ export class RemoteFile {
   /**
    * After this read at `quorum`, the server has all that a write without a context must replace.
    */
-  async #indexValues(): Promise<unknown[]> {
-    const { versions } = await this.#request({ ...READ, key: indexKey(this.#file) });
+  #indexValues(): Promise<unknown[]> {
+    return this.#values(indexKey(this.#file));
+  }
+
+  async #values(key: string): Promise<unknown[]> {
+    const { versions } = await this.#request({ ...READ, key });
     const decoded = versions.map((version) => decodeVersion(version));
     return decoded.map((version) => (version.type === "value" ? version.value : false));
   }

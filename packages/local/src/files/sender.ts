@@ -8,6 +8,7 @@ import {
   type Foundation,
   type TaskResult,
 } from "../foundation/index.js";
+import type { FileRef } from "./api.js";
 import type { FileCache } from "./file-cache.js";
 import { CHUNK_BYTES } from "./layout.js";
 import { DAMAGED, fingerprintsOf, RemoteFile } from "./remote.js";
@@ -28,8 +29,20 @@ export class Sender {
     const remote = new RemoteFile(this.#foundation, file, { owner });
     if (task.type === "upload") return this.#upload(task.job, remote, attempt);
     if (task.type === "release") return release(task.job, remote, attempt);
+    if (task.type === "check") return this.#check(file, remote);
+    if (task.type === "sweep" && task.job.resets !== task.resets) {
+      // The servers may have been restored in order to undo the delete.
+      if (await remote.isRestored(task.job.deletedAtMs ?? Infinity)) return { type: "restored" };
+    }
     await remote.delete();
     return { type: "done" };
+  }
+
+  async #check(file: FileRef, remote: RemoteFile): Promise<TaskResult> {
+    const index = await remote.index();
+    if (index === "deleted") return { type: "deleted" };
+    const isLost = index === "absent" && (await this.#cache.read(file)) !== undefined;
+    return { type: isLost ? "lost" : "done" };
   }
 
   async #upload(job: FileJob, remote: RemoteFile, attempt: Attempt): Promise<TaskResult> {
@@ -58,7 +71,7 @@ export class Sender {
       await attempt.progressed(job, missing * CHUNK_BYTES);
       return { type: "interrupted" };
     }
-    if (index === "absent") await remote.writeIndex(fingerprints);
+    if (index === "absent") await remote.writeIndex(fingerprints, job.resentAtMs);
     return { type: (await remote.index()) === "deleted" ? "deleted" : "done" };
   }
 }

@@ -1,16 +1,25 @@
 /** Offers the steps of `device/files` to the layer of files. */
 import type { VersionVector } from "@vclock/clock";
 import { failureOf } from "../device/failure.js";
-import { affectsCache, mayKeep } from "../device/files/keeping.js";
+import {
+  affectsCache,
+  contentName,
+  generationOf,
+  mayKeep,
+  NEW_FILE_MS,
+} from "../device/files/keeping.js";
 import {
   add,
   discard,
+  jobOf,
   learnOwner,
   type PendingJob,
   pendingOf,
   retry,
 } from "../device/files/jobs.js";
+import { checksOf } from "../device/files/tasks.js";
 import { hasKey, type Meta, sessionOf, wantedOf } from "../device/meta.js";
+import { movedKey } from "../device/outbox/move.js";
 import { subjectOf } from "../device/owner.js";
 import { Draft } from "../device/state.js";
 import { fileStorageOf } from "../storage/file-storages.js";
@@ -31,6 +40,7 @@ const TOKEN_MS = 500;
 export class DeviceFileQueue implements FileQueue {
   readonly hasServers: boolean;
   readonly generation: string;
+  readonly newFileMs: number = NEW_FILE_MS;
   readonly #engine: Engine;
   readonly #step: Engine["run"];
   readonly #listeners: ((change: QueueChange) => void)[] = [];
@@ -42,12 +52,26 @@ export class DeviceFileQueue implements FileQueue {
     this.#step = step;
     this.#meta = engine.state.meta;
     this.hasServers = engine.options.servers > 0;
-    this.generation = this.#meta.destroyed.at(-1) ?? "";
+    this.generation = generationOf(this.#meta);
     this.#learnOwner();
   }
 
   get session(): VersionVector {
     return sessionOf(this.#engine.state.meta);
+  }
+
+  get isChecking(): boolean {
+    return checksOf(this.#engine.state.meta).length > 0;
+  }
+
+  nameOf(file: FileJob["file"]): string {
+    return contentName(this.generation, file);
+  }
+
+  movedKey(key: string): string {
+    const { state, options } = this.#engine;
+    // A job that could not move yet still has its old key.
+    return jobOf(state.meta, { key }) ? key : movedKey(options.moves ?? [], key);
   }
 
   openStorage(): FileStorage {

@@ -70,7 +70,7 @@ export class DeviceFileWorker implements FileWorker {
     const { state } = this.#engine;
     const { nowMs, wallMs } = this.#now;
     const tasks = this.#tasks(new Draft(state)).map((task) => this.#schedule.dueAtMs(task) - nowMs);
-    const sweeps = sweepsOf(state.meta).map((sweep) => sweepLeftMs(sweep, wallMs));
+    const sweeps = sweepsOf(state.meta).map((sweep) => sweepLeftMs(state.meta, sweep, wallMs));
     const nextMs = Math.min(...tasks, ...sweeps.filter((leftMs) => leftMs > 0));
     return Math.max(nextMs, turnLeftMs(state.meta, this.#tab, wallMs));
   }

@@ -19,6 +19,14 @@ export interface FileQueue {
   readonly session: VersionVector;
   /** Differs for each copy that the storage has held. */
   readonly generation: string;
+  /** A file whose time of use lies up to this far in the future is about to get its job. */
+  readonly newFileMs: number;
+  /** Whether the device is still finding out which files the servers have lost. */
+  readonly isChecking: boolean;
+  /** The name of a file's content in the storage: the generation, its hash and its key. */
+  nameOf(file: File): string;
+  /** The key that a file has after the option `move`. */
+  movedKey(key: string): string;
   /** @throws {InvalidOptionError} if the copy's storage cannot keep the content of files */
   openStorage(): FileStorage;
   pending(): readonly PendingJob[];

@@ -10,11 +10,13 @@ import {
 import { onAbort, pause } from "@vclock/sdk/internal";
 import { Loss } from "../device/damage.js";
 import { failureOf } from "../device/failure.js";
+import { moveJobs } from "../device/files/jobs.js";
 import type { Pair } from "../device/key-order.js";
 import { destroy, open } from "../device/lifecycle.js";
 import type { Effects, Input, MachineConfig, SyncStatus } from "../device/machine/io.js";
 import { Machine } from "../device/machine/machine.js";
 import { union } from "../device/meta.js";
+import { moveChanges, type Moves } from "../device/outbox/move.js";
 import { isLeaseDue, lease } from "../device/prefixes.js";
 import type { Draft, Failure, Row, State } from "../device/state.js";
 import { Database, randomId, type StepKind } from "../storage/database.js";
@@ -22,6 +24,7 @@ import { indexedDbStorage, resultOf } from "../storage/indexed-db.js";
 import { type DeviceStorage, type OwnStorage, storageError } from "../storage/storage.js";
 import { Channel } from "./channel.js";
 import { Monitor, OFFLINE } from "./monitor.js";
+import { copyFiles } from "./move-files.js";
 import { type Platform, Runner } from "./runner.js";
 import { Tabs } from "./tabs.js";
 
@@ -35,6 +38,7 @@ export interface EngineOptions extends Omit<MachineConfig, "openedAt"> {
   /** Or the name of a database in IndexedDB, which tabs share. */
   readonly storage: DeviceStorage | string;
   readonly prefixes: readonly string[];
+  readonly moves?: Moves | undefined;
 }
 
 interface Waiter {
@@ -119,6 +123,7 @@ export class Engine {
     };
     // A full device still opens: it has no other way to send its changes.
     if (!(await this.database.run(step, "sync"))) return false;
+    if (this.options.moves?.length) await this.#move(this.options.moves);
     const { node, serial } = this.state.meta;
     this.#opened = { node, serial, atMs: nowMs };
     this.monitor.update(this.state, this.prefixes);
@@ -199,6 +204,19 @@ export class Engine {
     await resultOf(indexedDB.deleteDatabase(`files:${storage}`)).catch((error: unknown) => {
       throw storageError(error);
     });
+  }
+
+  async #move(moves: Moves): Promise<void> {
+    const { storage, valueBytesMax } = this.options;
+    const wallMs = (): number => this.platform.now().wallMs;
+    const fileKeys = await copyFiles(storage, this.state.meta, moves, wallMs);
+    const step = (draft: Draft): void => {
+      moveChanges(draft, moves);
+      moveJobs(draft, fileKeys);
+      // With longer keys, a group may be too large to send.
+      open(draft, valueBytesMax);
+    };
+    await this.database.run(step, "sync");
   }
 
   #joinTabs(name: string): void {

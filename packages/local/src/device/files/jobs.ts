@@ -6,9 +6,10 @@
  */
 import { memberOf, tagOf } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
-import type { FileJob, Meta, Owner } from "../meta.js";
+import type { FileJob, Meta, Owner, UploadedFile } from "../meta.js";
 import type { Change, Draft, Failure } from "../state.js";
-import { planSweep } from "./sweeps.js";
+import { startSweeps } from "./sweeps.js";
+import { forgetUpload } from "./uploaded.js";
 
 type FileRef = FileJob["file"];
 
@@ -19,7 +20,7 @@ export interface PendingJob extends Pick<FileJob, "type" | "file"> {
   readonly isFailed: boolean;
 }
 
-const JOBS_MAX = 1_000;
+export const JOBS_MAX = 1_000;
 
 const BARRED: Failure = {
   code: "VC_NOT_ALLOWED",
@@ -53,7 +54,32 @@ export function add(draft: Draft, type: FileJob["type"], file: FileRef, subject?
     throw new StoreFullError(`${JOBS_MAX} files are waiting`, { detail: "device-full", hint });
   }
   const owner = subject === undefined || subject === known.subject ? known : { subject };
-  draft.setMeta({ files: [...files, { type, file, owner, resets, ...placeOf(draft, file) }] });
+  forgetUpload(draft, file);
+  append(draft, { type, file, owner, resets });
+}
+
+/** Queues the upload of a file that the servers have lost. */
+export function addAgain(draft: Draft, { file, owner }: UploadedFile, resentAtMs: number): void {
+  if (jobOf(draft.meta, file) !== undefined) return;
+  // It counts as started, so that a delete reaches the servers and the other devices.
+  append(draft, { type: "upload", file, owner, resets: draft.meta.resets, sent: 0, resentAtMs });
+}
+
+/** Starts a guest's jobs over under new keys. @param keys by the old ones */
+export function moveJobs(draft: Draft, keys: ReadonlyMap<string, string>): void {
+  for (const { type, file: former, owner } of draft.meta.files) {
+    const key = keys.get(former.key);
+    if (key === undefined) continue;
+    const file = { ...former, key };
+    setJob(draft, former, undefined);
+    setJob(draft, file, undefined);
+    forgetUpload(draft, file);
+    append(draft, { type, file, owner, resets: draft.meta.resets });
+  }
+}
+
+function append(draft: Draft, job: Omit<FileJob, "serial" | "after">): void {
+  draft.setMeta({ files: [...draft.meta.files, { ...job, ...placeOf(draft, job.file) }] });
 }
 
 /**
@@ -61,10 +87,7 @@ export function add(draft: Draft, type: FileJob["type"], file: FileRef, subject?
  * content is gone too then fails, so that the app hears of it.
  */
 export function adoptJobs(draft: Draft, former: Meta): void {
-  for (const job of former.files) {
-    if (jobOf(draft.meta, job.file) !== undefined) continue;
-    draft.setMeta({ files: [...draft.meta.files, { ...job, ...placeOf(draft, job.file) }] });
-  }
+  for (const job of former.files) if (jobOf(draft.meta, job.file) === undefined) append(draft, job);
 }
 
 export function retry(draft: Draft, file: FileRef): void {
@@ -77,7 +100,7 @@ export function discard(draft: Draft, file: FileRef, wallMs: number): boolean {
   const job = jobOf(draft.meta, file);
   if (job === undefined || !hasFailed(draft, file)) return false;
   setJob(draft, file, undefined);
-  if (job.type === "upload" && job.sent !== undefined) planSweep(draft, job, 0, wallMs);
+  if (job.type === "upload" && job.sent !== undefined) startSweeps(draft, job, 0, wallMs);
   return true;
 }
 

@@ -1,7 +1,23 @@
 /** Which files a device may have the content of. */
 import { spaceKeyOf } from "@vclock/protocol/internal";
-import { type Meta, wantedOf } from "../meta.js";
+import { type FileJob, type Meta, wantedOf } from "../meta.js";
 import { jobOf } from "./jobs.js";
+
+/**
+ * A new file is stored before its job. Its time of use lies this far in the future, so that no tab
+ * takes it for a cached one in between.
+ */
+export const NEW_FILE_MS = 600_000;
+
+/** Differs for each copy that the storage has held. */
+export function generationOf({ destroyed }: Meta): string {
+  return destroyed.at(-1) ?? "";
+}
+
+/** The name under which the device stores the content of a file. */
+export function contentName(generation: string, { hash, key }: FileJob["file"]): string {
+  return `${generation} ${hash} ${key}`;
+}
 
 export function mayKeep(meta: Meta, key: string): boolean {
   const job = jobOf(meta, { key });

@@ -4,6 +4,7 @@
  *
  * @see SPEC.md D-16
  */
+import type { FileJob } from "../meta.js";
 import type { Failure } from "../state.js";
 import { endsTask, type FileTask, isAtQuota, type TaskResult } from "./tasks.js";
 
@@ -65,7 +66,8 @@ export class Schedule {
     if (result.type === "error") return this.#failed(task, result.failure, effort, nowMs);
     if (task.type === "sweep") this.#pauses.delete("sweep");
     // The release after an attempt above the quota frees only what that attempt took.
-    if (task.type === "delete" || (task.type === "release" && !isAtQuota(task.job)))
+    const isAfterAttempt = (job: FileJob): boolean => isAtQuota(job) && job.needsRelease === true;
+    if (task.type === "delete" || (task.type === "release" && !isAfterAttempt(task.job)))
       this.retryQuota();
   }
 

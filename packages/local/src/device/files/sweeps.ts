@@ -1,10 +1,11 @@
 /**
  * A chunk can appear after its file was deleted: its request was late, or its server was
  * partitioned. So the device repeats each delete a few times. The app does not see that.
+ * It also repeats them after a reset, because another device may upload a lost file again.
  *
  * @see SPEC.md D-16
  */
-import type { FileJob, FileSweep, Meta } from "../meta.js";
+import { type FileJob, type FileSweep, type Meta, timeOf } from "../meta.js";
 import type { Draft } from "../state.js";
 
 const DAY_MS = 86_400_000;
@@ -12,25 +13,30 @@ const DAY_MS = 86_400_000;
 const PAUSES_MS = [0, 60_000, DAY_MS, 7 * DAY_MS];
 const SWEEPS_MAX = 200;
 
-/** The servers may have been restored in order to undo a delete, so a reset ends all sweeps. */
-export function sweepsOf({ fileSweeps = [], resets }: Meta): FileSweep[] {
-  return fileSweeps.filter((sweep) => sweep.resets === resets);
+export function sweepsOf({ fileSweeps = [] }: Meta): readonly FileSweep[] {
+  return fileSweeps;
 }
 
-export function sweepLeftMs({ round, atMs }: FileSweep, wallMs: number): number {
+export function sweepLeftMs(meta: Meta, sweep: FileSweep, wallMs: number): number {
+  if (sweep.resets !== meta.resets) return 0;
   // The clock may have been set back.
-  return Math.max(0, (PAUSES_MS[round] ?? 0) - Math.abs(wallMs - atMs));
+  return Math.max(0, (PAUSES_MS[sweep.round] ?? 0) - Math.abs(wallMs - sweep.atMs));
 }
 
-/** Replaces the file's sweep. After the last round, it only removes it. */
-export function planSweep(
+export function startSweeps(
   draft: Draft,
-  { file, owner }: Pick<FileJob, "file" | "owner">,
+  { file, owner }: FileJob,
   round: number,
   wallMs: number,
 ): void {
-  const sweeps = sweepsOf(draft.meta).filter((sweep) => sweep.file.key !== file.key);
   const { resets } = draft.meta;
-  if (round < PAUSES_MS.length) sweeps.push({ file, owner, round, atMs: wallMs, resets });
+  const deletedAtMs = timeOf(draft.meta, wallMs);
+  planSweep(draft, { file, owner, round, atMs: wallMs, resets, deletedAtMs });
+}
+
+/** Replaces the file's sweep. After the last round, it only removes it. */
+export function planSweep(draft: Draft, sweep: FileSweep): void {
+  const sweeps = sweepsOf(draft.meta).filter(({ file }) => file.key !== sweep.file.key);
+  if (sweep.round < PAUSES_MS.length) sweeps.push(sweep);
   draft.setMeta({ fileSweeps: sweeps.slice(-SWEEPS_MAX) });
 }

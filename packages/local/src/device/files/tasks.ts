@@ -1,21 +1,37 @@
 /** What to do next for the queue of files, and what each result means. @see SPEC.md D-16 */
 import { isFinal } from "../failure.js";
-import type { FileJob, FileSweep } from "../meta.js";
+import { type FileJob, type FileSweep, type Meta, timeOf, type UploadedFile } from "../meta.js";
 import type { Draft, Failure } from "../state.js";
-import { freeUploads, jobOf, pendingOf, setJob } from "./jobs.js";
-import { planSweep, sweepLeftMs, sweepsOf } from "./sweeps.js";
+import { addAgain, freeUploads, jobOf, JOBS_MAX, pendingOf, setJob } from "./jobs.js";
+import { planSweep, startSweeps, sweepLeftMs, sweepsOf } from "./sweeps.js";
+import { dueChecks, endCheck, forgetUpload, rememberUpload } from "./uploaded.js";
 
-/** A `release` deletes the chunks of an upload that cannot continue, so that they take no quota. */
+/**
+ * A `release` deletes the chunks of an upload that cannot continue, so that they take no quota. A
+ * `check` finds out whether the servers have lost a file.
+ */
 export type FileTask =
   | { readonly type: "upload" | "delete" | "release"; readonly job: FileJob }
-  | { readonly type: "sweep"; readonly job: FileSweep };
+  | { readonly type: "check"; readonly job: UploadedFile }
+  | SweepTask;
+
+interface SweepTask {
+  readonly type: "sweep";
+  readonly job: FileSweep;
+  /** The device's count. It differs from the job's if the servers were restored since. */
+  readonly resets: number;
+}
 
 export type TaskResult =
   | { readonly type: "done" }
   /** It must wait or start over, the app has replaced it, or the tab has lost its turn. */
   | { readonly type: "interrupted" }
-  /** An upload has found that another device has deleted its file. */
+  /** An upload or a check has found that another device has deleted its file. */
   | { readonly type: "deleted" }
+  /** A check has found that only this device has the file. */
+  | { readonly type: "lost" }
+  /** A sweep has found that a restore has undone its delete. */
+  | { readonly type: "restored" }
   | { readonly type: "error"; readonly failure: Failure };
 
 /**
@@ -33,15 +49,34 @@ export function tasksOf(draft: Draft, wallMs: number, isOutboxAtQuota: boolean):
     const isStuck = isFailed || (isOutboxAtQuota && !free.has(job));
     if (job.type === "delete") {
       if (!isFailed) tasks.push({ type: "delete", job });
-    } else if (job.needsRelease === true || (isStuck && (job.sent ?? 0) > 0)) {
+    } else if (
+      job.needsRelease ||
+      mayHaveChunksAgain(draft.meta, job) ||
+      (isStuck && (job.sent ?? 0) > 0)
+    ) {
       tasks.push({ type: "release", job });
     } else if (free.has(job)) uploads.push(job);
   }
   const rank = (job: FileJob): number => (isAtQuota(job) ? job.file.size : -1);
   for (const job of uploads.sort((a, b) => rank(a) - rank(b))) tasks.push({ type: "upload", job });
+  for (const job of checksOf(draft.meta)) tasks.push({ type: "check", job });
+  const { resets } = draft.meta;
   for (const job of sweepsOf(draft.meta))
-    if (sweepLeftMs(job, wallMs) === 0) tasks.push({ type: "sweep", job });
+    if (sweepLeftMs(draft.meta, job, wallMs) === 0) tasks.push({ type: "sweep", job, resets });
   return tasks;
+}
+
+/** The checks that may run now. Each may add a job. */
+export function checksOf(meta: Meta): UploadedFile[] {
+  return meta.files.length < JOBS_MAX ? dueChecks(meta) : [];
+}
+
+/**
+ * A restore can bring back released chunks. It need not cause a reset, but the servers have new
+ * boot ids after it.
+ */
+function mayHaveChunksAgain({ runs }: Meta, { sent, releasedIn }: FileJob): boolean {
+  return sent === 0 && releasedIn !== undefined && releasedIn !== (runs.at(-1) ?? "");
 }
 
 export function isAtQuota({ error }: FileJob): boolean {
@@ -66,35 +101,51 @@ export function progressed(draft: Draft, { file }: FileJob, sent: number, resets
 /** Must be stored before any chunk is deleted. @returns whether the release may go on */
 export function releasing(draft: Draft, { file }: FileJob): boolean {
   if (jobOf(draft.meta, file)?.type !== "upload") return false;
-  setJob(draft, file, { sent: 0, needsRelease: true });
+  setJob(draft, file, { sent: 0, needsRelease: true, releasedIn: draft.meta.runs.at(-1) ?? "" });
   return true;
 }
 
 export function finish(draft: Draft, task: FileTask, result: TaskResult, wallMs: number): void {
   if (result.type === "interrupted") return;
   const isOver = result.type !== "error" || endsTask(result.failure);
-  if (task.type === "sweep") return swept(draft, task.job, result, wallMs);
+  if (task.type === "sweep") return swept(draft, task, result, wallMs);
+  if (task.type === "check") return checked(draft, task.job, result, wallMs);
   const { file, type } = task.job;
   // The app may have replaced the job.
-  if (jobOf(draft.meta, file)?.type !== type) return;
+  const job = jobOf(draft.meta, file);
+  if (job?.type !== type) return;
   if (task.type === "release") {
-    if (isOver) setJob(draft, file, { sent: 0, needsRelease: undefined });
+    // After a final error, another release would fail too.
+    const releasedIn = result.type === "error" ? undefined : job.releasedIn;
+    if (isOver) setJob(draft, file, { sent: 0, needsRelease: undefined, releasedIn });
   } else if (result.type === "error") {
     const needsRelease = result.failure.detail === "quota" || undefined;
     setJob(draft, file, { error: result.failure, isFailed: isOver, needsRelease });
   } else if (result.type === "deleted") {
     // The other device may have missed the last chunks.
     setJob(draft, file, { type: "delete", sent: 0, error: undefined });
+    forgetUpload(draft, file);
   } else {
     setJob(draft, file, undefined);
-    if (type === "delete") planSweep(draft, task.job, 1, wallMs);
+    if (type === "delete") startSweeps(draft, job, 1, wallMs);
+    else rememberUpload(draft, job);
   }
 }
 
-function swept(draft: Draft, sweep: FileSweep, result: TaskResult, wallMs: number): void {
-  if (sweep.resets !== draft.meta.resets) return;
-  if (result.type !== "error") planSweep(draft, sweep, sweep.round + 1, wallMs);
-  else if (endsTask(result.failure)) planSweep(draft, sweep, Infinity, wallMs);
+function swept(draft: Draft, task: SweepTask, result: TaskResult, wallMs: number): void {
+  const { job, resets } = task;
+  if (result.type === "restored" || (result.type === "error" && endsTask(result.failure)))
+    return planSweep(draft, { ...job, round: Infinity });
   // It stays due, behind the others.
-  else planSweep(draft, sweep, sweep.round, sweep.atMs);
+  if (result.type === "error") return planSweep(draft, job);
+  // The round after a reset is an extra one.
+  const round = job.resets === resets ? job.round + 1 : job.round;
+  planSweep(draft, { ...job, round, atMs: wallMs, resets });
+}
+
+function checked(draft: Draft, job: UploadedFile, result: TaskResult, wallMs: number): void {
+  if (result.type === "error" && !endsTask(result.failure)) return;
+  if (!endCheck(draft, job)) return;
+  if (result.type === "deleted") forgetUpload(draft, job.file);
+  if (result.type === "lost") addAgain(draft, job, timeOf(draft.meta, wallMs));
 }

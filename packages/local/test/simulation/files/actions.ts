@@ -24,7 +24,7 @@ export async function save(
     device.hasRemovedBob && versions.some((each) => each.type === "value" && each.value === "none");
   const bytes = Buffer.alloc(size, `${isSecret ? SECRET : "public"} file ${saved.length}`);
   const file = await files.save(PREFIX, new Blob([bytes]));
-  const entry = { file, bytes, device, isDeleted: false, mayBeLost: false, jobs: [] };
+  const entry = { file, bytes, device, isDeleted: false, mayComeBack: false, jobs: [] };
   saved.push(entry);
   return entry;
 }
@@ -36,6 +36,8 @@ export async function removeBob(device: FileDevice, { local }: Tab): Promise<voi
 
 export async function deleteFile({ files }: Tab, saved: Saved): Promise<void> {
   saved.isDeleted = true;
+  await saved.device.refresh();
+  saved.mayComeBack ||= saved.device.pending.some(({ file }) => file.key === saved.file.key);
   await files.delete(saved.file);
 }
 
@@ -44,6 +46,7 @@ export async function discardFailed({ saved }: Cast, { files }: Tab): Promise<vo
   const failed = saved.find(({ file }) => file.key === job?.file.key);
   if (failed === undefined) return;
   failed.isDeleted = true;
+  failed.mayComeBack = true;
   await files.discard(failed.file);
 }
 
@@ -73,14 +76,14 @@ export async function deleteInPartition(cast: Cast, device: FileDevice, tab: Tab
   await cast.world.run(5_000);
 }
 
-export async function restore({ world, devices, saved }: Cast): Promise<void> {
+export function backUp({ world, saved }: Cast): void {
+  world.servers.backUp();
+  for (const each of saved) each.mayComeBack = true;
+}
+
+export async function restore({ world, devices }: Cast): Promise<void> {
   for (const device of devices) await device.refresh();
-  if (!world.servers.goBack("restore")) return;
-  world.history.count("restore");
-  for (const each of saved) {
-    const job = each.device.pending.find(({ file }) => file.key === each.file.key);
-    each.mayBeLost ||= job === undefined || job.sentBytes === each.file.size;
-  }
+  if (world.servers.goBack("restore")) world.history.count("restore");
 }
 
 /** After this, the servers reject Carl's changes of the members. */

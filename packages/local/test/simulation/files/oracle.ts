@@ -1,11 +1,12 @@
 /** What must hold for files once all faults have ended. @see SPEC.md D-16 */
 import type { Version } from "@vclock/protocol";
+import { dueChecks } from "../../../src/device/files/uploaded.js";
 import type { FileRef, FileState, PendingFile } from "../../../src/files.js";
-import { chunkKeys, indexKey } from "../../../src/files/layout.js";
+import { againKey, chunkKeys } from "../../../src/files/layout.js";
 import { fail } from "../history.js";
 import { ANN, Client } from "../spaces/people.js";
 import type { World } from "../world.js";
-import { FileDevice } from "./device.js";
+import { FileDevice, type Tab } from "./device.js";
 import type { FileEdge } from "./edge.js";
 
 export const QUOTA_BYTES = 700_000;
@@ -21,8 +22,8 @@ export interface Saved {
   readonly bytes: Buffer;
   readonly device: FileDevice;
   isDeleted: boolean;
-  /** Whether the servers were restored after all of it was sent. */
-  mayBeLost: boolean;
+  /** Whether a restore can undo its delete: a backup has it, or its upload was still pending. */
+  mayComeBack: boolean;
   /** Those that are left when the queues have drained. */
   jobs: readonly PendingFile[];
 }
@@ -38,6 +39,7 @@ export interface Cast {
 export async function checkHealed(cast: Cast): Promise<void> {
   const { world, edge, devices, saved } = cast;
   await drain(cast);
+  if (cast.hasRestores) await resend(cast);
   // A day later, each device repeats its deletes, and tries the uploads above the quota again.
   await world.run(10_000);
   for (const device of devices) await nextDay(cast, device);
@@ -63,6 +65,22 @@ export async function checkHealed(cast: Cast): Promise<void> {
   }
 }
 
+/** A device does not notice every restore by itself. */
+async function resend(cast: Cast): Promise<void> {
+  for (const { tabs } of cast.devices) {
+    const { local } = tabs[0] as Tab;
+    // This tells a shared device that its first user is back.
+    let isSynced = false;
+    void local.synced().then(
+      () => (isSynced = true),
+      () => {},
+    );
+    if (!(await cast.world.run(HEALED_MS, () => isSynced))) fail("stuck", "synced() still waits");
+    await local.resend();
+  }
+  await drain(cast);
+}
+
 function isAtQuota({ error }: PendingFile): boolean {
   return error?.detail === "quota";
 }
@@ -77,9 +95,10 @@ async function drain({ world, devices }: Cast): Promise<void> {
     pending.every((job) => job.isFailed || isAtQuota(job)) &&
     tabs.every(({ engine }) => {
       const { fileTurn, fileSweeps = [], resets } = engine.state.meta;
+      if (dueChecks(engine.state.meta).length > 0) return false;
       const { wallMs } = engine.platform.now();
       const isDue = fileSweeps.some(
-        (each) => each.resets === resets && each.round < 3 && wallMs - each.atMs >= DAY_MS,
+        (each) => each.resets !== resets || (each.round < 3 && wallMs - each.atMs >= DAY_MS),
       );
       return !isDue && wallMs - (fileTurn?.atMs ?? 0) > 5_000;
     });
@@ -136,10 +155,10 @@ async function checkFile(
   }
   if (saved.isDeleted) {
     if (chunks.length > 0 && !hasRestores) fail("leak", `${file.key} has left chunks`);
+    if (chunks.length > 0 && !saved.mayComeBack) fail("back", `${file.key} is back`);
     return world.history.count("deleted");
   }
-  if (saved.mayBeLost && (await versionsOf(cast, [indexKey(file)])).length === 0)
-    return world.history.count("lost in a restore");
+  if ((await versionsOf(cast, [againKey(file)])).length > 0) world.history.count("resent");
   const state = await download(world, reader, file);
   if (state?.type !== "ready") return fail("lost", `${file.key} is ${JSON.stringify(state)}`);
   await checkContent(saved, state);

@@ -11,6 +11,7 @@ import { ANN, BOBS_KEY, CARL, Client, textOf } from "../spaces/people.js";
 import type { SpaceCanary } from "../spaces/run.js";
 import { World } from "../world.js";
 import {
+  backUp,
   CARLS_KEY,
   deleteFile,
   deleteInPartition,
@@ -124,7 +125,7 @@ async function disturb(cast: Cast): Promise<void> {
     [2, () => servers.fail()],
     [6, () => servers.repair()],
     [2 * ifRoom, () => deleteInPartition(cast, device, tab)],
-    [hasRestores ? 1 : 0, () => servers.backUp()],
+    [hasRestores ? 1 : 0, () => backUp(cast)],
     [hasRestores ? 1 : 0, () => restore(cast)],
     [hasRestores ? 2 * ifRoom : 0, () => halfUpload(cast, device, tab).then(() => restore(cast))],
   ];

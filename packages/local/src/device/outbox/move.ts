@@ -1,0 +1,189 @@
+/**
+ * Moves a guest's changes to the prefixes of their account. The step leaves nothing to move, so
+ * any tab can repeat it.
+ *
+ * @see SPEC.md D-19
+ */
+import { CausalContext, type Dot } from "@vclock/clock";
+import { KEY_BYTES_MAX, packValue, utf8Length, type Value } from "@vclock/protocol";
+import { isPlainObject, unpacked } from "@vclock/protocol/internal";
+import { localDot, type Meta, union, wantedOf } from "../meta.js";
+import { unfollow } from "../prefixes.js";
+import {
+  bySerial,
+  type Change,
+  type Draft,
+  type Edit,
+  type Failure,
+  groupsOf,
+  type Rejected,
+} from "../state.js";
+import { adoptedMoment } from "../time.js";
+import { edit } from "./edit.js";
+import { reject, UNSENT, unsend } from "./outcome.js";
+import { inFlight } from "./push.js";
+import { spansOf } from "./traces.js";
+
+/** No source overlaps another source, or any target. */
+export type Moves = readonly (readonly [source: string, target: string])[];
+
+/** A pending or rejected change. */
+type Movable = Change & Partial<Rejected>;
+
+const TOO_LONG: Failure = {
+  code: "VC_INVALID_KEY",
+  message: `The change cannot move, because a key would exceed ${KEY_BYTES_MAX} bytes`,
+};
+
+/** Returns any other key as it is. */
+export function movedKey(moves: Moves, key: string): string {
+  const move = moves.find(([source]) => key.startsWith(source));
+  return move === undefined ? key : move[1] + key.slice(move[0].length);
+}
+
+export function moveChanges(draft: Draft, moves: Moves): void {
+  const isMoved = ({ key }: Change): boolean => movedKey(moves, key) !== key;
+  const flying = inFlight(draft);
+  if (flying.some((change) => isMoved(change) && change.receipt === undefined)) {
+    for (const change of flying) unsend(draft, change);
+    draft.setMeta({ flight: undefined });
+  }
+  const mover = new Mover(draft, moves);
+  for (const group of movableGroups(draft)) {
+    const isTooLong = group.some(({ key }) => utf8Length(movedKey(moves, key)) > KEY_BYTES_MAX);
+    const isPending = group[0]?.error === undefined;
+    if (isTooLong) reject(draft, isPending ? group : [], TOO_LONG);
+    // A pending change must stay behind the earlier changes of its keys.
+    else if (group.some((change) => isMoved(change) || (isPending && mover.has(change.key))))
+      mover.move(group);
+    else if (isPending) for (const change of group) moveReferences(draft, moves, change);
+  }
+  movePrefixes(draft, moves);
+}
+
+/** The unsent groups, and the whole groups that were rejected because of their keys. */
+function movableGroups(draft: Draft): Movable[][] {
+  const rejected = draft
+    .list("rejected")
+    .filter(({ error }) => error.code === "VC_NOT_ALLOWED" || error.code === TOO_LONG.code);
+  const whole = [...groupsOf(rejected)].filter((group) => group.length === group[0].group[1]);
+  const unsent = [...draft.unsent()].filter(({ isCleanup }) => !isCleanup);
+  return [...groupsOf([...whole.flat(), ...unsent].sort(bySerial))];
+}
+
+/**
+ * Makes groups again, at the end of the outbox. With their old serials, the contexts of the
+ * account's changes and open forms would cover them.
+ */
+class Mover {
+  readonly #draft: Draft;
+  readonly #moves: Moves;
+  /** The meta that the old changes belong to. */
+  readonly #meta: Meta;
+  /** For each old key, the old and new dots of the changes that are still in the outbox. */
+  readonly #made = new Map<string, { readonly before: Dot; readonly after: Dot }[]>();
+
+  constructor(draft: Draft, moves: Moves) {
+    this.#draft = draft;
+    this.#moves = moves;
+    this.#meta = draft.meta;
+  }
+
+  has(key: string): boolean {
+    return this.#made.has(key);
+  }
+
+  move(group: readonly Movable[]): void {
+    const draft = this.#draft;
+    for (const change of group) takeOut(draft, change);
+    const edits = group.map((change) => this.#editOf(change));
+    for (const each of edits) dropIncrements(draft, each, this.#meta.serial);
+    const first = draft.meta.serial + 1;
+    edit(draft, edits);
+    for (const [at, change] of group.entries()) {
+      const before = localDot(this.#meta, change);
+      const after = localDot(this.#meta, { serial: first + at });
+      const made = this.#made.get(change.key) ?? [];
+      made.push({ before, after });
+      this.#made.set(change.key, made);
+    }
+  }
+
+  #editOf(movable: Movable): Edit {
+    const { error, ...change } = movable;
+    const key = movedKey(this.#moves, change.key);
+    const stays = key === change.key;
+    const covered = (this.#made.get(change.key) ?? []).filter(({ before }) =>
+      change.context.covers(before),
+    );
+    const seen = CausalContext.of(
+      CausalContext.empty.cut,
+      covered.map(({ after }) => after),
+    );
+    return {
+      ...change,
+      ...UNSENT,
+      key,
+      value: withMovedFiles(this.#moves, change.value),
+      series: change.series && movedKey(this.#moves, change.series),
+      // The guest has seen nothing of the new key, so it replaces only the guest's own changes.
+      context: stays ? change.context.merge(seen) : seen,
+      replaces: stays ? spansOf(change) : [],
+      made: adoptedMoment(this.#meta, change),
+      wasSent: stays && (change.wasSent ?? error) ? true : undefined,
+    };
+  }
+}
+
+function takeOut(draft: Draft, change: Movable): void {
+  if (change.error === undefined) return draft.setChange(change, undefined);
+  const rejected = draft.row(change.key).rejected.filter(({ serial }) => serial !== change.serial);
+  draft.setRow(change.key, { rejected });
+}
+
+/**
+ * Drops the moved increments that an edit replaces. At the servers they would join the account's
+ * counter, and the edit would replace that too.
+ */
+function dropIncrements(draft: Draft, { key, amount, context }: Edit, lastSerial: number): void {
+  if (amount !== undefined) return;
+  for (const change of draft.row(key).changes) {
+    const isMovedIncrement = change.amount !== undefined && change.serial > lastSerial;
+    if (isMovedIncrement && context?.covers(localDot(draft.meta, change)))
+      draft.setChange(change, undefined);
+  }
+}
+
+function moveReferences(draft: Draft, moves: Moves, change: Change): void {
+  const value = withMovedFiles(moves, change.value);
+  if (value !== change.value) draft.setChange(change, { value });
+}
+
+/** Gives the references of files their new keys, at any depth. Other strings are the user's. */
+function withMovedFiles(moves: Moves, value: Value | undefined): Value | undefined {
+  let isChanged = false;
+  const visit = (data: unknown): void => {
+    if (Array.isArray(data)) return data.forEach(visit);
+    if (!isPlainObject(data)) return;
+    const { key, size, hash } = data;
+    if (typeof key === "string" && typeof hash === "string" && typeof size === "number") {
+      if (/\{[0-9a-v]{20}\}$/.test(key)) data["key"] = movedKey(moves, key);
+      isChanged ||= data["key"] !== key;
+    }
+    Object.values(data).forEach(visit);
+  };
+  const data = value && unpacked(value);
+  visit(data);
+  return value && isChanged ? { tag: value.tag, bytes: packValue(data) } : value;
+}
+
+/** The servers would deny the guest's prefixes. */
+function movePrefixes(draft: Draft, moves: Moves): void {
+  for (const prefix of wantedOf(draft.meta)) {
+    const target = movedKey(moves, prefix);
+    if (target === prefix) continue;
+    const wasFollowed = draft.meta.followed.includes(prefix);
+    unfollow(draft, prefix);
+    if (wasFollowed) draft.setMeta({ followed: union(draft.meta.followed, [target]) });
+  }
+}
