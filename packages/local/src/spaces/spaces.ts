@@ -1,7 +1,7 @@
 /** Keeps the user's list of spaces, and makes the copy follow it. @see SPEC.md A-7 */
 import { packValue, ValueTag } from "@vclock/protocol";
 import { isMemberName, JOIN, MEMBERS, type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
-import { AbortedError, InvalidOptionError, NotAllowedError } from "@vclock/sdk";
+import { AbortedError, ClosedError, InvalidOptionError, NotAllowedError } from "@vclock/sdk";
 import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
 import { foundationOf, isSameValue, type Outcome } from "../foundation/index.js";
@@ -118,7 +118,11 @@ class UserSpaces implements Spaces {
   async #add(space: string): Promise<Space> {
     await this.#parts.local.follow(space);
     await this.#setListed(space, true);
-    return (this.#followed.get(space) as Followed).now;
+    const followed = this.#followed.get(space);
+    if (followed !== undefined) return followed.now;
+    // The list was closed or has changed meanwhile, or the copy was destroyed.
+    if (this.#parts.foundation.closed.aborted) throw new ClosedError("The local copy is closed");
+    return new SpaceNow(this.#parts, spaceKeyOf(space) as SpaceKey, new Set());
   }
 
   async #setListed(space: string, isListed: boolean): Promise<void> {
@@ -155,6 +159,7 @@ class UserSpaces implements Spaces {
     if (this.#followed.has(space)) return;
     if (!local.prefixes.has(space)) await local.follow(space);
     for await (const member of local.entries(space + MEMBERS)) memberKeys.add(member.key);
+    if (this.#isClosed) return;
     const unsubscribe = local.subscribe(space + MEMBERS, (reads) => {
       for (const read of reads) memberKeys.add(read.key);
       this.#refresh([followed]);
