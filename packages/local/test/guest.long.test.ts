@@ -133,6 +133,22 @@ it("does not replace a change that the user made before they signed out", async 
   expect(await valuesOf(local, `${ANN}title`)).toEqual(["account", "guest"]);
 });
 
+it("moves a deleted record with its undo, and knows its collection", async () => {
+  const { guest, other, signIn } = await start();
+  const photo = await openFiles(guest).save("users/guest/app+files/", new Blob(["cat"]));
+  const cards = collection(guest, `${GUEST}cards/`, { schema });
+  const card = await cards.insert({ title: "old", photo });
+  await cards.delete(card);
+  const local = await signIn();
+  expect(engineOf(local).state.meta.collections).toEqual([`${ANN}cards/`]);
+  await openFiles(local).synced();
+  await sync(local, other);
+  const moved = collection(other, `${ANN}cards/`, { schema });
+  expect(await moved.get(card.id)).toBeUndefined();
+  await moved.restore(card.id);
+  expect(await textOf(openFiles(other), (await moved.get(card.id))?.photo)).toBe("cat");
+});
+
 it("picks up the changes and files that were rejected", async () => {
   const { guest, other, device, storage, signIn } = await start();
   const photo = await openFiles(guest).save("users/guest/app+files/", new Blob(["cat"]));

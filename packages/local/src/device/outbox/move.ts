@@ -177,8 +177,13 @@ function withMovedFiles(moves: Moves, value: Value | undefined): Value | undefin
   return value && isChanged ? { tag: value.tag, bytes: packValue(data) } : value;
 }
 
-/** The servers would deny the guest's prefixes. */
+/** Also drops the guest's own prefixes, which the servers would deny. */
 function movePrefixes(draft: Draft, moves: Moves): void {
+  const { collections = [] } = draft.meta;
+  const moved = collections.map((prefix) => movedKey(moves, prefix));
+  // The device must rescue the moved records, even before the app opens their collection.
+  if (moved.some((prefix, at) => prefix !== collections[at]))
+    draft.setMeta({ collections: union(moved, []) });
   for (const prefix of wantedOf(draft.meta)) {
     const target = movedKey(moves, prefix);
     if (target === prefix) continue;
