@@ -39,7 +39,9 @@ export interface Meta {
   /** How often the servers have lost what the device had, and how many versions the last time. */
   readonly resets: number;
   readonly lostCount: number;
-  /** The last time that the servers refused to take back a lost version, and how often they have. */
+  /**
+   * The last time that the servers refused to take back a lost version, and how often they have.
+   */
   readonly notTakenBack?: NotTakenBack | undefined;
   /** The prefixes of collections, whose records the device rescues; the newest last (C-6). */
   readonly collections?: readonly string[] | undefined;

@@ -64,9 +64,9 @@ export interface Edit {
 
 export interface WriteBack {
   /**
-   * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend` or a
-   * `rescue` goes to the lost versions. A rescue by a `bystander`, who has made neither the edit nor
-   * the delete, is dropped.
+   * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend` or
+   * a `rescue` goes to the lost versions. A rescue by a `bystander`, who has made neither the edit
+   * nor the delete, is dropped.
    */
   readonly by: "undo" | "resend" | "rescue" | "bystander";
   /** Who wrote the value first, if that is known. */

@@ -18,7 +18,9 @@ export interface CollectionOptions<T, Input = T> {
   readonly upgrade?: ((stored: Record<string, unknown>) => object) | undefined;
   /** How concurrent edits of a field combine. By default, they conflict. */
   readonly merge?: { readonly [Field in keyof T]?: FieldMerge | undefined } | undefined;
-  /** The earlier names of renamed fields. They stay in the keys, so old apps edit the same field. */
+  /**
+   * The earlier names of renamed fields. They stay in the keys, so old apps edit the same field.
+   */
   readonly storedAs?: { readonly [Field in keyof T]?: string | undefined } | undefined;
   /**
    * Records that always exist, by their ids, such as settings. These values are never stored, so
@@ -109,8 +111,8 @@ export interface RecordQuery<T> {
   /** Through a client, only with `orderBy`. */
   readonly reverse?: boolean | undefined;
   /**
-   * Sorts by a field, or by the result of a function: a string, number, boolean or date, or an array
-   * of these. Missing values come last. It reads all records, and does not work with `after`.
+   * Sorts by a field, or by the result of a function: a string, number, boolean or date, or an
+   * array of these. Missing values come last. It reads all records, and does not work with `after`.
    */
   readonly orderBy?: (keyof T & string) | ((record: StoredRecord<T>) => unknown) | undefined;
   /** Selects the deleted records that can be restored, in place of the others. */
@@ -126,8 +128,8 @@ export interface QueryWithInvalid<T> extends Omit<RecordQuery<T>, "where" | "ord
 
 /**
  * The edits of one record that are not saved yet, as in a form. It saves only the fields that were
- * set, and a value that the user had not seen stays as a conflict. In a local copy, the other fields
- * follow remote changes until `close`.
+ * set, and a value that the user had not seen stays as a conflict. In a local copy, the other
+ * fields follow remote changes until `close`.
  */
 export interface Draft<T, Input = T> {
   readonly id: string;

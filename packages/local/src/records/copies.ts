@@ -1,6 +1,6 @@
 /**
- * Finds out what the user has seen from a copy of a record, as from `{ ...record }`, JSON or a store
- * such as Redux. A copy has only the values.
+ * Finds out what the user has seen from a copy of a record, as from `{ ...record }`, JSON or a
+ * store such as Redux. A copy has only the values.
  */
 import { isFields } from "@vclock/protocol/internal";
 import { type AnyRecord, decode } from "./decode.js";
@@ -13,8 +13,8 @@ import { isSame, own } from "./values.js";
 export interface Guess {
   readonly form: Form;
   /**
-   * For a field that differs from the stored one, a form that has seen nothing of it. Either another
-   * user has changed it since the read, or the app has changed the copy.
+   * For a field that differs from the stored one, a form that has seen nothing of it. Either
+   * another user has changed it since the read, or the app has changed the copy.
    */
   readonly blindTo: (field: string) => Form | undefined;
 }

@@ -201,7 +201,7 @@ class RecordDraft implements Draft<Fields> {
 
   #changed(): void {
     this.#values = undefined;
-    for (const listener of [...this.#listeners]) listener();
+    for (const listener of Array.from(this.#listeners)) listener();
   }
 }
 

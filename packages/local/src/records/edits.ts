@@ -32,7 +32,9 @@ export interface Wish {
   readonly form: Form;
 }
 
-/** A value of a field that the user has seen: as the schema has got it, and as it has returned it. */
+/**
+ * A value of a field that the user has seen: as the schema has got it, and as it has returned it.
+ */
 interface Seen {
   readonly version: unknown;
   readonly input: unknown;
@@ -178,7 +180,8 @@ async function seenValues(
 
 /**
  * The field's new value with the properties that only newer apps know. If the values that it
- * replaces differ in those, there are several results, and they stay in conflict for the newer apps.
+ * replaces differ in those, there are several results, and they stay in conflict for the newer
+ * apps.
  */
 async function withUnknownOf(
   table: Table,

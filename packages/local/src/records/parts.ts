@@ -83,7 +83,7 @@ export function mergedVersions(field: StoredField): Versions {
 /** The members of the base come first, and the others in the order in which they were added. */
 function membersOf({ base, parts }: StoredField): unknown[] {
   const added = [...parts].flatMap(([member, versions]) => {
-    const add = versions.filter((each) => valueOfVersion(each) === true).at(-1);
+    const add = [...versions].reverse().find((each) => valueOfVersion(each) === true);
     return add ? [withValue(add, member)] : [];
   });
   const present = new Set(added.map(valueOfVersion));

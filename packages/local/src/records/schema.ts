@@ -1,4 +1,6 @@
-/** Runs `upgrade` and the schema, which are the app's code: they may throw, hang or read records. */
+/**
+ * Runs `upgrade` and the schema, which are the app's code: they may throw, hang or read records.
+ */
 import { type Fields, isFields } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
 import { unref } from "@vclock/sdk/internal";
@@ -7,7 +9,10 @@ import type { Table } from "./table.js";
 import { copyOf } from "./values.js";
 
 const DEADLINE_MS = 10_000;
-/** A read waits this long for a change whose schema is running, because the schema may be the reader. */
+/**
+ * A read waits this long for a change whose schema is running, because the schema may be the
+ * reader.
+ */
 const PATIENCE_MS = 1_000;
 /** What the library or TanStack DB adds to a record, and the app may pass back with it. */
 const ANNOTATIONS =

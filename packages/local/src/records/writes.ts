@@ -76,8 +76,8 @@ export function inserting(now: Stored, content: Fields, isOneKey: boolean): Sequ
 }
 
 /**
- * Changes some fields. If the record was deleted, it also gets its other values back, and the delete
- * stays as a sibling of the head.
+ * Changes some fields. If the record was deleted, it also gets its other values back, and the
+ * delete stays as a sibling of the head.
  */
 export function editing(now: Stored, change: Editing): Sequence {
   const { edits, isOneKey, isReset, repeated } = change;
@@ -108,7 +108,10 @@ export function editing(now: Stored, change: Editing): Sequence {
   return writingBack([...back.filter((each) => !isReplaced(each)), ...later], first);
 }
 
-/** In a record that is one key, an edit of other fields that has arrived is kept, and is no conflict. */
+/**
+ * In a record that is one key, an edit of other fields that has arrived is kept, and is no
+ * conflict.
+ */
 function editingHead(edits: readonly NameEdit[], contents: readonly Fields[]): Edit {
   const base = contents.find((each) =>
     edits.every(({ name, replaces }) => replaces(own(each, name))),

@@ -32,7 +32,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
   test("an edit replaces what the user has seen, and no more", async () => {
     const { ann, bob, sync } = await startBoard(layout);
     const draft = await ann.cards.draft("1");
-    const edit = async (title: string) => void (await bob.cards.update("1", { title }).then(sync));
+    const edit = (title: string) => bob.cards.update("1", { title }).then(sync);
     await edit("seen");
     await eventually(() => expect(draft.values.title).toBe("seen"));
     draft.set({ title: "mine" });

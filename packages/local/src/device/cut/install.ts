@@ -2,6 +2,7 @@
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
 import { assert } from "../assert.js";
+import { resendFiles } from "../files/uploaded.js";
 import { activeOf, hasKey, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
@@ -72,6 +73,8 @@ export function install(
   takeReceipts(draft, pull, options, nowMs);
   if (isReset && options.resends) resend(draft, nowMs);
   rescueAfterPull(draft, replaced, nowMs);
+  // The servers can lose files without a reset, because the cut does not have their keys.
+  if (options.resends && draft.meta.forks !== before.forks) resendFiles(draft);
   if (options.reading !== undefined) correctTime(draft, options.reading);
   endLeases(draft, before.syncedAtMs ?? 0);
   return "done";

@@ -59,7 +59,9 @@ export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: nu
   }
 }
 
-/** For a record whose editor and deleter have not rescued it, as apps of earlier releases do not. */
+/**
+ * For a record whose editor and deleter have not rescued it, as apps of earlier releases do not.
+ */
 export function rescueAsBystander(draft: Draft, head: string, nowMs: number): void {
   const keys = keyFinder(draft)(head);
   if (lacksHead(draft.row(head)) && keys.some((key) => key !== head && isShown(draft, key, nowMs)))
@@ -100,7 +102,9 @@ function isOwn({ aliases, changes }: Row, version: StoredVersion): boolean {
   return [...aliases, ...changes].some(({ dot }) => dot && dotsEqual(dot, version.dot));
 }
 
-/** Returns a function that lists the keys of a record, including those that the draft has emptied. */
+/**
+ * Returns a function that lists the keys of a record, including those that the draft has emptied.
+ */
 function keyFinder(draft: Draft): (head: string) => string[] {
   const headOf = headFinder(draft.meta);
   const drafted = new RowsOfRecords(draft.meta);
