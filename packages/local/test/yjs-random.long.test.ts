@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import * as Y from "yjs";
 import { type LocalOptions, memoryStorage } from "../src/index.js";
-import { changeScratch } from "../src/text/updates.js";
+import { changeScratch } from "../src/text/apply.js";
 import { line, noteOf, WRITER } from "./support/text.js";
 import { accessFileOf, eventually, startWorld } from "./support/world.js";
 
@@ -100,7 +100,6 @@ test.each(seeds)("seed %i: a new device shows the merge of all edits", async (se
     expect(await local.rejected()).toEqual([]);
   }
   const fresh = await openTab(world, { token: "ann" }, merged);
-  // Yjs tidies the formatting of what arrives, which makes further edits.
   await eventually(() => {
     for (const { text, provider } of [fresh, ...tabs]) {
       expect(provider.status).toEqual({ error: undefined, skipped: 0 });

@@ -10,6 +10,7 @@
 import { type Entry, remove } from "@vclock/sdk";
 import * as Y from "yjs";
 import type { Foundation, Housekeeping, Write } from "../foundation/index.js";
+import { merge } from "./apply.js";
 import {
   applyAll,
   bytesOf,
@@ -23,11 +24,11 @@ import {
 } from "./updates.js";
 
 /** A snapshot is due after this many updates, or up to twice as many. */
-const UPDATES_MIN = 24;
+export const UPDATES_MIN = 24;
 /**
  * A large document waits for one more update per so many bytes, because its snapshot costs more.
  */
-const BYTES_PER_UPDATE = 16 * 1024;
+export const BYTES_PER_UPDATE = 16 * 1024;
 /** The most deletes in one request. */
 const DELETES_MAX = 400;
 /** The most bytes of updates that are joined in place of a snapshot. They fit into one key. */
@@ -44,10 +45,13 @@ const ADDED_BYTES_MAX = 8 * 1024;
 /** With this many updates, a snapshot may add any amount. */
 const UPDATES_MAX = 200;
 
+/** Which deleted content a document keeps. */
+type GcOptions = Pick<Y.Doc, "gc" | "gcFilter">;
+
 export class Compactor {
   readonly #foundation: Foundation;
   readonly #prefix: string;
-  readonly #doc: Y.Doc;
+  readonly #doc: GcOptions;
   readonly #updates: Updates;
   /** Random, so that devices that edit together do not all compact at once. */
   readonly #threshold: number;
@@ -60,7 +64,7 @@ export class Compactor {
   #isBusy = false;
   #isStopped = false;
 
-  constructor(foundation: Foundation, prefix: string, doc: Y.Doc, updates: Updates) {
+  constructor(foundation: Foundation, prefix: string, doc: GcOptions, updates: Updates) {
     this.#foundation = foundation;
     this.#prefix = prefix;
     this.#doc = doc;
@@ -81,6 +85,11 @@ export class Compactor {
       const addedMax = confirmed.length < UPDATES_MAX ? ADDED_BYTES_MAX : Infinity;
       await this.#compact(bytesOf(this.#ownOf(confirmed)) + addedMax);
     }
+  }
+
+  /** Compacts what earlier visits have left. A user who has only read makes no attempt. */
+  async catchUp(): Promise<void> {
+    if (this.#ownOf(this.#updates.confirmed).length > 0) await this.advance();
   }
 
   noteDeleted(characters: number): void {
@@ -196,7 +205,7 @@ export class Compactor {
     const smallest = updates.slice(-DELETES_MAX);
     while (bytesOf(smallest) > JOINED_BYTES_MAX) smallest.shift();
     if (smallest.length < 2) return false;
-    const joined = Y.mergeUpdates(smallest.flatMap(({ values }) => values));
+    const joined = merge(smallest.flatMap(({ values }) => values));
     const deletes = deletesOf(smallest.flatMap(({ entries }) => entries));
     return job.write([...split(this.#prefix, joined), ...deletes]);
   }

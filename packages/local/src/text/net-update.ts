@@ -25,6 +25,7 @@ import {
   readUpdates,
   split,
   type StoredUpdate,
+  transactAside,
   type Updates,
   writeOf,
 } from "./updates.js";
@@ -46,21 +47,13 @@ interface NetUpdate {
  * @returns whether it has replaced all of them, which it does only if that saves room
  */
 export function mergePending(local: Local, prefix: string, doc: Y.Doc): Promise<boolean> {
-  const foundation = foundationOf(local);
-  const saved = foundation.settled(prefix);
-  return foundation.transact(
-    async (transaction) => {
-      // It reads the whole document, and keystrokes need not wait for that.
-      transaction.stepAside();
-      await saved;
-      const hadDeletes = (await changesOf(local, prefix)).some(isDelete);
-      const isMerged = await mergeOnce(local, transaction, prefix, doc);
-      // Discarding an earlier net update brings back the confirmed keys that it had replaced.
-      if (isMerged && hadDeletes) await mergeOnce(local, transaction, prefix, doc);
-      return isMerged;
-    },
-    [`${prefix} pending`],
-  );
+  return transactAside(foundationOf(local), prefix, async (transaction) => {
+    const hadDeletes = (await changesOf(local, prefix)).some(isDelete);
+    const isMerged = await mergeOnce(local, transaction, prefix, doc);
+    // Discarding an earlier net update brings back the confirmed keys that it had replaced.
+    if (isMerged && hadDeletes) await mergeOnce(local, transaction, prefix, doc);
+    return isMerged;
+  });
 }
 
 async function mergeOnce(

@@ -3,26 +3,43 @@ import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
 import * as Y from "yjs";
 import type { Local, LocalEvent, RejectedChange } from "../api.js";
 import { type Failure, failureOf, foundationOf, type Outcome } from "../foundation/index.js";
-import { Compactor } from "./compactor.js";
-import { applyDependents, isDependent } from "./dependents.js";
+import { cancelAfterClose, compactAfterClose } from "./after-close.js";
+import { changeShown } from "./apply.js";
+import { Compactor, UPDATES_MIN } from "./compactor.js";
+import { type Edit, observeEdits } from "./edits.js";
+import { Feed } from "./feed.js";
+import { GapFiller } from "./gap-filler.js";
 import { mergePending } from "./net-update.js";
 import { Reclaimer } from "./reclaimer.js";
+import { isDependent, retryRejected } from "./retry.js";
 import { Saver } from "./saver.js";
-import { bytesOf, isBytes, nameOf, tryApply, Updates } from "./updates.js";
+import { lostOf, missingOf, rejectedOf, sparesOf } from "./set-aside.js";
+import { nameOf, type StoredUpdate, Updates } from "./updates.js";
 
 /** How long `close` waits for a snapshot that is on its way. */
 const SNAPSHOT_WAIT_MS = 3_000;
+
+/** The documents that have had a provider, and so may have updates that the servers have lost. */
+const connected = new WeakSet<Y.Doc>();
 
 export interface DocStatus {
   /** Why the servers have rejected a change of the document, or this device could not store one. */
   readonly error: Failure | undefined;
   /** How many stored values are not valid updates. The document leaves them out. */
   readonly skipped: number;
+  /**
+   * How many stored updates build on one that the copy lacks; absent if none does. Yjs holds them
+   * back, so their text is invisible in a document that never had the missing one.
+   */
+  readonly heldBack?: number | undefined;
 }
 
 /** Connects a Yjs document to a local copy. It is the `origin` of the changes that it applies. */
 export interface DocProvider {
-  /** Resolves when the document has what the copy has. It does not wait for a server. */
+  /**
+   * Resolves when the document has what the copy has, even if it is closed first. It does not wait
+   * for a server.
+   */
   readonly loaded: Promise<void>;
   /** A new object after each change. */
   readonly status: DocStatus;
@@ -59,7 +76,9 @@ class Provider implements DocProvider {
   readonly #prefix: string;
   readonly #doc: Y.Doc;
   readonly #updates: Updates;
+  readonly #feed: Feed;
   readonly #saver: Saver;
+  readonly #filler: GapFiller;
   readonly #compactor: Compactor;
   readonly #reclaimer: Reclaimer;
   readonly #listeners = new Set<(status: DocStatus) => void>();
@@ -70,6 +89,10 @@ class Provider implements DocProvider {
   #hasGap = false;
   /** Set when the servers accept an edit. So a user who only reads never attempts a snapshot. */
   #mayCompact = false;
+  /** Whether the compactor has looked at what earlier visits have left. */
+  #hasCaughtUp = false;
+  #hasEdited = false;
+  #hasSeenReset = false;
 
   constructor(local: Local, prefix: string, doc: Y.Doc) {
     const foundation = foundationOf(local);
@@ -77,6 +100,7 @@ class Provider implements DocProvider {
     this.#prefix = prefix;
     this.#doc = doc;
     this.#updates = new Updates(prefix);
+    this.#filler = new GapFiller(local, prefix, doc);
     this.#compactor = new Compactor(foundation, prefix, doc, this.#updates);
     this.#saver = new Saver(foundation, prefix, {
       stored: (error) => {
@@ -92,35 +116,22 @@ class Provider implements DocProvider {
         return this.#compactor.makeRoom();
       },
     });
-    let resolve = (): void => {};
-    this.loaded = new Promise((given) => (resolve = given));
-    const changed = (reads: readonly ReadResult<unknown>[]): void => {
-      // Resolve first, in case an observer of the document throws. Callers of `loaded` still
-      // continue only after this function.
-      resolve();
-      this.#changed(reads);
-    };
-    const edited = (update: Uint8Array, origin: unknown, _: Y.Doc, edit: Y.Transaction): void => {
-      const deleted = deletedLength(edit);
-      if (deleted > 0) this.#reclaimer.schedule();
-      if (origin === this) return;
-      this.#save(update);
-      this.#compactor.noteDeleted(deleted);
-      this.#reclaimer.edited(update.length, deleted);
-    };
+    this.#feed = new Feed(local, prefix, (reads) => this.#changed(reads));
+    this.loaded = this.#feed.loaded;
     const close = (): void => void this.close().catch(failureOf);
     this.#stops.push(
-      local.subscribe(prefix, changed),
+      observeEdits(doc, (edit) => this.#edited(edit)),
       local.onEvent((event) => this.#heard(event)),
+      () => this.#leaveWork(),
+      () => this.#feed.stop(),
       () => this.#compactor.stop(),
-      () => doc.off("update", edited),
       () => doc.off("destroy", close),
-      resolve,
     );
-    doc.on("update", edited);
     doc.on("destroy", close);
+    cancelAfterClose(foundation, prefix);
     void this.loaded.then(() => this.#sweep());
-    if (doc.store.clients.size > 0) this.#saver.saveMissing(Y.encodeStateAsUpdate(doc));
+    if (doc.store.clients.size > 0) this.#saveMissing({ skipsLost: connected.has(doc) });
+    connected.add(doc);
     void this.#readRejected().catch(failureOf);
   }
 
@@ -139,30 +150,28 @@ class Provider implements DocProvider {
   }
 
   async retry(): Promise<void> {
-    await this.#readRejected();
-    const rejected = this.#rejected;
-    for (const { key, value } of rejected.filter((change) => !isDependent(change))) {
-      if (!isBytes(value)) continue;
-      // Resend a part of a split update under the same key, because the servers may have the other
-      // parts.
-      if (nameOf(this.#prefix, key)?.count !== 1) await this.#saver.savePart([key, value]);
-      else if (tryApply(this.#doc, value, this)) this.#saver.save(value);
-    }
-    const dependents = rejected.filter(isDependent);
-    const stuck = new Set(applyDependents(this.#doc, this.#prefix, dependents, this));
-    // This also stores the discarded edit again, if the document still has it.
-    if (dependents.length > 0) this.#saver.saveMissing(Y.encodeStateAsUpdate(this.#doc));
-    await this.flush();
-    const retried = rejected.filter((change) => !stuck.has(change));
-    await Promise.all(retried.map(({ id }) => this.#local.discard(id)));
-    await this.#readRejected();
+    await Promise.all([this.flush(), retryRejected(this.#local, this.#prefix, this.#doc, this)]);
+    // The copy may have closed meanwhile, which does not undo the retry.
+    await this.#readRejected().catch(failureOf);
     this.#sweep();
   }
 
   async close(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop();
-    await this.flush();
+    const jobs = foundationOf(this.#local).settled(this.#prefix);
+    await Promise.all([this.flush(), this.loaded, jobs]);
     await this.#awaitSnapshot().catch(failureOf);
+  }
+
+  /** Starts what the last edits would have caused if the document had stayed open. */
+  #leaveWork(): void {
+    const hasRejected = this.#rejected.length > 0;
+    if (hasRejected || (this.#hasEdited && this.#hasSeenReset))
+      void this.#filler.fill({ usesDoc: hasRejected, isLastChance: true });
+    const { all, pending } = this.#updates;
+    const mayBecomeDue = all.length >= UPDATES_MIN && (this.#hasEdited || pending.length > 0);
+    if (mayBecomeDue && !this.#compactor.isAheadOfCopy)
+      compactAfterClose(foundationOf(this.#local), this.#prefix, this.#doc);
   }
 
   /** An app that deletes the document next would miss a snapshot that the copy does not show. */
@@ -173,12 +182,24 @@ class Provider implements DocProvider {
     await this.#local.synced({ signal: wait.signal }).finally(cancel);
   }
 
+  #edited({ update, origin, deleted }: Edit): void {
+    if (deleted > 0) this.#reclaimer.schedule();
+    // Under React's StrictMode, a document has two providers for a moment.
+    const isStored =
+      origin instanceof Provider &&
+      origin.#local === this.#local &&
+      origin.#prefix === this.#prefix;
+    if (isStored) return;
+    this.#hasEdited = true;
+    this.#save(update);
+    this.#compactor.noteDeleted(deleted);
+    this.#reclaimer.edited(update.length, deleted);
+  }
+
   #changed(reads: readonly ReadResult<unknown>[]): void {
-    const doc = this.#doc;
-    const take = (): void => this.#updates.take(reads, (value) => tryApply(doc, value, this));
     const pendingBefore = this.#updates.pending;
-    // In one transaction, so that an editor draws once.
-    Y.transact(doc, take, this, false);
+    let taken: StoredUpdate[] = [];
+    changeShown(this.#doc, this, () => (taken = this.#updates.take(reads, this.#doc)));
     // No outcome reports the discard of an update that another tab, or an earlier one, has stored.
     const hasDiscard = pendingBefore.some((update) => this.#updates.lacks(update));
     if (hasDiscard) {
@@ -186,13 +207,24 @@ class Provider implements DocProvider {
       this.#sweep();
       this.#reclaimer.schedule();
     }
+    const edits = this.#isRefused ? [] : taken.filter(({ isConfirmed }) => !isConfirmed);
+    this.#filler.changed(this.#updates.all, edits);
     this.#report();
     const { pending } = this.#updates;
-    this.#reclaimer.changed(bytesOf(pending));
+    this.#reclaimer.changed(pending);
+    this.#catchUp();
     if (!this.#mayCompact) return;
     // A confirmed edit counts as pending until a pull brings it back.
     this.#mayCompact = pending.length > 0;
     void this.#compactor.advance().catch(failureOf);
+  }
+
+  /** Waits for a current copy, because a snapshot of an old one could undo a document's deletion. */
+  #catchUp(): void {
+    const isCurrent = this.#local.status.online && this.#feed.isCurrent;
+    if (this.#hasCaughtUp || !isCurrent || this.#updates.pending.length > 0) return;
+    this.#hasCaughtUp = true;
+    void this.#compactor.catchUp().catch(failureOf);
   }
 
   #sweep(): void {
@@ -212,8 +244,14 @@ class Provider implements DocProvider {
   }
 
   #heard(event: LocalEvent): void {
-    if (event.type === "status") this.#reclaimer.changed();
-    if (event.type === "reset") this.#hasGap = true;
+    if (event.type === "status") {
+      this.#reclaimer.statusChanged();
+      this.#catchUp();
+    }
+    if (event.type === "reset") {
+      this.#hasSeenReset = true;
+      this.#filler.reset();
+    }
     const mayBeDiscarded = event.type === "status" && this.#rejected.length > 0;
     if (mayBeDiscarded || (event.type === "rejected" && this.#isOwn(event.change))) {
       this.#hasGap ||= event.type === "rejected";
@@ -226,7 +264,11 @@ class Provider implements DocProvider {
   }
 
   async #readRejected(): Promise<void> {
-    this.#rejected = (await this.#local.rejected()).filter((change) => this.#isOwn(change));
+    const rejected = await rejectedOf(this.#local, this.#prefix);
+    const ids = new Set(rejected.map(({ id }) => id));
+    const hasDiscard = this.#rejected.some(({ id }) => !ids.has(id));
+    this.#rejected = rejected;
+    if (hasDiscard && this.#filler.heldBack.length > 0) void this.#filler.fill({ usesDoc: true });
     this.#report();
   }
 
@@ -238,7 +280,18 @@ class Provider implements DocProvider {
   #save(update: Uint8Array): void {
     if (!this.#hasGap || this.#isRefused) return this.#saver.save(update);
     this.#hasGap = false;
-    this.#saver.saveMissing(Y.encodeStateAsUpdate(this.#doc));
+    this.#saveMissing({ skipsLost: true });
+  }
+
+  /** Stores what the copy lacks of the document. The filler adds the lost updates that it needs. */
+  #saveMissing({ skipsLost }: { readonly skipsLost: boolean }): void {
+    const state = Y.encodeStateAsUpdate(this.#doc);
+    this.#saver.saveComputed(async (transaction) => {
+      // If the copy has failed, the write reports that.
+      const lost = skipsLost ? await lostOf(this.#local, this.#prefix).catch(() => []) : [];
+      const spares = sparesOf(this.#local, this.#prefix, lost);
+      return missingOf(transaction, this.#prefix, state, spares);
+    });
   }
 
   async #mergePending(): Promise<boolean> {
@@ -249,13 +302,14 @@ class Provider implements DocProvider {
 
   #report(): void {
     const error = this.#storeError ?? this.#rejected[0]?.error;
-    const status = { error, skipped: this.#updates.skipped.size };
+    const heldBack = this.#filler.heldBack.length;
+    const status = {
+      error,
+      skipped: this.#updates.skipped.size,
+      ...(heldBack > 0 && { heldBack }),
+    };
     if (JSON.stringify(status) === JSON.stringify(this.status)) return;
     this.status = status;
     for (const listener of this.#listeners) queueMicrotask(() => listener(status));
   }
-}
-
-function deletedLength({ deleteSet }: Y.Transaction): number {
-  return [...deleteSet.clients.values()].flat().reduce((sum, { len }) => sum + len, 0);
 }

@@ -1,9 +1,13 @@
-/** Decides when to free the quota that deleted text takes. @see SPEC.md T-3 */
+/** Decides when to free the room that deleted text and pending updates take. @see SPEC.md T-3 */
 import type { Local } from "../api.js";
 import { failureOf, foundationOf } from "../foundation/index.js";
+import { BYTES_PER_UPDATE } from "./compactor.js";
+import { bytesOf, type StoredUpdate } from "./updates.js";
 
 /** Pending updates of this size are merged at once, if the user has deleted as many characters. */
 const LARGE_BYTES = 4_096;
+/** Without a connection, pending updates are merged when this many more have collected. */
+const PENDING_MAX = 100;
 /** At the quota, any deletion is reclaimed after this time, or up to twice as long. */
 const DELAY_MS = 500;
 
@@ -19,6 +23,9 @@ export class Reclaimer {
   #isAtQuota = false;
   #isScheduled = false;
   #pendingBytes = 0;
+  #pendingCount = 0;
+  /** How many updates were pending at the last merge, and still are. */
+  #triedCount = 0;
   /** How many characters the user has deleted since the pending updates were merged. */
   #deleted = 0;
 
@@ -27,11 +34,17 @@ export class Reclaimer {
     this.#remedies = remedies;
   }
 
-  /** The stored updates or the copy's status have changed. */
-  changed(pendingBytes: number = this.#pendingBytes): void {
+  /** The stored updates have changed. */
+  changed(pending: readonly StoredUpdate[]): void {
+    this.#pendingBytes = bytesOf(pending);
+    this.#pendingCount = pending.length;
+    this.#triedCount = Math.min(this.#triedCount, pending.length);
+    this.statusChanged();
+  }
+
+  statusChanged(): void {
     const wasAtQuota = this.#isAtQuota;
     this.#isAtQuota = this.#local.status.error?.detail === "quota";
-    this.#pendingBytes = pendingBytes;
     if (!wasAtQuota) this.schedule();
   }
 
@@ -39,9 +52,13 @@ export class Reclaimer {
   edited(bytes: number, deleted: number): void {
     this.#pendingBytes += bytes;
     this.#deleted += deleted;
-    if (this.#deleted < LARGE_BYTES || this.#pendingBytes < LARGE_BYTES) return;
     // An offline device does not know its quota, and the document may be closed when it learns it.
+    const isLarge = this.#deleted >= LARGE_BYTES && this.#pendingBytes >= LARGE_BYTES;
+    const countMax = this.#triedCount + PENDING_MAX + this.#pendingBytes / BYTES_PER_UPDATE;
+    const areMany = this.#pendingCount >= countMax && !this.#local.status.online;
+    if (!isLarge && !areMany) return;
     this.#deleted = 0;
+    this.#triedCount = this.#pendingCount;
     void this.#remedies.mergePending().catch(failureOf);
   }
 

@@ -1,5 +1,4 @@
 /** Stores the edits of a document, in order with the copy's other changes. @see SPEC.md T-1 */
-import * as Y from "yjs";
 import {
   type Failure,
   failureOf,
@@ -7,7 +6,8 @@ import {
   type Outcome,
   type Transaction,
 } from "../foundation/index.js";
-import { changeScratch, type Part, readUpdates, split, writeOf } from "./updates.js";
+import { merge } from "./apply.js";
+import { type Part, split, writeOf } from "./updates.js";
 
 /**
  * Keystrokes are added to one key until it has this size. That keeps the keys few, and lets the
@@ -49,22 +49,14 @@ export class Saver {
     else void this.flush([update]).catch(failureOf);
   }
 
-  /** Stores what the copy lacks of a document's whole state. */
-  saveMissing(state: Uint8Array): void {
+  /** Stores an update that depends on what the copy has after the earlier edits. */
+  saveComputed(compute: (transaction: Transaction) => Promise<Uint8Array | undefined>): void {
     const body = async (transaction: Transaction): Promise<void> => {
-      const scratch = new Y.Doc({ gc: false });
-      await readUpdates(transaction, this.#prefix, scratch);
-      scratch.on("update", (missing) => this.#unsaved.push(missing));
-      changeScratch(scratch, () => Y.applyUpdate(scratch, state));
+      const update = await compute(transaction);
+      if (update !== undefined) this.#unsaved.push(update);
       await this.#write(transaction);
     };
     void this.#foundation.transact(body, [this.#prefix]).catch(failureOf);
-  }
-
-  /** Stores a part of a split update again. */
-  async savePart(part: Part): Promise<void> {
-    const writes = [writeOf(this.#prefix, part)];
-    await this.#foundation.transact((transaction) => transaction.write(writes), [this.#prefix]);
   }
 
   /** Resolves when these and all earlier edits are stored. */
@@ -90,11 +82,11 @@ export class Saver {
 
   async #write(transaction: Transaction): Promise<void> {
     if (this.#unsaved.length === 0) return;
-    const update = Y.mergeUpdates(this.#unsaved);
+    const update = merge(this.#unsaved);
     const batch = this.#batch;
     const fits = batch !== undefined && batch.part[1].length + update.length <= BATCH_BYTES;
     const parts: Part[] = fits
-      ? [[batch.part[0], Y.mergeUpdates([batch.part[1], update])]]
+      ? [[batch.part[0], merge([batch.part[1], update])]]
       : split(this.#prefix, update);
     const tracking = new AbortController();
     const onOutcome = (outcome: Outcome): void => this.#events.outcome(outcome);

@@ -5,7 +5,9 @@
 import type { Entry, ReadResult } from "@vclock/sdk";
 import { join } from "@vclock/sdk/internal";
 import * as Y from "yjs";
-import { randomId, type Transactional, type Write } from "../foundation/index.js";
+import { randomId, type Transaction, type Transactional, type Write } from "../foundation/index.js";
+import { applyValues, changeScratch } from "./apply.js";
+import { type Outlined, outlineOf } from "./gaps.js";
 
 const PART_BYTES = 256 * 1024;
 const NAME = /^([0-9a-v]{20})(?:\.(\d{1,4})\.(\d{1,4}))?$/;
@@ -17,12 +19,11 @@ export const MERGED = "merged";
 export type Part = readonly [key: string, bytes: Uint8Array];
 
 /** An update that is complete and valid. */
-export interface StoredUpdate {
+export interface StoredUpdate extends Outlined {
   readonly id: string;
   readonly entries: readonly Entry<unknown>[];
   /** Several if its key has siblings. */
   readonly values: readonly Uint8Array[];
-  readonly bytes: number;
   readonly isConfirmed: boolean;
 }
 
@@ -48,32 +49,9 @@ export function nameOf(prefix: string, key: string): { id: string; count: number
   return id === undefined ? undefined : { id, count: Number(count) };
 }
 
-/** @returns `false` if the value is not a valid update */
-export function tryApply(doc: Y.Doc, value: unknown, origin: unknown): boolean {
-  if (!isBytes(value)) return false;
-  try {
-    // Yjs would apply the start of a damaged update before it notices the damage.
-    Y.decodeUpdate(value);
-    Y.applyUpdate(doc, value, origin);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** Changes a document that only serves to compute updates. */
-export function changeScratch(scratch: Y.Doc, change: () => void): void {
-  scratch.transact((transaction) => {
-    change();
-    // After a remote change, Yjs tidies the formatting, which would be an edit of no user.
-    transaction.local = true;
-  });
-}
-
 export function applyAll(scratch: Y.Doc, updates: readonly StoredUpdate[]): void {
-  changeScratch(scratch, () => {
-    for (const value of updates.flatMap(({ values }) => values)) Y.applyUpdate(scratch, value);
-  });
+  const values = updates.flatMap((update) => update.values);
+  changeScratch(scratch, () => applyValues(scratch, values));
 }
 
 /**
@@ -91,16 +69,35 @@ export function condense(scratch: Y.Doc, updates: readonly StoredUpdate[]): Uint
   return Y.encodeStateAsUpdate(scratch, Y.encodeStateVector(starts));
 }
 
-/** Applies what the copy has now to a document that only serves to compute updates. */
+/** @param scratch gets what the copy has now */
 export async function readUpdates(
   source: Pick<Transactional, "page">,
   prefix: string,
-  scratch: Y.Doc,
+  scratch?: Y.Doc,
 ): Promise<Updates> {
   const { reads } = await source.page({ prefix }, Infinity);
   const updates = new Updates(prefix);
-  changeScratch(scratch, () => updates.take(reads, (value) => tryApply(scratch, value, undefined)));
+  if (scratch === undefined) updates.take(reads);
+  else changeScratch(scratch, () => updates.take(reads, scratch));
   return updates;
+}
+
+/**
+ * Runs a job that reads the whole document, after the edits and jobs so far. Keystrokes do not wait
+ * for it, but the copy's `close` does.
+ */
+export function transactAside<R>(
+  foundation: Transactional,
+  prefix: string,
+  job: (transaction: Transaction) => Promise<R>,
+): Promise<R> {
+  const earlier = foundation.settled(prefix);
+  const body = async (transaction: Transaction): Promise<R> => {
+    transaction.stepAside();
+    await earlier;
+    return job(transaction);
+  };
+  return foundation.transact(body, [`${prefix} job`]);
 }
 
 export function bytesOf(updates: readonly StoredUpdate[]): number {
@@ -134,9 +131,13 @@ export class Updates {
     this.#prefix = prefix;
   }
 
+  get all(): StoredUpdate[] {
+    return [...this.#applied.values()];
+  }
+
   /** The updates that the document and the servers both have. */
   get confirmed(): StoredUpdate[] {
-    return [...this.#applied.values()].filter((each) => each.isConfirmed);
+    return this.all.filter((each) => each.isConfirmed);
   }
 
   /** The updates of which at least one key waits for the servers. */
@@ -165,8 +166,37 @@ export class Updates {
     return [...new Set(parts)].filter(isConfirmed);
   }
 
-  /** Takes the keys that have changed, and applies the updates that are complete. */
-  take(changed: readonly ReadResult<unknown>[], apply: (value: unknown) => boolean): void {
+  /**
+   * Takes the keys that have changed, and applies the updates that are complete.
+   *
+   * @param doc is in a transaction
+   * @returns those of them that are valid
+   */
+  take(changed: readonly ReadResult<unknown>[], doc?: Y.Doc): StoredUpdate[] {
+    const decoded: Uint8Array[] = [];
+    const complete: StoredUpdate[] = [];
+    for (const [id, count] of this.#store(changed)) {
+      this.#applied.delete(id);
+      this.#pending.delete(id);
+      this.skipped.delete(id);
+      const values = this.#valuesOf(id, count);
+      if (values === undefined) continue;
+      const update = storedUpdate(id, [...(this.#stored.get(id)?.values() ?? [])], values);
+      const isValid = update.values.length === values.length && update.entries.length === count;
+      decoded.push(...update.values);
+      if (isValid) complete.push(update);
+      else this.skipped.add(id);
+    }
+    const failed = doc && applyValues(doc, decoded);
+    for (const update of complete) {
+      if (update.values.some((value) => failed?.has(value))) this.skipped.add(update.id);
+      else this.#add(update);
+    }
+    return complete.filter(({ id }) => this.#applied.has(id));
+  }
+
+  /** @returns the number of parts of each update that has changed, by its id */
+  #store(changed: readonly ReadResult<unknown>[]): Map<string, number> {
     const counts = new Map<string, number>();
     for (const read of changed) {
       const { id, count } = nameOf(this.#prefix, read.key) ?? {};
@@ -178,17 +208,7 @@ export class Updates {
       else this.#stored.delete(id);
       counts.set(id, count);
     }
-    for (const [id, count] of counts) {
-      this.#applied.delete(id);
-      this.#pending.delete(id);
-      this.skipped.delete(id);
-      const values = this.#valuesOf(id, count);
-      if (values === undefined) continue;
-      const entries = [...(this.#stored.get(id)?.values() ?? [])];
-      const isValid = values.map(apply).every(Boolean) && entries.length === count;
-      if (isValid) this.#add(storedUpdate(id, entries, values.filter(isBytes)));
-      else this.skipped.add(id);
-    }
+    return counts;
   }
 
   #add(update: StoredUpdate): void {
@@ -210,11 +230,18 @@ export class Updates {
   }
 }
 
+/** Leaves out the values that are not updates. */
 function storedUpdate(
   id: string,
   entries: StoredUpdate["entries"],
-  values: Uint8Array[],
+  given: readonly unknown[],
 ): StoredUpdate {
+  const valid = given.filter(isBytes).flatMap((value) => {
+    const outline = outlineOf(value);
+    return outline === undefined ? [] : { value, outline };
+  });
+  const values = valid.map(({ value }) => value);
+  const outlines = valid.map(({ outline }) => outline);
   const bytes = values.reduce((sum, { length }) => sum + length, 0);
-  return { id, entries, values, bytes, isConfirmed: entries.every(isConfirmed) };
+  return { id, entries, values, outlines, bytes, isConfirmed: entries.every(isConfirmed) };
 }

@@ -1,11 +1,11 @@
 /**
- * Bundles the built packages with Metro's default configuration, compiles them with Hermes'
+ * Bundles the built packages and their peers with Metro, compiles them with Hermes'
  * compiler, and runs them on Hermes, against a real SQLite and a real server. The tools have
  * hundreds of dependencies, so the test installs them itself, and runs only with `FULL=1`.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
+import { cp, readFile, writeFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -13,6 +13,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { expect, it, onTestFinished } from "vitest";
+import { Doc } from "yjs";
+import { syncDoc } from "../../src/yjs.js";
 import { openDatabase } from "../support/sqlite.js";
 import { startWorld, temporaryFolder } from "../support/world.js";
 
@@ -27,6 +29,12 @@ const TOOLS = [
 const PACKAGES = join(import.meta.dirname, "../../..");
 const hasHermes = process.platform === "linux" && process.arch === "x64";
 
+/** @returns the name with the version that the other tests use */
+async function asInstalled(name: string): Promise<string> {
+  const manifest = await readFile(join(PACKAGES, "local/node_modules", name, "package.json"));
+  return `${name}@${JSON.parse(manifest.toString()).version}`;
+}
+
 /** Creates an app that has the packages as an installation from npm has them. */
 async function createApp(): Promise<string> {
   const app = await temporaryFolder();
@@ -37,7 +45,14 @@ async function createApp(): Promise<string> {
   const peers = Object.keys(local.peerDependencies).filter((name) => !/^(lmdb|react)$/.test(name));
   await write("package.json", "{}");
   const flags = ["--no-audit", "--no-fund", "--ignore-scripts", "--prefer-offline"];
-  await run(app, "npm", "install", ...flags, ...TOOLS);
+  await run(
+    app,
+    "npm",
+    "install",
+    ...flags,
+    ...TOOLS,
+    ...(await Promise.all(peers.map(asInstalled))),
+  );
   for (const name of libraries) {
     const [from, to] = [
       join(PACKAGES, "local/node_modules", name),
@@ -50,10 +65,6 @@ async function createApp(): Promise<string> {
       await cp(join(PACKAGES, name, part), join(app, "node_modules/@vclock", name, part), {
         recursive: true,
       });
-  for (const peer of peers) {
-    await mkdir(join(app, "node_modules", peer), { recursive: true });
-    await write(`node_modules/${peer}/index.js`, "");
-  }
   // All entry points must bundle, also those that the app does not run.
   const entries = Object.keys(local.exports).filter((name) => !/node|package/.test(name));
   const imports = entries.map((name) => `require(${JSON.stringify(join(local.name, name))})`);
@@ -62,10 +73,6 @@ async function createApp(): Promise<string> {
     `require("./host.js"); require("./app.js"); globalThis.unused = () => [${imports.join()}];`,
   );
   await write("babel.config.js", 'exports.presets = ["module:@react-native/babel-preset"];');
-  await write(
-    "metro.config.js",
-    'module.exports = require("@react-native/metro-config").getDefaultConfig(__dirname);',
-  );
   return app;
 }
 
@@ -133,9 +140,16 @@ it.runIf(hasHermes && process.env["FULL"] !== undefined)(
       invalid: "VC_INVALID_VALUE",
       siblings: ["desk", "phone"],
       entries: ["a/n=3", `a/rich=né 😀,${2n ** 60n},7,[object Object],-1.5`, "a/title=both"],
+      text: "né 😀!",
+      rows: ["milk", "tea"],
     });
     const rich = ["né 😀", 2n ** 60n, Uint8Array.of(7), { at: new Date(5) }, -1.5];
     expect([await client.get("a/title"), await client.get("a/rich")]).toEqual(["both", rich]);
+    const { local, sync } = await world.device({ prefixes: ["b/"] });
+    const doc = new Doc();
+    await sync();
+    await syncDoc(local, "b/note/", doc).loaded;
+    expect(doc.getText().toJSON()).toBe("né 😀!");
   },
   600_000,
 );

@@ -1,0 +1,73 @@
+/** Applies stored updates to a Yjs document, without side effects that would count as edits. */
+import * as Y from "yjs";
+
+/** Yjs sorts all its inputs for each step of a merge, so it gets only a few at a time. */
+const MERGED_MAX = 16;
+
+export function merge(values: readonly Uint8Array[]): Uint8Array {
+  if (values.length <= MERGED_MAX) return Y.mergeUpdates([...values]);
+  const groups: Uint8Array[] = [];
+  for (let at = 0; at < values.length; at += MERGED_MAX)
+    groups.push(merge(values.slice(at, at + MERGED_MAX)));
+  return merge(groups);
+}
+
+/**
+ * Applies updates that are in any order. One by one, that would take quadratic time: for each
+ * update that comes too early, Yjs encodes again all that it has set aside.
+ *
+ * @param values can be decoded
+ * @returns those that Yjs cannot apply
+ */
+export function applyValues(doc: Y.Doc, values: readonly Uint8Array[]): Set<Uint8Array> {
+  // The largest is usually a snapshot, which is not worth encoding again.
+  const [largest, ...others] = [...values].sort((a, b) => b.length - a.length);
+  try {
+    if (largest !== undefined) Y.applyUpdate(doc, largest);
+    if (others.length > 0) Y.applyUpdate(doc, merge(others));
+    return new Set();
+  } catch {
+    return new Set(values.filter((value) => !tryApply(doc, value)));
+  }
+}
+
+/** @returns `false` if the value is not a valid update */
+export function tryApply(doc: Y.Doc, value: Uint8Array): boolean {
+  try {
+    // Yjs would apply the start of a damaged update before it notices the damage.
+    Y.decodeUpdate(value);
+    Y.applyUpdate(doc, value);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Changes the app's document in one transaction, so that an editor draws once.
+ *
+ * After a remote change, Yjs deletes formatting marks that are redundant. That would be an edit of
+ * a user who may only read. If it were made and not stored, the documents would drift apart. So it
+ * is turned off, for which Yjs has no public switch.
+ */
+export function changeShown(doc: Y.Doc, origin: unknown, change: () => void): void {
+  const keepMarks = (transaction: Y.Transaction): void => {
+    // oxlint-disable-next-line no-underscore-dangle -- explained above
+    if (transaction.origin === origin) transaction._needFormattingCleanup = false;
+  };
+  doc.on("afterTransaction", keepMarks);
+  try {
+    Y.transact(doc, change, origin, false);
+  } finally {
+    doc.off("afterTransaction", keepMarks);
+  }
+}
+
+/** Changes a document that only serves to compute updates. */
+export function changeScratch(scratch: Y.Doc, change: () => void): void {
+  scratch.transact((transaction) => {
+    change();
+    // Yjs tidies the formatting only after a remote change.
+    transaction.local = true;
+  });
+}

@@ -1,0 +1,43 @@
+/** Observes the changes of a Yjs document. */
+import * as Y from "yjs";
+
+export interface Edit {
+  readonly update: Uint8Array;
+  readonly origin: unknown;
+  /** How many characters it deletes. */
+  readonly deleted: number;
+}
+
+/**
+ * Yjs reports an update only after the observers of its transaction, and one of those may close the
+ * document. So stopping reports what the open transactions have done so far.
+ *
+ * @returns stops observing
+ */
+export function observeEdits(doc: Y.Doc, listener: (edit: Edit) => void): () => void {
+  const open = new Set<Y.Transaction>();
+  const began = (transaction: Y.Transaction): unknown => open.add(transaction);
+  const ended = (transaction: Y.Transaction): unknown => open.delete(transaction);
+  const report = (update: Uint8Array, origin: unknown, _: Y.Doc, edit: Y.Transaction): void => {
+    ended(edit);
+    listener({ update, origin, deleted: deletedLength(edit) });
+  };
+  const allEnded = (): void => open.clear();
+  doc.on("beforeTransaction", began);
+  doc.on("update", report);
+  doc.on("afterAllTransactions", allEnded);
+  return () => {
+    doc.off("beforeTransaction", began);
+    doc.off("update", report);
+    doc.off("afterAllTransactions", allEnded);
+    for (const edit of open) {
+      if (edit.changed.size === 0) continue;
+      const update = Y.encodeStateAsUpdate(doc, Y.encodeStateVector(edit.beforeState));
+      report(update, edit.origin, doc, edit);
+    }
+  };
+}
+
+function deletedLength({ deleteSet }: Y.Transaction): number {
+  return [...deleteSet.clients.values()].flat().reduce((sum, { len }) => sum + len, 0);
+}
