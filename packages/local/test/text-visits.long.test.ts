@@ -171,8 +171,13 @@ it("opens without making Yjs set updates aside, which takes quadratic time", asy
   let setAside: unknown = null;
   let uses = 0;
   Object.defineProperty(doc.store, "pendingStructs", {
-    get: () => (setAside === null ? null : (uses++, setAside)),
-    set: (structs) => (setAside = structs),
+    get() {
+      if (setAside !== null) uses++;
+      return setAside;
+    },
+    set(structs) {
+      setAside = structs;
+    },
   });
   expect((await noteOf(local, doc)).read()).toBe("0123456789".repeat(9));
   expect(uses).toBeLessThan(10);

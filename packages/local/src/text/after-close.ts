@@ -7,7 +7,7 @@
 import type * as Y from "yjs";
 import { failureOf, type Foundation } from "../foundation/index.js";
 import { Compactor } from "./compactor.js";
-import { readUpdates } from "./updates.js";
+import { isConfirmed, nameOf, Updates } from "./updates.js";
 
 /** For each copy and prefix, the function that ends the wait. */
 const waits = new WeakMap<Foundation, Map<string, () => void>>();
@@ -21,9 +21,12 @@ export function compactAfterClose(
   const ofCopy = waits.get(foundation) ?? new Map<string, () => void>();
   const attempt = async (): Promise<void> => {
     await foundation.settled(prefix);
-    const updates = await readUpdates(foundation, prefix);
-    if (ofCopy.get(prefix) !== stop || updates.pending.length > 0) return;
+    const { reads } = await foundation.page({ prefix }, Infinity);
+    const isPending = reads.some((read) => nameOf(prefix, read.key) && !isConfirmed(read));
+    if (isPending || ofCopy.get(prefix) !== stop) return;
     cancelAfterClose(foundation, prefix);
+    const updates = new Updates(prefix);
+    updates.take(reads);
     await new Compactor(foundation, prefix, { gc, gcFilter }, updates).catchUp();
   };
   // As housekeeping, so that `synced` waits for it.

@@ -25,10 +25,20 @@ export function applyValues(doc: Y.Doc, values: readonly Uint8Array[]): Set<Uint
   try {
     if (largest !== undefined) Y.applyUpdate(doc, largest);
     if (others.length > 0) Y.applyUpdate(doc, merge(others));
+    if (largest !== undefined) retryHeldBack(doc);
     return new Set();
   } catch {
     return new Set(values.filter((value) => !tryApply(doc, value)));
   }
+}
+
+/**
+ * Yjs can go on holding back content after the missing part has arrived, if two updates each have
+ * content that the other needs.
+ */
+function retryHeldBack(doc: Y.Doc): void {
+  const { pendingStructs } = doc.store;
+  if (pendingStructs !== null) Y.applyUpdateV2(doc, pendingStructs.update);
 }
 
 /** @returns `false` if the value is not a valid update */

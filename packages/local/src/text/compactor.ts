@@ -28,7 +28,7 @@ export const UPDATES_MIN = 24;
 /**
  * A large document waits for one more update per so many bytes, because its snapshot costs more.
  */
-export const BYTES_PER_UPDATE = 16 * 1024;
+export const BYTES_PER_UPDATE: number = 16 * 1024;
 /** The most deletes in one request. */
 const DELETES_MAX = 400;
 /** The most bytes of updates that are joined in place of a snapshot. They fit into one key. */

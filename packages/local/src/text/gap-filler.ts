@@ -42,17 +42,17 @@ export class GapFiller {
     this.heldBack = heldBackOf(updates, gaps);
     this.#seen = `${nameOfGaps(gaps)} ${this.heldBack.some((each) => each.isConfirmed)}`;
     const usesDoc = edits.some((edit) => this.heldBack.includes(edit));
-    if (gaps.size > 0 && (usesDoc || this.#seen !== before)) void this.fill({ usesDoc });
+    if (gaps.size > 0 && (usesDoc || this.#seen !== before)) void this.attempt({ usesDoc });
   }
 
   /** The servers have lost updates, perhaps the fillers too. */
   reset(): void {
     this.#tried.clear();
-    if (this.heldBack.length > 0) void this.fill({ usesDoc: false });
+    if (this.heldBack.length > 0) void this.attempt({ usesDoc: false });
   }
 
   /** Never rejects. If it fails, the gap stays until the document is opened again. */
-  async fill(sources: Sources): Promise<void> {
+  async attempt(sources: Sources): Promise<void> {
     const body = (transaction: Transaction): Promise<void> => this.#fill(transaction, sources);
     await transactAside(foundationOf(this.#local), this.#prefix, body).catch(failureOf);
   }

@@ -167,7 +167,7 @@ class Provider implements DocProvider {
   #leaveWork(): void {
     const hasRejected = this.#rejected.length > 0;
     if (hasRejected || (this.#hasEdited && this.#hasSeenReset))
-      void this.#filler.fill({ usesDoc: hasRejected, isLastChance: true });
+      void this.#filler.attempt({ usesDoc: hasRejected, isLastChance: true });
     const { all, pending } = this.#updates;
     const mayBecomeDue = all.length >= UPDATES_MIN && (this.#hasEdited || pending.length > 0);
     if (mayBecomeDue && !this.#compactor.isAheadOfCopy)
@@ -219,7 +219,7 @@ class Provider implements DocProvider {
     void this.#compactor.advance().catch(failureOf);
   }
 
-  /** Waits for a current copy, because a snapshot of an old one could undo a document's deletion. */
+  /** Waits for a current copy. A snapshot of an old one could bring back a deleted document. */
   #catchUp(): void {
     const isCurrent = this.#local.status.online && this.#feed.isCurrent;
     if (this.#hasCaughtUp || !isCurrent || this.#updates.pending.length > 0) return;
@@ -268,7 +268,8 @@ class Provider implements DocProvider {
     const ids = new Set(rejected.map(({ id }) => id));
     const hasDiscard = this.#rejected.some(({ id }) => !ids.has(id));
     this.#rejected = rejected;
-    if (hasDiscard && this.#filler.heldBack.length > 0) void this.#filler.fill({ usesDoc: true });
+    if (hasDiscard && this.#filler.heldBack.length > 0)
+      void this.#filler.attempt({ usesDoc: true });
     this.#report();
   }
 

@@ -108,7 +108,7 @@ export function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array;
 }
 
-export function isConfirmed({ versions }: Entry<unknown>): boolean {
+export function isConfirmed({ versions }: ReadResult<unknown>): boolean {
   return versions.every((version) => !("pending" in version && version.pending));
 }
 

@@ -15,14 +15,14 @@ async function type(local, added) {
   await provider.loaded;
   doc.getText().insert(doc.getText().length, added);
   await provider.close();
-  return doc.getText().toString();
+  return doc.getText().toJSON();
 }
 
 async function addRow(local, title) {
   const rows = createCollection(collectionOptions(collection(local, "b/rows/", { schema })));
   await rows.preload();
   await rows.insert({ id: title, title }).isPersisted.promise;
-  return rows.toArray.map((row) => row.title).sort();
+  return rows.toArray.map((row) => String(row.title)).sort((a, b) => (a < b ? -1 : 1));
 }
 
 async function main() {

@@ -18,13 +18,13 @@ globalThis.answer = (id, json) => {
 
 const timers = new Set();
 globalThis.setTimeout = (callback, ms = 0) => {
-  const timer = {};
+  const timer = ++lastId;
   timers.add(timer);
   void call("sleep", ms).then(() => timers.delete(timer) && callback());
   return timer;
 };
 globalThis.setInterval = (callback, ms) => {
-  const timer = {};
+  const timer = ++lastId;
   timers.add(timer);
   void (async () => {
     for (await call("sleep", ms); timers.has(timer); await call("sleep", ms)) callback();
