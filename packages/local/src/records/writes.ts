@@ -87,6 +87,7 @@ export function editing(now: Stored, change: Editing): Sequence {
     .filter((each) => !inHead.includes(each))
     .map(({ name, ...edit }): KeyEdit => ({ ...edit, key: fieldKey(now.key, name) }));
   if (isReset) byKey.push({ key: now.key, values: [true], replaces: () => true });
+  if (!isOneKey) byKey.push(...leavingHeads(now, edits));
   if (inHead.length > 0) {
     const heads = [...liveValues(now), ...back].filter(({ key }) => key === now.key);
     const contents = heads.map(({ value }) => value).filter(isObject);
@@ -120,6 +121,19 @@ function editingHead(edits: readonly NameEdit[], contents: readonly Fields[]): E
     values: [patched(base ?? contents[0] ?? {}, patchOf(edits, 0))],
     replaces: among([base]),
   };
+}
+
+/** In a record that has both layouts (C-1), takes the replaced values out of the heads. */
+function leavingHeads({ key, heads }: Stored, edits: readonly NameEdit[]): KeyEdit[] {
+  const without = (content: Fields): Fields => {
+    const replaced = edits.filter(({ name, replaces }) => replaces(own(content, name)));
+    return patched(content, Object.fromEntries(replaced.map(({ name }) => [name, undefined])));
+  };
+  const contents = heads.map(valueOfVersion).filter(isObject);
+  const changed = contents.filter((content) => !isSame(content, without(content)));
+  return changed.length > 0
+    ? [{ key, values: changed.map(without), replaces: among(changed) }]
+    : [];
 }
 
 function resolvingHeads(edits: readonly NameEdit[], { seen, isUnknown }: Editing): Edit {

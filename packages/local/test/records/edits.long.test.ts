@@ -385,6 +385,47 @@ describe("a schema that relates two fields", () => {
   });
 });
 
+test("a field in both the head and a key is a conflict, which resolve and a removal end", async () => {
+  const local = await open();
+  const cards = cardsOf(local, { oneKey: true });
+  await cards.insert({ id: "1", title: "in the head", assignee: "ann" });
+  await local.update("a/cards/{1}/title", "in a key");
+  const card = (await cards.get("1"))!;
+  expect(conflictsOf(card)).toEqual({ title: ["in a key", "in the head"] });
+  await cards.resolve(card, { title: "both", assignee: undefined });
+  expect(await cards.get("1")).toEqual({ id: "1", title: "both", labels: [] });
+});
+
+test("the stored forms of parts and deletes never change", async () => {
+  const local = await open();
+  const cards = cardsOf(local, { merge: MERGE });
+  const keys = async () =>
+    Object.fromEntries(
+      (await all(local.entries<unknown>("a/"))).map((entry) => [
+        entry.key.slice(11),
+        "value" in entry && entry.value,
+      ]),
+    );
+  await cards.insert({ id: "1", title: "x", labels: ["a"], details: { priority: 1 } });
+  await cards.update("1", { labels: ["b"], details: { priority: 2 } });
+  const fields = {
+    '$fields["details","priority"]': { value: 2, was: [1] },
+    '$set["labels","a"]': false,
+    '$set["labels","b"]': true,
+    details: { priority: 1 },
+    labels: ["a"],
+    title: "x",
+  };
+  const entries = Object.entries(fields);
+  expect(await keys()).toEqual({
+    "": true,
+    ...Object.fromEntries(entries.map(([name, value]) => [`/${name}`, value])),
+  });
+  await cards.delete("1");
+  const $values = entries.map(([field]) => ({ field, atMs: expect.any(Number), isPending: true }));
+  expect(await keys()).toEqual({ "": { $deleted: fields, $format: 2, $values } });
+});
+
 test("an upsert on a new device stores no default over a choice", async () => {
   const { ann, device } = await startBoard();
   const cy = await device("cy");

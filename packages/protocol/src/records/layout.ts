@@ -115,8 +115,14 @@ export function assembleRecord<Read extends RecordKey>(
   const fieldReads = all.filter((read) => read.key !== key);
 
   const versions = versionsInHead(heads, restorable);
-  for (const read of fieldReads)
-    versions.set(fieldOfKey(key, read.key), latestFirst(read.versions));
+  for (const read of fieldReads) {
+    const field = fieldOfKey(key, read.key);
+    // An earlier app takes a head with parts for a record with a key for each field. Its edit does
+    // not say which value of the head it replaces, so those stay as a conflict.
+    const inHead = heads.length > 0 ? (versions.get(field) ?? []) : [];
+    const values = inHead.filter((each) => valueOfVersion(each) !== undefined);
+    versions.set(field, [...latestFirst(read.versions), ...values]);
+  }
   const shown = [...versions].map(([field, [latest]]) => [field, valueOfVersion(latest)] as const);
   const content = Object.fromEntries(shown.filter(([, value]) => value !== undefined));
 

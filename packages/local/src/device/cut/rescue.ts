@@ -174,8 +174,14 @@ function missingValues(
   if (from !== undefined) return [keptValues(now, false, from), keptValues(now, true, from)];
   // The delete has kept nothing. This device knows which values its own changes have replaced.
   const all = liveValues(earlier);
+  const ofHead = new Set(draft.row(now.key).changes.map(({ group }) => group[0]));
+  // Its own delete of the record is no removal of a field.
+  const isRemoved = (key: string): boolean => {
+    const last = draft.row(key).changes.at(-1);
+    return last !== undefined && !ofHead.has(last.group[0]);
+  };
   const isMissing = ({ key }: DatedValue): boolean =>
-    key === now.key || (!now.reads.has(key) && draft.row(key).changes.length === 0);
+    key === now.key || (!now.reads.has(key) && !isRemoved(key));
   return [all.filter(isMissing), all];
 }
 
