@@ -8,11 +8,21 @@ import type { Draft, StoredVersion } from "./state.js";
 
 /** Beyond this many, the oldest is forgotten until the app uses it again. */
 const COLLECTIONS_MAX = 1_024;
+/** Each new one stores the whole list, so browsing many collections must not add them all. */
+const FEW_COLLECTIONS = 64;
 const ANY_DOT = {} as Dot;
 
-export function declareCollection(draft: Draft, prefix: string): void {
+export function needsDeclaring(
+  { collections = [] }: Meta,
+  prefix: string,
+  isEdited: boolean,
+): boolean {
+  return (isEdited || collections.length < FEW_COLLECTIONS) && !collections.includes(prefix);
+}
+
+export function declareCollection(draft: Draft, prefix: string, isEdited: boolean): void {
   const { collections = [] } = draft.meta;
-  if (!collections.includes(prefix))
+  if (needsDeclaring(draft.meta, prefix, isEdited))
     draft.setMeta({ collections: [...collections, prefix].slice(-COLLECTIONS_MAX) });
 }
 

@@ -46,8 +46,11 @@ export interface Foundation extends Transactional {
    * they are lost again.
    */
   resend(ids: readonly number[]): Promise<void>;
-  /** Notes that a prefix has records, so that the device rescues them even while it is not open. */
-  declareCollection(prefix: string): void;
+  /**
+   * Notes that a prefix has records, so that the device rescues them even while it is not open.
+   * @param isEdited if not, it is noted only while there are few collections
+   */
+  declareCollection(prefix: string, isEdited: boolean): void;
   /** Rescues a record whose editor and deleter have not. A refusal is not reported. */
   rescue(head: string): Promise<void>;
   /**

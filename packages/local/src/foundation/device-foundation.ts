@@ -11,7 +11,7 @@ import { timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
 import { cancelDelete, withdraw } from "../device/outbox/discard.js";
 import { undoneIn } from "../device/outbox/traces.js";
-import { declareCollection } from "../device/records.js";
+import { declareCollection, needsDeclaring } from "../device/records.js";
 import type { Draft } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
@@ -105,10 +105,10 @@ export class DeviceFoundation implements Foundation {
     }, "edit");
   }
 
-  declareCollection(prefix: string): void {
-    if (this.engine.state.meta.collections?.includes(prefix)) return;
+  declareCollection(prefix: string, isEdited: boolean): void {
+    if (!needsDeclaring(this.engine.state.meta, prefix, isEdited)) return;
     // If this fails, so does the next change, which reports the error.
-    this.engine.run((draft) => declareCollection(draft, prefix), "sync").catch(failureOf);
+    this.engine.run((draft) => declareCollection(draft, prefix, isEdited), "sync").catch(failureOf);
   }
 
   rescue(head: string): Promise<void> {

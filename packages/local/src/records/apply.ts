@@ -9,6 +9,8 @@ import type { Table } from "./table.js";
 
 /** How many keys one atomic update can have. */
 const KEYS_MAX = 999;
+/** How many records are read and checked at once. Each run of a schema has a deadline. */
+const PARALLEL_MAX = 32;
 
 export interface Change {
   readonly table: Table;
@@ -59,7 +61,7 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
   if (new Set(heads).size < heads.length)
     throw new InvalidOptionError("One call can change each record only once");
   for (const { foundation, prefix } of new Set(changes.map(({ table }) => table)))
-    foundation?.declareCollection(prefix);
+    foundation?.declareCollection(prefix, true);
 
   const body = async (transaction: Transaction): Promise<void> => {
     const prepare = async (change: Change): Promise<{ now: Stored; plan: Plan }> => {
@@ -70,7 +72,9 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
       const onAsync = (): void => transaction.stepAside();
       return { now, plan: await change.plan(now, { ...table, onAsync }, transaction) };
     };
-    const prepared = await Promise.all(changes.map(prepare));
+    const prepared: { now: Stored; plan: Plan }[] = [];
+    for (let at = 0; at < changes.length; at += PARALLEL_MAX)
+      prepared.push(...(await Promise.all(changes.slice(at, at + PARALLEL_MAX).map(prepare))));
     await store(
       transaction,
       prepared.map(({ plan }) => plan),

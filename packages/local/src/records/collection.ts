@@ -14,7 +14,7 @@ import type {
   RecordTransaction,
 } from "./api.js";
 import { apply, applySeparately, type Change } from "./apply.js";
-import { insert, purge, remove, restore, type Target, update, upsert } from "./changes.js";
+import { insert, purge, remove, restore, upsert } from "./changes.js";
 import { type AnyRecord, decode, fieldVersion } from "./decode.js";
 import { openDraft } from "./draft.js";
 import { FieldsView } from "./fields.js";
@@ -25,6 +25,8 @@ import { checkQuery, ordered, type Query, readPage, select, unordered } from "./
 import { earlierChanges, isRecursion } from "./schema.js";
 import { checkId, readRecord, type Stored } from "./stored.js";
 import { type Table, tableOf } from "./table.js";
+import type { Target } from "./target.js";
+import { update } from "./update.js";
 
 /**
  * The records under a prefix, in a local copy or through a client of the SDK. The call reads
@@ -50,7 +52,7 @@ export function collection(
 ): object {
   const table = tableOf(store, prefix, options);
   // Before any change, because an earlier release may have made edits that need a rescue.
-  table.foundation?.declareCollection(table.prefix);
+  table.foundation?.declareCollection(table.prefix, false);
   // Vue does not wrap a frozen object in a proxy, through which private fields would throw.
   return Object.freeze(new Records(table));
 }

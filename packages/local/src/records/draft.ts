@@ -5,11 +5,9 @@
  * @see SPEC.md C-9
  */
 import { type Fields, headKey } from "@vclock/protocol/internal";
-import { InvalidValueError } from "@vclock/sdk";
 import { failureOf } from "../foundation/index.js";
 import type { Draft } from "./api.js";
 import { apply } from "./apply.js";
-import { noRecord, save } from "./changes.js";
 import type { AnyRecord } from "./decode.js";
 import type { Wish } from "./edits.js";
 import { isField } from "./fields.js";
@@ -17,7 +15,9 @@ import { type Attempt, Form, tick } from "./form.js";
 import { select } from "./query.js";
 import { earlierChanges, fieldsOf } from "./schema.js";
 import { checkId, readRecord } from "./stored.js";
-import type { Table } from "./table.js";
+import { type Table, warn } from "./table.js";
+import { noRecord } from "./target.js";
+import { checkSameId, save } from "./update.js";
 import { copyOf, isSame, own, patched } from "./values.js";
 
 /** @throws {NoRecordError} */
@@ -50,6 +50,8 @@ class RecordDraft implements Draft<Fields> {
   /** The edits that a save is storing, and the last one of each field that it has taken. */
   readonly #saving = new Map<Wish, Promise<void>>();
   readonly #saved = new Map<string, Wish>();
+  /** The saved strings that the schema has changed. */
+  readonly #typed = new Map<string, { readonly value: string; readonly stored: unknown }>();
   /** The value of each field when the app last set it, or when the draft was opened. */
   #passed: Fields;
   /** The record as it was last read. It stays when the record is deleted, or becomes invalid. */
@@ -77,11 +79,13 @@ class RecordDraft implements Draft<Fields> {
     this.#seen = this.#form;
     if (this.#values !== undefined) return this.#values;
     const shown = Object.entries(this.#latest).filter(([name]) => isField(name));
+    for (const field of this.#typed.keys()) shown.push([field, this.#shown(field)]);
     const edits = Array.from(this.#edits.values(), ({ field, value }) => [field, copyOf(value)]);
     return (this.#values = patched(Object.fromEntries(shown), Object.fromEntries(edits) as Fields));
   }
 
   get record(): AnyRecord | undefined {
+    this.#seen = this.#form;
     return this.#isOutdated || "$invalid" in this.#latest ? undefined : this.#latest;
   }
 
@@ -91,19 +95,15 @@ class RecordDraft implements Draft<Fields> {
 
   readonly set = (given: object): void => {
     const fields = fieldsOf(given);
-    if (((given as { id?: string }).id ?? this.id) !== this.id)
-      throw new InvalidValueError("The id of a record cannot change", "id");
-    const differing = Object.entries(fields).filter(([field, value]) => {
+    checkSameId(given, this.id);
+    for (const [field, value] of Object.entries(fields)) {
       const edit = this.#edits.get(field);
-      return !isSame(value, edit ? edit.value : own(this.#form.opened.shown, field));
-    });
-    for (const [field, value] of differing) {
-      // A form library passes all its fields, and does not follow the changes of other users.
-      const mayBeStale = Object.keys(fields).length > 1 && isSame(value, own(this.#passed, field));
-      if (mayBeStale && differing.length > 1) continue;
-      // As the only difference, it is probably meant. In doubt, it conflicts with the newer value.
-      const form = this.#edits.get(field)?.form ?? (mayBeStale ? this.#opened : this.#seen);
-      this.#edits.set(field, { field, value, form });
+      if (isSame(value, edit ? edit.value : this.#shown(field))) continue;
+      const isDoubtful =
+        !edit && Object.keys(fields).length > 1 && isSame(value, own(this.#passed, field));
+      const form = edit?.form ?? (isDoubtful ? this.#formBeforeChange(field) : this.#seen);
+      // A removal loses to an edit that it has not seen.
+      if (!isDoubtful || value !== undefined) this.#edits.set(field, { field, value, form });
     }
     this.#passed = patched(this.#passed, fields);
     this.#changed();
@@ -124,15 +124,16 @@ class RecordDraft implements Draft<Fields> {
   readonly reset = (): void => {
     for (const [field, edit] of this.#edits) if (!this.#saving.has(edit)) this.#edits.delete(field);
     const saving = Array.from(this.#edits.values(), ({ field, value }) => [field, value]);
+    this.#typed.clear();
     this.#passed = patched(this.#form.opened.shown, Object.fromEntries(saving) as Fields);
     this.#changed();
   };
 
   readonly subscribe = (listener: () => void): (() => void) => {
-    const own = (): void => listener();
-    this.#listeners.add(own);
+    const call = (): void => listener();
+    this.#listeners.add(call);
     this.#follow();
-    return () => void this.#listeners.delete(own);
+    return () => void this.#listeners.delete(call);
   };
 
   readonly close = (): void => {
@@ -142,6 +143,22 @@ class RecordDraft implements Draft<Fields> {
 
   get #form(): Form {
     return Form.of(this.#latest) as Form;
+  }
+
+  /** A stored string is shown as it was typed, or a schema that trims would eat each space. */
+  #shown(field: string): unknown {
+    const stored = own(this.#form.opened.shown, field);
+    const typed = this.#typed.get(field);
+    return typed !== undefined && typed.stored === stored ? typed.value : stored;
+  }
+
+  /**
+   * A form library passes all its fields, and may not follow the changes of other users. So a
+   * repeated value does not replace such a change, but conflicts with it.
+   */
+  #formBeforeChange(field: string): Form {
+    warn(this.#table, `a draft got the old value of ${field} again. Set only the changed fields.`);
+    return this.#saved.get(field)?.form ?? this.#opened;
   }
 
   #follow(): void {
@@ -165,12 +182,19 @@ class RecordDraft implements Draft<Fields> {
       await apply([save(this.#table, edits, started)]);
       // Until then, `values` would go back to the record before the save.
       await this.#refresh();
-      for (const edit of isRejected || this.#isOutdated ? [] : edits)
-        if (this.#edits.get(edit.field) === edit) this.#edits.delete(edit.field);
+      for (const edit of isRejected || this.#isOutdated ? [] : edits) this.#didSave(edit);
     } finally {
       for (const edit of edits) this.#saving.delete(edit);
     }
     this.#changed();
+  }
+
+  #didSave(edit: Wish): void {
+    const { field, value } = edit;
+    const stored = own(this.#form.opened.shown, field);
+    if (this.#edits.get(field) === edit) this.#edits.delete(field);
+    if (typeof value === "string" && value !== stored) this.#typed.set(field, { value, stored });
+    else this.#typed.delete(field);
   }
 
   /** The user gets rejected values back, unless they have changed these fields again. */

@@ -5,9 +5,18 @@
  * @see SPEC.md C-2, C-7, C-8
  */
 import { type Fields, valueOfVersion } from "@vclock/protocol/internal";
-import { InvalidValueError } from "@vclock/sdk";
+import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import { choiceOf } from "./decode.js";
-import { afterEdits, baseNames, contentOf, FieldsView, isField, type Named } from "./fields.js";
+import {
+  afterEdits,
+  baseNames,
+  contentOf,
+  fieldOfName,
+  FieldsView,
+  isField,
+  type Named,
+  unstored,
+} from "./fields.js";
 import type { Form } from "./form.js";
 import {
   among,
@@ -16,12 +25,12 @@ import {
   mergedVersions,
   type NameEdit,
   nestedEdits,
-  parsePartName,
+  type PartKind,
   removingParts,
   setEdits,
   type StoredField,
 } from "./parts.js";
-import { check, type Valid, valid } from "./schema.js";
+import { check, type Checked, type Valid, valid } from "./schema.js";
 import { type Table, warn } from "./table.js";
 import { isSame, own, patched, unique, withPropertiesOf, withUnknown } from "./values.js";
 
@@ -35,7 +44,7 @@ export interface Wish {
 /**
  * A value of a field that the user has seen: as the schema has got it, and as it has returned it.
  */
-interface Seen {
+interface SeenValue {
   readonly version: unknown;
   readonly input: unknown;
   readonly output: unknown;
@@ -52,7 +61,7 @@ export async function checkNew(
 ): Promise<{ readonly content: Fields; readonly shown: Fields }> {
   const given = patched({}, fields);
   const checked = valid(await check(table, given));
-  checkKnown(checked, given);
+  checkKnown(table, checked, given);
   // Defaults are stored, or one such as the current time would differ in every read.
   const stored = await storable(table, {}, patched(checked.fields, given), checked);
   for (const [field, value] of Object.entries(stored.patch)) {
@@ -83,31 +92,43 @@ export async function planEdits(
   const view = viewOf(now);
   const current = contentOf(view.versions());
   let content = current;
-  let checked = await check(table, patched(content, given));
+  const checkWith = (before: Fields): Promise<Checked> =>
+    check(table, { ...table.defaults.get(form.opened.id), ...patched(before, given) });
+  let checked = await checkWith(content);
   // If other edits have made the record invalid, this one is judged by what its user has seen.
   const mayStayInvalid = async (): Promise<boolean> =>
     (await check(table, current)).type !== "valid";
   if (checked.type === "invalid" && (await mayStayInvalid())) {
     content = contentOf(viewOf(form.named).versions());
-    checked = await check(table, patched(content, given));
+    checked = await checkWith(content);
   }
-  checkKnown(valid(checked), given);
+  checkKnown(table, valid(checked), given);
   const { patch, fields } = await storable(table, content, given, valid(checked));
 
   const edits: NameEdit[][] = [];
   for (const wish of wishes) {
     const { field } = wish;
-    // Nothing says which members a failed save has left in a set, so those count as they are now.
+    // Nothing says what a failed save has left of a set, so that counts as it is now.
     const names = wish.form.failed(field).map(({ name }) => name);
-    const members = names.filter(isMemberName).map((name) => [name, now.get(name) ?? []] as const);
+    const members = (view.stored(field).kind === "set" ? names : []).map(
+      (name) => [name, now.get(name) ?? []] as const,
+    );
     const seenView = viewOf(new Map([...wish.form.named, ...members]));
     const seen = await seenValues(table, seenView, wish, resolves);
-    const values = await withUnknownOf(table, patched(content, patch), field, seen);
+    const values = await withUnknownOf(
+      table,
+      patched(content, patch),
+      field,
+      seen,
+      own(fields, field),
+    );
     const stored = { seen: seenView.stored(field), now: view.stored(field) };
-    const isChanged = (name: string): boolean =>
-      !isSame(own(own(fields, field), name), own(seen[0]?.output, name));
-    const known = seen.map(({ version }) => version);
-    edits.push(editsOf(table, field, { ...stored, values, known, isChanged, resolves }));
+    const change = { ...stored, values, known: seen, output: own(fields, field), resolves };
+    const kind = stored.seen.kind ?? stored.now.kind;
+    const merges = kind !== undefined && isContainer(kind, values[0]);
+    edits.push(
+      merges ? mergingEdits(table, field, kind, change) : plainEdits(table, field, change),
+    );
   }
 
   // Merged fields, and the values that a removal uncovers, can differ from what was checked.
@@ -119,15 +140,17 @@ export async function planEdits(
   return edits;
 }
 
-function isMemberName(name: string): boolean {
-  return parsePartName(name)?.[0] === "set";
-}
-
 /** Many schemas drop the fields that they do not know, which would hide a typing mistake. */
-function checkKnown({ fields }: Valid, given: Fields): void {
+function checkKnown(table: Table, { names }: Valid, given: Fields): void {
   for (const [field, value] of Object.entries(given))
-    if (value !== undefined && !Object.hasOwn(fields, field))
+    if (value !== undefined && !names.includes(field))
       throw new InvalidValueError(`The schema has no field ${JSON.stringify(field)}`, field);
+  for (const field of names) {
+    const owner = fieldOfName(table, baseNames(table, field)[0]);
+    const hint = `Give ${field} another name in storedAs.`;
+    if (owner !== field)
+      throw new InvalidOptionError(`The fields ${owner} and ${field} would share a key`, { hint });
+  }
 }
 
 /** The values to store for a patch, with nested defaults and without what the schema strips. */
@@ -158,10 +181,16 @@ async function seenValues(
   view: FieldsView,
   { field, form }: Wish,
   resolves: boolean,
-): Promise<Seen[]> {
+): Promise<SeenValue[]> {
   const versions = mergedVersions(view.stored(field));
   const content = contentOf(view.versions());
-  const seen: Seen[] = [];
+  const hasFailed = form.failed(field).length > 0;
+  // Without a stored value, the user has seen the schema's default.
+  if (valueOfVersion(versions[0]) === undefined && !(resolves && versions.length > 1))
+    return [
+      { version: undefined, input: undefined, output: hasFailed ? undefined : form.valueOf(field) },
+    ];
+  const seen: SeenValue[] = [];
   for (const [at, each] of versions.slice(0, resolves ? undefined : 1).entries()) {
     const version = valueOfVersion(each);
     // Only objects can have properties that the app does not know.
@@ -187,18 +216,21 @@ async function withUnknownOf(
   table: Table,
   content: Fields,
   field: string,
-  seen: readonly Seen[],
+  seen: readonly SeenValue[],
+  output: unknown,
 ): Promise<unknown[]> {
   const value = own(content, field);
+  const graft = (edited: unknown, from: SeenValue): unknown =>
+    withUnknown(edited, from.input, from.output);
+  // The first graft wins a property that several have, and the chosen value goes first.
+  const startingWith = (first: SeenValue): unknown => [first, ...seen].reduce(graft, value);
   const chosen = seen.filter(({ output }) => isSame(output, value));
-  const graft = (edited: unknown, { input, output }: Seen): unknown =>
-    withUnknown(edited, input, output);
-  const grafted = [...chosen, ...seen].map((each) => seen.reduce(graft, graft(value, each)));
   const values: unknown[] = [];
-  for (const each of unique(grafted)) {
-    const isValid =
-      isSame(each, value) || (await check(table, { ...content, [field]: each })).type === "valid";
-    if (isValid) values.push(each);
+  for (const each of unique([...chosen, ...seen].map(startingWith))) {
+    // `upgrade` or a transform may use a property that the output lacks. It must then go.
+    const result = isSame(each, value) || (await check(table, { ...content, [field]: each }));
+    if (result === true || (result.type === "valid" && isSame(own(result.fields, field), output)))
+      values.push(each);
   }
   return values.length > 0 ? values : [value];
 }
@@ -208,41 +240,76 @@ interface FieldChange {
   readonly now: StoredField;
   /** The first is the new value. */
   readonly values: readonly unknown[];
-  /** The values that it replaces. */
-  readonly known: readonly unknown[];
-  readonly isChanged: (nested: string) => boolean;
+  /** The values that it replaces, the shown one first. */
+  readonly known: readonly SeenValue[];
+  /** The new value as the schema returns it. */
+  readonly output: unknown;
   readonly resolves: boolean;
 }
 
-function editsOf(table: Table, field: string, change: FieldChange): NameEdit[] {
-  const { seen, now, values, known, resolves } = change;
-  const [value] = values;
-  const { kind } = seen.kind ? seen : now;
-  const base = seen.base.map(valueOfVersion);
-  const ofBase = (written: readonly unknown[], replaces: NameEdit["replaces"]): NameEdit[] =>
-    baseNames(table, field).map((name, at, all) => ({
-      name,
-      values: at === 0 ? written : [],
-      // A head has the value under only one of the names.
-      replaces: (each) => (all.length > 1 && each === undefined) || replaces(each),
-    }));
-
-  if (!isContainer(kind, value)) {
-    // A removal leaves no value to show, so any other that it had read would take its place.
-    const all = value === undefined || isContainer(kind, known[0]);
-    const isKnown = among(base.length === 0 ? [undefined] : all ? base : known);
-    const replaces = table.merge.get(field) === "latest" ? () => true : isKnown;
-    return [...ofBase(value === undefined ? [] : values, replaces), ...removingParts(seen)];
-  }
-  const isNew = !base.some((each) => isContainer(kind, each));
-  const others = among([undefined, ...known.filter((each) => !isContainer(kind, each))]);
-  const replacesOthers = known.some((each) => each !== undefined && !isContainer(kind, each));
-  const isChanged = isNew ? () => true : change.isChanged;
-  const merging = { ...seen, kind };
+/** Writes a value that does not merge. */
+function plainEdits(table: Table, field: string, { seen, values, known }: FieldChange): NameEdit[] {
+  const isRemoval = values[0] === undefined;
+  // A removal leaves no value to show, so any other that it had read would take its place.
+  const replacesAll = isRemoval || isContainer(seen.kind, known[0]?.version);
+  const replaced = replacesAll
+    ? seen.base.map(valueOfVersion)
+    : known.map(({ version }) => version);
+  const isKnown = among(seen.base.length === 0 ? [undefined] : replaced);
+  const replaces = table.merge.get(field) === "latest" ? () => true : isKnown;
   return [
-    ...(isNew || replacesOthers ? ofBase([kind === "set" ? [] : {}], others) : []),
-    ...(kind === "set"
-      ? setEdits(merging, now, value as unknown[])
-      : nestedEdits(merging, values, { isChanged, resolves })),
+    ...baseEdits(table, field, { values: isRemoval ? [] : values, replaces }),
+    ...removingParts(seen),
+  ];
+}
+
+/** Writes the difference to a set or an object that the user has seen. */
+function mergingEdits(
+  table: Table,
+  field: string,
+  kind: PartKind,
+  change: FieldChange,
+): NameEdit[] {
+  const { now, values, known, output, resolves } = change;
+  const [value] = values;
+  const isMerged = (each: unknown): boolean => isContainer(kind, each);
+  const hasBase = ({ base }: StoredField): boolean => base.map(valueOfVersion).some(isMerged);
+  const others = known.map(({ version }) => version).filter((each) => !isMerged(each));
+  const isOther = among([undefined, ...others]);
+  const byDefault = hasBase(change.seen) ? undefined : known[0]?.output;
+  if (!hasBase(change.seen) && !isMerged(byDefault) && change.seen.parts.size === 0) {
+    if (kind === "set") checkMembers(field, value as unknown[]);
+    return baseEdits(table, field, { values, replaces: isOther });
+  }
+
+  // The schema's default becomes the base, so that two users who edit it do not conflict.
+  const base = isMerged(byDefault) ? [unstored(byDefault)] : change.seen.base;
+  const seen = { ...change.seen, kind, base };
+  // An object's base is written with each part, or a concurrent removal would leave half of it.
+  const [kept] = (hasBase(now) ? now : seen).base.filter((each) => isMerged(valueOfVersion(each)));
+  const isNeeded = kind === "fields" || !hasBase(now) || others.some((each) => each !== undefined);
+  const again = kept && {
+    values: [valueOfVersion(kept)],
+    replaces: (each: unknown) => isOther(each) || isSame(each, valueOfVersion(kept)),
+    writtenAtMs: kept.writtenAt?.getTime() ?? 0,
+  };
+  const isChanged = (name: string): boolean =>
+    !isSame(own(output, name), own(known[0]?.output, name)) || own(value, name) === undefined;
+  const parts =
+    kind === "set"
+      ? setEdits(seen, now, value as unknown[])
+      : nestedEdits(seen, now, values, { isChanged, resolves });
+  const writesBase = again && isNeeded && !("isDefault" in kept) && (parts.length > 0 || resolves);
+  return [...(writesBase ? baseEdits(table, field, again) : []), ...parts];
+}
+
+function baseEdits(table: Table, field: string, edit: Omit<NameEdit, "name">): NameEdit[] {
+  const [name, also] = baseNames(table, field);
+  if (also === undefined) return [{ ...edit, name }];
+  // A head has the value under only one of the names.
+  const replaces = (each: unknown): boolean => each === undefined || edit.replaces(each);
+  return [
+    { ...edit, name, replaces },
+    { name: also, values: [], replaces },
   ];
 }

@@ -84,7 +84,8 @@ export class FieldsView {
       if (both.length > 0) base = byTime(both.flat());
     }
     const fallback = own(this.#defaults, field);
-    if (fallback !== undefined && !base.some(hasValue)) base = [unstored(fallback)];
+    if (fallback !== undefined && !base.some(hasValue))
+      base = [Object.assign(unstored(fallback), { isDefault: true })];
     const option = this.#table.merge.get(field);
     const kinds = this.#parts.get(name);
     const kind = option === "set" || option === "fields" ? option : kinds?.keys().next().value;

@@ -137,13 +137,9 @@ export class Form {
 
   /** A backend's records get no symbol, because React's server components refuse those. */
   attachTo<R extends object>(record: R): R {
-    this.standFor(record);
+    forms.set(record, this);
     const isInApp = this.#table.local !== undefined || "document" in globalThis;
     return isInApp ? Object.defineProperty(record, FORM, { value: () => this }) : record;
-  }
-
-  standFor(copy: object): void {
-    forms.set(copy, this);
   }
 
   /** What the user has seen, with their own saves. */
@@ -169,10 +165,10 @@ export class Form {
   failed(field: string): FailedWrite[] {
     const save = this.#saved().get(field);
     if (save === undefined) {
-      const own = [...this.opened.named].filter(
+      const read = [...this.opened.named].filter(
         ([name]) => fieldOfName(this.#table, name) === field,
       );
-      return own.flatMap(([name, all]) => all.flatMap((each) => this.#undone(name, each) ?? []));
+      return read.flatMap(([name, all]) => all.flatMap((each) => this.#undone(name, each) ?? []));
     }
     return [...(save.attempt.isDoubtful ? save.named.keys() : [])].map((name) => {
       const key = this.#keyOf(name);

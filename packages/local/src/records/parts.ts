@@ -38,6 +38,8 @@ export interface NameEdit {
   /** The first one is shown, and the others are in conflict with it. */
   readonly values: readonly unknown[];
   readonly replaces: (value: unknown) => boolean;
+  /** Set if the value is not the user's edit, and must hide none. */
+  readonly writtenAtMs?: number | undefined;
 }
 
 export function partName(kind: PartKind, field: string, member: Member): string {
@@ -103,6 +105,7 @@ function nestedVersions({ base, parts }: StoredField): Map<string, Versions> {
     const stored = parts.get(name) ?? [];
     const replaced = stored.flatMap((each) => wasOf(valueOfVersion(each)));
     const ofBase = objects
+      .filter((each) => !("isDefault" in each) || stored.length === 0)
       .map((each) => withValue(each, own(valueOfVersion(each), name)))
       .filter((each) => valueOfVersion(each) !== undefined)
       .filter((each) => !replaced.some(among([valueOfVersion(each)])));
@@ -153,6 +156,7 @@ export function checkMembers(field: string, members: readonly unknown[]): readon
  */
 export function nestedEdits(
   seen: StoredField,
+  now: StoredField,
   values: readonly unknown[],
   { isChanged, resolves }: { isChanged: (name: string) => boolean; resolves: boolean },
 ): NameEdit[] {
@@ -167,9 +171,14 @@ export function nestedEdits(
     const parts = (seen.parts.get(name) ?? []).map(valueOfVersion);
     const isGone = among(parts.flatMap(wasOf));
     const ofBase = seen.base.map((each) => own(valueOfVersion(each), name));
-    const was = unique(
-      ofBase.filter((each) => each !== undefined && (isReplaced(each) || isGone(each))),
-    );
+    const inherited = (now.parts.get(name) ?? [])
+      .map(valueOfVersion)
+      .filter(replaces)
+      .flatMap(wasOf);
+    const was = unique([
+      ...ofBase.filter((each) => each !== undefined && (isReplaced(each) || isGone(each))),
+      ...inherited,
+    ]);
     const written = [first, ...others].filter((value) => value !== undefined || was.length > 0);
     const stored = written.map((value) => patched({ was }, { value }));
     return [{ name: partName("fields", seen.name, name), values: stored, replaces }];

@@ -23,6 +23,8 @@ export interface Valid {
   /** What the schema has got, and what it has returned. */
   readonly input: Fields;
   readonly fields: Fields;
+  /** The names in its result, even those whose value is `undefined`. */
+  readonly names: readonly string[];
 }
 
 export interface Invalid {
@@ -36,14 +38,14 @@ export interface Invalid {
 export type Checked = Valid | Invalid;
 type Result = Awaited<ReturnType<Table["schema"]["~standard"]["validate"]>>;
 
-/** The asynchronous runs of schemas for one copy or client. */
+/** The asynchronous runs of one collection's schema. */
 interface Runs {
   readonly open: Set<{ readonly startMs: number }>;
   /** Until then, schemas fail at once, which ends a recursion. */
   failsUntilMs: number;
 }
 
-const runsOfStores = new WeakMap<object, Runs>();
+const runsOfStores = new WeakMap<object, Map<string, Runs>>();
 /** The collection whose schema is on the call stack. */
 let running: { readonly table: Table; isRecursive: boolean } | undefined;
 
@@ -53,7 +55,12 @@ export async function check(table: Table, content: Fields): Promise<Checked> {
     const result = await validate(table, copyOf(input));
     if (result.issues === undefined) {
       if (!isFields(result.value)) throw new TypeError("it did not return an object");
-      return { type: "valid", input: input as Fields, fields: copyOf(result.value) };
+      return {
+        type: "valid",
+        input: input as Fields,
+        fields: copyOf(result.value),
+        names: Object.keys(result.value),
+      };
     }
     const stepsOf = ({ path = [] }: (typeof result.issues)[number]): string[] =>
       path.map((step) => String(typeof step === "object" ? step.key : step));
@@ -101,9 +108,10 @@ export async function earlierChanges({ store }: Table, prefix: string): Promise<
   let timer: ReturnType<typeof setTimeout> | undefined;
   const waited = (): Promise<boolean> =>
     new Promise((resolve) => {
-      timer = setTimeout(() => resolve(Boolean(runsOfStores.get(store)?.open.size)), PATIENCE_MS);
+      timer = setTimeout(() => resolve(Boolean(runsOfStores.get(store)?.size)), PATIENCE_MS);
     });
-  while (!(await Promise.race([settled, waited()])));
+  let mayRead = false;
+  while (!mayRead) mayRead = await Promise.race([settled, waited()]);
   clearTimeout(timer);
 }
 
@@ -119,7 +127,7 @@ export function isRecursion({ store, prefix }: Table): boolean {
 }
 
 function validate(table: Table, input: unknown): Result | Promise<Result> {
-  const runs = runsOfStores.get(table.store);
+  const runs = runsOfStores.get(table.store)?.get(table.prefix);
   const [oldest] = runs?.open ?? [];
   // A recursion may give timers no turn.
   if (
@@ -145,9 +153,10 @@ function validate(table: Table, input: unknown): Result | Promise<Result> {
 
 async function withDeadline(table: Table, result: PromiseLike<Result>): Promise<Result> {
   table.onAsync?.();
-  const runs = runsOfStores.get(table.store) ?? { open: new Set(), failsUntilMs: 0 };
+  const all = runsOfStores.get(table.store) ?? new Map<string, Runs>();
+  const runs = all.get(table.prefix) ?? { open: new Set(), failsUntilMs: 0 };
   const run = { startMs: Date.now() };
-  runsOfStores.set(table.store, runs);
+  runsOfStores.set(table.store, all.set(table.prefix, runs));
   runs.open.add(run);
   let timer: ReturnType<typeof setTimeout> | undefined;
   const deadline = new Promise<never>((_, fail) => {
@@ -158,6 +167,7 @@ async function withDeadline(table: Table, result: PromiseLike<Result>): Promise<
   } finally {
     clearTimeout(timer);
     runs.open.delete(run);
+    if (runs.open.size === 0) all.delete(table.prefix);
   }
 }
 

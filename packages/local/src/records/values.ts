@@ -76,9 +76,14 @@ export function withUnknown(edited: unknown, stored: unknown, shown: unknown): u
   if (Array.isArray(edited) && Array.isArray(stored) && Array.isArray(shown)) {
     if (stored.length !== shown.length || isSame(stored, shown)) return edited;
     const origins = originsOf(edited, shown);
+    // A schema may sort an array.
+    const storedAt = (at: number): unknown =>
+      [stored[at], ...stored].find((each) =>
+        isSame(withPropertiesOf(shown[at], each), shown[at]),
+      ) ?? stored[at];
     return edited.map((item: unknown, at) => {
       const origin = origins[at];
-      return origin === undefined ? item : withUnknown(item, stored[origin], shown[origin]);
+      return origin === undefined ? item : withUnknown(item, storedAt(origin), shown[origin]);
     });
   }
   if (!isObject(edited) || !isObject(stored) || !isObject(shown)) return edited;

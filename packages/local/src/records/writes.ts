@@ -58,6 +58,8 @@ export interface Editing {
   readonly isReset: boolean;
   /** For a record that is one key: whether to replace all heads that were seen. */
   readonly resolves: boolean;
+  /** The names whose latest value wins. */
+  readonly isLatest: (name: string) => boolean;
   /** The names that only newer apps know. */
   readonly isUnknown: (name: string) => boolean;
   /** By key: what a save that may have failed has replaced and written. */
@@ -80,28 +82,38 @@ export function inserting(now: Stored, content: Fields, isOneKey: boolean): Sequ
  * delete stays as a sibling of the head.
  */
 export function editing(now: Stored, change: Editing): Sequence {
-  const { edits, isOneKey, isReset, repeated } = change;
-  const back = now.state === "live" || isReset ? [] : wholeOf(now, change.seen);
-  const inHead = edits.filter(({ name }) => isOneKey && !isReserved(name));
-  const byKey = edits
-    .filter((each) => !inHead.includes(each))
-    .map(({ name, ...edit }): KeyEdit => ({ ...edit, key: fieldKey(now.key, name) }));
-  if (isReset) byKey.push({ key: now.key, values: [true], replaces: () => true });
-  if (!isOneKey) byKey.push(...leavingHeads(now, edits));
-  if (inHead.length > 0) {
-    const heads = [...liveValues(now), ...back].filter(({ key }) => key === now.key);
-    const contents = heads.map(({ value }) => value).filter(isObject);
-    const edit = change.resolves ? resolvingHeads(inHead, change) : editingHead(inHead, contents);
-    byKey.push({ ...edit, key: now.key });
+  const { edits, repeated } = change;
+  const missing = now.state === "live" || change.isReset ? [] : wholeOf(now, change.seen);
+  const heads = [...liveValues(now), ...missing].filter(
+    ({ key, value }) => key === now.key && isObject(value),
+  );
+  const contents = heads.map(({ value }) => value as Fields);
+  const ofFields = edits.map(({ name, ...edit }) => ({ ...edit, key: fieldKey(now.key, name) }));
+  const newHead = (replaces: Edit["replaces"]): KeyEdit => ({
+    key: now.key,
+    values: [true],
+    replaces,
+  });
+  let back = missing;
+  let byKey: KeyEdit[];
+  if (change.isReset) byKey = [...ofFields, newHead(() => true)];
+  else if (!change.isOneKey) byKey = [...ofFields, ...leavingHeads(now, edits)];
+  else if (edits.some(({ name }) => isReserved(name))) {
+    // Parts need a record with a key for each field, whose rescue brings them back with the rest.
+    byKey = [...ofFields, newHead(among(contents))];
+    back = [...missing, ...heads.flatMap(fieldsOfHead)];
+  } else {
+    const edit = change.resolves ? resolvingHeads(change) : editingHead(change, contents);
+    byKey = [{ ...edit, key: now.key }];
   }
 
   const first: Write[] = [];
   const later: DatedValue[] = [];
-  for (const { key, values, replaces } of byKey) {
+  for (const { key, values, replaces, writtenAtMs } of byKey) {
     const [value, ...others] = values;
     const context = covering(now, key, withRoom(now, key, replaces, change.onOverflow));
     const earlier = repeated.get(key);
-    first.push(...writing(key, value, earlier ? context.merge(earlier) : context));
+    first.push(...writing(key, value, earlier ? context.merge(earlier) : context, writtenAtMs));
     later.push(...others.map((each) => ({ key, value: each, atMs: Date.now() })));
   }
   const isReplaced = ({ key, value }: DatedValue): boolean =>
@@ -109,17 +121,25 @@ export function editing(now: Stored, change: Editing): Sequence {
   return writingBack([...back.filter((each) => !isReplaced(each)), ...later], first);
 }
 
+function fieldsOfHead({ key, value, atMs }: DatedValue): DatedValue[] {
+  const entries = Object.entries(value as Fields);
+  return entries.map(([name, item]) => ({ key: fieldKey(key, name), value: item, atMs }));
+}
+
 /**
- * In a record that is one key, an edit of other fields that has arrived is kept, and is no
- * conflict.
+ * In a record that is one key, an edit of other fields that has arrived is kept, and is no conflict.
+ * Nor are heads that differ only in fields whose latest value wins.
  */
-function editingHead(edits: readonly NameEdit[], contents: readonly Fields[]): Edit {
+function editingHead({ edits, isLatest }: Editing, contents: readonly Fields[]): Edit {
   const base = contents.find((each) =>
     edits.every(({ name, replaces }) => replaces(own(each, name))),
   );
+  const contested = (content: Fields): unknown =>
+    Object.fromEntries(Object.entries(content).filter(([name]) => !isLatest(name)));
+  const alike = contents.filter((each) => base && isSame(contested(each), contested(base)));
   return {
     values: [patched(base ?? contents[0] ?? {}, patchOf(edits, 0))],
-    replaces: among([base]),
+    replaces: among(alike),
   };
 }
 
@@ -136,7 +156,7 @@ function leavingHeads({ key, heads }: Stored, edits: readonly NameEdit[]): KeyEd
     : [];
 }
 
-function resolvingHeads(edits: readonly NameEdit[], { seen, isUnknown }: Editing): Edit {
+function resolvingHeads({ edits, seen, isUnknown }: Editing): Edit {
   const content = contentOfNames(seen.named);
   // What the heads differ in beyond the app's schema stays in conflict, for the apps that know it.
   const heads = seen.heads.map(valueOfVersion).filter(isObject);
@@ -217,7 +237,8 @@ export function rescuing(now: Stored, earlier: Stored): Sequence {
 /** All values of a record that has no head: from its deletes, or else those that were seen. */
 function wholeOf(now: Stored, seen: Seen): DatedValue[] {
   const live = liveValues(now);
-  const isOneKey = seen.heads.some((each) => valueOfVersion(each) !== true);
+  const hasParts = [...seen.named.keys()].some(isReserved);
+  const isOneKey = !hasParts && seen.heads.some((each) => valueOfVersion(each) !== true);
   if (now.state === "deleted" || now.state === "edited")
     return [...live, ...keptValues({ ...now, isOneKey }, false)];
   const dated = (key: string, version: RecordVersion | undefined, value: unknown): DatedValue => ({
@@ -227,13 +248,13 @@ function wholeOf(now: Stored, seen: Seen): DatedValue[] {
   });
   const fields = [...seen.named].flatMap(([name, versions]) => {
     const key = fieldKey(now.key, name);
-    if (now.reads.has(key) || (isOneKey && !isReserved(name))) return [];
+    if (now.reads.has(key) || isOneKey) return [];
     return versions.map((each) => dated(key, each, valueOfVersion(each)));
   });
   const [head, ...others] = seen.heads;
   const heads = [
     dated(now.key, head, isOneKey ? contentOfNames(seen.named) : true),
-    ...others.map((each) => dated(now.key, each, valueOfVersion(each))),
+    ...(isOneKey ? others : []).map((each) => dated(now.key, each, valueOfVersion(each))),
   ];
   return [...live, ...fields.filter(({ value }) => value !== undefined), ...heads];
 }
@@ -248,7 +269,7 @@ function writingBack(values: readonly DatedValue[], first: readonly Write[]): Se
       (groups[round + Number(taken.has(key))] ??= []).push(write);
     }
   }
-  return groups.flatMap((group) => (values.length > 0 ? inGroups(group) : [group]));
+  return groups.flatMap(inGroups);
 }
 
 /** The last group has the head and the plain fields. */
@@ -262,10 +283,9 @@ function inGroups(writes: readonly Write[]): Sequence {
 
 /** The content of the head of a record that is one key. */
 function contentOfNames(named: Named): Fields {
-  const plain = [...named].filter(([name]) => !isReserved(name));
   return patched(
     {},
-    Object.fromEntries(plain.map(([name, [first]]) => [name, valueOfVersion(first)])),
+    Object.fromEntries([...named].map(([name, [first]]) => [name, valueOfVersion(first)])),
   );
 }
 
@@ -308,7 +328,12 @@ function covering(
 }
 
 /** `undefined` deletes the key. */
-function writing(key: string, value: unknown, context: CausalContext): Write[] {
-  if (value !== undefined) return [[key, value, { context }]];
+function writing(
+  key: string,
+  value: unknown,
+  context: CausalContext,
+  writtenAtMs?: number,
+): Write[] {
+  if (value !== undefined) return [[key, value, { context, writtenAtMs }]];
   return context.isEmpty ? [] : [[key, remove, { context }]];
 }

@@ -59,18 +59,17 @@ describe.each(LAYOUTS)("with %o", (layout) => {
   test("an undo of an unsent delete changes nothing", async () => {
     const { ann, bob, sync, part, conflict } = await startBoard(layout);
     await conflict();
-    const before = (await ann.card()).$conflicts?.assignee;
+    const before = await ann.card();
     await part();
     await bob.cards.update("1", { title: "rye" });
     await ann.cards.delete("1");
     await ann.cards.restore("1");
+    expect(await ann.card()).toEqual(before);
     expect(ann.local.status.pending).toBe(0);
     await sync();
     const card = await ann.card();
     expect(card.title).toBe("rye");
-    expect(card.$conflicts?.assignee?.map(({ user }) => user)).toEqual(
-      before?.map(({ user }) => user),
-    );
+    expect(conflictsOf(card)).toMatchObject({ assignee: ["ann", "bob"] });
   });
 
   test("an undo keeps an earlier unsent edit, and the rest of a transaction", async () => {

@@ -1,6 +1,6 @@
 /** @see SPEC.md C-9 */
 import { describe, expect, test } from "vitest";
-import { LAYOUTS, startBoard } from "../support/cards.js";
+import { LAYOUTS, startBoard, warnings } from "../support/cards.js";
 import { conflictsOf } from "../support/records.js";
 import { eventually } from "../support/world.js";
 
@@ -11,6 +11,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
       const { ann, bob, sync } = await startBoard(layout);
       const draft = await ann.cards.draft("1");
       const form = how === "one field" ? {} : { ...draft.values, assignee: undefined };
+      warnings();
       for (let count = 0; count < 70; count++) {
         draft.set({ ...form, title: `rye ${count}` });
         expect(draft.values.title).toBe(`rye ${count}`);

@@ -13,7 +13,6 @@ import {
   fieldOfKey,
   type Fields,
   isFields,
-  isReserved,
   type RecordVersion,
   valueOfVersion,
 } from "./layout.js";
@@ -145,8 +144,7 @@ function keptIn(head: string, version: RecordVersion, isOneKey: boolean | undefi
 }
 
 function entriesOf(content: Fields, isOneKey: boolean | undefined): KeptEntry[] {
-  const fields = Object.keys(content).filter((field) => !isOneKey || isReserved(field));
-  return [...(isOneKey ? [{ atMs: 0 }] : []), ...fields.map((field) => ({ field, atMs: 0 }))];
+  return isOneKey ? [{ atMs: 0 }] : Object.keys(content).map((field) => ({ field, atMs: 0 }));
 }
 
 /** Another user may have stored anything. */
@@ -156,8 +154,8 @@ function isEntry(entry: unknown): entry is KeptEntry {
 }
 
 function shownIn(content: Fields, field: string | undefined): unknown {
-  if (field !== undefined) return Object.hasOwn(content, field) ? content[field] : undefined;
-  return Object.fromEntries(Object.entries(content).filter(([name]) => !isReserved(name)));
+  if (field === undefined) return content;
+  return Object.hasOwn(content, field) ? content[field] : undefined;
 }
 
 function dated(key: string, version: RecordVersion): DatedValue {

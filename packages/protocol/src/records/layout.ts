@@ -117,11 +117,11 @@ export function assembleRecord<Read extends RecordKey>(
   const versions = versionsInHead(heads, restorable);
   for (const read of fieldReads) {
     const field = fieldOfKey(key, read.key);
-    // An earlier app takes a head with parts for a record with a key for each field. Its edit does
-    // not say which value of the head it replaces, so those stay as a conflict.
+    // Concurrent changes can leave a record with both layouts.
     const inHead = heads.length > 0 ? (versions.get(field) ?? []) : [];
     const values = inHead.filter((each) => valueOfVersion(each) !== undefined);
-    versions.set(field, [...latestFirst(read.versions), ...values]);
+    const inKey = latestFirst(read.versions);
+    versions.set(field, values.length > 0 ? byTime([...inKey, ...values]) : inKey);
   }
   const shown = [...versions].map(([field, [latest]]) => [field, valueOfVersion(latest)] as const);
   const content = Object.fromEntries(shown.filter(([, value]) => value !== undefined));
@@ -130,8 +130,7 @@ export function assembleRecord<Read extends RecordKey>(
   let state: AssembledRecord["state"] = hasContent ? "broken" : "absent";
   if (restorable.length > 0) state = fieldReads.length > 0 ? "edited" : "deleted";
   if (heads.length > 0) state = "live";
-  const hasFieldKeys = fieldReads.some((read) => !isReserved(fieldOfKey(key, read.key)));
-  const isOneKey = hasFieldKeys ? false : heads[0] && valueOfVersion(heads[0]) !== true;
+  const isOneKey = fieldReads.length > 0 ? false : heads[0] && valueOfVersion(heads[0]) !== true;
   return { id, key, reads, state, heads, deletes, isOneKey, versions, content };
 }
 

@@ -8,6 +8,9 @@ import { originalsOf } from "./merged.js";
 import { isRemoval } from "./removals.js";
 import { joinSpans, spansOf } from "./traces.js";
 
+/** Otherwise a record that is inserted and deleted again and again would fill the outbox. */
+const UNDOABLE_CHANGES_MAX = 8;
+
 /**
  * Adds edits of different keys as one atomic group. An increment must be alone.
  *
@@ -24,7 +27,9 @@ export function edit(draft: Draft, edits: readonly Edit[]): CausalContext[] {
     return { ...each, serial: group[0] + at, group, context, replaces: each.replaces ?? [] };
   });
   // A delete that can be undone drops nothing, so that an undo can simply cancel it (C-5).
-  const dropping = edits.some(({ isExpendable }) => isExpendable) ? [] : changes;
+  const isUndoable = ({ key, isExpendable = false }: Edit): boolean =>
+    isExpendable && draft.row(key).changes.length < UNDOABLE_CHANGES_MAX;
+  const dropping = edits.some(isUndoable) ? [] : changes;
   const replaced = dropping.flatMap(({ key, context }) => {
     const unsent = draft.row(key).changes.filter((each) => mayDrop(meta, each));
     return unsent.filter((each) => context.covers(localDot(meta, each)));

@@ -1,0 +1,55 @@
+/**
+ * What this program has lately done to records, through any form. A page often holds one record for
+ * its buttons, and edits through another, and the user has seen the changes of both.
+ */
+import { headKey } from "@vclock/protocol/internal";
+import type { Named } from "./fields.js";
+import { type Form, tick } from "./form.js";
+import type { Table } from "./table.js";
+
+/** How many records a copy or a client remembers. */
+const RECORDS_MAX = 1_000;
+
+interface Recent {
+  /** The tick of the last change. */
+  readonly at: number;
+  /** The versions that its saves have left; `undefined` if the last change was a delete. */
+  readonly saved: Named | undefined;
+}
+
+const ofStores = new WeakMap<object, Map<string, Recent>>();
+
+export function noteSave(table: Table, id: string, saved: Named = new Map()): void {
+  note(table, id, new Map([...(recentOf(table, id)?.saved ?? []), ...saved]));
+}
+
+export function noteDelete(table: Table, id: string): void {
+  note(table, id, undefined);
+}
+
+/** Whether the user has deleted the record since a form was read. */
+export function isDeletedSince(table: Table, { opened, readAt }: Form): boolean {
+  const recent = recentOf(table, opened.id);
+  return recent !== undefined && recent.saved === undefined && recent.at > readAt;
+}
+
+/** What a form has seen, with the user's later saves through other forms. */
+export function withSavesSince(table: Table, form: Form): Named {
+  const { at = 0, saved = [] } = recentOf(table, form.opened.id) ?? {};
+  const named = new Map(form.named);
+  for (const [name, versions] of at > form.readAt ? saved : [])
+    named.set(name, [...versions.slice(0, 1), ...(named.get(name) ?? [])]);
+  return named;
+}
+
+function recentOf({ store, prefix }: Table, id: string): Recent | undefined {
+  return ofStores.get(store)?.get(headKey(prefix, id));
+}
+
+function note({ store, prefix }: Table, id: string, saved: Named | undefined): void {
+  const recents = ofStores.get(store) ?? new Map<string, Recent>();
+  ofStores.set(store, recents);
+  recents.delete(headKey(prefix, id));
+  recents.set(headKey(prefix, id), { at: tick(), saved });
+  if (recents.size > RECORDS_MAX) recents.delete(recents.keys().next().value as string);
+}
