@@ -60,6 +60,9 @@ catalogs:
     '@tanstack/db':
       specifier: 0.15.1
       version: 0.15.1
+    '@tanstack/db-lowest':
+      specifier: npm:@tanstack/db@0.9.2
+      version: 0.9.2
     '@tanstack/react-db':
       specifier: 0.5.11
       version: 0.5.11
@@ -171,6 +174,9 @@ catalogs:
     react-dom:
       specifier: 19.3.1
       version: 19.3.1
+    react-hook-form:
+      specifier: 7.94.0
+      version: 7.94.0
     recheck:
       specifier: 4.5.0
       version: 4.5.0
@@ -881,6 +887,9 @@ importers:
       '@tanstack/db':
         specifier: 'catalog:'
         version: 0.15.1(typescript@7.0.2)
+      '@tanstack/db-lowest':
+        specifier: 'catalog:'
+        version: '@tanstack/db@0.9.2(typescript@7.0.2)'
       '@tanstack/react-db':
         specifier: 'catalog:'
         version: 0.5.11(react@19.3.1)(typescript@7.0.2)
@@ -929,6 +938,9 @@ importers:
       react-dom:
         specifier: 'catalog:'
         version: 19.3.1(react@19.3.1)
+      react-hook-form:
+        specifier: 'catalog:'
+        version: 7.94.0(@types/react@19.3.4)(react@19.3.1)
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19
@@ -4594,6 +4606,16 @@ packages:
     resolution: {integrity: sha512-Y0bARz53lhEC1NMCASs0/j+faB/zqt3R8hpvg1e8+61ZVJ4UL0UdC4cBbXfZMcIuhrfgeILTLe+ZeBCavQPtKQ==}
     peerDependencies:
       react: ^19.3.1
+
+  react-hook-form@7.94.0:
+    resolution: {integrity: sha512-ebG11u+E3Lu652Gvm5aoX6UjUnbXttjXfdUWMPYnrw8qzEnYHvicgruSyX0ITOxhKABm6Mzaswbe568ZUzDvEA==}
+    engines: {node: '>=18.0.0'}
+    peerDependencies:
+      '@types/react': '*'
+      react: ^16.8.0 || ^17 || ^18 || ^19
+    peerDependenciesMeta:
+      '@types/react':
+        optional: true
 
   react@19.3.1:
     resolution: {integrity: sha512-QNhWdt7nrgVWWQG58QuGsAR3jv3Hbe4mb4vz7w2csnHavciZJgda1CPNaldF6eVxv90ud3jUXpKlHL69gO38yw==}
@@ -8924,6 +8946,12 @@ snapshots:
     dependencies:
       react: 19.3.1
       scheduler: 0.28.0
+
+  react-hook-form@7.94.0(@types/react@19.3.4)(react@19.3.1):
+    dependencies:
+      react: 19.3.1
+    optionalDependencies:
+      '@types/react': 19.3.4
 
   react@19.3.1: {}
 

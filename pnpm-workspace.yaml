@@ -24,6 +24,8 @@ catalog:
   "@seriousme/openapi-schema-validator": 2.11.0
   # The version that react-db depends on. The types of two copies do not match.
   "@tanstack/db": 0.15.1
+  # The lowest version that @vclock/local allows.
+  "@tanstack/db-lowest": npm:@tanstack/db@0.9.2
   "@tanstack/react-db": 0.5.11
   "@tanstack/vue-db": 0.2.1
   "@types/node": ^20.19.0
@@ -61,6 +63,7 @@ catalog:
   publint: 0.3.25
   react: 19.3.1
   react-dom: 19.3.1
+  react-hook-form: 7.94.0
   recheck: 4.5.0
   reflect-metadata: 0.2.2
   rolldown: 1.2.19

@@ -4,58 +4,62 @@
  * @packageDocumentation
  */
 import type { CollectionConfig, PendingMutation, SyncConfig } from "@tanstack/db";
+import type { Fields } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
+import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
-import { apply, type Change } from "./records/apply.js";
+import { apply, applyEach, type Change } from "./records/apply.js";
 import { insert, remove, update } from "./records/changes.js";
 import type { Records } from "./records/collection.js";
-import type { LiveQuery } from "./records/live.js";
 import type { AnyRecord } from "./records/decode.js";
+import type { LiveQuery } from "./records/live.js";
+import { copyOf, isObject } from "./records/values.js";
 
 /** The `utils` of the TanStack collection. */
 export type RecordUtils<T> = {
-  /** The record that a row is a copy of, as `resolve` and forms need it. */
+  /** The record that a row is a copy of, as `resolve` and `versionOf` need it. */
   readonly recordOf: (id: string) => StoredRecord<T> | undefined;
 };
 
 type SyncParams = Parameters<SyncConfig<AnyRecord, string>["sync"]>[0];
+type Mutating = Parameters<typeof commit>[0];
 
-/**
- * The record that a row was made from. An optimistic row inherits it, so it is the record that the
- * user has seen, even if a newer one has arrived under that row.
- */
+/** The record in the metadata of a row, which TanStack passes to each mutation. */
 const SOURCE = Symbol("vclock.source");
-
-interface Sourced {
-  readonly [SOURCE]?: () => AnyRecord;
-}
 
 /** Maps each `recordOf` function to its adapter, so that a mutation can find the adapter. */
 const adapters = new WeakMap<object, Adapter>();
 
 /**
- * The options for TanStack's `createCollection`.
+ * The options for TanStack's `createCollection`. Outside a transaction, one call can change any
+ * number of rows. It is atomic if they fit into one update.
  *
  * @example
  * const rows = createCollection(collectionOptions(todos));
  */
 export function collectionOptions<T extends object, Input>(
   collection: LocalCollection<T, Input>,
+  options: {
+    /** Called when a mutation fails, and is rolled back. By default, it prints a warning. */
+    readonly onError?: ((error: Error) => void) | undefined;
+  } = {},
 ): CollectionConfig<StoredRecord<T>, string, never, RecordUtils<T>> & {
   readonly utils: RecordUtils<T>;
 } {
-  const adapter = new Adapter(collection as unknown as Records);
+  checkOptions(options, "onError");
+  const adapter = new Adapter(collection as unknown as Records, options.onError ?? warn);
   const recordOf = (id: string) => adapter.shown.get(id) as StoredRecord<T> | undefined;
   adapters.set(recordOf, adapter);
+  const commitEach = (params: Mutating): Promise<void> => persist(params, applyEach);
   return {
-    getKey: ({ id }) => id,
+    getKey: (row) => adapter.keyOf(row),
     sync: {
       sync: (params) => adapter.sync(params as unknown as SyncParams),
       rowUpdateMode: "full",
     },
-    onInsert: commit,
-    onUpdate: commit,
-    onDelete: commit,
+    onInsert: commitEach,
+    onUpdate: commitEach,
+    onDelete: commitEach,
     utils: { recordOf },
   };
 }
@@ -63,61 +67,126 @@ export function collectionOptions<T extends object, Input>(
 /**
  * Stores a transaction as one atomic update. Pass it as the `mutationFn` of `createTransaction` or
  * call it from that of `createOptimisticAction`.
+ *
+ * @throws {TooLargeError} if the transaction has too many records for one update
  */
-export async function commit(params: {
+export function commit(params: {
   readonly transaction: { readonly mutations: readonly object[] };
 }): Promise<void> {
-  const mutations = params.transaction.mutations as readonly PendingMutation[];
-  await apply(mutations.map((mutation) => adapterOf(mutation).changeOf(mutation)));
-  // TanStack drops its optimistic rows now, so it must have the stored ones.
-  for (const adapter of new Set(mutations.map(adapterOf))) await adapter.live?.settled();
+  return persist(params, apply);
 }
 
-function adapterOf({ collection }: PendingMutation): Adapter {
-  const adapter = adapters.get(collection.utils.recordOf);
-  if (adapter !== undefined) return adapter;
-  throw new InvalidOptionError(`The collection ${collection.id} was not made by collectionOptions`);
+async function persist(
+  { transaction }: Mutating,
+  store: (changes: readonly Change[]) => Promise<void>,
+): Promise<void> {
+  const mutations = transaction.mutations as readonly PendingMutation[];
+  const involved = [...new Set(mutations.flatMap((each) => adapterOf(each) ?? []))];
+  try {
+    await store(mutations.map(changeOf));
+  } catch (error) {
+    // TanStack rolls back in silence, unless the app awaits the transaction.
+    const listeners = new Set(involved.length > 0 ? involved.map((each) => each.onError) : [warn]);
+    for (const listener of listeners) queueMicrotask(() => listener(error as Error));
+    throw error;
+  }
+  for (const adapter of involved)
+    await adapter.confirm(mutations.filter((each) => adapterOf(each) === adapter));
+}
+
+function adapterOf({ collection }: PendingMutation): Adapter | undefined {
+  return adapters.get(collection.utils.recordOf);
+}
+
+function changeOf(mutation: PendingMutation): Change {
+  const adapter = adapterOf(mutation);
+  if (adapter !== undefined) return adapter.changeOf(mutation);
+  const { id } = mutation.collection;
+  throw new InvalidOptionError(`The collection ${id} was not made by collectionOptions`);
+}
+
+function warn(error: Error): void {
+  console.warn("vclock: a mutation of TanStack DB failed, and was undone.", error);
 }
 
 class Adapter {
   /** The records that TanStack has. */
   shown = new Map<string, AnyRecord>();
-  live: LiveQuery | undefined;
+  #syncing: { readonly live: LiveQuery; readonly params: SyncParams } | undefined;
+  /**
+   * The record that each row was made from. An optimistic row inherits it, so it is the record that
+   * the user has seen, even if a newer one has arrived under that row.
+   */
+  readonly #sources = new WeakMap<object, AnyRecord>();
+  /** The source of the row in the previous call of `keyOf`. */
+  #previous: AnyRecord | undefined;
 
-  constructor(readonly records: Records) {}
+  constructor(
+    readonly records: Records,
+    readonly onError: (error: Error) => void,
+  ) {}
 
   sync(params: SyncParams): () => void {
+    noticeDates(params.collection);
     const live = this.records.live((records, isComplete) => {
       this.#show(params, records);
       if (isComplete) params.markReady();
     });
-    this.live = live;
+    this.#syncing = { live, params };
     return () => {
       live.stop();
+      this.#syncing = undefined;
       this.shown = new Map();
     };
+  }
+
+  /**
+   * To check that an update keeps the key, TanStack asks for that of the row, and then for that of
+   * its edited copy. Nothing else links the two once it has merged the mutations of a transaction.
+   */
+  keyOf(row: { readonly id: string }): string {
+    const source = this.#sources.get(row);
+    if (source === undefined && this.#previous !== undefined && this.#previous.id === row.id)
+      this.#sources.set(row, this.#previous);
+    this.#previous = source;
+    return row.id;
   }
 
   changeOf({ type, key, changes, modified, metadata, syncMetadata }: PendingMutation): Change {
     const { table } = this.records;
     if (type === "insert") return insert(table, modified);
     // A row that was deleted and inserted again has its source only in the metadata.
-    const sources = [modified, syncMetadata].map((each) => (each as Sourced)[SOURCE]?.());
-    const target = sources.find((record) => record?.id === key) ?? (key as string);
+    const synced = (syncMetadata as { [SOURCE]?: AnyRecord })[SOURCE];
+    const target = this.#sources.get(modified) ?? synced ?? (key as string);
     if (type === "update") return update(table, target, changes, "all");
     return remove(table, target, (metadata as { forever?: unknown } | undefined)?.forever === true);
+  }
+
+  /** Gives TanStack the stored rows, before it drops the optimistic ones. */
+  async confirm(mutations: readonly PendingMutation[]): Promise<void> {
+    // TanStack DB 0.9 does not start the sync for a mutation.
+    if (this.#syncing === undefined) mutations[0]?.collection.startSyncImmediate();
+    await this.#syncing?.live.settled();
+    if (this.#syncing === undefined) return;
+    // It also keeps an optimistic row until the sync writes its key, even if nothing has changed.
+    const { params } = this.#syncing;
+    params.begin();
+    for (const { key } of mutations) {
+      const record = this.shown.get(key);
+      if (record === undefined) params.write({ type: "delete", key });
+      else this.#write(params, "update", record);
+    }
+    void params.commit();
   }
 
   #show(params: SyncParams, records: readonly AnyRecord[]): void {
     const { shown } = this;
     params.begin();
-    for (const value of records) {
-      const before = shown.get(value.id);
-      if (before === value) continue;
-      shown.set(value.id, value);
-      const metadata = { [SOURCE]: () => value };
-      const row = { ...value, ...metadata };
-      params.write({ type: before ? "update" : "insert", value: row, metadata });
+    for (const record of records) {
+      const before = shown.get(record.id);
+      if (before === record) continue;
+      shown.set(record.id, record);
+      this.#write(params, before ? "update" : "insert", record);
     }
     if (shown.size > records.length) {
       const ids = new Set(records.map(({ id }) => id));
@@ -125,5 +194,41 @@ class Adapter {
         if (!ids.has(key) && shown.delete(key)) params.write({ type: "delete", key });
     }
     void params.commit();
+  }
+
+  #write(params: SyncParams, type: "insert" | "update", record: AnyRecord): void {
+    // A form may change the record in place, and TanStack would then miss the change of the row.
+    const row = copyOf({ ...record });
+    params.write({ type, value: row, metadata: { [SOURCE]: record } });
+    this.#sources.set(row, record);
+  }
+}
+
+/**
+ * TanStack tracks assignments, so after `row.due.setDate(1)` it would report success without calling
+ * the adapter. This wraps the `update` of a collection, to assign such dates.
+ */
+function noticeDates(rows: SyncParams["collection"]): void {
+  if (Object.hasOwn(rows, "update")) return;
+  const original = rows.update.bind(rows) as (...args: unknown[]) => never;
+  const noticing = (edit: Function) => (drafts: AnyRecord | AnyRecord[]) => {
+    edit(drafts);
+    for (const draft of [drafts].flat()) assignDates(draft, rows.get(draft.id) ?? {});
+  };
+  rows.update = (...args: unknown[]) =>
+    original(...args.map((each) => (typeof each === "function" ? noticing(each) : each)));
+}
+
+function assignDates(draft: Fields, before: object): void {
+  for (const [name, old] of Object.entries(before)) {
+    if (!(old instanceof Date || Array.isArray(old) || isObject(old))) continue;
+    const value = draft[name];
+    if (typeof value !== "object" || value === null) continue;
+    if (!(value instanceof Date)) assignDates(value as Fields, old);
+    else if (old instanceof Date && value.getTime() !== old.getTime()) {
+      // TanStack ignores the assignment of an equal value.
+      Object.assign(draft, { [name]: null });
+      Object.assign(draft, { [name]: value });
+    }
   }
 }
