@@ -4,19 +4,29 @@
  *
  * @packageDocumentation
  */
-import type { Data, Entry, ReadResult } from "@vclock/sdk";
+import { ClosedError, type Data, type Entry, type ReadResult } from "@vclock/sdk";
 import {
   type DependencyList,
   useCallback,
   useEffect,
+  useMemo,
   useRef,
   useState,
   useSyncExternalStore,
 } from "react";
 import type { Local, LocalStatus } from "./api.js";
 import { compareKeys } from "./foundation/index.js";
-import type { LocalCollection, RecordQuery, StoredRecord } from "./records/api.js";
+import {
+  type Draft,
+  type LocalCollection,
+  type MaybeValidRecord,
+  NoRecordError,
+  type QueryWithInvalid,
+  type RecordQuery,
+  type StoredRecord,
+} from "./records/api.js";
 import type { Records } from "./records/collection.js";
+import type { Query } from "./records/query.js";
 
 const NOT_OPEN: LocalStatus = {
   online: false,
@@ -59,8 +69,7 @@ export function useLocal(
       closed.current = opening.then((local) => local?.close()).catch(() => {});
     };
   }, dependencies);
-  const isCurrent = opened?.dependencies.every((each, at) => Object.is(each, dependencies[at]));
-  return isCurrent ? opened?.local : undefined;
+  return opened && isSame(opened.dependencies, dependencies) ? opened.local : undefined;
 }
 
 /**
@@ -123,39 +132,135 @@ export function useStatus(local: Local | undefined): LocalStatus {
   );
 }
 
+/** The result of {@link useRecordList}. */
+export interface RecordList<Item> {
+  /** As `useRecords` returns them. */
+  readonly records: readonly Item[] | undefined;
+  /**
+   * Whether the copy has downloaded the collection, and all records of the query are read. Until
+   * then, an empty list does not mean that there are none.
+   */
+  readonly isComplete: boolean;
+}
+
+const NOT_READ: RecordList<never> = { records: undefined, isComplete: false };
+
 /**
  * The records of a query. `undefined` until the first read. A record is the same object until it
  * changes. After the query changes, the previous records stay until the new ones are read.
  *
- * @param dependencies the values that `query.where` uses
+ * @param dependencies the values that the functions `query.where` and `query.orderBy` use
  */
 export function useRecords<T, Input>(
   collection: LocalCollection<T, Input> | undefined,
-  query: RecordQuery<T> = {},
+  query: QueryWithInvalid<T>,
+  dependencies?: DependencyList,
+): readonly MaybeValidRecord<T>[] | undefined;
+export function useRecords<T, Input>(
+  collection: LocalCollection<T, Input> | undefined,
+  query?: RecordQuery<T> & { readonly includeInvalid?: false | undefined },
+  dependencies?: DependencyList,
+): readonly StoredRecord<T>[] | undefined;
+export function useRecords(
+  collection: object | undefined,
+  query: object = {},
   dependencies: DependencyList = [],
-): readonly StoredRecord<T>[] | undefined {
-  // A component may make its collection anew in each render.
-  const store = (collection as Records | undefined)?.table.store;
-  const prefix = collection?.prefix;
-  const { id, after, limit, reverse, where } = query;
+): readonly unknown[] | undefined {
+  return useList(collection as Records | undefined, query, dependencies).records;
+}
+
+/**
+ * Like {@link useRecords}, and also tells whether the list is complete.
+ *
+ * @example
+ * const { records, isComplete } = useRecordList(todos);
+ * if (!records?.length) return isComplete ? "Nothing to do" : "Loading";
+ */
+export function useRecordList<T, Input>(
+  collection: LocalCollection<T, Input> | undefined,
+  query: QueryWithInvalid<T>,
+  dependencies?: DependencyList,
+): RecordList<MaybeValidRecord<T>>;
+export function useRecordList<T, Input>(
+  collection: LocalCollection<T, Input> | undefined,
+  query?: RecordQuery<T> & { readonly includeInvalid?: false | undefined },
+  dependencies?: DependencyList,
+): RecordList<StoredRecord<T>>;
+export function useRecordList(
+  collection: object | undefined,
+  query: object = {},
+  dependencies: DependencyList = [],
+): RecordList<unknown> {
+  return useList(collection as Records | undefined, query, dependencies);
+}
+
+function useList(
+  collection: Records | undefined,
+  query: Query,
+  dependencies: DependencyList,
+): RecordList<unknown> {
+  const { id, after, limit, reverse, where, orderBy, deleted, includeInvalid } = query;
+  // The records of an earlier query may stay only if they are of the same kind. A component may
+  // make its collection anew in each render.
+  const kind = [collection?.table.store, collection?.prefix, id, !deleted, !includeInvalid];
+  const order = typeof orderBy === "function" || orderBy;
+  const inputs = [...kind, after, limit, reverse, where === undefined, order, ...dependencies];
   const [shown, show] = useState<{
-    store: unknown;
-    prefix: unknown;
-    id: unknown;
-    records: readonly StoredRecord<T>[];
+    kind: DependencyList;
+    inputs: DependencyList;
+    records: readonly unknown[];
+    isComplete: boolean;
   }>();
   useEffect(() => {
-    const listener = (records: readonly StoredRecord<T>[], isComplete: boolean): void =>
+    if (collection === undefined) return undefined;
+    return watchList(collection, query, (records, isRead, isComplete) =>
       show((before) => {
         // A list that shrinks while it is read again would lose its scroll position.
-        const isSame = before?.store === store && before?.prefix === prefix;
-        const count = isSame ? (before?.records.length ?? 0) : 0;
-        return isComplete || records.length > count ? { store, prefix, id, records } : before;
-      });
-    return collection?.subscribe(listener, query);
-  }, [store, prefix, id, after, limit, reverse, where === undefined, ...dependencies]);
-  const isCurrent = shown?.store === store && shown?.prefix === prefix && shown?.id === id;
-  return isCurrent ? shown?.records : undefined;
+        const kept = before && isSame(before.kind, kind) ? before : undefined;
+        if (isRead || records.length > (kept?.records.length ?? 0))
+          return { kind, inputs, records, isComplete };
+        return kept?.isComplete ? { ...kept, isComplete } : before;
+      }),
+    );
+  }, inputs);
+  if (shown === undefined || !isSame(shown.kind, kind)) return NOT_READ;
+  return { records: shown.records, isComplete: shown.isComplete && isSame(shown.inputs, inputs) };
+}
+
+/** Subscribes to a query, and to the download of its prefix. @returns ends both */
+function watchList(
+  collection: Records,
+  query: Query,
+  listener: (records: readonly unknown[], isRead: boolean, isComplete: boolean) => void,
+): () => void {
+  const local = collection.table.local as Local;
+  let last: { records: readonly unknown[]; isRead: boolean } | undefined;
+  let isLoaded = hasLoaded(local, collection.prefix);
+  const report = (): void => last && listener(last.records, last.isRead, last.isRead && isLoaded);
+  const live = collection.live((records, isRead) => {
+    last = { records, isRead };
+    report();
+  }, query);
+  const check = async (): Promise<void> => {
+    if (isLoaded === hasLoaded(local, collection.prefix)) return;
+    // The records of the download are stored by now, but the query may not have read them.
+    await Promise.resolve();
+    await live.settled();
+    isLoaded = hasLoaded(local, collection.prefix);
+    report();
+  };
+  const stopEvents = local.onEvent(() => void check());
+  return () => {
+    last = undefined;
+    live.stop();
+    stopEvents();
+  };
+}
+
+/** A denied prefix has nothing more to load. */
+function hasLoaded({ prefixes }: Local, prefix: string): boolean {
+  const states = [...prefixes].filter(([own]) => prefix.startsWith(own)).map(([, state]) => state);
+  return states.includes("current") || (states.length > 0 && states.every((is) => is === "denied"));
 }
 
 /** One record. `undefined` until the first read, and `null` if it is absent, deleted or invalid. */
@@ -167,11 +272,99 @@ export function useRecord<T, Input>(
   return records && (records[0] ?? null);
 }
 
-/** The records that have `$conflicts`. */
+/** The records that have `$conflicts`, and those that fail the schema. */
 export function useConflicts<T, Input>(
   collection: LocalCollection<T, Input> | undefined,
-): readonly StoredRecord<T>[] | undefined {
-  return useRecords(collection, { where: (record) => record.$conflicts !== undefined });
+  options: { readonly includeInvalid: boolean },
+): readonly MaybeValidRecord<T>[] | undefined;
+/** The valid records that have `$conflicts`. */
+export function useConflicts<T, Input>(
+  collection: LocalCollection<T, Input> | undefined,
+): readonly StoredRecord<T>[] | undefined;
+export function useConflicts(
+  collection: object | undefined,
+  options?: { readonly includeInvalid: boolean },
+): readonly unknown[] | undefined {
+  const where = (record: object): boolean => "$conflicts" in record || "$invalid" in record;
+  const query = { where, includeInvalid: options?.includeInvalid };
+  return useList(collection as Records | undefined, query, []).records;
+}
+
+/**
+ * A draft of a record, for a form. `undefined` until the first read, and `null` while there is no
+ * such record. If the record is deleted later, the draft stays, and its `record` is `undefined`.
+ *
+ * The component renders again after each change, but the draft is always the same object: give a
+ * memoized child `draft.values`. Unmounting does not save, and `save` still works after it.
+ *
+ * @example
+ * const draft = useDraft(cards, id);
+ * <input value={draft.values.title} onChange={(e) => draft.set({ title: e.target.value })} />
+ */
+export function useDraft<T, Input>(
+  collection: LocalCollection<T, Input> | undefined,
+  id: string | undefined,
+): Draft<T, Input> | null | undefined {
+  const store = (collection as Records | undefined)?.table.store;
+  const source = useMemo(() => new DraftSource(collection, id), [store, collection?.prefix, id]);
+  // React renders the changes of such a store at once, so a controlled input keeps its caret.
+  const { draft, error } = useSyncExternalStore(source.subscribe, source.read, source.read);
+  if (error !== undefined) throw error;
+  return draft;
+}
+
+/** Keeps a draft open while React subscribes to it. */
+class DraftSource<T, Input> {
+  /** A new object after each change. */
+  #state: { readonly draft?: Draft<T, Input> | null; readonly error?: unknown } = {};
+
+  constructor(
+    readonly collection: LocalCollection<T, Input> | undefined,
+    readonly id: string | undefined,
+  ) {}
+
+  readonly read = () => this.#state;
+
+  readonly subscribe = (render: () => void): (() => void) => {
+    const { collection, id } = this;
+    if (collection === undefined || id === undefined) return () => {};
+    const show = (draft: Draft<T, Input> | null): void => {
+      this.#state = { draft };
+      render();
+    };
+    const follow = (draft: Draft<T, Input>): (() => void) => {
+      const stop = draft.subscribe(() => show(draft));
+      show(draft);
+      return () => {
+        stop();
+        draft.close();
+      };
+    };
+    // React subscribes again when it shows a hidden component, which must keep its edits.
+    if (this.#state.draft) return follow(this.#state.draft);
+    let isWaiting = true;
+    const open = async (): Promise<void> => {
+      const draft = await collection.draft(id);
+      if (!isWaiting) return draft.close();
+      isWaiting = false;
+      stop();
+      stop = follow(draft);
+    };
+    const fail = (error: unknown): void => {
+      if (!isWaiting || error instanceof ClosedError) return;
+      this.#state = error instanceof NoRecordError ? { draft: null } : { error };
+      render();
+    };
+    let stop = collection.subscribe(() => void open().catch(fail), { id, includeInvalid: true });
+    return () => {
+      isWaiting = false;
+      stop();
+    };
+  };
+}
+
+function isSame(a: DependencyList, b: DependencyList): boolean {
+  return a.every((each, at) => Object.is(each, b[at]));
 }
 
 export { type ShownFile, useFile } from "./files/use-file.js";
