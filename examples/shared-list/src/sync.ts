@@ -7,7 +7,7 @@ import { openSpaces, type Space, type Spaces } from "@vclock/local/spaces";
 import { syncDoc } from "@vclock/local/yjs";
 import { useEffect, useState } from "react";
 import type { Doc } from "yjs";
-import { About, Item } from "./schema.js";
+import { About, ITEMS } from "./schema.js";
 
 export type Session = { user: string; local: Local; spaces: Spaces; files: Files };
 export type Project = ReturnType<typeof projectOf>;
@@ -44,7 +44,7 @@ export function projectOf(session: Session, space: Space) {
     space,
     canWrite: space.role !== undefined && space.role !== "reader",
     about: collection(local, `${space.prefix}about/`, { schema: About }),
-    items: collection(local, `${space.prefix}items/`, { schema: Item }),
+    items: collection(local, `${space.prefix}items/`, ITEMS),
     syncNote: (doc: Doc) => syncDoc(local, `${space.prefix}note/`, doc),
   };
 }

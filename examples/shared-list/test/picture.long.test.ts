@@ -10,7 +10,16 @@ import type { Page } from "playwright-core";
 import { expect, it, onTestFinished } from "vitest";
 import { type Demo, startDemo } from "./support/demo.js";
 import { openDevice } from "./support/device.js";
-import { button, edit, expectStatus, goOffline, noteOf, rowOf, signIn } from "./support/steps.js";
+import {
+  button,
+  edit,
+  expectStatus,
+  goOffline,
+  noteOf,
+  openItem,
+  rowOf,
+  signIn,
+} from "./support/steps.js";
 
 const DESKTOP = { width: 1100, height: 650 };
 const PHONE = { width: 360, height: 650 };
@@ -22,7 +31,7 @@ const ITEMS = [
   { title: "Print the trail map", assignee: "demo:ann", due: "2027-06-10" },
   { title: "Fill up the car", assignee: "demo:cleo", due: "2027-06-11" },
   { title: "Buy food", assignee: "demo:bob", due: "2027-06-10" },
-  { title: "Pack board games" },
+  { title: "Pack board games", labels: ["Idea"], votes: ["ann", "cleo"] },
   { title: "Book the cabin", assignee: "demo:ann", due: "2027-05-28" },
 ];
 
@@ -98,7 +107,7 @@ it.skipIf(chromiumPath === undefined)(
     await button(ann, "Create link").click();
     await expectAccessible(ann);
     await button(ann, "Close").click();
-    await rowOf(ann, "Book the cabin").getByRole("button").click();
+    await openItem(ann, "Book the cabin");
     await expectAccessible(ann);
     await button(ann, "Close").click();
     await button(ann, "Note").click();

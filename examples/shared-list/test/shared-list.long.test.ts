@@ -17,6 +17,7 @@ import {
   goOffline,
   invite,
   noteOf,
+  openItem,
   PATIENT,
   rowOf,
   save,
@@ -109,10 +110,11 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     }
 
     // An edit that arrives while the form is open is not overwritten.
-    await rowOf(bob, "Soy milk").getByRole("button").click();
+    await openItem(bob, "Soy milk");
+    await bob.getByLabel("Title").fill("Cream");
     await edit(ann, "Soy milk", { title: "Rice milk" });
     await expectTitles(bob, ["Rice milk"]);
-    await save(bob, { title: "Cream" });
+    await save(bob, {});
     await choicesOf(bob, "Title").filter({ hasText: "Rice" }).click();
     await expectNoConflicts(bob);
 
@@ -122,7 +124,7 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     await expectStatus(bob, "Offline");
     await rowOf(bob, "Rice milk").getByRole("checkbox").click();
     await expectStatus(bob, "Offline · 1 to sync");
-    await rowOf(ann, "Rice milk").getByRole("button").click();
+    await openItem(ann, "Rice milk");
     await button(ann, "Delete").click();
     await expectTitles(ann, []);
     await bob.getByRole("switch").uncheck();
@@ -130,6 +132,36 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     await expectTitles(bob, []);
     await button(ann, "Undo").click();
     await expectTitles(bob, ["Rice milk"]);
+  });
+
+  it("merges votes and labels, and shows another user's edit in an open form", async () => {
+    const [ann, bob] = await share();
+    const votesOf = (page: Page, count: number) => button(page, `Votes for Milk: ${count}`);
+    await edit(ann, "Milk", { labels: ["Idea"] });
+    await rowOf(bob, "Milk").getByText("Idea").waitFor();
+    await goOffline(bob);
+    for (const page of [ann, bob]) await votesOf(page, 0).click();
+    await edit(ann, "Milk", { labels: ["Urgent"] });
+    await edit(bob, "Milk", { labels: ["Idea", "Waiting"] });
+    await bob.context().setOffline(false);
+    for (const page of [ann, bob]) {
+      await votesOf(page, 2).waitFor();
+      await rowOf(page, "Milk").getByText("Urgent · Waiting", { exact: true }).waitFor();
+    }
+    await votesOf(ann, 2).click();
+    await votesOf(bob, 1).waitFor();
+
+    await openItem(ann, "Milk");
+    await ann.getByLabel("Title").press("Home");
+    await ann.keyboard.type("Oat ");
+    await edit(bob, "Milk", { assignee: `bob${round}`, labels: ["Waiting"] });
+    await expect.poll(() => ann.getByLabel("Assignee").inputValue(), PATIENT).toMatch("bob");
+    await ann.keyboard.type("or soy ");
+    await save(ann, { labels: ["Idea"] });
+    for (const page of [ann, bob]) {
+      await rowOf(page, "Oat or soy Milk").getByText(`bob${round} · Idea · Urgent`).waitFor();
+      await expectNoConflicts(page);
+    }
   });
 
   it("loads offline with its items, note and photo, and syncs what was done there", async () => {
@@ -171,6 +203,9 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     await expectTitles(page, ["Cook", "Wash", "Dust"]);
     await page.getByLabel("Sort by").selectOption("Title");
     await expectTitles(page, ["Cook", "Dust", "Wash"]);
+    await button(page, "Votes for Wash: 0").click();
+    await page.getByLabel("Sort by").selectOption("Votes");
+    await expectTitles(page, ["Wash", "Cook", "Dust"]);
     await page.getByLabel("Sort by").selectOption("Due date");
     await expectTitles(page, ["Dust", "Wash", "Cook"]);
     await page.getByLabel("Show").selectOption("Open");

@@ -12,7 +12,9 @@ const LABELS = {
   assignee: "Assignee",
   photo: "Photo",
 };
-const FIELDS = Object.keys(LABELS) as (keyof ItemFields)[];
+// Labels and votes merge, so they have no conflicts.
+type Field = keyof typeof LABELS;
+const FIELDS = Object.keys(LABELS) as Field[];
 const SHOWN_MAX = 10;
 
 type Props = { project: Project; item: ItemRecord };
@@ -43,7 +45,7 @@ export function Conflicts(props: { project: Project; records: readonly ItemRecor
   );
 }
 
-function FieldConflict({ project, item, field }: Props & { field: keyof ItemFields }): ReactNode {
+function FieldConflict({ project, item, field }: Props & { field: Field }): ReactNode {
   const versions = item.$conflicts?.[field];
   if (versions === undefined) return null;
   return (

@@ -1,51 +1,67 @@
+import { useDraft } from "@vclock/local/react";
+import type { Draft } from "@vclock/local/records";
 import type { ReactNode } from "react";
-import type { ItemRecord } from "../schema.js";
+import { type ItemFields, toggled } from "../schema.js";
 import type { Project } from "../sync.js";
 import { Dialog } from "../ui/dialog.js";
 import { nameOf } from "../ui/format.js";
 import { toast } from "../ui/toast.js";
 import { Photo } from "./photo.js";
 
-type Props = { project: Project; item: ItemRecord; onClose: () => void };
+const LABELS = ["Idea", "Urgent", "Waiting"];
 
-/**
- * `item` is the record as the form opened it. So a save writes only the fields that this user has
- * changed, and another user's change of the same field stays, as a conflict.
- */
-async function save({ items, files, space }: Project, item: ItemRecord, form: FormData) {
-  const text = (name: string): string | undefined => (form.get(name) as string) || undefined;
-  const fields = { title: text("title") ?? "", due: text("due"), assignee: text("assignee") };
-  await items.update(item, fields);
+type Props = { project: Project; id: string; onClose: () => void };
+
+async function save({ files, space }: Project, draft: Draft<ItemFields>, form: FormData) {
+  const before = draft.values.photo;
+  await draft.save();
   // The photo comes second, so that one that is too large does not lose the other fields.
   const file = form.get("photo") as File;
-  const kept = form.has("removePhoto") ? undefined : item.photo;
-  const photo = file.size > 0 ? await files.save(space.filesPrefix, file) : kept;
-  await items.update(item, { photo });
-  if (item.photo && item.photo !== photo) await files.delete(item.photo);
+  if (file.size === 0 && !form.has("removePhoto")) return;
+  draft.set({ photo: file.size > 0 ? await files.save(space.filesPrefix, file) : undefined });
+  await draft.save();
+  if (before) await files.delete(before);
 }
 
-async function remove({ items }: Project, item: ItemRecord): Promise<void> {
-  await items.delete(item);
-  toast(`Deleted “${item.title}”`, () => items.restore(item.id));
+async function remove({ items }: Project, { id, record, values }: Draft<ItemFields>) {
+  await items.delete(record ?? id);
+  toast(`Deleted “${values.title}”`, () => items.restore(id));
 }
 
-export function ItemForm({ project, item, onClose }: Props): ReactNode {
+/**
+ * The draft saves only the fields that this user has changed, and the others follow remote changes.
+ * Another user's change of the same field stays, as a conflict.
+ */
+export function ItemForm({ project, id, onClose }: Props): ReactNode {
+  const draft = useDraft(project.items, id);
+  if (!draft) return null;
+  const { title, due = "", assignee = "", labels, photo } = draft.values;
   // The assignee may have left the project.
-  const people = new Set([...project.space.members.keys(), item.assignee ?? ""]);
+  const people = new Set([...project.space.members.keys(), assignee]);
   people.delete("");
   return (
     <Dialog title="Item" onClose={onClose}>
-      <form method="dialog" onSubmit={(e) => save(project, item, new FormData(e.currentTarget))}>
+      <form method="dialog" onSubmit={(e) => save(project, draft, new FormData(e.currentTarget))}>
         <fieldset disabled={!project.canWrite}>
           <label>
-            Title <input name="title" defaultValue={item.title} required />
+            Title
+            <input value={title} onChange={(e) => draft.set({ title: e.target.value })} required />
           </label>
           <label className="half">
-            Due date <input name="due" type="date" max="9999-12-31" defaultValue={item.due} />
+            Due date
+            <input
+              type="date"
+              max="9999-12-31"
+              value={due}
+              onChange={(e) => draft.set({ due: e.target.value || undefined })}
+            />
           </label>
           <label className="half">
             Assignee
-            <select name="assignee" defaultValue={item.assignee}>
+            <select
+              value={assignee}
+              onChange={(e) => draft.set({ assignee: e.target.value || undefined })}
+            >
               <option value="">Nobody</option>
               {[...people].map((user) => (
                 <option key={user} value={user}>
@@ -54,11 +70,23 @@ export function ItemForm({ project, item, onClose }: Props): ReactNode {
               ))}
             </select>
           </label>
-          {item.photo && <Photo files={project.files} photo={item.photo} />}
+          <div className="row labels" role="group" aria-label="Labels">
+            {LABELS.map((label) => (
+              <label key={label} className="row">
+                <input
+                  type="checkbox"
+                  checked={labels.includes(label)}
+                  onChange={() => draft.set({ labels: toggled(labels, label) })}
+                />
+                {label}
+              </label>
+            ))}
+          </div>
+          {photo && <Photo files={project.files} photo={photo} />}
           <label>
             New photo <input name="photo" type="file" accept="image/*" />
           </label>
-          {item.photo && (
+          {photo && (
             <label className="row">
               <input name="removePhoto" type="checkbox" /> Remove the photo
             </label>
@@ -68,7 +96,7 @@ export function ItemForm({ project, item, onClose }: Props): ReactNode {
             <button
               type="button"
               className="danger"
-              onClick={() => remove(project, item).finally(onClose)}
+              onClick={() => remove(project, draft).finally(onClose)}
             >
               Delete
             </button>

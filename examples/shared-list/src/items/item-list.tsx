@@ -1,5 +1,4 @@
 import { type ReactNode, useState } from "react";
-import type { ItemRecord } from "../schema.js";
 import type { Project } from "../sync.js";
 import { ItemForm } from "./item-form.js";
 import { ItemRow } from "./item-row.js";
@@ -11,9 +10,9 @@ const PAGE = 50;
 export function ItemList({ project }: { project: Project }): ReactNode {
   const [query, setQuery] = useState<Query>({ filter: "All", order: "Newest", search: "" });
   const [limit, setLimit] = useState(PAGE);
-  const [opened, setOpened] = useState<ItemRecord>();
+  const [opened, setOpened] = useState<string>();
   // One more than is shown tells whether there are more.
-  const items = useItems(project, query, limit + 1);
+  const { records: items = [], isComplete } = useItems(project, query, limit + 1);
   const add = (form: FormData): void =>
     void project.items.insert({ title: form.get("title") as string });
   return (
@@ -26,16 +25,15 @@ export function ItemList({ project }: { project: Project }): ReactNode {
       )}
       <Toolbar query={query} onChange={setQuery} />
       <ul className="card">
-        {items?.slice(0, limit).map((item) => (
-          <ItemRow key={item.id} project={project} item={item} onOpen={() => setOpened(item)} />
+        {items.slice(0, limit).map((item) => (
+          <ItemRow key={item.id} project={project} item={item} onOpen={() => setOpened(item.id)} />
         ))}
       </ul>
-      {items === undefined && <p className="empty">Loading…</p>}
-      {items?.length === 0 && <p className="empty">No items to show.</p>}
-      {items && items.length > limit && (
-        <button onClick={() => setLimit(limit + PAGE)}>Show more</button>
+      {items.length === 0 && (
+        <p className="empty">{isComplete ? "No items to show." : "Loading…"}</p>
       )}
-      {opened && <ItemForm project={project} item={opened} onClose={() => setOpened(undefined)} />}
+      {items.length > limit && <button onClick={() => setLimit(limit + PAGE)}>Show more</button>}
+      {opened && <ItemForm project={project} id={opened} onClose={() => setOpened(undefined)} />}
     </section>
   );
 }

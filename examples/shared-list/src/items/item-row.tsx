@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { ItemRecord } from "../schema.js";
+import { type ItemRecord, toggled } from "../schema.js";
 import type { Project } from "../sync.js";
 import { Avatar, formatDay, nameOf } from "../ui/format.js";
 import { Photo } from "./photo.js";
@@ -7,7 +7,11 @@ import { Photo } from "./photo.js";
 type Props = { project: Project; item: ItemRecord; onOpen: () => void };
 
 export function ItemRow({ project, item, onOpen }: Props): ReactNode {
-  const details = [item.due && formatDay(item.due), item.assignee && nameOf(item.assignee)];
+  const details = [
+    item.due && formatDay(item.due),
+    item.assignee && nameOf(item.assignee),
+    ...item.labels.toSorted(),
+  ];
   return (
     <li>
       <input
@@ -17,12 +21,21 @@ export function ItemRow({ project, item, onOpen }: Props): ReactNode {
         disabled={!project.canWrite}
         onChange={() => project.items.update(item, { done: !item.done })}
       />
-      <button onClick={onOpen}>
+      <button className="open" onClick={onOpen}>
         <span>{item.title}</span> <small>{details.filter(Boolean).join(" · ")}</small>
       </button>
       {item.$conflicts && <mark>Conflict</mark>}
       {item.photo && <Photo files={project.files} photo={item.photo} />}
       {item.assignee && <Avatar user={item.assignee} />}
+      <button
+        className="votes"
+        aria-label={`Votes for ${item.title}: ${item.votes.length}`}
+        aria-pressed={item.votes.includes(project.user)}
+        disabled={!project.canWrite}
+        onClick={() => project.items.update(item, { votes: toggled(item.votes, project.user) })}
+      >
+        ▲ {item.votes.length}
+      </button>
     </li>
   );
 }

@@ -3,7 +3,7 @@ import { memoryStorage, openLocal } from "@vclock/local";
 import { collection } from "@vclock/local/records";
 import { openSpaces, type Space } from "@vclock/local/spaces";
 import { onTestFinished } from "vitest";
-import { About, Item } from "../../src/schema.js";
+import { About, ITEMS } from "../../src/schema.js";
 
 export async function openDevice(
   origin: string,
@@ -18,7 +18,7 @@ export async function openDevice(
   });
   onTestFinished(() => local.close());
   const spaces = await openSpaces(local, { list: `users/${user}/spaces/` });
-  const itemsOf = (space: Space) => collection(local, `${space.prefix}items/`, { schema: Item });
+  const itemsOf = (space: Space) => collection(local, `${space.prefix}items/`, ITEMS);
   async function createProject(name: string): Promise<Space> {
     const space = await spaces.create();
     const about = collection(local, `${space.prefix}about/`, { schema: About });

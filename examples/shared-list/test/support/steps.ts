@@ -63,20 +63,29 @@ export interface Edit {
   readonly title?: string;
   readonly due?: string;
   readonly assignee?: string;
+  /** The labels to add or remove. */
+  readonly labels?: readonly string[];
   readonly photo?: Buffer;
 }
 
+export async function openItem(page: Page, title: string): Promise<void> {
+  await rowOf(page, title).getByText(title, { exact: true }).click();
+  await page.getByRole("dialog").waitFor();
+}
+
 export async function edit(page: Page, title: string, fields: Edit): Promise<void> {
-  await rowOf(page, title).getByRole("button").click();
+  await openItem(page, title);
   await save(page, fields);
 }
 
 /** Fills in the open form, and saves it. */
-export async function save(page: Page, { title, due, assignee, photo }: Edit): Promise<void> {
+export async function save(page: Page, fields: Edit): Promise<void> {
+  const { title, due, assignee, labels = [], photo } = fields;
   const form = page.getByRole("dialog");
   if (title) await form.getByLabel("Title").fill(title);
   if (due) await form.getByLabel("Due date").fill(due);
   if (assignee) await form.getByLabel("Assignee").selectOption({ label: assignee });
+  for (const label of labels) await form.getByLabel(label).click();
   const file = photo && { name: "photo.png", mimeType: "image/png", buffer: photo };
   if (file) await form.getByLabel("New photo").setInputFiles(file);
   await button(form, "Save").click();
