@@ -160,12 +160,19 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     expect(rows.toArray).toMatchObject([{ id: "1" }, { id: "2", $synced: true }]);
   });
 
-  test("a mutation that changes nothing that is stored leaves no optimistic row", async () => {
-    const defaults = { "1": { title: "default" } };
-    const { rows, edit } = await appOf(await open(), { defaults });
+  test("a mutation that stores nothing leaves no optimistic row", async () => {
+    const { local } = await alone({ title: "card" });
+    const schema = Card.extend({ assignee: z.string().default("nobody") });
+    const { rows, edit } = await appOf(local, { schema });
+    await edit((card) => delete card.assignee);
+    expect(rows.get("1")).toMatchObject({ assignee: "nobody", $synced: true });
+  });
+
+  test("a default record can be edited, and deleting it resets it", async () => {
+    const { rows, edit } = await appOf(await open(), { defaults: { "1": { title: "default" } } });
+    await edit((card) => (card.title = "own"));
+    expect(rows.get("1")).toMatchObject({ title: "own", $synced: true });
     await rows.delete("1").isPersisted.promise;
-    expect(rows.get("1")).toMatchObject({ title: "default", $synced: true });
-    await edit((card) => (card.assignee = undefined));
     expect(rows.get("1")).toMatchObject({ title: "default", $synced: true });
   });
 
