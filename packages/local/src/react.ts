@@ -316,7 +316,7 @@ export function useDraft<T, Input>(
 /** Keeps a draft open while React subscribes to it. */
 class DraftSource<T, Input> {
   /** A new object after each change. */
-  #state: { readonly draft?: Draft<T, Input> | null; readonly error?: unknown } = {};
+  #state: { readonly draft?: Draft<T, Input> | null; readonly error?: Error } = {};
 
   constructor(
     readonly collection: LocalCollection<T, Input> | undefined,
@@ -350,7 +350,7 @@ class DraftSource<T, Input> {
       stop();
       stop = follow(draft);
     };
-    const fail = (error: unknown): void => {
+    const fail = (error: Error): void => {
       if (!isWaiting || error instanceof ClosedError) return;
       this.#state = error instanceof NoRecordError ? { draft: null } : { error };
       render();

@@ -28,7 +28,7 @@ function render<Props, Result>(use: (props: Props) => Result, first?: Props) {
   const now = () => results.at(-1) as Result;
   const until = async (expected: unknown): Promise<NonNullable<Result>> => {
     await eventually(() => expect({ now: now() }).toMatchObject({ now: expected }));
-    return now()!;
+    return now() as NonNullable<Result>;
   };
   return { results, now, until, show, unmount };
 }
@@ -140,10 +140,10 @@ describe("lists", () => {
   test("follow a change of the order", async () => {
     const { local, todos } = await withTodos("milk", "bread", "tea");
     type Order = "title" | number;
-    const hook = render((by: Order) => {
+    const hook = render<Order, unknown>((by) => {
       const orderBy = by === "title" ? by : ({ title }: { title: string }) => by * title.length;
       return useRecords(todosOf(local), { orderBy, limit: 2 }, [by === -1]);
-    }, "title" as Order);
+    }, "title");
     await hook.until(titled("bread", "milk"));
     await todos.update("3", { title: "ale" });
     await hook.until(titled("ale", "bread"));

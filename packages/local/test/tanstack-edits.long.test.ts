@@ -53,7 +53,7 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     const rows = db.createCollection(collectionOptions(cards, { onError }));
     await rows.preload();
     const edit = (change: (card: Card) => unknown) =>
-      rows.update("1", (card) => void change(card as Card)).isPersisted.promise;
+      rows.update("1", (card) => void change(card)).isPersisted.promise;
     return { local, cards, rows, errors, edit };
   }
 
@@ -160,7 +160,7 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     expect(rows.toArray).toMatchObject([{ id: "1" }, { id: "2", $synced: true }]);
   });
 
-  test("a mutation that stores nothing leaves no optimistic row", async () => {
+  test("a field that is removed shows its default", async () => {
     const { local } = await alone({ title: "card" });
     const schema = Card.extend({ assignee: z.string().default("nobody") });
     const { rows, edit } = await appOf(local, { schema });
@@ -172,8 +172,11 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     const { rows, edit } = await appOf(await open(), { defaults: { "1": { title: "default" } } });
     await edit((card) => (card.title = "own"));
     expect(rows.get("1")).toMatchObject({ title: "own", $synced: true });
-    await rows.delete("1").isPersisted.promise;
-    expect(rows.get("1")).toMatchObject({ title: "default", $synced: true });
+    // The second delete stores nothing.
+    for (let count = 0; count < 2; count++) {
+      await rows.delete("1").isPersisted.promise;
+      expect(rows.get("1")).toMatchObject({ title: "default", $synced: true });
+    }
   });
 
   test("a date that is changed in place is stored", async () => {

@@ -10,7 +10,7 @@ export function ItemRow({ project, item, onOpen }: Props): ReactNode {
   const details = [
     item.due && formatDay(item.due),
     item.assignee && nameOf(item.assignee),
-    ...item.labels.toSorted(),
+    ...[...item.labels].sort(),
   ];
   return (
     <li>
