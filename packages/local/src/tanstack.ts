@@ -205,8 +205,8 @@ class Adapter {
 }
 
 /**
- * TanStack tracks assignments, so after `row.due.setDate(1)` it would report success without calling
- * the adapter. This wraps the `update` of a collection, to assign such dates.
+ * TanStack tracks assignments, so after `row.due.setDate(1)` it would report success without
+ * calling the adapter. This wraps the `update` of a collection, to assign such dates.
  */
 function noticeDates(rows: SyncParams["collection"]): void {
   if (Object.hasOwn(rows, "update")) return;

@@ -29,7 +29,9 @@ const Card = z.object({
 type Card = z.output<typeof Card>;
 type Options = Partial<CollectionOptions<Card>>;
 
-const SETUPS = VERSIONS.flatMap((each) => [false, true].map((oneKey) => ({ ...each, oneKey })));
+const SETUPS = VERSIONS.flatMap(({ version, db }) =>
+  [false, true].map((oneKey) => ({ version, db, oneKey })),
+);
 const cardsFrom = (count: number) =>
   Array.from({ length: count }, (_, at) => ({
     id: `${at}`,
@@ -172,11 +174,15 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     const { rows, edit } = await appOf(await open(), { defaults: { "1": { title: "default" } } });
     await edit((card) => (card.title = "own"));
     expect(rows.get("1")).toMatchObject({ title: "own", $synced: true });
-    // The second delete stores nothing.
-    for (let count = 0; count < 2; count++) {
-      await rows.delete("1").isPersisted.promise;
-      expect(rows.get("1")).toMatchObject({ title: "default", $synced: true });
-    }
+    await rows.delete("1").isPersisted.promise;
+    expect(rows.get("1")).toMatchObject({ title: "default", $synced: true });
+  });
+
+  test("a mutation that stores nothing leaves no optimistic row", async () => {
+    const card = { title: "card", labels: ["a", "b"] };
+    const { rows, edit } = await alone(card, { merge: { labels: "set" } });
+    await edit(({ labels }) => labels?.reverse());
+    expect(rows.get("1")).toMatchObject({ ...rows.utils.recordOf("1"), $synced: true });
   });
 
   test("a date that is changed in place is stored", async () => {
@@ -221,7 +227,7 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     expect(errors).toHaveLength(1);
   });
 
-  test.skipIf(oneKey)("sets and objects merge", async () => {
+  test("sets and objects merge", async () => {
     const card = { title: "card", labels: ["old"], details: { priority: 1 } };
     const { ann, bob, sync } = await apart(card, { merge: { labels: "set", details: "fields" } });
     await ann.edit(({ labels }) => labels?.push("red"));
@@ -237,7 +243,7 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
       });
   });
 
-  test.skipIf(oneKey)("fast edits of a set keep a member that arrives under them", async () => {
+  test("fast edits of a set keep a member that arrives under them", async () => {
     const { cards, rows } = await alone(
       { title: "card", labels: [] },
       { merge: { labels: "set" } },
@@ -256,14 +262,14 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     for (const ticks of [0, 5, 20, 60, 200]) {
       const { cards, rows } = await appOf(await open());
       let last = rows.insert({ id: "1", title: "" });
-      let expected: Card = { title: "" };
+      const expected: Card = { title: "" };
       for (let at = 0; at < 12; at++) {
         const edits = [
           { title: `${at % 2}` },
           { due: new Date(at % 2) },
           { assignee: at % 2 ? undefined : "bob" },
         ];
-        expected = { ...expected, ...edits[at % 3] };
+        Object.assign(expected, edits[at % 3]);
         last = rows.update("1", (card) => void Object.assign(card, edits[at % 3]));
         if (at === 5) {
           rows.delete("1");
