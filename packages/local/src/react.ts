@@ -158,7 +158,7 @@ export function useRecords<T, Input>(
 ): readonly MaybeValidRecord<T>[] | undefined;
 export function useRecords<T, Input>(
   collection: LocalCollection<T, Input> | undefined,
-  query?: RecordQuery<T> & { readonly includeInvalid?: false | undefined },
+  query?: RecordQuery<T>,
   dependencies?: DependencyList,
 ): readonly StoredRecord<T>[] | undefined;
 export function useRecords(
@@ -183,7 +183,7 @@ export function useRecordList<T, Input>(
 ): RecordList<MaybeValidRecord<T>>;
 export function useRecordList<T, Input>(
   collection: LocalCollection<T, Input> | undefined,
-  query?: RecordQuery<T> & { readonly includeInvalid?: false | undefined },
+  query?: RecordQuery<T>,
   dependencies?: DependencyList,
 ): RecordList<StoredRecord<T>>;
 export function useRecordList(

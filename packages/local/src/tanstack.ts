@@ -22,6 +22,7 @@ export type RecordUtils<T> = {
 };
 
 type SyncParams = Parameters<SyncConfig<AnyRecord, string>["sync"]>[0];
+type Rows = PendingMutation["collection"];
 type Mutating = Parameters<typeof commit>[0];
 
 /** The record in the metadata of a row, which TanStack passes to each mutation. */
@@ -81,25 +82,24 @@ async function persist(
   store: (changes: readonly Change[]) => Promise<void>,
 ): Promise<void> {
   const mutations = transaction.mutations as readonly PendingMutation[];
-  const involved = [...new Set(mutations.flatMap((each) => adapterOf(each) ?? []))];
+  const collections = [...new Set(mutations.map(({ collection }) => collection))];
   try {
     await store(mutations.map(changeOf));
   } catch (error) {
     // TanStack rolls back in silence, unless the app awaits the transaction.
-    const listeners = new Set(involved.length > 0 ? involved.map((each) => each.onError) : [warn]);
+    const listeners = new Set(collections.map((rows) => adapterOf(rows)?.onError ?? warn));
     for (const listener of listeners) queueMicrotask(() => listener(error as Error));
     throw error;
   }
-  for (const adapter of involved)
-    await adapter.confirm(mutations.filter((each) => adapterOf(each) === adapter));
+  for (const rows of collections) await adapterOf(rows)?.confirm(rows);
 }
 
-function adapterOf({ collection }: PendingMutation): Adapter | undefined {
-  return adapters.get(collection.utils.recordOf);
+function adapterOf(rows: Rows): Adapter | undefined {
+  return adapters.get(rows.utils.recordOf);
 }
 
 function changeOf(mutation: PendingMutation): Change {
-  const adapter = adapterOf(mutation);
+  const adapter = adapterOf(mutation.collection);
   if (adapter !== undefined) return adapter.changeOf(mutation);
   const { id } = mutation.collection;
   throw new InvalidOptionError(`The collection ${id} was not made by collectionOptions`);
@@ -163,20 +163,13 @@ class Adapter {
   }
 
   /** Gives TanStack the stored rows, before it drops the optimistic ones. */
-  async confirm(mutations: readonly PendingMutation[]): Promise<void> {
+  async confirm(rows: Rows): Promise<void> {
     // TanStack DB 0.9 does not start the sync for a mutation.
-    if (this.#syncing === undefined) mutations[0]?.collection.startSyncImmediate();
+    if (this.#syncing === undefined) rows.startSyncImmediate();
     await this.#syncing?.live.settled();
-    if (this.#syncing === undefined) return;
-    // It also keeps an optimistic row until the sync writes its key, even if nothing has changed.
-    const { params } = this.#syncing;
-    params.begin();
-    for (const { key } of mutations) {
-      const record = this.shown.get(key);
-      if (record === undefined) params.write({ type: "delete", key });
-      else this.#write(params, "update", record);
-    }
-    void params.commit();
+    // It also keeps an optimistic row until the sync commits, even if nothing has changed.
+    this.#syncing?.params.begin();
+    void this.#syncing?.params.commit();
   }
 
   #show(params: SyncParams, records: readonly AnyRecord[]): void {
@@ -186,7 +179,10 @@ class Adapter {
       const before = shown.get(record.id);
       if (before === record) continue;
       shown.set(record.id, record);
-      this.#write(params, before ? "update" : "insert", record);
+      // A form may change the record in place, and TanStack would then miss the change of the row.
+      const value = copyOf({ ...record });
+      params.write({ type: before ? "update" : "insert", value, metadata: { [SOURCE]: record } });
+      this.#sources.set(value, record);
     }
     if (shown.size > records.length) {
       const ids = new Set(records.map(({ id }) => id));
@@ -194,13 +190,6 @@ class Adapter {
         if (!ids.has(key) && shown.delete(key)) params.write({ type: "delete", key });
     }
     void params.commit();
-  }
-
-  #write(params: SyncParams, type: "insert" | "update", record: AnyRecord): void {
-    // A form may change the record in place, and TanStack would then miss the change of the row.
-    const row = copyOf({ ...record });
-    params.write({ type, value: row, metadata: { [SOURCE]: record } });
-    this.#sources.set(row, record);
   }
 }
 
