@@ -1,7 +1,7 @@
-/** The app beside a tab that runs it on release c9607f31, with one IndexedDB. */
-import { mkdtemp, rm } from "node:fs/promises";
+/** The app beside a tab that runs its release c9607f31, with one IndexedDB. */
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 
 import { chromiumPath, skipped } from "@vclock/toolkit/browser";
 import type { BrowserContext, Page } from "playwright-core";
@@ -24,17 +24,22 @@ type Release = "today" | "c9607f31";
 
 const root = join(import.meta.dirname, "..");
 const BUNDLE = join(root, "../../packages/local/testdata/bundle-c9607f31.min.js");
+/** The text of each source file of that release, by its path. */
+const SOURCES = join(root, "test/testdata/app-c9607f31.json");
 
 let demo: Demo;
 let oldSite: string;
 
 async function buildOldSite(): Promise<void> {
+  const sources: Record<string, string> = JSON.parse(await readFile(SOURCES, "utf8"));
+  const load = (id: string) => sources[relative(root, id).replaceAll("\\", "/")];
   const alias = [{ find: /^@vclock\/local(?:\/\w+)?$/, replacement: BUNDLE }];
   const banner = 'document.documentElement.dataset.release = "c9607f31";';
   const output = { entryFileNames: "app.js", codeSplitting: false, banner };
   await build({
     root,
     logLevel: "silent",
+    plugins: [{ name: "old-app", enforce: "pre", load }],
     resolve: { alias, dedupe: ["react", "yjs"] },
     build: {
       outDir: oldSite,
