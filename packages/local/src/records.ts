@@ -5,5 +5,5 @@
  * @packageDocumentation
  */
 export * from "./records/api.js";
-export { newId } from "./records/changes.js";
+export { newId } from "./records/write/changes.js";
 export { collection, transact } from "./records/collection.js";

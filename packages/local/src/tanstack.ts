@@ -8,12 +8,13 @@ import type { Fields } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { checkOptions } from "./check-options.js";
 import type { LocalCollection, StoredRecord } from "./records/api.js";
-import { apply, applyEach, type Change } from "./records/apply.js";
-import { insert, remove, update } from "./records/changes.js";
+import { apply, applyBatch, type Change } from "./records/write/apply.js";
+import { insert, remove } from "./records/write/changes.js";
+import { update } from "./records/write/update.js";
 import type { Records } from "./records/collection.js";
-import type { AnyRecord } from "./records/decode.js";
+import type { AnyRecord } from "./records/model/decode.js";
 import type { LiveQuery } from "./records/live.js";
-import { copyOf, isObject } from "./records/values.js";
+import { copyOf, isObject } from "./records/model/values.js";
 
 /** The `utils` of the TanStack collection. */
 export type RecordUtils<T> = {
@@ -51,16 +52,16 @@ export function collectionOptions<T extends object, Input>(
   const adapter = new Adapter(collection as unknown as Records, options.onError ?? warn);
   const recordOf = (id: string) => adapter.shown.get(id) as StoredRecord<T> | undefined;
   adapters.set(recordOf, adapter);
-  const commitEach = (params: Mutating): Promise<void> => persist(params, applyEach);
+  const commitBatch = (params: Mutating): Promise<void> => persist(params, applyBatch);
   return {
     getKey: (row) => adapter.keyOf(row),
     sync: {
       sync: (params) => adapter.sync(params as unknown as SyncParams),
       rowUpdateMode: "full",
     },
-    onInsert: commitEach,
-    onUpdate: commitEach,
-    onDelete: commitEach,
+    onInsert: commitBatch,
+    onUpdate: commitBatch,
+    onDelete: commitBatch,
     utils: { recordOf },
   };
 }

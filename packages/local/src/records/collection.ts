@@ -13,20 +13,20 @@ import type {
   LocalCollection,
   RecordTransaction,
 } from "./api.js";
-import { apply, applySeparately, type Change } from "./apply.js";
-import { insert, purge, remove, restore, upsert } from "./changes.js";
-import { type AnyRecord, decode, fieldVersion } from "./decode.js";
+import { apply, applySeparately, type Change } from "./write/apply.js";
+import { insert, purge, remove, restore, upsert } from "./write/changes.js";
+import { type AnyRecord, decode, fieldVersion } from "./model/decode.js";
 import { openDraft } from "./draft.js";
-import { FieldsView } from "./fields.js";
-import { Form, tick } from "./form.js";
+import { FieldsView } from "./model/fields.js";
+import { Form, tick } from "./model/form.js";
 import { type Listener, LiveQuery } from "./live.js";
-import { mergedVersions } from "./parts.js";
+import { mergedVersions } from "./model/parts.js";
 import { checkQuery, ordered, type Query, readPage, select, unordered } from "./query.js";
-import { earlierChanges, isRecursion } from "./schema.js";
-import { checkId, readRecord, type Stored } from "./stored.js";
-import { type Table, tableOf } from "./table.js";
-import type { Target } from "./target.js";
-import { update } from "./update.js";
+import { earlierChanges, isRecursion } from "./model/schema.js";
+import { checkId, readRecord, type Stored } from "./model/stored.js";
+import { type Table, tableOf } from "./model/table.js";
+import type { Target } from "./write/target.js";
+import { update } from "./write/update.js";
 
 /**
  * The records under a prefix, in a local copy or through a client of the SDK. The call reads

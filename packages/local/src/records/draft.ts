@@ -7,18 +7,18 @@
 import { type Fields, headKey } from "@vclock/protocol/internal";
 import { failureOf } from "../foundation/index.js";
 import type { Draft } from "./api.js";
-import { apply } from "./apply.js";
-import type { AnyRecord } from "./decode.js";
-import type { Wish } from "./edits.js";
-import { isField } from "./fields.js";
-import { type Attempt, Form, tick } from "./form.js";
+import { apply } from "./write/apply.js";
+import type { AnyRecord } from "./model/decode.js";
+import type { Wish } from "./write/edits.js";
+import { isField } from "./model/fields.js";
+import { type Attempt, Form, tick } from "./model/form.js";
 import { select } from "./query.js";
-import { earlierChanges, fieldsOf } from "./schema.js";
-import { checkId, readRecord } from "./stored.js";
-import { type Table, warn } from "./table.js";
-import { noRecord } from "./target.js";
-import { checkSameId, save } from "./update.js";
-import { copyOf, isSame, own, patched } from "./values.js";
+import { earlierChanges, fieldsOf } from "./model/schema.js";
+import { checkId, readRecord } from "./model/stored.js";
+import { type Table, warn } from "./model/table.js";
+import { noRecord } from "./write/target.js";
+import { checkSameId, save } from "./write/update.js";
+import { copyOf, isSame, own, patched } from "./model/values.js";
 
 /** @throws {NoRecordError} */
 export async function openDraft(table: Table, id: string): Promise<Draft<Fields>> {

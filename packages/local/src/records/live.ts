@@ -5,11 +5,11 @@
 import { headKey, recordIdOf } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
 import { firstWhere, pacer } from "../foundation/index.js";
-import type { AnyRecord } from "./decode.js";
-import { Form, tick } from "./form.js";
+import type { AnyRecord } from "./model/decode.js";
+import { Form, tick } from "./model/form.js";
 import { type Query, readPage, select } from "./query.js";
-import { compareIds, readRecord, type Stored } from "./stored.js";
-import type { Table } from "./table.js";
+import { compareIds, readRecord, type Stored } from "./model/stored.js";
+import type { Table } from "./model/table.js";
 
 /**
  * Changes are delivered in steps of this many records, which is more than one atomic update can

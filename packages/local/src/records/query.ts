@@ -4,12 +4,12 @@ import { InvalidOptionError } from "@vclock/sdk";
 import { checkCount } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
 import type { RecordQuery } from "./api.js";
-import { type AnyRecord, decode } from "./decode.js";
-import type { Form } from "./form.js";
-import { rescueAfterRead } from "./rescue.js";
-import { checkId, compareIds, readRecordsWith, type Stored } from "./stored.js";
-import type { Table } from "./table.js";
-import { own } from "./values.js";
+import { type AnyRecord, decode } from "./model/decode.js";
+import type { Form } from "./model/form.js";
+import { rescueAfterRead } from "./write/rescue.js";
+import { checkId, compareIds, readRecordsWith, type Stored } from "./model/stored.js";
+import type { Table } from "./model/table.js";
+import { own } from "./model/values.js";
 
 export interface Query extends RecordQuery<Fields> {
   readonly includeInvalid?: boolean | undefined;

@@ -1,21 +1,19 @@
 /** Plans the changes that create, delete and restore whole records. */
 import { type Fields } from "@vclock/protocol/internal";
-import { RecordExistsError } from "./api.js";
+import { RecordExistsError } from "../api.js";
 import type { Change, Plan } from "./apply.js";
-import type { AnyRecord } from "./decode.js";
+import type { AnyRecord } from "../model/decode.js";
 import { checkNew } from "./edits.js";
-import { baseNames, exists, unstored } from "./fields.js";
-import { Form, tick } from "./form.js";
+import { baseNames, exists, unstored } from "../model/fields.js";
+import { Form, tick } from "../model/form.js";
 import { noteDelete, noteSave, withSavesSince } from "./recent.js";
-import { check, fieldsOf } from "./schema.js";
-import { readRecord, type Stored } from "./stored.js";
-import type { Table } from "./table.js";
+import { check, fieldsOf } from "../model/schema.js";
+import { readRecord, type Stored } from "../model/stored.js";
+import type { Table } from "../model/table.js";
 import { aimAt, noRecord, type Target } from "./target.js";
 import { update } from "./update.js";
-import { isSame, own, patched } from "./values.js";
+import { isSame, own, patched } from "../model/values.js";
 import { deleting, GROUP_KEYS_MAX, inserting, restoring, type Seen } from "./writes.js";
-
-export { update };
 
 let lastIdMs = 0;
 

@@ -14,7 +14,7 @@ import {
   type RecordVersion,
   valueOfVersion,
 } from "@vclock/protocol/internal";
-import type { Outcome } from "../foundation/index.js";
+import type { Outcome } from "../../foundation/index.js";
 import { fieldOfName, type Named } from "./fields.js";
 import { among } from "./parts.js";
 import type { Table } from "./table.js";

@@ -9,7 +9,7 @@ import {
   recordsPrefix,
 } from "@vclock/protocol/internal";
 import { InvalidKeyError, type ReadResult } from "@vclock/sdk";
-import { compareKeys, type Transactional } from "../foundation/index.js";
+import { compareKeys, type Transactional } from "../../foundation/index.js";
 
 const PAGE_KEYS = 1_000;
 /** A guess, for the size of a page. */

@@ -1,11 +1,11 @@
 /** Reads the records that changes are meant for, and stores the writes that they plan. */
 import { assembleRecord, headKey } from "@vclock/protocol/internal";
 import { InvalidOptionError, StoreFullError, TooLargeError } from "@vclock/sdk";
-import type { Sequence, Transaction, WriteOptions } from "../foundation/index.js";
-import type { Attempt } from "./form.js";
+import type { Sequence, Transaction, WriteOptions } from "../../foundation/index.js";
+import type { Attempt } from "../model/form.js";
 import { rescueAfterWrite } from "./rescue.js";
-import { checkId, readRecord, type Stored } from "./stored.js";
-import type { Table } from "./table.js";
+import { checkId, readRecord, type Stored } from "../model/stored.js";
+import type { Table } from "../model/table.js";
 
 /** How many keys one atomic update can have. */
 const KEYS_MAX = 999;
@@ -39,7 +39,7 @@ export function apply(changes: readonly Change[]): Promise<void> {
 }
 
 /** As one atomic update if they fit into one, and otherwise like {@link applySeparately}. */
-export function applyEach(changes: readonly Change[]): Promise<void> {
+export function applyBatch(changes: readonly Change[]): Promise<void> {
   return run(changes, async (transaction, plans) => {
     const writes = plans.flatMap((plan) => plan.writes[0] ?? []);
     const fits = changes[0]?.table.foundation?.fitsOneRequest(writes);

@@ -6,9 +6,9 @@
  */
 import type { RecordVersion } from "@vclock/protocol/internal";
 import { onAbort } from "@vclock/sdk/internal";
-import { failureOf, type Transaction } from "../foundation/index.js";
-import { readRecord, type Stored } from "./stored.js";
-import { type Table, warn } from "./table.js";
+import { failureOf, type Transaction } from "../../foundation/index.js";
+import { readRecord, type Stored } from "../model/stored.js";
+import { type Table, warn } from "../model/table.js";
 import { rescuing } from "./writes.js";
 
 /** Readers leave the editor and the deleter this much time, or they would all write at once. */

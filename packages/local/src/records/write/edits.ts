@@ -6,7 +6,7 @@
  */
 import { type Fields, valueOfVersion } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
-import { choiceOf } from "./decode.js";
+import { choiceOf } from "../model/decode.js";
 import {
   afterEdits,
   baseNames,
@@ -16,8 +16,8 @@ import {
   isField,
   type Named,
   unstored,
-} from "./fields.js";
-import type { Form } from "./form.js";
+} from "../model/fields.js";
+import type { Form } from "../model/form.js";
 import {
   among,
   checkMembers,
@@ -29,10 +29,10 @@ import {
   removingParts,
   setEdits,
   type StoredField,
-} from "./parts.js";
-import { check, type Checked, type Valid, valid } from "./schema.js";
-import { type Table, warn } from "./table.js";
-import { isSame, own, patched, unique, withPropertiesOf, withUnknown } from "./values.js";
+} from "../model/parts.js";
+import { check, type Checked, type Valid, valid } from "../model/schema.js";
+import { type Table, warn } from "../model/table.js";
+import { isSame, own, patched, unique, withPropertiesOf, withUnknown } from "../model/values.js";
 
 /** A new value for a field. Each field of a draft has its own form. */
 export interface Wish {

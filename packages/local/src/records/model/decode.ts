@@ -1,6 +1,6 @@
 /** Makes the record that the app gets from the keys that are stored. */
 import { type Fields, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
-import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "./api.js";
+import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "../api.js";
 import { contentOf, exists, FieldsView, isField, type Named, namedOf } from "./fields.js";
 import { Form } from "./form.js";
 import { check } from "./schema.js";

@@ -6,13 +6,13 @@
  */
 import { type Fields, isFields } from "@vclock/protocol/internal";
 import { InvalidOptionError } from "@vclock/sdk";
-import { NoRecordError } from "./api.js";
-import { type AnyRecord, decode } from "./decode.js";
-import { baseNames, fieldOfName, isField, type Named, unstored } from "./fields.js";
-import { Form, tick } from "./form.js";
-import type { Stored } from "./stored.js";
-import { type Table, warn } from "./table.js";
-import { copyOf, isSame, own } from "./values.js";
+import { NoRecordError } from "../api.js";
+import { type AnyRecord, decode } from "../model/decode.js";
+import { baseNames, fieldOfName, isField, type Named, unstored } from "../model/fields.js";
+import { Form, tick } from "../model/form.js";
+import type { Stored } from "../model/stored.js";
+import { type Table, warn } from "../model/table.js";
+import { copyOf, isSame, own } from "../model/values.js";
 
 export type Target = AnyRecord | string;
 

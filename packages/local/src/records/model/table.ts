@@ -2,16 +2,16 @@
 import { type Fields, headKey, isFields, isReserved } from "@vclock/protocol/internal";
 import { type Access, InvalidOptionError } from "@vclock/sdk";
 import { checkCount, checkPrefix } from "@vclock/sdk/internal";
-import type { Local } from "../api.js";
-import { checkOptions } from "../check-options.js";
+import type { Local } from "../../api.js";
+import { checkOptions } from "../../check-options.js";
 import {
   clientTransactions,
   type Foundation,
   foundationOf,
   isLocal,
   type Transactional,
-} from "../foundation/index.js";
-import type { CollectionOptions, FieldMerge, InvalidRecord } from "./api.js";
+} from "../../foundation/index.js";
+import type { CollectionOptions, FieldMerge, InvalidRecord } from "../api.js";
 import { checkId } from "./stored.js";
 import { copyOf } from "./values.js";
 

@@ -3,9 +3,9 @@
  * its buttons, and edits through another, and the user has seen the changes of both.
  */
 import { headKey } from "@vclock/protocol/internal";
-import type { Named } from "./fields.js";
-import { type Form, tick } from "./form.js";
-import type { Table } from "./table.js";
+import type { Named } from "../model/fields.js";
+import { type Form, tick } from "../model/form.js";
+import type { Table } from "../model/table.js";
 
 /** How many records a copy or a client remembers. */
 const RECORDS_MAX = 1_000;

@@ -2,7 +2,7 @@
 import type { Fields } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import type { Change, Plan } from "./apply.js";
-import type { AnyRecord } from "./decode.js";
+import type { AnyRecord } from "../model/decode.js";
 import { planEdits, type Wish } from "./edits.js";
 import {
   afterEdits,
@@ -12,12 +12,12 @@ import {
   isField,
   namedOf,
   unstored,
-} from "./fields.js";
-import { Attempt, type Form } from "./form.js";
+} from "../model/fields.js";
+import { Attempt, type Form } from "../model/form.js";
 import { isDeletedSince, noteSave } from "./recent.js";
-import { fieldsOf } from "./schema.js";
-import type { Stored } from "./stored.js";
-import { type Table, warn } from "./table.js";
+import { fieldsOf } from "../model/schema.js";
+import type { Stored } from "../model/stored.js";
+import { type Table, warn } from "../model/table.js";
 import { aimAt, noRecord, type Target, USE_DRAFT } from "./target.js";
 import { editing } from "./writes.js";
 

@@ -26,11 +26,11 @@ import {
   valueOfVersion,
 } from "@vclock/protocol/internal";
 import { remove } from "@vclock/sdk";
-import type { Sequence, Write } from "../foundation/index.js";
-import type { Named } from "./fields.js";
-import { among, type NameEdit } from "./parts.js";
-import type { Stored } from "./stored.js";
-import { isObject, isSame, own, patched, unique } from "./values.js";
+import type { Sequence, Write } from "../../foundation/index.js";
+import type { Named } from "../model/fields.js";
+import { among, type NameEdit } from "../model/parts.js";
+import type { Stored } from "../model/stored.js";
+import { isObject, isSame, own, patched, unique } from "../model/values.js";
 
 /**
  * Servers allow a key 64 siblings and 16 MiB. An edit keeps fewer, so that there is room for those
@@ -127,8 +127,8 @@ function fieldsOfHead({ key, value, atMs }: DatedValue): DatedValue[] {
 }
 
 /**
- * In a record that is one key, an edit of other fields that has arrived is kept, and is no conflict.
- * Nor are heads that differ only in fields whose latest value wins.
+ * In a record that is one key, an edit of other fields that has arrived is kept, and is no
+ * conflict. Nor are heads that differ only in fields whose latest value wins.
  */
 function editingHead({ edits, isLatest }: Editing, contents: readonly Fields[]): Edit {
   const base = contents.find((each) =>
