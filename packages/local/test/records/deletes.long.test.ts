@@ -1,11 +1,16 @@
 /** Deletes, undo, rescues and restores of the servers. @see SPEC.md C-3 to C-6 */
-import { LOOPBACK } from "@vclock/toolkit/ports";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { memoryStorage } from "../../src/index.js";
 import { transact } from "../../src/records.js";
-import { Card, cardsOf, LAYOUTS, RIGHTS, startBoard } from "../support/cards.js";
+import {
+  cardsOf,
+  LAYOUTS,
+  openOldApp,
+  RIGHTS,
+  startBoard,
+  startBoardOnDisk,
+} from "../support/cards.js";
 import { conflictsOf } from "../support/records.js";
-import { loadRelease } from "../support/release.js";
 import { clientOf } from "../support/servers.js";
 import { all, eventually, open, writeAccessFile } from "../support/world.js";
 
@@ -137,6 +142,22 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     },
   );
 
+  test("inserting and deleting a record again and again piles up no pending changes", async () => {
+    const local = await open();
+    const cards = cardsOf(local, layout);
+    const mostPendingIn = async (rounds: number): Promise<number> => {
+      let most = 0;
+      for (let round = 0; round < rounds; round++) {
+        await cards.insert({ id: "1", title: "liked" });
+        await cards.delete("1");
+        most = Math.max(most, local.status.pending);
+      }
+      return most;
+    };
+    const pending = await mostPendingIn(10);
+    expect(await mostPendingIn(20)).toBeLessThanOrEqual(pending);
+  });
+
   test("a list has the deleted records", async () => {
     const { ann, bob, sync } = await startBoard(layout);
     await ann.cards.insert({ id: "2", title: "milk" });
@@ -155,7 +176,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
   });
 
   test("after a restore of the servers, resend repeats no delete", async () => {
-    const { cluster, ann } = await startBoard(layout);
+    const { cluster, ann } = await startBoardOnDisk(layout);
     await cluster.backUp();
     await ann.cards.delete("1");
     await ann.sync();
@@ -167,7 +188,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
   });
 
   test("resend adds what the user's edit needs of other users, and no more", async () => {
-    const { cluster, ann, bob, sync } = await startBoard(layout);
+    const { cluster, ann, bob, sync } = await startBoardOnDisk(layout);
     await cluster.backUp();
     await ann.cards.insertMany([
       { id: "2", title: "milk" },
@@ -188,7 +209,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
 
   test("an app of c9607f31 reads and undoes today's deletes, and the other way round", async () => {
     const { cluster, ann } = await startBoard(layout);
-    const old = await openOldApp(cluster.httpPorts()[0], "bob", layout);
+    const old = await openOldApp(cluster, "bob", layout);
     for (const [deleter, restorer] of [
       [ann, old],
       [old, ann],
@@ -201,16 +222,6 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     }
   });
 });
-
-async function openOldApp(port: number | undefined, token: string, options: object = {}) {
-  const { openLocal, collection } = await loadRelease();
-  const servers = [`ws://${LOOPBACK}:${port}`];
-  const local = await openLocal({ servers, token, prefixes: ["a/"], storage: memoryStorage() });
-  onTestFinished(() => local.close());
-  await local.synced();
-  const cards = collection(local, "a/cards/", { schema: Card, ...options });
-  return { cards, sync: () => local.synced() };
-}
 
 /** Runs `between` after the collection has read the record, and before it writes. */
 function racing(client: object, between: () => Promise<unknown>) {
@@ -246,7 +257,7 @@ test.each([false, true])(
 test("a reader rescues a record that apps of c9607f31 have left half deleted", async () => {
   const { cluster, ann, bob } = await startBoard();
   await ann.local.close();
-  const old = await openOldApp(cluster.httpPorts()[0], "cy", { undoMs: 3_000 });
+  const old = await openOldApp(cluster, "cy", { undoMs: 3_000 });
   const seen = (await old.cards.get("1"))!;
   await old.cards.update("1", { title: "rye" });
   await old.cards.delete(seen);
@@ -288,7 +299,7 @@ test("a rescue above the quota holds up nothing, and stays in lost()", async () 
 });
 
 test("a resend that the servers refuse stays in lost()", async () => {
-  const { cluster, accessFile, device } = await startBoard();
+  const { cluster, accessFile, device } = await startBoardOnDisk();
   const cy = await device("cy");
   await cluster.backUp();
   await cy.local.update("a/note", "mine");

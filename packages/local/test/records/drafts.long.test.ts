@@ -1,8 +1,10 @@
 /** @see SPEC.md C-9 */
 import { describe, expect, test } from "vitest";
-import { LAYOUTS, startBoard, warnings } from "../support/cards.js";
+import { z } from "zod";
+import { collection } from "../../src/records.js";
+import { cardsOf, LAYOUTS, startBoard, warnings } from "../support/cards.js";
 import { conflictsOf } from "../support/records.js";
-import { eventually } from "../support/world.js";
+import { eventually, open } from "../support/world.js";
 
 describe.each(LAYOUTS)("with %o", (layout) => {
   test.each(["one field", "the whole form"])(
@@ -47,14 +49,15 @@ describe.each(LAYOUTS)("with %o", (layout) => {
   });
 
   test("a save that fails keeps the edits, and reset drops them", async () => {
-    const { ann } = await startBoard(layout);
-    const draft = await ann.cards.draft("1");
+    const cards = cardsOf(await open(), layout);
+    await cards.insert({ id: "1", title: "bread" });
+    const draft = await cards.draft("1");
     draft.set({ title: 5 as never });
     await expect(draft.save()).rejects.toMatchObject({ code: "VC_INVALID_VALUE" });
     expect(draft).toMatchObject({ isDirty: true, values: { title: 5 } });
     draft.reset();
     expect(draft).toMatchObject({ isDirty: false, values: { title: "bread" } });
-    await expect(ann.cards.draft("2")).rejects.toMatchObject({ code: "VC_NO_RECORD" });
+    await expect(cards.draft("2")).rejects.toMatchObject({ code: "VC_NO_RECORD" });
   });
 
   test("a late save brings back a record that another user has deleted, but not its own user", async () => {
@@ -76,6 +79,16 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     await expect(draft.save()).rejects.toMatchObject({ code: "VC_NO_RECORD" });
   });
 
+  test("a delete with the page's record removes what its draft has saved", async () => {
+    const cards = cardsOf(await open(), layout);
+    const card = await cards.insert({ id: "1", title: "bread" });
+    const draft = await cards.draft("1");
+    draft.set({ title: "rye" });
+    await draft.save();
+    await cards.delete(card);
+    expect(await cards.get("1")).toBeUndefined();
+  });
+
   test("a backend's draft saves again and again", async () => {
     const { backend } = await startBoard({ ...layout, merge: { labels: "set" } });
     const cards = await backend();
@@ -94,6 +107,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
 });
 
 test("a draft that passes all its values can set back another user's edit, as a conflict", async () => {
+  warnings();
   const { ann, bob } = await startBoard();
   const draft = await ann.cards.draft("1");
   await bob.cards.update("1", { title: "rye" });
@@ -109,4 +123,41 @@ test("a draft keeps its valid values when another user stores an invalid one", a
   await bob.local.update("a/cards/{1}/labels", null);
   await eventually(() => expect(draft.record).toBeUndefined());
   expect(draft.values.labels).toEqual(["food"]);
+});
+
+test("a draft stores two fields again after another user has changed both", async () => {
+  const warned = warnings();
+  const { ann, bob } = await startBoard();
+  const draft = await ann.cards.draft("1");
+  const take = { assignee: "ann", title: "doing" };
+  draft.set(take);
+  await draft.save().then(ann.sync).then(bob.sync);
+  await bob.cards.update("1", { assignee: "bob", title: "todo" });
+  await eventually(() => expect(draft.values.assignee).toBe("bob"));
+  draft.set(take);
+  await draft.save();
+  expect(await ann.card()).toMatchObject(take);
+  expect(warned).not.toEqual([]);
+});
+
+test("an edit replaces a value that the app has read from the draft's record", async () => {
+  const { ann, bob } = await startBoard();
+  const draft = await ann.cards.draft("1");
+  await bob.cards.update("1", { title: "oat" });
+  await eventually(() => expect(draft.record?.title).toBe("oat"));
+  draft.set({ title: "oats" });
+  await draft.save();
+  const card = await ann.card();
+  expect([card.title, conflictsOf(card)]).toEqual(["oats", {}]);
+});
+
+test("an autosave keeps the spaces that the user types, although the schema trims them", async () => {
+  const notes = collection(await open(), "a/", { schema: z.object({ title: z.string().trim() }) });
+  await notes.insert({ id: "1", title: "" });
+  const draft = await notes.draft("1");
+  for (const key of "rye bread") {
+    draft.set({ title: draft.values.title + key });
+    await draft.save();
+  }
+  expect([draft.values.title, (await notes.get("1"))?.title]).toEqual(["rye bread", "rye bread"]);
 });

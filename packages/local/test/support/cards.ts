@@ -1,14 +1,18 @@
 /** A board of cards that three users share, for the tests of what an app sees. */
+import type { ServerOptions } from "@vclock/server";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { onTestFinished, vi } from "vitest";
 import { z } from "zod";
-import type { Local, LocalEvent, LocalOptions } from "../../src/index.js";
+import { type Local, type LocalEvent, type LocalOptions, memoryStorage } from "../../src/index.js";
 import { collection, type CollectionOptions } from "../../src/records.js";
+import { loadRelease } from "./release.js";
 import { clientOf, startCluster } from "./servers.js";
 import { accessFileOf, eventually, open } from "./world.js";
 
 export const LAYOUTS = [{ oneKey: false }, { oneKey: true }];
+
+export const MERGE = { labels: "set", details: "fields", updatedAt: "latest" } as const;
 
 export const Card = z.object({
   title: z.string(),
@@ -25,11 +29,28 @@ export function cardsOf(store: object, options: Options = {}) {
 
 export const RIGHTS = { read: ["a/"], list: ["a/"], write: ["a/"], watch: ["a/"] };
 
-/** Ann and Bob both have the card "1". Eve may only read. */
-export async function startBoard(options: Options = {}, users: Record<string, object> = {}) {
+/** Ann and Bob both have the card "1". Eve may only read. The server has its data in memory. */
+export function startBoard(options: Options = {}, users: Record<string, object> = {}) {
+  return startBoardWith({ dataDir: null }, options, users);
+}
+
+/** For tests that restart or restore the server. It takes much longer to start. */
+export function startBoardOnDisk(options: Options = {}) {
+  return startBoardWith({}, options, {});
+}
+
+async function startBoardWith(
+  server: Partial<ServerOptions>,
+  options: Options,
+  users: Record<string, object>,
+) {
   const eve = { read: ["a/"], watch: ["a/"] };
   const accessFile = await accessFileOf({ ann: RIGHTS, bob: RIGHTS, cy: RIGHTS, eve, ...users });
-  const cluster = await startCluster(1, { accessFile, admin: { host: LOOPBACK, port: 0 } });
+  const cluster = await startCluster(1, {
+    accessFile,
+    admin: { host: LOOPBACK, port: 0 },
+    ...server,
+  });
   const device = async (token: LocalOptions["token"], more: Partial<LocalOptions> = {}) => {
     const link = await TcpLink.open({ host: LOOPBACK, port: cluster.ports[0] });
     onTestFinished(() => link.close());
@@ -68,7 +89,7 @@ export async function startBoard(options: Options = {}, users: Record<string, ob
   const part = () => Promise.all([ann.goOffline(), bob.goOffline()]);
   const backend = async () => cardsOf(await clientOf(cluster.ports, "cy"), options);
   await ann.cards.insert({ id: "1", title: "bread", labels: ["food"], details: { priority: 1 } });
-  await sync();
+  for (const { local } of [ann, bob]) await local.synced();
   /** Leaves the assignees "ann" and "bob" in conflict. */
   const conflict = async (): Promise<void> => {
     await part();
@@ -77,6 +98,26 @@ export async function startBoard(options: Options = {}, users: Record<string, ob
     await sync();
   };
   return { cluster, accessFile, ann, bob, sync, part, device, backend, conflict };
+}
+
+/** The cards in an app of release c9607f31, which has synced. */
+export async function openOldApp(
+  cluster: Awaited<ReturnType<typeof startCluster>>,
+  token: string,
+  options: object = {},
+) {
+  const release = await loadRelease();
+  const servers = [`ws://${LOOPBACK}:${cluster.httpPorts()[0]}`];
+  const local = await release.openLocal({
+    servers,
+    token,
+    prefixes: ["a/"],
+    storage: memoryStorage(),
+  });
+  onTestFinished(() => local.close());
+  await local.synced();
+  const cards = release.collection(local, "a/cards/", { schema: Card, ...options });
+  return { cards, sync: () => local.synced() };
 }
 
 /** Collects warnings until the test ends. */
