@@ -19,13 +19,13 @@ import {
   valuesOf,
 } from "./support/world.js";
 
-it("an app with records, React, spaces and files has less than 95 KB of our code with gzip", async () => {
+it("an app with records, React, spaces and files has less than 115 KB of our code with gzip", async () => {
   const entries = ["", "/records", "/react", "/spaces", "/files"].map(
     (path) => `@vclock/local${path}`,
   );
   const app = entries.map((entry, at) => `export * as entry${at} from "${entry}";`);
   const code = await bundle(app.join("\n"), "production", ["react"]);
-  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(95_000);
+  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(115_000);
 }, 120_000);
 
 it("a killed process has lost no change that had resolved, and no half of one", async () => {

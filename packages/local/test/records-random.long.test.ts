@@ -34,7 +34,12 @@ test.each(seeds)("seed %i: never half a record, and no edit is dropped", async (
   for (let at = 0; at < 3; at++) {
     const device = await world.device();
     const records = collection(device.local, "a/", { schema, oneKey });
-    devices.push({ ...device, records, forms: new Map<string, [Shown, Fields]>() });
+    devices.push({
+      ...device,
+      records,
+      forms: new Map<string, [Shown, Fields]>(),
+      resolved: new Map<string, unknown[]>(),
+    });
   }
   /** The edits that no user has knowingly replaced or deleted. */
   const owed = new Set<unknown>();
@@ -49,7 +54,7 @@ test.each(seeds)("seed %i: never half a record, and no edit is dropped", async (
   for (const device of devices) await device.sync();
 
   for (let step = 0; step < 90; step++) {
-    const { records, forms, sync, goOffline } = pick(devices);
+    const { records, forms, resolved, sync, goOffline } = pick(devices);
     const [id, field] = [pick(ids), pick(FIELDS)];
     const now = await records.get(id);
     if (now !== undefined && (!forms.has(id) || below(4) === 0)) forms.set(id, [now, { ...now }]);
@@ -64,9 +69,10 @@ test.each(seeds)("seed %i: never half a record, and no edit is dropped", async (
       forgive(visible(now, fields));
       const chosen = Object.fromEntries(fields.map((each) => [each, fresh()]));
       await records.resolve(now, chosen);
+      resolved.set(id, [...(resolved.get(id) ?? []), ...Object.values(chosen)]);
       if (now === form) Object.assign(typed as Fields, chosen);
     } else if (action === "delete" && form !== undefined) {
-      forgive([...visible(form), ...visible(typed as Shown)]);
+      forgive([...visible(form), ...visible(typed as Shown), ...(resolved.get(id) ?? [])]);
       await records.delete(form);
       forms.delete(id);
     } else if (action === "save" && form !== undefined && typed !== undefined) {

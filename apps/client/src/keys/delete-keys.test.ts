@@ -35,6 +35,24 @@ it.each([
   });
 });
 
+it("deletes the head of a record after its fields", async () => {
+  const order: string[] = [];
+  const client = {
+    delete: async (key: string) => {
+      order.push(key);
+      return { siblings: 0 };
+    },
+  } as unknown as Client;
+  const { signal } = new AbortController();
+  const listed = { keys: ["a/{1}", "a/{1}/title", "b"], context: CausalContext.empty };
+  await deleteKeys(
+    { client, signal, settings: resolveSettings({}, {}, "/") },
+    listed,
+    () => undefined,
+  );
+  expect(order).toEqual(["a/{1}/title", "b", "a/{1}"]);
+});
+
 it("ends after an interrupt, even if no server answers", async () => {
   const interrupt = new AbortController();
   const client = {

@@ -2,6 +2,7 @@
  * Deletes all keys with a prefix, but nothing that is written after they were listed.
  */
 import type { CausalContext } from "@vclock/clock";
+import { mayBeHead } from "@vclock/protocol/internal";
 import type { Client } from "@vclock/sdk";
 import { forEachParallel, untilStopped } from "@vclock/toolkit/parallel";
 
@@ -50,14 +51,15 @@ export async function deleteKeys(
   let deleted = 0;
   let kept = 0;
   const done = (): string => `${deleted} of ${keys.length} keys were deleted.`;
+  const deleteKey = async (key: string): Promise<void> => {
+    const { siblings } = await writes.run(client.delete(key, { context }));
+    if (siblings === 0) deleted += 1;
+    else kept += 1;
+    progress(deleted + kept);
+  };
   try {
-    const all = forEachParallel(keys, AT_ONCE, signal, async (key) => {
-      const { siblings } = await writes.run(client.delete(key, { context }));
-      if (siblings === 0) deleted += 1;
-      else kept += 1;
-      progress(deleted + kept);
-    });
-    await untilStopped(signal, all);
+    for (const some of [keys.filter((key) => !mayBeHead(key)), keys.filter(mayBeHead)])
+      await untilStopped(signal, forEachParallel(some, AT_ONCE, signal, deleteKey));
   } catch (error) {
     const failure = toCliError(error, { ifUnknown: "", security: settings.security });
     const hint = [failure.hint, AGAIN];

@@ -3,7 +3,7 @@
  *
  * @see SPEC.md R-23
  */
-import { receiptsListing, receiptsOf, receiptValue } from "@vclock/protocol/internal";
+import { mayBeHead, receiptsListing, receiptsOf, receiptValue } from "@vclock/protocol/internal";
 import { contextOf } from "@vclock/replica/internal";
 import { type Ask, Operations } from "./operations.js";
 
@@ -34,7 +34,8 @@ export async function erase(ask: Ask, user: string, prefixes: readonly string[])
   for (let pass = 0; pass < PASSES_MAX && !isComplete; pass++) {
     isComplete = true;
     for (const count of counts) {
-      const keys = await deleteKeys(ask, count.prefix);
+      const fields = await deleteKeys(ask, count.prefix, (key) => !mayBeHead(key));
+      const keys = fields + (await deleteKeys(ask, count.prefix, mayBeHead));
       count.keys += keys;
       isComplete &&= keys === 0;
     }
@@ -45,7 +46,11 @@ export async function erase(ask: Ask, user: string, prefixes: readonly string[])
   return { prefixes: counts, receipts, isComplete };
 }
 
-async function deleteKeys(ask: Ask, prefix: string): Promise<number> {
+async function deleteKeys(
+  ask: Ask,
+  prefix: string,
+  isMeant: (key: string) => boolean,
+): Promise<number> {
   const operations = new Operations(ask);
   let deleted = 0;
   let after: string | undefined;
@@ -55,8 +60,9 @@ async function deleteKeys(ask: Ask, prefix: string): Promise<number> {
     const reply = await ask({ type: "read", key: prefix, others: [], page, ...TERMS });
     const { others = [], clock: session } = reply;
     const terms = { ...TERMS, session, context: undefined };
-    await Promise.all(others.map(({ key }) => operations.delete(key, terms)));
-    deleted += others.length;
+    const keys = others.map(({ key }) => key).filter(isMeant);
+    await Promise.all(keys.map((key) => operations.delete(key, terms)));
+    deleted += keys.length;
     after = reply.after;
   } while (after !== undefined);
   return deleted;

@@ -1,6 +1,6 @@
 /** Recognises the keys of records, whose layout the device otherwise ignores. @see SPEC.md C-6 */
 import type { Value } from "@vclock/protocol";
-import { isDeletedHead } from "@vclock/protocol/internal";
+import { isDeletedHead, mayBeHead } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import type { Dot } from "@vclock/clock";
 import type { Meta } from "./meta.js";
@@ -47,7 +47,7 @@ export function hasHead(versions: readonly StoredVersion[]): boolean {
 }
 
 export function isDeletedRecord(key: string, value: Value): boolean {
-  if (!key.endsWith("}")) return false;
+  if (!mayBeHead(key)) return false;
   const version = decodeVersion({ dot: ANY_DOT, value });
   return version.type === "value" && isDeletedHead(key, version.value);
 }

@@ -124,6 +124,8 @@ export interface Lost {
   readonly context: CausalContext;
   /** Whether this device has tried to write it back, so that it counts as the user's. */
   readonly wasRefused?: boolean | undefined;
+  /** Whether that was for a rescue, which is needed only while an edit of the record survives. */
+  readonly isOfRescue?: boolean | undefined;
 }
 
 /** Everything about one key. */

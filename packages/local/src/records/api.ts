@@ -17,7 +17,7 @@ export interface CollectionOptions<T, Input = T> {
    */
   readonly upgrade?: ((stored: Record<string, unknown>) => object) | undefined;
   /** How concurrent edits of a field combine. By default, they conflict. */
-  readonly merge?: { readonly [Field in keyof T]?: FieldMerge | undefined } | undefined;
+  readonly merge?: { readonly [Field in keyof T]?: FieldMerge<T[Field]> | undefined } | undefined;
   /**
    * The earlier names of renamed fields. They stay in the keys, so old apps edit the same field.
    */
@@ -41,7 +41,9 @@ export interface CollectionOptions<T, Input = T> {
  * - `fields`: an object, whose fields are edited like those of a record.
  * - `latest`: the latest value wins, without a conflict.
  */
-export type FieldMerge = "set" | "fields" | "latest";
+export type FieldMerge<Value = unknown> = unknown extends Value
+  ? "set" | "fields" | "latest"
+  : "latest" | (Value extends readonly unknown[] ? "set" : Value extends object ? "fields" : never);
 
 /** A record as reads return it. Each field has its latest value. */
 export type StoredRecord<T> = T & {

@@ -336,3 +336,33 @@ test("a record with more members than one request has keys can be deleted and re
   await cards.restore("1");
   expect(new Set((await cards.get("1"))?.labels)).toEqual(new Set(labels));
 });
+
+test("emptying the trash leaves a record that another user has restored", async () => {
+  const { ann, bob, sync } = await startBoard();
+  await ann.cards.delete("1");
+  const [deleted] = await all(ann.cards.list({ deleted: true }));
+  await sync();
+  await bob.cards.restore("1");
+  await sync();
+  await ann.cards.delete(deleted, { forever: true });
+  expect(await ann.card()).toEqual(CARD);
+});
+
+test("a resend above the quota holds up nothing", async () => {
+  const users = { poor: { ...RIGHTS, storageBytes: 20_000 } };
+  const { cluster, ann, device } = await startBoardOnDisk({}, users);
+  const poor = await device("poor");
+  await poor.local.update("a/ballast", "x".repeat(12_000));
+  await poor.sync().then(cluster.backUp);
+  await ann.cards.insert({ id: "2", title: "", assignee: "x".repeat(12_000) });
+  await ann.sync().then(poor.sync);
+  await poor.cards.update("2", { title: "mine" });
+  await poor.sync().then(cluster.restore).then(poor.sync);
+  await poor.local.resend();
+  await poor.sync();
+  expect(poor.events).toMatchObject([
+    { type: "reset" },
+    { type: "lost", error: { detail: "quota" } },
+  ]);
+  expect(await poor.local.lost()).toContainEqual(expect.objectContaining({ value: "mine" }));
+});

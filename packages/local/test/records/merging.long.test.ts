@@ -1,5 +1,5 @@
 /** Sets, nested fields and times that merge. @see SPEC.md C-7 */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { collection } from "../../src/records.js";
 import {
@@ -231,4 +231,59 @@ test("the stored forms of parts and deletes never change", async () => {
   await cards.delete("1");
   const $values = entries.map(([field]) => ({ field, atMs: expect.any(Number), isPending: true }));
   expect(await keys()).toEqual({ "": { $deleted: fields, $format: 2, $values } });
+});
+
+describe.each(LAYOUTS)("with %o, fields that merge", (layout) => {
+  test("keep the user's saves that the passed record does not show yet", async () => {
+    const cards = cardsOf(await open(), { ...layout, merge: MERGE });
+    let card = await cards.insert({ title: "", details: { priority: 1 } });
+    onTestFinished(cards.subscribe(([record]) => (card = record)));
+    const labels = ["a", "b", "c", "d", "e", "f"];
+    for (const label of labels) await cards.update(card, { labels: [...card.labels, label] });
+    const seen = (await cards.get(card.id))!;
+    await cards.update(seen, { details: { ...seen.details, priority: 2 } });
+    await cards.update(seen, { details: { ...seen.details!, due: new Date(0) } });
+    const saved = (await cards.get(card.id))!;
+    expect([saved.labels.sort(), saved.details]).toEqual([
+      labels,
+      { priority: 2, due: new Date(0) },
+    ]);
+  });
+
+  test("let a form take back a member that it has added", async () => {
+    const cards = cardsOf(await open(), { ...layout, merge: MERGE });
+    const form = await cards.insert({ title: "" });
+    for (const labels of [["a"], ["a", "b"], ["b"]]) await cards.update(form, { labels });
+    expect((await cards.get(form.id))?.labels).toEqual(["b"]);
+  });
+
+  test("do not hide the values of a concurrent insert", async () => {
+    const { ann, bob, sync, part } = await startBoard({ ...layout, merge: MERGE });
+    const fields = { id: "2", title: "", labels: ["a"], details: { priority: 1 } };
+    await part();
+    await ann.cards.upsert(fields);
+    await ann.cards.update("2", { labels: [], details: { priority: 2 } });
+    await bob.cards.upsert(fields);
+    await sync();
+    const card = await ann.cards.get("2");
+    expect([card?.labels, card?.$conflicts?.details?.length]).toEqual([["a"], 2]);
+  });
+
+  test("merge a value that upgrade has converted", async () => {
+    const { ann, bob, sync, part } = await startBoard(layout);
+    await collection(ann.local, "a/cards/", { schema: Card.extend({ labels: z.any() }) }).update(
+      "1",
+      { labels: "a,b" },
+    );
+    await sync().then(part);
+    const upgrade = ({ labels, ...rest }: Record<string, unknown>) => ({
+      ...rest,
+      labels: typeof labels === "string" ? labels.split(",") : labels,
+    });
+    const [one, other] = [ann, bob].map(({ local }) => cardsOf(local, { upgrade, merge: MERGE }));
+    await one.update("1", { labels: ["a", "b", "c"] });
+    await other.update("1", { labels: ["a"] });
+    await sync();
+    expect((await one.get("1"))?.labels).toEqual(["a", "c"]);
+  });
 });

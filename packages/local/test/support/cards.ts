@@ -35,8 +35,8 @@ export function startBoard(options: Options = {}, users: Record<string, object> 
 }
 
 /** For tests that restart or restore the server. It takes much longer to start. */
-export function startBoardOnDisk(options: Options = {}) {
-  return startBoardWith({}, options, {});
+export function startBoardOnDisk(options: Options = {}, users: Record<string, object> = {}) {
+  return startBoardWith({}, options, users);
 }
 
 async function startBoardWith(

@@ -13,6 +13,7 @@ import {
   fieldOfKey,
   type Fields,
   isFields,
+  mayBeHead,
   type RecordVersion,
   valueOfVersion,
 } from "./layout.js";
@@ -122,7 +123,7 @@ export function inRounds(values: readonly DatedValue[], isSame: IsSame): DatedVa
 
 /** Whether a key and its value are the head of a deleted record. */
 export function isDeletedHead(key: string, value: unknown): boolean {
-  return key.endsWith("}") && isFields(value) && isFields(value["$deleted"]);
+  return mayBeHead(key) && isFields(value) && isFields(value["$deleted"]);
 }
 
 /** @param isOneKey the layout to assume for a delete of format 1, which does not record it */

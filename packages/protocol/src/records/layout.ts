@@ -86,6 +86,15 @@ export function keyAfterRecord(prefix: string, id: string): string {
   return `${headKey(prefix, id)}0`;
 }
 
+/**
+ * Whether a key may be the head of a record. A tool that deletes keys one by one deletes these
+ * last, because a device takes a field without its head for an edit that has survived a delete
+ * (C-6).
+ */
+export function mayBeHead(key: string): boolean {
+  return key.endsWith("}");
+}
+
 /** Whether a name is the library's own, and not that of a field. */
 export function isReserved(name: string): boolean {
   return name.startsWith("$");

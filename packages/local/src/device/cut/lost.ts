@@ -15,7 +15,7 @@ import {
   type Lost,
   type StoredVersion,
 } from "../state.js";
-import { dotsOf, hasExpired, isSameValue, within, withRealDots } from "../view.js";
+import { dotsOf, hasExpired, isSameValue, versionsOf, within, withRealDots } from "../view.js";
 import { isIn, isSameVersion, returned } from "./compare.js";
 
 type LostOfKey = Lost & { readonly key: string };
@@ -142,6 +142,7 @@ export function isOwn({ owner }: Meta, { version, wasRefused = false }: Lost): b
  * @returns how many
  */
 export function resend(draft: Draft, nowMs: number): number {
+  forgetNeedlessRescues(draft, nowMs);
   const all = lostOf(draft);
   const headOf = headFinder(draft.meta);
   const own = all.filter((each) => isOwn(draft.meta, each));
@@ -153,6 +154,24 @@ export function resend(draft: Draft, nowMs: number): number {
     lacking.has(headOf(key) ?? "") && !filled.has(key);
   const chosen = all.filter((each) => isOwn(draft.meta, each) || isNeeded(each));
   return resendVersions(draft, chosen, nowMs);
+}
+
+/**
+ * A refused rescue has only the values that its record lacked. If a user has deleted the surviving
+ * edits since, it would bring back a part of a deleted record.
+ */
+function forgetNeedlessRescues(draft: Draft, nowMs: number): void {
+  const headOf = headFinder(draft.meta);
+  const all = lostOf(draft);
+  const isShown = (key: string): boolean =>
+    versionsOf(draft.meta, draft.row(key), nowMs).length > 0;
+  for (const head of new Set(all.flatMap((each) => (each.isOfRescue && headOf(each.key)) || []))) {
+    const own = all.filter(({ key }) => headOf(key) === head);
+    const stored = Array.from(draft.base.rows.range({ prefix: `${head}/` }), ([key]) => key);
+    const drafted = [...draft.rows.keys()].filter((key) => key.startsWith(`${head}/`));
+    if (own.some((each) => !each.isOfRescue) || [...stored, ...drafted].some(isShown)) continue;
+    for (const { key } of own) draft.setRow(key, { lost: [] });
+  }
 }
 
 function isDelete(each: LostOfKey | Change): boolean {

@@ -50,11 +50,16 @@ export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: nu
   const keysOf = keyFinder(draft);
   for (const [head, before] of headless) {
     const keys = keysOf(head);
-    const survivors = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
-    if (survivors.length === 0) continue;
-    const rowBefore = (key: string): Row => before.get(key) ?? draft.row(key);
-    const isEditor = survivors.some((key) => hasOwnEdit(draft.row(key), rowBefore(head)));
-    if (isEditor || hasOwnDelete(rowBefore(head)) || hasOwnDelete(draft.row(head)))
+    const fields = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
+    if (fields.length === 0) continue;
+    const survivors = fields.map((key) => draft.row(key));
+    const headBefore = before.get(head) ?? draft.row(head);
+    const isClearing =
+      draft.row(head).versions.length === 0 && isBeingCleared(survivors, headBefore);
+    const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(row, each));
+    const isEditor =
+      survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
+    if (isEditor || hasOwnDelete(headBefore) || hasOwnDelete(draft.row(head)))
       rescue(draft, { head, keys, before, by: "rescue", nowMs });
   }
 }
@@ -81,15 +86,18 @@ function isShown(draft: Draft, key: string, nowMs: number): boolean {
 }
 
 /**
- * A field that was written together with the head is no edit. It outlives the head only while
- * someone deletes the keys one by one.
+ * A delete removes the fields that were written together with the head. If one of them is left,
+ * someone is deleting the keys one by one.
  */
-function hasOwnEdit(row: Row, head: Row): boolean {
+function isBeingCleared(survivors: readonly Row[], head: Row): boolean {
   const heads = head.versions.filter(({ expiresAtMs }) => expiresAtMs === undefined);
-  const isEdit = ({ writtenAtMs }: StoredVersion): boolean =>
-    writtenAtMs === undefined || !heads.some((each) => each.writtenAtMs === writtenAtMs);
-  const isPending = row.changes.some(({ value, isCopied }) => value !== undefined && !isCopied);
-  return isPending || row.versions.some((each) => isOwn(row, each) && isEdit(each));
+  const isOriginal = ({ writtenAtMs }: StoredVersion): boolean =>
+    writtenAtMs !== undefined && heads.some((each) => each.writtenAtMs === writtenAtMs);
+  return survivors.some(({ versions }) => versions.some(isOriginal));
+}
+
+function hasPendingEdit({ changes }: Row): boolean {
+  return changes.some(({ value, isCopied }) => value !== undefined && !isCopied);
 }
 
 function hasOwnDelete(head: Row): boolean {

@@ -7,7 +7,7 @@ import { mayDrop, replace } from "./edit.js";
 import { isInFlight, reject, rejectUnsent, type Sending, settle, unsend } from "./outcome.js";
 import { inFlight } from "./push.js";
 import { isRemoval } from "./removals.js";
-import { isRescue } from "./write-back.js";
+import { isLibraryWriteBack } from "./write-back.js";
 
 /**
  * The server does not accept the push as it is. The device sends half of it next, until one group
@@ -35,8 +35,8 @@ export function refused(
   for (const change of changes) unsend(draft, change, { wasRefused: true });
   if (discardUnwanted(draft)) return undefined;
   const isAlone = groups === 1 && first.merged === undefined;
-  // A rescue does not wait for room, because the user's changes would wait behind it.
-  if (error.detail !== "quota" || (isAlone && isRescue(first))) {
+  // A rescue or a resend does not wait for room, because the user's changes would wait behind it.
+  if (error.detail !== "quota" || (isAlone && isLibraryWriteBack(first))) {
     if (isAlone) rejectGroup(draft, changes, error);
     return undefined;
   }

@@ -82,7 +82,8 @@ function keepAsLost(draft: Draft, change: Change): boolean {
   const dot = localDot(draft.meta, change);
   const version = { dot, value, writtenAtMs: atMs, user: writeBack?.user, expiresAtMs };
   draft.setMeta({ serial });
-  draft.setRow(key, { lost: [...row.lost, { serial, version, context, wasRefused: true }] });
+  const lost = { serial, version, context, wasRefused: true, isOfRescue: isRescue(change) };
+  draft.setRow(key, { lost: [...row.lost, lost] });
   return true;
 }
 

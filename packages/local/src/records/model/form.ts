@@ -15,10 +15,10 @@ import {
   valueOfVersion,
 } from "@vclock/protocol/internal";
 import type { Outcome } from "../../foundation/index.js";
-import { fieldOfName, type Named } from "./fields.js";
-import { among } from "./parts.js";
+import { fieldOfName, FieldsView, type Named } from "./fields.js";
+import { among, isContainer, mergedVersions, rebased } from "./parts.js";
 import type { Table } from "./table.js";
-import { copyOf, isSame, own } from "./values.js";
+import { copyOf, isObject, isSame, own } from "./values.js";
 
 /** Vue and Svelte wrap records in proxies, which a weak map does not know. They leave functions. */
 const FORM = Symbol.for("vclock.form");
@@ -152,6 +152,17 @@ export class Form {
     return new Map([...opened, ...saves.flatMap(({ named }) => [...named])]);
   }
 
+  /**
+   * The value to store if the app passes one that it has made from the record, as in
+   * `[...record.labels, label]`. Such a value lacks the user's saves since the record was read.
+   */
+  rebased(field: string, value: unknown): unknown {
+    const kind = this.#table.merge.get(field);
+    const save = this.#saved().get(field);
+    if (kind === undefined || kind === "latest" || !save || save.attempt.isDoubtful) return value;
+    return rebased(kind, value, own(this.opened.shown, field), save.value);
+  }
+
   /** The value that the user believes a field to have. */
   valueOf(field: string): unknown {
     const save = this.#saved().get(field);
@@ -254,9 +265,24 @@ export class Form {
       const knownAt = this.#saves.get(field)?.at ?? this.readAt;
       if (save.readAt >= this.readAt || save.at <= knownAt) continue;
       if (this.#shows(save)) this.#saves.delete(field);
-      else this.#saves.set(field, save);
+      else this.#saves.set(field, { ...save, value: this.#valueWith(field, save) });
     }
     return this.#saves;
+  }
+
+  /** Another form's save of a field that merges lacks what only this record shows. */
+  #valueWith(field: string, { value, named }: Save): unknown {
+    const view = new FieldsView(
+      this.#table,
+      this.opened.id,
+      new Map([...this.opened.named, ...named]),
+    );
+    const stored = view.stored(field);
+    if (!isContainer(stored.kind, value)) return value;
+    const merged = valueOfVersion(mergedVersions(stored)[0]);
+    const known = { ...(own(this.opened.shown, field) as object), ...(value as object) };
+    const isKnown = ([name]: [string, unknown]): boolean => Object.hasOwn(known, name);
+    return isObject(merged) ? Object.fromEntries(Object.entries(merged).filter(isKnown)) : merged;
   }
 
   #shows({ named }: Save): boolean {

@@ -7,6 +7,9 @@
  * | `$set["labels","red"]`         | `true`, or `false` to remove a member of the base       |
  * | `$fields["details","due"]`     | `{ value, was }`; `was` has the base values it replaces |
  *
+ * A part of either kind with the value `"base"` says that the base counts, whatever its siblings
+ * say.
+ *
  * So a field keeps its value when it starts to merge, and apps of earlier releases can still read
  * and write the base. Stored data has these forms, so they never change.
  *
@@ -15,6 +18,8 @@
 import { byTime, latestFirst, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
 import { isObject, isSame, own, patched, unique } from "./values.js";
+
+const AS_IN_BASE = "base";
 
 export type PartKind = "set" | "fields";
 type Member = string | number | boolean;
@@ -76,8 +81,17 @@ export function mergedVersions(field: StoredField): Versions {
   const inConflict = nested.filter(
     ([, versions]) => unique(versions.map(valueOfVersion)).length > 1,
   );
-  const losers = inConflict.flatMap(([name, [, ...versions]]) =>
-    versions.map((each) => withValue(each, patched(shown, { [name]: valueOfVersion(each) }))),
+  // One choice has a user's values for all nested fields, so that their own object can be chosen.
+  const choices: { readonly by: RecordVersion; readonly patch: Map<string, unknown> }[] = [];
+  for (const [name, [, ...versions]] of inConflict) {
+    for (const each of versions) {
+      const choice = choices.find(({ by, patch }) => by.user === each.user && !patch.has(name));
+      if (choice) choice.patch.set(name, valueOfVersion(each));
+      else choices.push({ by: each, patch: new Map([[name, valueOfVersion(each)]]) });
+    }
+  }
+  const losers = choices.map(({ by, patch }) =>
+    withValue(by, patched(shown, Object.fromEntries(patch))),
   );
   return [withValue(inConflict[0]?.[1][0] ?? latest, shown), ...losers, ...others];
 }
@@ -89,7 +103,9 @@ function membersOf({ base, parts }: StoredField): unknown[] {
     return add ? [withValue(add, member)] : [];
   });
   const present = new Set(added.map(valueOfVersion));
-  const kept = baseMembers(base).filter((each) => !parts.has(each as Member) || present.has(each));
+  const kept = baseMembers(base).filter(
+    (each) => !hidesBase(parts.get(each as Member)) || present.has(each),
+  );
   return [...new Set([...kept, ...[...latestFirst(added)].reverse().map(valueOfVersion)])];
 }
 
@@ -103,7 +119,7 @@ function nestedVersions({ base, parts }: StoredField): Map<string, Versions> {
   const names = objects.flatMap((each) => Object.keys(valueOfVersion(each) as object));
   const versionsOf = (name: string): Versions => {
     const stored = parts.get(name) ?? [];
-    const replaced = stored.flatMap((each) => wasOf(valueOfVersion(each)));
+    const replaced = hidesBase(stored) ? stored.flatMap((each) => wasOf(valueOfVersion(each))) : [];
     const ofBase = objects
       .filter((each) => !("isDefault" in each) || stored.length === 0)
       .map((each) => withValue(each, own(valueOfVersion(each), name)))
@@ -183,6 +199,47 @@ export function nestedEdits(
     const stored = written.map((value) => patched({ was }, { value }));
     return [{ name: partName("fields", seen.name, name), values: stored, replaces }];
   });
+}
+
+/**
+ * The parts that refer to a new base. Two devices can insert the same id, and the parts of one
+ * would otherwise hide the equal values of the other.
+ */
+export function partsOfBase(kind: PartKind, field: string, base: unknown): [string, unknown][] {
+  if (!isContainer(kind, base)) return [];
+  const members = kind === "set" ? (base as Member[]) : Object.keys(base as object);
+  return members.map((member) => [partName(kind, field, member), AS_IN_BASE]);
+}
+
+function hidesBase(part: Versions | undefined): boolean {
+  return part !== undefined && !part.some((each) => valueOfVersion(each) === AS_IN_BASE);
+}
+
+/**
+ * Combines a value that the app has made from a record with the user's saves since it was read.
+ *
+ * @param read the field in that record
+ * @param saved the field with those saves
+ * @returns the passed value if it has no new change, so that a form can take a saved one back
+ */
+export function rebased(kind: PartKind, passed: unknown, read: unknown, saved: unknown): unknown {
+  if (!isContainer(kind, passed) || !isContainer(kind, saved)) return passed;
+  const entriesOf = (value: unknown): Map<unknown, unknown> => {
+    if (!isContainer(kind, value)) return new Map();
+    const members =
+      kind === "set" ? (value as unknown[]).map((each) => [each, true] as const) : undefined;
+    return new Map<unknown, unknown>(members ?? Object.entries(value as object));
+  };
+  const [wanted, before, result] = [entriesOf(passed), entriesOf(read), entriesOf(saved)];
+  const isNew = (key: unknown): boolean =>
+    !isSame(wanted.get(key), before.get(key)) && !isSame(wanted.get(key), result.get(key));
+  const changed = [...wanted.keys(), ...before.keys()].filter(isNew);
+  if (changed.length === 0) return passed;
+  for (const key of changed) {
+    if (wanted.has(key)) result.set(key, wanted.get(key));
+    else result.delete(key);
+  }
+  return kind === "set" ? [...result.keys()] : Object.fromEntries(result);
 }
 
 /** Removes all parts that the user has seen. */

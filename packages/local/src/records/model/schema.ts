@@ -79,7 +79,8 @@ export async function check(table: Table, content: Fields): Promise<Checked> {
 /** @throws {InvalidValueError} */
 export function valid(checked: Checked): Valid {
   if (checked.type === "valid") return checked;
-  throw new InvalidValueError(checked.reason, checked.path);
+  const hint = checked.path === "id" ? ". Leave id out of the schema" : "";
+  throw new InvalidValueError(checked.reason + hint, checked.path);
 }
 
 /**

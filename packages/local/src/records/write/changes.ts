@@ -6,6 +6,7 @@ import type { AnyRecord } from "../model/decode.js";
 import { checkNew } from "./edits.js";
 import { baseNames, exists, unstored } from "../model/fields.js";
 import { Form, tick } from "../model/form.js";
+import { partsOfBase } from "../model/parts.js";
 import { noteDelete, noteSave, withSavesSince } from "./recent.js";
 import { check, fieldsOf } from "../model/schema.js";
 import { readRecord, type Stored } from "../model/stored.js";
@@ -14,6 +15,9 @@ import { aimAt, noRecord, type Target } from "./target.js";
 import { update } from "./update.js";
 import { isSame, own, patched } from "../model/values.js";
 import { deleting, GROUP_KEYS_MAX, inserting, restoring, type Seen } from "./writes.js";
+
+/** An insert is one request, so a larger set stays in its base alone. */
+const FIRST_PARTS_MAX = 500;
 
 let lastIdMs = 0;
 
@@ -33,13 +37,13 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
     if (exists(table, now))
       throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
     const { content, shown } = await checkNew(noticing, fields);
-    const stored = withStoredNames(table, content);
+    const { stored, isOneKey } = layoutOf(table, content, ownId !== undefined);
     const named = new Map(Object.entries(stored).map(([name, value]) => [name, [unstored(value)]]));
-    const heads = [unstored(table.oneKey ? stored : true)];
+    const heads = [unstored(isOneKey ? stored : true)];
     const form = new Form(table, { id, named, heads, shown, isChecked: true }, tick());
     inserted?.(form.attachTo({ id, ...shown }));
     return {
-      writes: inserting(now, stored, table.oneKey),
+      writes: inserting(now, stored, isOneKey),
       done: () => noteSave(table, id),
     };
   };
@@ -63,10 +67,8 @@ export function upsert(table: Table, given: object): Change {
     const needed = Object.fromEntries(
       Object.entries(content).filter(([field]) => !isConstant(field)),
     );
-    return {
-      writes: inserting(now, withStoredNames(table, needed), table.oneKey),
-      done: () => noteSave(table, id),
-    };
+    const { stored, isOneKey } = layoutOf(table, needed, true);
+    return { writes: inserting(now, stored, isOneKey), done: () => noteSave(table, id) };
   };
   return { table, id, plan };
 }
@@ -74,6 +76,9 @@ export function upsert(table: Table, given: object): Change {
 export function remove(table: Table, target: Target, isForever: boolean): Change {
   const aim = aimAt(target);
   const { id } = aim;
+  // Another user may have restored the record since the user saw it among the deleted ones.
+  if (typeof target !== "string" && target.$deleted !== undefined)
+    return isForever ? purge(table, id) : { table, id, plan: () => ({ writes: [] }) };
   const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
     const form = typeof target === "string" ? undefined : await aim.formIn(noticing, now);
     const seen = form
@@ -121,10 +126,18 @@ function seenIn({ versions, heads }: Stored): Seen {
   return { named: versions, heads };
 }
 
-function withStoredNames(table: Table, content: Fields): Fields {
-  const entries = Object.entries(content).map(([field, value]) => [
-    baseNames(table, field)[0],
-    value,
-  ]);
-  return Object.fromEntries(entries) as Fields;
+/** The values of a new record by their names in the keys, and its layout. */
+function layoutOf(
+  table: Table,
+  content: Fields,
+  hasOwnId: boolean,
+): { stored: Fields; isOneKey: boolean } {
+  const bases = Object.entries(content).map(
+    ([field, value]) => [baseNames(table, field)[0], value] as const,
+  );
+  const parts = [...(hasOwnId ? table.merge : [])].flatMap(([field, kind]) =>
+    kind === "latest" ? [] : partsOfBase(kind, baseNames(table, field)[0], own(content, field)),
+  );
+  const all = [...bases, ...(parts.length <= FIRST_PARTS_MAX ? parts : [])];
+  return { stored: Object.fromEntries(all), isOneKey: table.oneKey && all.length === bases.length };
 }

@@ -64,12 +64,14 @@ export async function checkNew(
   checkKnown(table, checked, given);
   // Defaults are stored, or one such as the current time would differ in every read.
   const stored = await storable(table, {}, patched(checked.fields, given), checked);
+  const sets: Record<string, unknown> = {};
   for (const [field, value] of Object.entries(stored.patch)) {
     if (!isField(field) && field !== "id")
       throw new InvalidValueError(`The field ${field} cannot be stored: "$" is reserved`, field);
-    if (table.merge.get(field) === "set" && Array.isArray(value)) checkMembers(field, value);
+    if (table.merge.get(field) === "set" && Array.isArray(value))
+      sets[field] = [...new Set(checkMembers(field, value))];
   }
-  const content = patched(stored.patch, { id: undefined });
+  const content = patched(stored.patch, { ...sets, id: undefined });
   const shown = valid(await check(table, content)).fields;
   return { content, shown: patched(shown, { id: undefined }) };
 }
@@ -194,7 +196,7 @@ async function seenValues(
   for (const [at, each] of versions.slice(0, resolves ? undefined : 1).entries()) {
     const version = valueOfVersion(each);
     // Only objects can have properties that the app does not know.
-    if (at === 0 && typeof version !== "object") {
+    if (at === 0 && typeof version !== "object" && !table.merge.has(field)) {
       seen.push({ version, input: version, output: version });
       continue;
     }

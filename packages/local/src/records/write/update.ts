@@ -53,7 +53,10 @@ export function update(
         (field) =>
           mode !== "changed" || isUndone || isDefault(field) || form.isChanged(field, fields),
       )
-      .map((field) => ({ field, value: fields[field], form }));
+      .map((field) => {
+        const value = mode === "changed" ? form.rebased(field, fields[field]) : fields[field];
+        return { field, value, form };
+      });
     if (mode === "changed") warnOfStaleForm(table, wishes, fields);
     if (mode === "resolve" && now.isOneKey) checkResolvesAll(target as AnyRecord, fields);
     const planned = await edit(noticing, now, form, wishes, {
@@ -116,8 +119,10 @@ async function edit(
     isReset,
     resolves,
     isLatest: (name) => table.merge.get(fieldOfName(table, name)) === "latest",
+    // The bases of a merging field are in no conflict, so a resolve must keep them all too.
     isUnknown: (name) =>
-      !Object.hasOwn({ ...form.opened.shown, ...passed }, fieldOfName(table, name)),
+      !Object.hasOwn({ ...form.opened.shown, ...passed }, fieldOfName(table, name)) ||
+      (table.merge.get(fieldOfName(table, name)) ?? "latest") !== "latest",
     repeated: new Map(failed.map(({ key, context }) => [key, context])),
     onOverflow: () => warn(table, OVERFLOW),
   });
