@@ -126,6 +126,8 @@ export interface Lost {
   readonly wasRefused?: boolean | undefined;
   /** Whether that was for a rescue, which is needed only while an edit of the record survives. */
   readonly isOfRescue?: boolean | undefined;
+  /** Whether a pending change replaces it. It counts as lost only if that change fails. */
+  readonly isReplaced?: boolean | undefined;
 }
 
 /** Everything about one key. */

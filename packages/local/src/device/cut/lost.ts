@@ -86,18 +86,20 @@ function keepLost(
   const row = draft.row(key);
   const back = returned(row.versions, fresh, safe).filter((version) => isIn(safe, version));
   // A version is not lost if the outbox will send it again, or has a change that replaces it.
-  const isInOutbox = ({ dot }: StoredVersion): boolean =>
-    row.changes.some(
-      (change) =>
-        (change.dot !== undefined && dotsEqual(change.dot, dot)) ||
-        (!change.isCleanup && withRealDots(draft.meta, row, change).covers(dot)),
-    );
+  const isSentAgain = ({ dot }: StoredVersion): boolean =>
+    row.changes.some((change) => change.dot !== undefined && dotsEqual(change.dot, dot));
+  const isCovered = ({ dot }: StoredVersion): boolean =>
+    row.changes.some((each) => !each.isCleanup && withRealDots(draft.meta, row, each).covers(dot));
+  // But if that change is rejected, a record would lack the field.
+  const isOfRecord = headFinder(draft.meta)(key) !== undefined;
   for (const version of row.versions) {
     const stays = isIn(safe, version) || fresh.some((each) => isSameVersion(each, version));
     const { lost } = draft.row(key);
     const others = [...fresh, ...lost.map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
-    if (stays || isTwice || hasExpired(version, nowMs) || isInOutbox(version)) continue;
+    if (stays || isTwice || hasExpired(version, nowMs) || isSentAgain(version)) continue;
+    const isReplaced = isCovered(version);
+    if (isReplaced && !isOfRecord) continue;
     // The restore may have been meant to undo the delete, which is no edit to keep.
     if (isDeletedRecord(key, version.value)) continue;
     // The total of a counter includes those of its parts that the servers still have.
@@ -111,7 +113,8 @@ function keepLost(
       continue;
     }
     draft.setMeta({ serial: draft.meta.serial + 1 });
-    draft.setRow(key, { lost: [...lost, { serial: draft.meta.serial, version, context }] });
+    const kept = { serial: draft.meta.serial, version, context, ...(isReplaced && { isReplaced }) };
+    draft.setRow(key, { lost: [...lost, kept] });
   }
 }
 
@@ -128,6 +131,7 @@ export function forgetFound(draft: Draft, key: string): void {
 export function lostOf(draft: Draft): LostOfKey[] {
   return [...draft.editedKeys()]
     .flatMap((key) => draft.row(key).lost.map((each) => Object.assign({ key }, each)))
+    .filter(({ key, isReplaced }) => !isReplaced || draft.row(key).changes.length === 0)
     .sort(bySerial);
 }
 

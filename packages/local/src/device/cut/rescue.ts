@@ -194,6 +194,7 @@ function missingValues(
 }
 
 function decoded({ dot, value, writtenAtMs }: StoredVersion): RecordVersion {
+  // oxlint-disable-next-line no-restricted-globals -- it does not read the clock
   const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
   return { ...decodeVersion({ dot, value }), writtenAt };
 }

@@ -149,7 +149,7 @@ export class Form {
       const left = versions.filter((each) => this.#undone(name, each) === undefined);
       return [name, left] as const;
     });
-    return new Map([...opened, ...saves.flatMap(({ named }) => [...named])]);
+    return new Map([...opened, ...saves.flatMap(({ named }) => Array.from(named))]);
   }
 
   /**

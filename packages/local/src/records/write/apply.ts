@@ -12,6 +12,8 @@ const KEYS_MAX = 999;
 /** How many records are read and checked at once. Each run of a schema has a deadline. */
 const PARALLEL_MAX = 32;
 
+const SPLIT = "Split it, or use calls that need not be atomic, such as insertMany.";
+
 export interface Change {
   readonly table: Table;
   readonly id: string;
@@ -99,19 +101,19 @@ async function storeTogether(transaction: Transaction, plans: readonly Plan[]): 
     );
     const keys = groups[0]?.length ?? 0;
     if (keys > KEYS_MAX) throw tooMany(plans.length, keys);
-    await write(transaction, [groups], plans);
+    await write(transaction, [groups], plans).catch((cause: unknown) => {
+      if (!(cause instanceof TooLargeError) || plans.length === 1) throw cause;
+      const message = `${plans.length} records are too large for one transaction: ${cause.message}`;
+      throw new TooLargeError(message, { hint: SPLIT, detail: cause.detail, cause });
+    });
   };
   try {
     await store(plans.map(({ writes }) => writes));
   } catch (error) {
     // Records must be deletable even if there is no room for their undo.
     const lacksRoom = error instanceof StoreFullError || error instanceof TooLargeError;
-    if (lacksRoom && areDeletes(plans))
-      return store(plans.map((each) => each.withoutUndo?.() ?? []));
-    const isByBytes = error instanceof TooLargeError && plans.length > 1 && error.hint !== SPLIT;
-    if (!isByBytes) throw error;
-    const message = `${plans.length} records are too large for one transaction: ${error.message}`;
-    throw new TooLargeError(message, { hint: SPLIT, cause: error });
+    if (!lacksRoom || !areDeletes(plans)) throw error;
+    await store(plans.map((each) => each.withoutUndo?.() ?? []));
   }
 }
 
@@ -150,8 +152,6 @@ async function write(
 function areDeletes(plans: readonly Plan[]): boolean {
   return plans.every(({ withoutUndo }) => withoutUndo !== undefined);
 }
-
-const SPLIT = "Split it, or use calls that need not be atomic, such as insertMany.";
 
 function tooMany(records: number, keys: number): TooLargeError {
   if (records === 1)

@@ -288,7 +288,7 @@ function mergingEdits(
   const base = isMerged(byDefault) ? [unstored(byDefault)] : change.seen.base;
   const seen = { ...change.seen, kind, base };
   // An object's base is written with each part, or a concurrent removal would leave half of it.
-  const [kept] = (hasBase(now) ? now : seen).base.filter((each) => isMerged(valueOfVersion(each)));
+  const kept = (hasBase(now) ? now : seen).base.find((each) => isMerged(valueOfVersion(each)));
   const isNeeded = kind === "fields" || !hasBase(now) || others.some((each) => each !== undefined);
   const again = kept && {
     values: [valueOfVersion(kept)],

@@ -97,11 +97,12 @@ export function editing(now: Stored, change: Editing): Sequence {
   let back = missing;
   let byKey: KeyEdit[];
   if (change.isReset) byKey = [...ofFields, newHead(() => true)];
-  else if (!change.isOneKey) byKey = [...ofFields, ...leavingHeads(now, edits)];
-  else if (edits.some(({ name }) => isReserved(name))) {
+  else if (!change.isOneKey && heads.length === 0) byKey = ofFields;
+  else if (!change.isOneKey || edits.some(({ name }) => isReserved(name))) {
     // Parts need a record with a key for each field, whose rescue brings them back with the rest.
+    // A record with both layouts (C-1) becomes one too. Its new head comes with all fields.
     byKey = [...ofFields, newHead(among(contents))];
-    back = [...missing, ...heads.flatMap(fieldsOfHead)];
+    back = [...missing, ...liveValues(now), ...heads.flatMap(fieldsOfHead)];
   } else {
     const edit = change.resolves ? resolvingHeads(change) : editingHead(change, contents);
     byKey = [{ ...edit, key: now.key }];
@@ -143,19 +144,6 @@ function editingHead({ edits, isLatest }: Editing, contents: readonly Fields[]):
   };
 }
 
-/** In a record that has both layouts (C-1), takes the replaced values out of the heads. */
-function leavingHeads({ key, heads }: Stored, edits: readonly NameEdit[]): KeyEdit[] {
-  const without = (content: Fields): Fields => {
-    const replaced = edits.filter(({ name, replaces }) => replaces(own(content, name)));
-    return patched(content, Object.fromEntries(replaced.map(({ name }) => [name, undefined])));
-  };
-  const contents = heads.map(valueOfVersion).filter(isObject);
-  const changed = contents.filter((content) => !isSame(content, without(content)));
-  return changed.length > 0
-    ? [{ key, values: changed.map(without), replaces: among(changed) }]
-    : [];
-}
-
 function resolvingHeads({ edits, seen, isUnknown }: Editing): Edit {
   const content = contentOfNames(seen.named);
   // What the heads differ in beyond the app's schema stays in conflict, for the apps that know it.
@@ -167,7 +155,7 @@ function resolvingHeads({ edits, seen, isUnknown }: Editing): Edit {
   const count = Math.max(...edits.map(({ values }) => values.length));
   const variants = [
     ...Array.from({ length: Math.max(count, 1) }, (_, at) => patched(common, patchOf(edits, at))),
-    ...unknowns.map((each) => patched({ ...common, ...each }, patchOf(edits, 0))),
+    ...unknowns.map((each) => patched(patched(common, each), patchOf(edits, 0))),
   ];
   return { values: unique(variants), replaces: among([content, ...heads]) };
 }
@@ -213,7 +201,7 @@ export function restoring(now: Stored, isUndo: boolean, isOneKey: boolean): Sequ
   const back =
     now.state === "live" ? kept.filter((each) => isUndo && isMissing(each)) : [...live, ...kept];
   const context = covering(now, now.key, isDelete(now));
-  const groups = writingBack(back, []).map((group) => [...group]);
+  const groups = writingBack(back, []).map((group) => Array.from(group));
   const last = groups.at(-1) ?? [];
   const at = last.findIndex(([key]) => key === now.key);
   // The deletes go last, because they have the values. Content that replaced them would get their
