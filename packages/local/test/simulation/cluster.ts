@@ -16,7 +16,8 @@ export class Cluster extends Servers {
   #backup: Instance["disk"][] | undefined;
   #isRestored = false;
 
-  constructor(random: Random, losesDisks: boolean, storageBytes?: number) {
+  /** @param size how many servers; by default, one to four */
+  constructor(random: Random, losesDisks: boolean, storageBytes?: number, size?: number) {
     super(random, storageBytes);
     this.#losesDisks = losesDisks;
     const capabilities = [...CAPABILITIES, DEVICES];
@@ -34,7 +35,7 @@ export class Cluster extends Servers {
         return { node: replica.node, step, status: (nowMs) => replica.status(nowMs) };
       },
     };
-    const servers = random.pick([1, 2, 3, 3, 3, 3, 4]);
+    const servers = size ?? random.pick([1, 2, 3, 3, 3, 3, 4]);
     this.#cluster = new SimulatedCluster(
       { ...drawSetup(random), servers },
       { system, trace: false },

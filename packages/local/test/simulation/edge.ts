@@ -35,6 +35,8 @@ export interface Accepted {
 export class Edge {
   /** The users who may neither read nor write `b/`. */
   readonly denied: Set<string> = new Set();
+  /** The users who may not write at all. */
+  readonly readOnly: Set<string> = new Set();
   readonly #world: World;
   readonly #uploads = new Map<string, Uploads>();
 
@@ -102,6 +104,7 @@ export class Edge {
         : "key" in request
           ? [request.key, ...others]
           : [];
+    if (isWrite(request) && this.readOnly.has(user)) return false;
     if (isWrite(request) && (user === ANONYMOUS || keys.includes(FORBIDDEN))) return false;
     return (
       !(user === ANONYMOUS || this.denied.has(user)) || !keys.some((key) => key.startsWith("b/"))

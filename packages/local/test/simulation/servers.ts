@@ -17,10 +17,10 @@ export abstract class Servers {
   readonly #waiting = new Map<number, (reply: ClientReply) => void>();
   #handles = 0;
 
-  /** @param storageBytes the quota of each user */
+  /** @param storageBytes the quota of each user, which a run may change */
   constructor(
     random: Random,
-    protected readonly storageBytes?: number,
+    public storageBytes?: number,
   ) {
     this.random = random;
   }

@@ -1,0 +1,26 @@
+/**
+ * Seeds of apps with records, text and files, and the canaries. `VC_APP_SEEDS=1000-1999` runs other
+ * seeds. With a single seed, it also prints the shortest story that fails.
+ */
+import { it } from "vitest";
+import { APP_CANARIES } from "./apps/canaries.js";
+import { simulateApps } from "./apps/run.js";
+import { shortestStory } from "./apps/shrink.js";
+import { expectCanary, testSeeds } from "./seeds.js";
+
+const SEEDS = { variable: "VC_APP_SEEDS", long: "1-100", full: "1-2000" };
+const single = Number(process.env[SEEDS.variable]);
+
+testSeeds("no save is lost", SEEDS, simulateApps);
+
+it.runIf(Number.isInteger(single))("prints the story", async () => {
+  console.log((await shortestStory(single)).join("\n"));
+});
+
+it.each(APP_CANARIES)("finds the canary: %s", { timeout: 600_000 }, (_, check, canary, first) => {
+  const withCanary = (seed: number): ReturnType<typeof simulateApps> => {
+    const undo = canary.patch?.();
+    return simulateApps(seed).finally(undo);
+  };
+  return expectCanary({ first, check, withCanary, without: simulateApps });
+});

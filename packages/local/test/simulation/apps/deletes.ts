@@ -1,0 +1,71 @@
+/** Users delete records, undo that, and purge. */
+import { type Card, shownIn } from "./cards.js";
+import { FormEditor } from "./editors.js";
+import { resolves, touch } from "./edits.js";
+import { type Mark, marksIn } from "./marks.js";
+import type { Stage } from "./stage.js";
+import type { User } from "./user.js";
+
+/** Deletes a record of the list, or the one that a form has opened some time ago. */
+export async function deleteCard(stage: Stage, user: User): Promise<void> {
+  const { random, swarm, ledger, world } = stage;
+  const cards = await user.list();
+  const form = user.editor instanceof FormEditor && random.chance(0.5) ? user.editor : undefined;
+  if (form === undefined && cards.length === 0) return;
+  const card = form?.opened ?? random.pick(cards);
+  const { id } = card;
+  const forever = swarm.purges && random.chance(0.25);
+  const mayUseRow = swarm.tanstack && !user.isReleased && !form && user.editor?.type !== "row";
+  const rows = mayUseRow && random.chance(0.5) ? await user.rows() : undefined;
+  const seen = marksIn([card, form?.saved]);
+  stage.tell(user, forever ? "deletes forever" : "deletes", id, seen, form ? "in the form" : "");
+  const call = rows?.has(id)
+    ? rows.delete(id, { metadata: { forever } }).isPersisted.promise
+    : user.cards.delete(card, { forever });
+  if (!(await resolves(stage, user, call))) return;
+
+  const account = ledger.of(id);
+  const current = cards.find((each) => each.id === id);
+  // It replaces the deletes that the copy has.
+  if (current === undefined || current.$conflicts?.$deleted) account.spoilDeletes();
+  // The release keeps only the shown values. A form may show values that the copy no longer has.
+  const isIntact = !forever && !user.isReleased && isSame(seen, current);
+  account.deletes.push({
+    user,
+    atMs: world.nowMs,
+    seen,
+    knownTo: new Set([user]),
+    isSynced: false,
+    isIntact,
+  });
+  account.hasReleasedWrite ||= user.isReleased;
+}
+
+/** Restores a deleted record, or keeps one that has the conflict `$deleted`. */
+export async function undo(stage: Stage, user: User): Promise<void> {
+  const known = [...stage.ledger.accounts.values()].filter(({ deletes }) => deletes.length > 0);
+  if (known.length === 0) return;
+  const account = stage.random.pick(known);
+  const { id } = account;
+  const before = await user.read(id);
+  if (before !== undefined && before.$conflicts?.$deleted === undefined) return;
+  stage.tell(user, before ? "keeps" : "undoes", id);
+  if (!(await resolves(stage, user, user.cards.restore(id)))) return;
+  stage.tell(user, "sees", id, shownIn(await user.read(id)));
+  const undone = account.deletes.filter(({ isIntact, knownTo }) => isIntact && knownTo.has(user));
+  if (before === undefined && !user.isReleased) for (const each of undone) each.undoneBy = user;
+  account.spoilDeletes();
+  account.isRevived = true;
+  account.hasReleasedWrite ||= user.isReleased;
+  if (user.isReleased) touch(stage, id, [...account.saves.keys()]);
+}
+
+export async function purge(stage: Stage, user: User): Promise<void> {
+  stage.tell(user, "purges");
+  await stage.finish("purge", user.cards.purge());
+  stage.ledger.spoilDeletes();
+}
+
+function isSame(seen: readonly Mark[], card: Card | undefined): boolean {
+  return [...seen].sort().join() === marksIn(card).sort().join();
+}

@@ -1,0 +1,222 @@
+/** Users insert and edit records. Each save that resolves goes into the ledger. */
+import { fail } from "../history.js";
+import { type Card, dayOf, fieldOf, type Fields, marksOfField, shownIn } from "./cards.js";
+import { DraftEditor, type Editor, FormEditor, RowEditor } from "./editors.js";
+import { type Kind, kindOf, type Mark, marksIn } from "./marks.js";
+import type { Stage } from "./stage.js";
+import { choose } from "./swarm.js";
+import type { User } from "./user.js";
+
+const LONG_NOTE_BYTES = 2_000;
+
+export async function insert(stage: Stage, user: User): Promise<void> {
+  const id = `r${stage.ledger.accounts.size + 1}`;
+  const fields = newCard(stage, user);
+  stage.tell(user, "inserts", id, fields);
+  await user.cards.insert({ ...fields, id });
+  stage.ledger.of(id).inserted = marksIn(fields);
+  await saved(stage, user, id, fields, []);
+}
+
+/** Enters all fields anew, even if the record is deleted. */
+export async function upsert(stage: Stage, user: User): Promise<void> {
+  const account = stage.random.pick([...stage.ledger.accounts.values()]);
+  const { id } = account;
+  const before = await user.read(id);
+  const fields = newCard(stage, user);
+  stage.tell(user, "upserts", id, fields);
+  if (!(await resolves(stage, user, user.cards.upsert({ ...fields, id })))) return;
+  account.spoilDeletes();
+  account.isRevived = true;
+  if (before === undefined) account.removed.add("label").add("sprint");
+  await saved(stage, user, id, fields, marksIn(before));
+}
+
+export async function openEditor(stage: Stage, user: User): Promise<void> {
+  user.closeEditor();
+  user.editor = await newEditor(stage, user);
+  if (user.editor)
+    stage.tell(user, `opens a ${user.editor.type}`, user.editor.id, marksIn(user.editor.card));
+}
+
+/** Changes one field, and saves it at once. */
+export async function edit(stage: Stage, user: User): Promise<void> {
+  const editor = await newEditor(stage, user);
+  if (editor === undefined) return;
+  enter(stage, user, editor);
+  await save(stage, user, editor);
+  editor.close();
+}
+
+export function enter(stage: Stage, user: User, editor: Editor): void {
+  const { card } = editor;
+  if (card === undefined) return;
+  const kind = stage.random.pick(["title", "note", ...user.app.kinds] as const);
+  const field = fieldOf(kind, user.app.version);
+  const fields = { [field]: newValue(stage, kind, card) };
+  if (stage.swarm.merges && !user.isReleased) fields["updatedAt"] = stage.world.nowMs;
+  editor.seen.push(...marksOfField(card, field));
+  if (editor === user.editor) stage.tell(user, "enters", editor.id, fields);
+  editor.set(fields);
+}
+
+export async function save(stage: Stage, user: User, editor: Editor): Promise<void> {
+  const { id, entered, seen } = editor;
+  if (Object.keys(entered).length === 0) return;
+  stage.tell(user, `saves a ${editor.type}`, id, entered, "over", seen);
+  if (!(await resolves(stage, user, editor.save()))) {
+    if (editor === user.editor) user.closeEditor();
+    return;
+  }
+  Object.assign(editor.saved, entered);
+  editor.entered = {};
+  editor.seen = [];
+  await saved(stage, user, id, entered, seen);
+  // A draft also saves the edits again that the servers have rejected.
+  if (editor.type === "draft" && user.refusedKeys.length > 0)
+    touch(stage, id, marksIn(editor.saved));
+}
+
+/** Discards the rejected saves of the open form, and presses its button again. */
+export async function saveAgain(stage: Stage, user: User, editor: Editor): Promise<void> {
+  const own = marksIn(editor.saved).filter(
+    (mark) => stage.ledger.of(editor.id).saves.get(mark)?.user === user,
+  );
+  const rejected = (await user.local.rejected()).filter(({ key, value }) => {
+    const marks = marksIn(value);
+    return (
+      key.includes(`{${editor.id}}/`) &&
+      marks.length > 0 &&
+      marks.every((mark) => own.includes(mark))
+    );
+  });
+  if (rejected.length === 0 || editor.type === "row" || user.isReleased) return;
+  const marks = marksIn(rejected.map(({ value }) => value));
+  const isRejected = ([, value]: [string, unknown]): boolean =>
+    marksIn(value).some((mark) => marks.includes(mark));
+  editor.entered = {
+    ...Object.fromEntries(Object.entries(editor.saved).filter(isRejected)),
+    ...editor.entered,
+  };
+  stage.tell(user, "saves again", editor.id, marks);
+  await save(stage, user, editor);
+  if (user.editor === editor) for (const { id } of rejected) await user.local.discard(id);
+}
+
+/** Enters a new value for each field in conflict. */
+export async function resolveConflict(stage: Stage, user: User): Promise<void> {
+  const card = (await user.list()).find(({ $conflicts }) => marksIn($conflicts).length > 0);
+  if (card === undefined) return;
+  const fields: Fields = {};
+  for (const kind of user.app.kinds) {
+    const field = fieldOf(kind, user.app.version);
+    if (card.$conflicts?.[field]) fields[field] = newValue(stage, kind, { ...card, ...fields });
+  }
+  if (card.$conflicts?.["updatedAt"]) fields["updatedAt"] = stage.world.nowMs;
+  const seen = Object.keys(fields).flatMap((field) => marksOfField(card, field));
+  stage.tell(user, "resolves", card.id, fields, "over", seen);
+  if (await resolves(stage, user, user.cards.resolve(card, fields)))
+    await saved(stage, user, card.id, fields, seen);
+}
+
+/** @returns `false` if the call has told the user that it cannot be done */
+export async function resolves(stage: Stage, user: User, call: Promise<unknown>): Promise<boolean> {
+  try {
+    await stage.finish("a change of a record", call);
+    return true;
+  } catch (error) {
+    const { code, message } = error as Error & { code?: string };
+    if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && stage.swarm.ranges))
+      throw error;
+    stage.tell(user, `gets ${code}`, message);
+    return false;
+  }
+}
+
+/** Notes that these values may have been written with the present time. */
+export function touch({ ledger, world }: Stage, id: string, marks: readonly Mark[]): void {
+  for (const each of ledger.of(id).saves.values())
+    if (marks.includes(each.mark)) each.lastAtMs = world.nowMs;
+}
+
+async function saved(
+  stage: Stage,
+  user: User,
+  id: string,
+  fields: Fields,
+  seen: readonly Mark[],
+): Promise<void> {
+  const account = stage.ledger.of(id);
+  const atMs = stage.world.nowMs;
+  const marks = marksIn(fields);
+  const added = marks.filter((mark) => !account.saves.has(mark));
+  const replaced = seen.filter((mark) => !marks.includes(mark));
+  for (const mark of added)
+    account.saves.set(mark, { mark, user, atMs, lastAtMs: atMs, isReplaced: false });
+  for (const each of account.saves.values()) each.isReplaced ||= replaced.includes(each.mark);
+  if ("note" in fields && fields["note"] === undefined) account.removed.add("note");
+  account.hasReleasedWrite ||= user.isReleased;
+
+  const card = await user.read(id);
+  // The release writes all fields of a deleted record with the present time.
+  touch(stage, id, stage.swarm.oneKey || user.isReleased ? [...marks, ...marksIn(card)] : marks);
+  if (user.isReleased) return touch(stage, id, [...account.saves.keys()]);
+  const missing = added.filter((mark) => !shownIn(card).includes(mark));
+  if (missing.length > 0)
+    fail("own save", `${user.name} has saved ${missing.join("")} and sees ${JSON.stringify(card)}`);
+  const isRemoved = (mark: Mark): boolean => kindOf(mark) === "note" && replaced.includes(mark);
+  if (!stage.swarm.oneKey && shownIn(card).some(isRemoved))
+    fail(
+      "own save",
+      `${user.name} has replaced ${replaced.join("")} and sees ${JSON.stringify(card)}`,
+    );
+}
+
+async function newEditor({ random, swarm }: Stage, user: User): Promise<Editor | undefined> {
+  const cards = await user.list();
+  if (cards.length === 0) return undefined;
+  const card = random.pick(cards);
+  const isCurrent = !user.isReleased;
+  // A second transaction on a row would build on the edits of the first, which are not saved.
+  const mayUseRow = isCurrent && swarm.tanstack && user.editor?.type !== "row";
+  return choose<() => Editor | Promise<Editor>>(random, [
+    [1, () => new FormEditor(user.cards, card)],
+    [isCurrent && swarm.drafts && 2, async () => new DraftEditor(await user.cards.draft(card.id))],
+    [mayUseRow && 2, async () => new RowEditor(await user.rows(), card.id)],
+  ])();
+}
+
+function newCard(stage: Stage, { app }: User): Fields {
+  const [title, note, priority, sprint, label, start, end] = (
+    ["title", "note", "priority", "sprint", "label", "start", "end"] as const
+  ).map((kind) => app.kinds.includes(kind) && stage.newMark(kind));
+  return {
+    [fieldOf("title", app.version)]: title,
+    note,
+    ...(priority && { details: { priority, ...(sprint && { sprint }) }, labels: [label] }),
+    ...(start && { start: `${start}0`, end: `${end}9` }),
+  };
+}
+
+/** The next value of the field that has this kind. It is valid beside the other fields of the card. */
+function newValue(stage: Stage, kind: Kind, card: Card): unknown {
+  const { random, swarm } = stage;
+  const mark = stage.newMark(kind);
+  const labels = (card["labels"] ?? []) as readonly string[];
+  switch (kind) {
+    case "note":
+      if (random.chance(0.25)) return undefined;
+      return swarm.quota && random.chance(0.7) ? mark.padEnd(LONG_NOTE_BYTES, ".") : mark;
+    case "priority":
+    case "sprint":
+      return { ...(card["details"] as Fields), [kind]: mark };
+    case "label":
+      return labels.length > 0 && random.chance(0.4) ? labels.slice(1) : [...labels, mark];
+    case "start":
+      return `${mark}${random.below(dayOf(card["end"]) || 1)}`;
+    case "end":
+      return `${mark}${9 - random.below(9 - dayOf(card["start"]) || 1)}`;
+    default:
+      return mark;
+  }
+}

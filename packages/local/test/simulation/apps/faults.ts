@@ -1,0 +1,68 @@
+/** What happens to the users: networks, permissions, restores and the passing of time. */
+import type { Stage } from "./stage.js";
+import type { User } from "./user.js";
+
+/** More than `undoMs`. */
+export const MONTH_MS: number = 31 * 24 * 3_600_000;
+/** A device that is online needs less, unless its changes wait at the quota. */
+const SYNC_MS = 2_000;
+
+export function toggleNetwork(stage: Stage, user: User): void {
+  const isOnline = user.link.state !== "up";
+  stage.tell(user, isOnline ? "goes online" : "goes offline");
+  user.setOnline(isOnline);
+}
+
+/** Goes online, and waits a while for `synced`. */
+export async function sync(stage: Stage, user: User): Promise<void> {
+  stage.tell(user, "syncs");
+  user.setOnline(true);
+  const wait = new AbortController();
+  const synced = user.local.synced({ signal: wait.signal }).then(stage.ledger.syncing(user));
+  if (await stage.waitFor(synced, SYNC_MS)) await synced;
+  wait.abort();
+}
+
+export async function reopen(stage: Stage, user: User): Promise<void> {
+  stage.tell(user, "reopens the app");
+  await stage.finish("close", user.close());
+  await user.open();
+  // An app opens its files at its start, or their uploads would not continue.
+  if (stage.swarm.files) void user.files;
+}
+
+export function togglePermission(stage: Stage, user: User): void {
+  const mayWrite = stage.edge.readOnly.delete(user.name);
+  if (!mayWrite) stage.edge.readOnly.add(user.name);
+  stage.tell(user, mayWrite ? "may write" : "may not write");
+}
+
+export function backUp(stage: Stage): void {
+  stage.tell("servers", "are backed up");
+  stage.world.servers.backUp();
+}
+
+export function restore(stage: Stage): void {
+  if (!stage.world.servers.goBack("restore")) return;
+  stage.tell("servers", "are restored");
+  stage.ledger.isRestored = true;
+  stage.ledger.spoilDeletes();
+}
+
+/** @returns how many versions */
+export async function resend(stage: Stage, user: User): Promise<number> {
+  if (user.resends === "never") return 0;
+  const count = await stage.finish("resend", user.local.resend());
+  if (count > 0) stage.tell(user, "resends", count);
+  return count;
+}
+
+/** All devices and servers sleep, which is cheaper than to let them idle. */
+export async function passMonth(stage: Stage): Promise<void> {
+  stage.tell("time", "passes by a month");
+  stage.ledger.spoilDeletes();
+  // No request can be on its way for that long.
+  for (const { link } of stage.users) link.disconnect();
+  stage.world.servers.pass(MONTH_MS);
+  await stage.world.run(1);
+}

@@ -1,0 +1,78 @@
+/** What each user saw and did with the records. The oracle knows nothing else. */
+import type { Kind, Mark } from "./marks.js";
+import type { User } from "./user.js";
+
+/** A value whose save has resolved. */
+export interface Save {
+  readonly mark: Mark;
+  readonly user: User;
+  readonly atMs: number;
+  /** When a user last saved a value that has it, such as an object with another nested field. */
+  lastAtMs: number;
+  /** Whether a user who saw it has saved something else in its place. */
+  isReplaced: boolean;
+}
+
+export interface Delete {
+  readonly user: User;
+  readonly atMs: number;
+  readonly seen: readonly Mark[];
+  /** The users who certainly have it: its author, and those who have synced after the author. */
+  readonly knownTo: Set<User>;
+  isSynced: boolean;
+  /** Whether nothing can have removed the content that it keeps for an undo. */
+  isIntact: boolean;
+  undoneBy?: User;
+}
+
+/** The history of one record. */
+export class Account {
+  readonly saves: Map<Mark, Save> = new Map();
+  readonly deletes: Delete[] = [];
+  /** The values of its insert. */
+  inserted: readonly Mark[] = [];
+  /** The kinds of which a user has removed a value, without a new one. */
+  readonly removed: Set<Kind> = new Set();
+  /** Whether a user has undone a delete, or has inserted the record again. */
+  isRevived = false;
+  /** Whether the app of c9607f31 has written it. */
+  hasReleasedWrite = false;
+
+  constructor(readonly id: string) {}
+
+  /** From now on, an undo may no longer find the content of the deletes so far. */
+  spoilDeletes(): void {
+    for (const each of this.deletes) each.isIntact = false;
+  }
+}
+
+export class Ledger {
+  readonly accounts: Map<string, Account> = new Map();
+  /** Whether the servers have gone back to a backup. */
+  isRestored = false;
+
+  get deletes(): Delete[] {
+    return [...this.accounts.values()].flatMap(({ deletes }) => deletes);
+  }
+
+  of(id: string): Account {
+    const account = this.accounts.get(id) ?? new Account(id);
+    this.accounts.set(id, account);
+    return account;
+  }
+
+  spoilDeletes(): void {
+    for (const account of this.accounts.values()) account.spoilDeletes();
+  }
+
+  /** Call it before `synced`. @returns call it when that has resolved */
+  syncing(user: User): () => void {
+    const earlier = this.deletes.filter((each) => each.isSynced || each.user === user);
+    return () => {
+      for (const each of earlier) {
+        each.isSynced = true;
+        each.knownTo.add(user);
+      }
+    };
+  }
+}

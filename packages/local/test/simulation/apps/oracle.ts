@@ -1,0 +1,175 @@
+/** Compares the records that the healed devices show with what their users saw and did. */
+import { fail } from "../history.js";
+import { type Card, shownIn } from "./cards.js";
+import type { Account, Delete, Save } from "./ledger.js";
+import { kindOf, type Mark, marksIn } from "./marks.js";
+import type { Stage } from "./stage.js";
+import type { User } from "./user.js";
+
+/** A device's times are not exact (D-13), and it dates the values that it writes back early. */
+const SLACK_MS = 10_000;
+
+/** What a user's app can get back. */
+interface SetAside {
+  readonly marks: readonly Mark[];
+  readonly keys: readonly string[];
+}
+
+/** One record at the end of a run. */
+interface Case {
+  readonly stage: Stage;
+  readonly account: Account;
+  readonly card: Card | undefined;
+  readonly setAside: ReadonlyMap<User, SetAside>;
+}
+
+export async function checkRecords(stage: Stage): Promise<void> {
+  const cards = await stage.users[0].list();
+  const setAside = new Map<User, SetAside>();
+  for (const user of stage.users) {
+    await checkConverged(user, cards);
+    const all = [...(await user.local.rejected()), ...(await user.local.lost())];
+    setAside.set(user, { marks: marksIn(all), keys: all.map(({ key }) => key) });
+  }
+  for (const account of stage.ledger.accounts.values()) {
+    const card = cards.find(({ id }) => id === account.id);
+    if (card?.$conflicts) stage.world.history.count("ends with a conflict");
+    if (card?.$conflicts?.$deleted) stage.world.history.count("ends with a delete in conflict");
+    if (card?.["$invalid"]) stage.world.history.count("ends invalid");
+    for (const check of [checkSaves, checkWhole, checkOrder, checkDeleted])
+      check({ stage, account, card, setAside });
+  }
+}
+
+/** @param before the records before some months in which no user did anything */
+export async function checkUnchanged(stage: Stage, before: readonly Card[]): Promise<void> {
+  const after = await stage.users[0].list();
+  for (const card of before) {
+    const now = after.find(({ id }) => id === card.id);
+    if (summaryOf(now) !== summaryOf(card) && !isLeftToRelease(stage.ledger.of(card.id)))
+      fail("time", `${summaryOf(card)} has become ${summaryOf(now)}`);
+  }
+}
+
+async function checkConverged(user: User, expected: readonly Card[]): Promise<void> {
+  const own = await user.list();
+  const isKnown = (mark: Mark): boolean => user.app.kinds.includes(kindOf(mark));
+  for (const id of new Set([...expected, ...own].map((card) => card.id))) {
+    const [first, card] = [expected, own].map((cards) => cards.find((each) => each.id === id));
+    if (user.isReleased && first?.["$invalid"]) continue;
+    // The release leaves out the values of a conflict that fail the schema.
+    const marksOf = user.isReleased ? shownIn : marksIn;
+    const isSame = [shownIn, marksOf].every(
+      (of) => of(first).filter(isKnown).sort().join() === of(card).sort().join(),
+    );
+    if (!isSame)
+      fail("convergence", `${user.name} has ${summaryOf(card)} instead of ${summaryOf(first)}`);
+    const row = user.openRows?.get(id);
+    if (
+      user.openRows &&
+      !card?.["$invalid"] &&
+      shownIn(row).sort().join() !== shownIn(card).sort().join()
+    )
+      fail("convergence", `${user.name} has the row ${summaryOf(row)} for ${summaryOf(card)}`);
+  }
+}
+
+/** The promise itself. */
+function checkSaves(given: Case): void {
+  const { account, card, setAside } = given;
+  const there = marksIn(card);
+  for (const save of account.saves.values()) {
+    const { mark, user } = save;
+    if (there.includes(mark) || save.isReplaced || setAside.get(user)?.marks.includes(mark))
+      continue;
+    if (account.deletes.some((each) => hasDeleted(given, each, save))) continue;
+    if (isFaultOfRelease(account, save)) continue;
+    fail("lost", `${user.name}'s ${mark} of ${account.id} is not in ${summaryOf(card)}`);
+  }
+}
+
+function hasDeleted(
+  { stage, account, card }: Case,
+  deletion: Delete,
+  { mark, atMs }: Save,
+): boolean {
+  const { user, seen, undoneBy } = deletion;
+  const kind = kindOf(mark);
+  // A delete also removes the fields that its app does not know.
+  const hasSeen = user.app.kinds.includes(kind) ? seen.includes(mark) : atMs <= deletion.atMs;
+  if (!hasSeen || undoneBy === undefined) return hasSeen;
+  // At the quota, a delete keeps nothing. A restore or a rejection can take the undo away.
+  const isRefused = [user, undoneBy].some((each) => wasRefused(each, account));
+  if (user.hasMetQuota || stage.ledger.isRestored || isRefused) return true;
+  // It need not come back beside an edit that has survived the delete.
+  return marksIn(card).some(
+    (other) => kindOf(other) === kind && kind !== "label" && !seen.includes(other),
+  );
+}
+
+/** The release erases the nested fields that it does not know, and rescues no record. */
+function isFaultOfRelease(account: Account, { mark, user }: Save): boolean {
+  if (kindOf(mark) === "sprint" && account.hasReleasedWrite) return true;
+  return user.isReleased && account.deletes.length > 0;
+}
+
+function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean {
+  return hasReleasedWrite && deletes.length > 0 && saves.size > 0;
+}
+
+/** A record that is shown has a value for each field of its insert, unless a user has removed it. */
+function checkWhole({ account, card }: Case): void {
+  if (card === undefined || isLeftToRelease(account)) return;
+  const there = marksIn(card);
+  for (const mark of account.inserted) {
+    const kind = kindOf(mark);
+    const save = account.saves.get(mark) as Save;
+    if (account.removed.has(kind) || isFaultOfRelease(account, save)) continue;
+    const isThere =
+      kind === "label"
+        ? there.includes(mark) || save.isReplaced
+        : there.some((each) => kindOf(each) === kind);
+    if (!isThere) fail("half record", `${summaryOf(card)} has no ${kind}`);
+  }
+}
+
+/** In a conflict, the latest save is shown, whatever has been written back since. */
+function checkOrder({ account: { saves }, card }: Case): void {
+  const shown = shownIn(card);
+  for (const mark of marksIn(card)) {
+    const kind = kindOf(mark);
+    if (shown.includes(mark) || kind === "label") continue;
+    const hiding = saves.get(shown.find((each) => kindOf(each) === kind) ?? "");
+    if (hiding && hiding.lastAtMs + SLACK_MS < (saves.get(mark)?.atMs ?? 0))
+      fail("hidden", `${hiding.mark} hides the later ${mark} in ${summaryOf(card)}`);
+  }
+}
+
+/** A rescue needs a reason: a record whose only delete has seen all of its edits stays deleted. */
+function checkDeleted({ stage, account, card }: Case): void {
+  const [only, ...others] = account.deletes;
+  if (card === undefined || only === undefined || others.length > 0) return;
+  if (
+    account.isRevived ||
+    stage.ledger.isRestored ||
+    stage.users.some((user) => wasRefused(user, account))
+  )
+    return;
+  if (
+    [...account.saves.values()].every(
+      ({ mark, isReplaced }) => !isReplaced && only.seen.includes(mark),
+    )
+  )
+    fail("deleted", `${summaryOf(card)} has come back`);
+}
+
+function wasRefused({ refusedKeys }: User, { id }: Account): boolean {
+  return refusedKeys.some((key) => key.includes(`{${id}}`));
+}
+
+function summaryOf(card: Card | undefined): string {
+  if (card === undefined) return "no record";
+  const shown = shownIn(card).sort();
+  const others = marksIn(card).filter((mark) => !shown.includes(mark));
+  return `${card.id} [${shown.join("")}] with the conflicts [${others.sort().join("")}]`;
+}
