@@ -1,6 +1,6 @@
 /** The simulator's cluster, with the faults that matter to devices. */
 import { CAPABILITIES, DEVICES } from "@vclock/protocol/internal";
-import { type Action, type Random, REPLICA, type System } from "@vclock/simulation";
+import { type Action, type Random, REPLICA, type Setup, type System } from "@vclock/simulation";
 import { heal, perform, settle, SimulatedCluster } from "@vclock/simulation/internal";
 import { type Disaster, drawSetup, type Identity, type Input, Servers } from "./servers.js";
 
@@ -16,8 +16,8 @@ export class Cluster extends Servers {
   #backup: Instance["disk"][] | undefined;
   #isRestored = false;
 
-  /** @param size how many servers; by default, one to four */
-  constructor(random: Random, losesDisks: boolean, storageBytes?: number, size?: number) {
+  /** @param adjust changes the number of servers and the limits that were drawn */
+  constructor(random: Random, losesDisks: boolean, storageBytes?: number, adjust: (setup: Setup) => Setup = (setup) => setup) {
     super(random, storageBytes);
     this.#losesDisks = losesDisks;
     const capabilities = [...CAPABILITIES, DEVICES];
@@ -35,9 +35,9 @@ export class Cluster extends Servers {
         return { node: replica.node, step, status: (nowMs) => replica.status(nowMs) };
       },
     };
-    const servers = size ?? random.pick([1, 2, 3, 3, 3, 3, 4]);
+    const servers = random.pick([1, 2, 3, 3, 3, 3, 4]);
     this.#cluster = new SimulatedCluster(
-      { ...drawSetup(random), servers },
+      adjust({ ...drawSetup(random), servers }),
       { system, trace: false },
       () => undefined,
     );

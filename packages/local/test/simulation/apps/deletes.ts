@@ -50,7 +50,8 @@ export async function undo(stage: Stage, user: User): Promise<void> {
   const before = await user.read(id);
   if (before !== undefined && before.$conflicts?.$deleted === undefined) return;
   stage.tell(user, before ? "keeps" : "undoes", id);
-  if (!(await resolves(stage, user, user.cards.restore(id)))) return;
+  const target = before ?? (await inTrash(stage, user, id)) ?? id;
+  if (!(await resolves(stage, user, user.cards.restore(target)))) return;
   stage.tell(user, "sees", id, shownIn(await user.read(id)));
   const undone = account.deletes.filter(({ isIntact, knownTo }) => isIntact && knownTo.has(user));
   if (before === undefined && !user.isReleased) for (const each of undone) each.undoneBy = user;
@@ -64,6 +65,13 @@ export async function purge(stage: Stage, user: User): Promise<void> {
   stage.tell(user, "purges");
   await stage.finish("purge", user.cards.purge());
   stage.ledger.spoilDeletes();
+}
+
+/** Some apps list the deleted records, and others only remember the id. */
+async function inTrash({ random }: Stage, user: User, id: string): Promise<Card | undefined> {
+  if (user.isReleased || random.chance(0.5)) return undefined;
+  for await (const card of user.cards.list({ id, deleted: true })) return card;
+  return undefined;
 }
 
 function isSame(seen: readonly Mark[], card: Card | undefined): boolean {

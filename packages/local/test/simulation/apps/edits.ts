@@ -126,8 +126,8 @@ export async function resolves(stage: Stage, user: User, call: Promise<unknown>)
     return true;
   } catch (error) {
     const { code, message } = error as Error & { code?: string };
-    if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && stage.swarm.ranges))
-      throw error;
+    const mayBeInvalid = stage.swarm.ranges || (await user.list()).some((card) => card["$invalid"]);
+    if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;
   }
@@ -158,8 +158,10 @@ async function saved(
   account.hasReleasedWrite ||= user.isReleased;
 
   const card = await user.read(id);
+  // A key also has the values that the save has not changed, even if the app does not know them.
+  const isCarried = (mark: Mark): boolean => (stage.swarm.oneKey && (kindOf(mark) === "sprint" || marksIn(card).includes(mark))) || (kindOf(mark) === "sprint" && "details" in fields && !user.app.kinds.includes("sprint"));
+  touch(stage, id, [...marks, ...[...account.saves.keys()].filter(isCarried)]);
   // The release writes all fields of a deleted record with the present time.
-  touch(stage, id, stage.swarm.oneKey || user.isReleased ? [...marks, ...marksIn(card)] : marks);
   if (user.isReleased) return touch(stage, id, [...account.saves.keys()]);
   const missing = added.filter((mark) => !shownIn(card).includes(mark));
   if (missing.length > 0)

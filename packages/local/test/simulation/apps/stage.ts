@@ -36,7 +36,11 @@ export class Stage {
     const random = new Random(BigInt(seed));
     const swarm = drawSwarm(random);
     const quotaBytes = swarm.quota ? random.pick(QUOTAS_BYTES) : undefined;
-    const servers = new Cluster(random, false, quotaBytes, swarm.threeServers ? 3 : 1);
+    const servers = new Cluster(random, false, quotaBytes, ({ tuning, ...setup }) => {
+      // Records rely on the real limit of siblings.
+      const { siblingsMax: _, ...others } = tuning;
+      return { ...setup, tuning: others, servers: swarm.threeServers ? 3 : 1 };
+    });
     this.swarm = swarm;
     this.random = random.fork();
     this.world = new World(random, servers, {});
