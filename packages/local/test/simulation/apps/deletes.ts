@@ -1,4 +1,5 @@
 /** Users delete records, undo that, and purge. */
+import { fail } from "../history.js";
 import { type Card, shownIn } from "./cards.js";
 import { FormEditor } from "./editors.js";
 import { resolves, touch } from "./edits.js";
@@ -38,6 +39,7 @@ export async function deleteCard(stage: Stage, user: User): Promise<void> {
     isSynced: false,
     isIntact,
   });
+  account.mayBePurged ||= forever || swarm.quota;
   account.hasReleasedWrite ||= user.isReleased;
 }
 
@@ -61,10 +63,24 @@ export async function undo(stage: Stage, user: User): Promise<void> {
   if (user.isReleased) touch(stage, id, [...account.saves.keys()]);
 }
 
+/** An offline user deletes a record and undoes that, which must be as if nothing had happened. */
+export async function deleteByMistake(stage: Stage, user: User): Promise<void> {
+  const [card] = await user.list();
+  if (card === undefined || card["$invalid"] || card.$conflicts?.$deleted) return;
+  const stateOf = (shown: Card | undefined): string =>
+    JSON.stringify([shown, shown && user.cards.versionOf(shown, "note"), user.local.status.pending]);
+  const before = stateOf(card);
+  stage.tell(user, "deletes by mistake", card.id);
+  await user.cards.delete(card);
+  await user.cards.restore(card);
+  const after = stateOf(await user.read(card.id));
+  if (after !== before) fail("cancelled delete", `${before} has become ${after}`);
+}
+
 export async function purge(stage: Stage, user: User): Promise<void> {
   stage.tell(user, "purges");
   await stage.finish("purge", user.cards.purge());
-  stage.ledger.spoilDeletes();
+  stage.ledger.purge();
 }
 
 /** Some apps list the deleted records, and others only remember the id. */

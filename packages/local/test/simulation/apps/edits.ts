@@ -126,7 +126,8 @@ export async function resolves(stage: Stage, user: User, call: Promise<unknown>)
     return true;
   } catch (error) {
     const { code, message } = error as Error & { code?: string };
-    const mayBeInvalid = stage.swarm.ranges || (await user.list()).some((card) => card["$invalid"]);
+    // A form can lack a field, if it has shown a value that was rejected afterwards.
+    const mayBeInvalid = stage.swarm.ranges || user.refusedKeys.length > 0 || (await user.list()).some((card) => card["$invalid"]);
     if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;

@@ -40,12 +40,14 @@ export function togglePermission(stage: Stage, user: User): void {
 export function backUp(stage: Stage): void {
   stage.tell("servers", "are backed up");
   stage.world.servers.backUp();
+  for (const each of stage.ledger.deletes) each.mayBeBackedUp = true;
 }
 
 export function restore(stage: Stage): void {
   if (!stage.world.servers.goBack("restore")) return;
   stage.tell("servers", "are restored");
   stage.ledger.isRestored = true;
+  for (const each of stage.ledger.deletes) each.isLost ||= each.isSynced && !each.mayBeBackedUp;
   stage.ledger.spoilDeletes();
 }
 
@@ -60,7 +62,7 @@ export async function resend(stage: Stage, user: User): Promise<number> {
 /** All devices and servers sleep, which is cheaper than to let them idle. */
 export async function passMonth(stage: Stage): Promise<void> {
   stage.tell("time", "passes by a month");
-  stage.ledger.spoilDeletes();
+  stage.ledger.purge();
   // No request can be on its way for that long.
   for (const { link } of stage.users) link.disconnect();
   stage.world.servers.pass(MONTH_MS);

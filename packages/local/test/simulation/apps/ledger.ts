@@ -23,6 +23,10 @@ export interface Delete {
   /** Whether nothing can have removed the content that it keeps for an undo. */
   isIntact: boolean;
   undoneBy?: User;
+  /** Whether the servers' backup may have it. */
+  mayBeBackedUp?: boolean;
+  /** Whether a restore has certainly lost it. */
+  isLost?: boolean;
 }
 
 /** The history of one record. */
@@ -35,6 +39,8 @@ export class Account {
   readonly removed: Set<Kind> = new Set();
   /** Whether a user has undone a delete, or has inserted the record again. */
   isRevived = false;
+  /** Whether a delete may have left no content, at once or after a purge or an expiry. */
+  mayBePurged = false;
   /** Whether the app of c9607f31 has written it. */
   hasReleasedWrite = false;
 
@@ -63,6 +69,12 @@ export class Ledger {
 
   spoilDeletes(): void {
     for (const account of this.accounts.values()) account.spoilDeletes();
+  }
+
+  /** A user purges, or the deletes so far expire. */
+  purge(): void {
+    this.spoilDeletes();
+    for (const account of this.accounts.values()) account.mayBePurged ||= account.deletes.length > 0;
   }
 
   /** Call it before `synced`. @returns call it when that has resolved */

@@ -1,6 +1,6 @@
 /** Compares the records that the healed devices show with what their users saw and did. */
 import { fail } from "../history.js";
-import { type Card, shownIn } from "./cards.js";
+import { type Card, dayOf, shownIn } from "./cards.js";
 import type { Account, Delete, Save } from "./ledger.js";
 import { kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
@@ -36,7 +36,7 @@ export async function checkRecords(stage: Stage): Promise<void> {
     if (card?.$conflicts) stage.world.history.count("ends with a conflict");
     if (card?.$conflicts?.$deleted) stage.world.history.count("ends with a delete in conflict");
     if (card?.["$invalid"]) stage.world.history.count("ends invalid");
-    for (const check of [checkSaves, checkWhole, checkOrder, checkDeleted])
+    for (const check of [checkSaves, checkWhole, checkOrder, checkDeleted, checkLostDeletes])
       check({ stage, account, card, setAside });
   }
 }
@@ -60,7 +60,7 @@ async function checkConverged(user: User, expected: readonly Card[]): Promise<vo
     // The release leaves out the values of a conflict that fail the schema.
     const marksOf = user.isReleased ? shownIn : marksIn;
     const isSame = [shownIn, marksOf].every(
-      (of) => of(first).filter(isKnown).sort().join() === of(card).sort().join(),
+      (of) => of(first).filter(isKnown).sort().join() === of(card).filter(isKnown).sort().join(),
     );
     if (!isSame)
       fail("convergence", `${user.name} has ${summaryOf(card)} instead of ${summaryOf(first)}`);
@@ -118,8 +118,12 @@ function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean
 }
 
 /** A record that is shown has a value for each field of its insert, unless a user has removed it. */
-function checkWhole({ account, card }: Case): void {
+function checkWhole({ stage, account, card }: Case): void {
   if (card === undefined || isLeftToRelease(account)) return;
+  const isInvalid = card["$invalid"] !== undefined;
+  // A value that is sent again can meet a record of which no device has the rest.
+  if (isInvalid && account.mayBePurged && wasDisturbed(stage, account)) return stage.world.history.count("ends incomplete");
+  if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"]))) fail("half record", `${summaryOf(card)}: ${card["$invalid"]}`);
   const there = marksIn(card);
   for (const mark of account.inserted) {
     const kind = kindOf(mark);
@@ -149,18 +153,23 @@ function checkOrder({ account: { saves }, card }: Case): void {
 function checkDeleted({ stage, account, card }: Case): void {
   const [only, ...others] = account.deletes;
   if (card === undefined || only === undefined || others.length > 0) return;
-  if (
-    account.isRevived ||
-    stage.ledger.isRestored ||
-    stage.users.some((user) => wasRefused(user, account))
-  )
-    return;
+  if (account.isRevived || wasDisturbed(stage, account)) return;
   if (
     [...account.saves.values()].every(
       ({ mark, isReplaced }) => !isReplaced && only.seen.includes(mark),
     )
   )
     fail("deleted", `${summaryOf(card)} has come back`);
+}
+
+/** A restore may have been meant to undo a delete, so no device sends that again. */
+function checkLostDeletes({ account, card }: Case): void {
+  if (card?.$conflicts?.$deleted && account.deletes.every(({ isLost }) => isLost))
+    fail("resent delete", `${summaryOf(card)} has a delete that the servers had lost`);
+}
+
+function wasDisturbed({ ledger, users }: Stage, account: Account): boolean {
+  return ledger.isRestored || users.some((user) => wasRefused(user, account));
 }
 
 function wasRefused({ refusedKeys }: User, { id }: Account): boolean {

@@ -5,7 +5,7 @@
  * @see SPEC.md, Collections and Text
  */
 import { fail } from "../history.js";
-import { deleteCard, purge, undo } from "./deletes.js";
+import { deleteByMistake, deleteCard, purge, undo } from "./deletes.js";
 import {
   edit,
   enter,
@@ -101,6 +101,7 @@ async function act({ stage, typists, uploaders }: Run, user: User): Promise<void
   const { swarm, random, ledger, world, edge } = stage;
   const { editor } = user;
   const isCurrent = !user.isReleased;
+  const isOffline = user.link.state === "down" && !user.local.status.online;
   const types = swarm.text && isCurrent;
   // The release cannot make a whole record if it does not know all fields.
   const inserts = ledger.accounts.size < 3 && user.app.kinds.includes("priority");
@@ -112,6 +113,8 @@ async function act({ stage, typists, uploaders }: Run, user: User): Promise<void
     [editor ? 1 : 5, () => openEditor(stage, user)],
     [swarm.deletes && 6, () => deleteCard(stage, user)],
     [swarm.deletes && 6, () => undo(stage, user)],
+    // At the quota, a delete keeps nothing.
+    [isCurrent && isOffline && !user.hasMetQuota && 2, () => deleteByMistake(stage, user)],
     [swarm.deletes && swarm.purges && 2, () => purge(stage, user)],
     [types && 8, () => typists.type(user)],
     [types && random.chance(0.3) && 1, () => typists.typeMany(user)],

@@ -28,7 +28,9 @@ export type Swarm = Readonly<Record<keyof typeof CHANCES, boolean>>;
 
 export function drawSwarm(random: Random): Swarm {
   const drawn = Object.entries(CHANCES).map(([name, chance]) => [name, random.chance(chance)]);
-  return Object.fromEntries(drawn) as Swarm;
+  const swarm = Object.fromEntries(drawn) as Swarm;
+  // The release would take the parts of a merging field for the other layout (C-7).
+  return { ...swarm, oldRelease: swarm.oldRelease && !(swarm.oneKey && swarm.merges) };
 }
 
 export type Choice<T> = readonly [weight: number | false, item: T];
