@@ -126,7 +126,7 @@ const hidesInvalid = patch(Records, "list", (list) =>
 
 const forgetsUploads = patch(Draft, "setMeta", (setMeta) =>
   function (fields) {
-    setMeta.call(this, { ...fields, uploaded: [] });
+    setMeta.call(this, { ...fields, filesUploaded: [] });
   },
 );
 
@@ -148,7 +148,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
   ["a rejected save counts as stored", "lost", patch(Attempt, "take", doingNothing), 1],
   ["a removal replaces only the shown value", "own save", removesOnlyShown, 1],
   ["an older app erases a nested field", "lost|half record", erasesUnknown, 1],
-  ["a renamed field gets a new key", "convergence", writing(([key, ...others], _, user) => [user === "ann" ? key.replace(/text$/, "title") : key, ...others]), 1],
+  ["a renamed field gets a new key", "convergence", writing(([key, ...others], _, user) => [user === "ann" && key.endsWith("/text") ? `${key}2` : key, ...others]), 1],
   ["concurrent changes of a merging field replace each other", "lost", readsOnePart, 1],
   ["valid edits hide a record", "lost", hidesInvalid, 1],
 ];

@@ -1,4 +1,5 @@
 /** The collection of the simulated app, in each of its versions. */
+import type { Random } from "@vclock/simulation";
 import { z } from "zod";
 import type { CollectionOptions, LocalCollection, StoredRecord } from "../../../src/records.js";
 import { type Kind, type Mark, marksIn } from "./marks.js";
@@ -71,6 +72,11 @@ export function fieldOf(kind: Kind, version: Version): string {
   if (kind === "title") return version === "newer" ? "title" : "text";
   if (kind === "priority" || kind === "sprint") return "details";
   return kind === "label" ? "labels" : kind;
+}
+
+/** Mostly the newest one, so that the users meet. */
+export function pickCard<T>(random: Random, cards: readonly T[]): T {
+  return random.pick(random.chance(0.8) ? cards.slice(-1) : cards);
 }
 
 /** A start or an end is a mark and a digit. */

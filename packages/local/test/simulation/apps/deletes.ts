@@ -1,6 +1,6 @@
 /** Users delete records, undo that, and purge. */
 import { fail } from "../history.js";
-import { type Card, shownIn } from "./cards.js";
+import { type Card, pickCard, shownIn } from "./cards.js";
 import { FormEditor } from "./editors.js";
 import { resolves, touch } from "./edits.js";
 import { type Mark, marksIn } from "./marks.js";
@@ -13,7 +13,7 @@ export async function deleteCard(stage: Stage, user: User): Promise<void> {
   const cards = await user.list();
   const form = user.editor instanceof FormEditor && random.chance(0.5) ? user.editor : undefined;
   if (form === undefined && cards.length === 0) return;
-  const card = form?.opened ?? random.pick(cards);
+  const card = form?.opened ?? pickCard(random, cards);
   const { id } = card;
   const forever = swarm.purges && random.chance(0.25);
   const mayUseRow = swarm.tanstack && !user.isReleased && !form && user.editor?.type !== "row";
@@ -47,7 +47,7 @@ export async function deleteCard(stage: Stage, user: User): Promise<void> {
 export async function undo(stage: Stage, user: User): Promise<void> {
   const known = [...stage.ledger.accounts.values()].filter(({ deletes }) => deletes.length > 0);
   if (known.length === 0) return;
-  const account = stage.random.pick(known);
+  const account = pickCard(stage.random, known);
   const { id } = account;
   const before = await user.read(id);
   if (before !== undefined && before.$conflicts?.$deleted === undefined) return;

@@ -1,6 +1,6 @@
 /** Users insert and edit records. Each save that resolves goes into the ledger. */
 import { fail } from "../history.js";
-import { type Card, dayOf, fieldOf, type Fields, marksOfField, shownIn } from "./cards.js";
+import { type Card, dayOf, fieldOf, type Fields, marksOfField, pickCard, shownIn } from "./cards.js";
 import { DraftEditor, type Editor, FormEditor, RowEditor } from "./editors.js";
 import { type Kind, kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
@@ -40,18 +40,18 @@ export async function openEditor(stage: Stage, user: User): Promise<void> {
 }
 
 /** Changes one field, and saves it at once. */
-export async function edit(stage: Stage, user: User): Promise<void> {
+export async function edit(stage: Stage, user: User, kind?: Kind): Promise<void> {
   const editor = await newEditor(stage, user);
   if (editor === undefined) return;
-  enter(stage, user, editor);
+  enter(stage, user, editor, kind);
   await save(stage, user, editor);
   editor.close();
 }
 
-export function enter(stage: Stage, user: User, editor: Editor): void {
+export function enter(stage: Stage, user: User, editor: Editor, given?: Kind): void {
   const { card } = editor;
   if (card === undefined) return;
-  const kind = stage.random.pick(["title", "note", ...user.app.kinds] as const);
+  const kind = given ?? stage.random.pick(["title", "note", ...user.app.kinds] as const);
   const field = fieldOf(kind, user.app.version);
   const fields = { [field]: newValue(stage, kind, card) };
   if (stage.swarm.merges && !user.isReleased) fields["updatedAt"] = stage.world.nowMs;
@@ -178,7 +178,7 @@ async function saved(
 async function newEditor({ random, swarm }: Stage, user: User): Promise<Editor | undefined> {
   const cards = await user.list();
   if (cards.length === 0) return undefined;
-  const card = random.pick(cards);
+  const card = pickCard(random, cards);
   const isCurrent = !user.isReleased;
   // A second transaction on a row would build on the edits of the first, which are not saved.
   const mayUseRow = isCurrent && swarm.tanstack && user.editor?.type !== "row";

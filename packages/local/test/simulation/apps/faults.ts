@@ -7,8 +7,7 @@ export const MONTH_MS: number = 31 * 24 * 3_600_000;
 /** A device that is online needs less, unless its changes wait at the quota. */
 const SYNC_MS = 2_000;
 
-export function toggleNetwork(stage: Stage, user: User): void {
-  const isOnline = user.link.state !== "up";
+export function setOnline(stage: Stage, user: User, isOnline: boolean): void {
   stage.tell(user, isOnline ? "goes online" : "goes offline");
   user.setOnline(isOnline);
 }
@@ -21,6 +20,7 @@ export async function sync(stage: Stage, user: User): Promise<void> {
   const synced = user.local.synced({ signal: wait.signal }).then(stage.ledger.syncing(user));
   if (await stage.waitFor(synced, SYNC_MS)) await synced;
   wait.abort();
+  if (stage.swarm.mostlyOffline) user.setOnline(false);
 }
 
 export async function reopen(stage: Stage, user: User): Promise<void> {
@@ -31,9 +31,9 @@ export async function reopen(stage: Stage, user: User): Promise<void> {
   if (stage.swarm.files) void user.files;
 }
 
-export function togglePermission(stage: Stage, user: User): void {
-  const mayWrite = stage.edge.readOnly.delete(user.name);
-  if (!mayWrite) stage.edge.readOnly.add(user.name);
+export function setPermission(stage: Stage, user: User, mayWrite: boolean): void {
+  if (mayWrite) stage.edge.readOnly.delete(user.name);
+  else stage.edge.readOnly.add(user.name);
   stage.tell(user, mayWrite ? "may write" : "may not write");
 }
 

@@ -24,18 +24,18 @@ import {
   resend,
   restore,
   sync,
-  toggleNetwork,
-  togglePermission,
+  setOnline, setPermission,
 } from "./faults.js";
 import { Uploaders } from "./files.js";
 import { replaceGlobals } from "./globals.js";
 import { checkRecords, checkUnchanged } from "./oracle.js";
+import { collide, deleteAroundRescue, deleteTwice, loseWork, refuseRescue, rejectSave } from "./scenes.js";
 import { Stage } from "./stage.js";
 import { type Choice, choose } from "./swarm.js";
 import { Typists } from "./text.js";
 import type { User } from "./user.js";
 
-export const STEPS = 36;
+export const STEPS = 24;
 /** Longer than the oracle's slack, so that it can tell which of two saves is later. */
 const PAUSE_MS = 15_000;
 /** Servers date a change back by 90 days at most, and the end of a run takes a month. */
@@ -105,14 +105,20 @@ async function act({ stage, typists, uploaders }: Run, user: User): Promise<void
   const types = swarm.text && isCurrent;
   // The release cannot make a whole record if it does not know all fields.
   const inserts = ledger.accounts.size < 3 && user.app.kinds.includes("priority");
+  const isEmpty = (await user.list()).length === 0;
+  const work = async (each: User): Promise<void> => {
+    await edit(stage, each);
+    if (swarm.text && !each.isReleased) await typists.type(each);
+    if (swarm.files && !each.isReleased) await uploaders.save(each);
+  };
   const choices: Choice<() => unknown>[] = [
     [14, () => edit(stage, user)],
-    [inserts && 1, () => insert(stage, user)],
+    [inserts && (isEmpty ? 6 : 1), () => insert(stage, user)],
     [swarm.upserts && isCurrent && 2, () => upsert(stage, user)],
     [2, () => resolveConflict(stage, user)],
     [editor ? 1 : 5, () => openEditor(stage, user)],
     [swarm.deletes && 6, () => deleteCard(stage, user)],
-    [swarm.deletes && 6, () => undo(stage, user)],
+    [swarm.deletes && (isEmpty ? 30 : 5), () => undo(stage, user)],
     // At the quota, a delete keeps nothing.
     [isCurrent && isOffline && !user.hasMetQuota && 2, () => deleteByMistake(stage, user)],
     [swarm.deletes && swarm.purges && 2, () => purge(stage, user)],
@@ -123,17 +129,23 @@ async function act({ stage, typists, uploaders }: Run, user: User): Promise<void
     [types && 1, () => stage.finish("close", user.closeDocument())],
     [swarm.files && isCurrent && 3, () => uploaders.save(user)],
     [swarm.files && isCurrent && 1, () => uploaders.delete(user)],
-    [user.link.state === "up" ? 10 : 2, () => toggleNetwork(stage, user)],
+    [user.link.state === "up" ? 10 : 2, () => setOnline(stage, user, user.link.state !== "up")],
     [6, () => sync(stage, user)],
     [swarm.reopening && 2, () => reopen(stage, user)],
     [
       swarm.rejections && (edge.readOnly.has(user.name) ? 8 : 3),
-      () => togglePermission(stage, user),
+      () => setPermission(stage, user, edge.readOnly.has(user.name)),
     ],
     [swarm.restores && 1, () => backUp(stage)],
     [swarm.restores && 2, () => restore(stage)],
     [(ledger.isRestored || swarm.rejections) && 2, () => resend(stage, user)],
     [swarm.months && world.nowMs < PASSING_MS_MAX && 2, () => passMonth(stage)],
+    [3, () => collide(stage, user)],
+    [swarm.deletes && 1, () => deleteTwice(stage, user)],
+    [swarm.deletes && 1, () => deleteAroundRescue(stage, user)],
+    [swarm.deletes && swarm.rejections && 2, () => refuseRescue(stage, user)],
+    [swarm.rejections && 3, () => rejectSave(stage, user)],
+    [swarm.restores && 3, () => loseWork(stage, user, work)],
   ];
   if (editor) {
     choices.push(

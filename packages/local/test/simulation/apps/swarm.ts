@@ -16,6 +16,8 @@ const CHANCES = {
   oldRelease: 0.3,
   text: 0.35,
   files: 0.2,
+  /** A device goes offline again after each sync. */
+  mostlyOffline: 0.4,
   reopening: 0.5,
   months: 0.4,
   rejections: 0.3,
@@ -28,9 +30,7 @@ export type Swarm = Readonly<Record<keyof typeof CHANCES, boolean>>;
 
 export function drawSwarm(random: Random): Swarm {
   const drawn = Object.entries(CHANCES).map(([name, chance]) => [name, random.chance(chance)]);
-  const swarm = Object.fromEntries(drawn) as Swarm;
-  // The release would take the parts of a merging field for the other layout (C-7).
-  return { ...swarm, oldRelease: swarm.oldRelease && !(swarm.oneKey && swarm.merges) };
+  return Object.fromEntries(drawn) as Swarm;
 }
 
 export type Choice<T> = readonly [weight: number | false, item: T];
