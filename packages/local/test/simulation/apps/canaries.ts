@@ -10,8 +10,8 @@ import { isSameValue } from "../../../src/device/view.js";
 import { DeviceFoundation } from "../../../src/foundation/device-foundation.js";
 import type { Transaction, Write } from "../../../src/foundation/index.js";
 import { Records } from "../../../src/records/collection.js";
-import { FieldsView } from "../../../src/records/fields.js";
-import { Attempt } from "../../../src/records/form.js";
+import { FieldsView } from "../../../src/records/model/fields.js";
+import { Attempt } from "../../../src/records/model/form.js";
 import { type Canary, patch } from "../canaries.js";
 
 type Body = (transaction: Transaction) => Promise<unknown>;

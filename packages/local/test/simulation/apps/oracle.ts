@@ -138,7 +138,10 @@ function checkWhole({ stage, account, card }: Case): void {
 }
 
 /** In a conflict, the latest save is shown, whatever has been written back since. */
-function checkOrder({ account: { saves }, card }: Case): void {
+function checkOrder({ stage: { swarm }, account, card }: Case): void {
+  // The release gives a field its own key if the record has parts. That key is always shown.
+  if (swarm.oneKey && swarm.merges && account.hasReleasedWrite) return;
+  const { saves } = account;
   const shown = shownIn(card);
   for (const mark of marksIn(card)) {
     const kind = kindOf(mark);
