@@ -17,7 +17,12 @@ export class Cluster extends Servers {
   #isRestored = false;
 
   /** @param adjust changes the number of servers and the limits that were drawn */
-  constructor(random: Random, losesDisks: boolean, storageBytes?: number, adjust: (setup: Setup) => Setup = (setup) => setup) {
+  constructor(
+    random: Random,
+    losesDisks: boolean,
+    storageBytes?: number,
+    adjust: (setup: Setup) => Setup = (setup) => setup,
+  ) {
     super(random, storageBytes);
     this.#losesDisks = losesDisks;
     const capabilities = [...CAPABILITIES, DEVICES];

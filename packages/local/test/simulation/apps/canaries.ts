@@ -17,19 +17,28 @@ import { type Canary, patch } from "../canaries.js";
 type Body = (transaction: Transaction) => Promise<unknown>;
 
 /** Replaces some methods of each transaction. */
-function transacting(methods: (real: Transaction, user: string | undefined) => Partial<Transaction>): Canary {
-  return patch(DeviceFoundation, "transact", (transact) =>
-    function (body: Body, scope) {
-      const changed: Body = (real) => body(Object.assign(Object.create(real), methods(real, this.user)));
-      return transact.call(this, changed, scope);
-    },
+function transacting(
+  methods: (real: Transaction, user: string | undefined) => Partial<Transaction>,
+): Canary {
+  return patch(
+    DeviceFoundation,
+    "transact",
+    (transact) =>
+      function (body: Body, scope) {
+        const changed: Body = (real) =>
+          body(Object.assign(Object.create(real), methods(real, this.user)));
+        return transact.call(this, changed, scope);
+      },
   );
 }
 
 /** Changes each write of a record. */
-function writing(change: (write: Write, real: Transaction, user: string | undefined) => Write | Promise<Write>): Canary {
+function writing(
+  change: (write: Write, real: Transaction, user: string | undefined) => Write | Promise<Write>,
+): Canary {
   return transacting((real, user) => {
-    const changed = (group: readonly Write[]) => Promise.all(group.map(async (write) => change(write, real, user)));
+    const changed = (group: readonly Write[]) =>
+      Promise.all(group.map(async (write) => change(write, real, user)));
     return {
       writeAll: async (sequences, options) =>
         real.writeAll([await Promise.all(sequences.flat().map(changed))], options),
@@ -39,20 +48,29 @@ function writing(change: (write: Write, real: Transaction, user: string | undefi
 
 /** Gives each change that a step stores other fields. */
 function storing(fields: (change: Change, row: Row) => Partial<Change> | false): Canary {
-  return patch(Draft, "setRow", (setRow) =>
-    function (key, row: Partial<Row>) {
-      const changes = row.changes?.map((change) => ({ ...change, ...fields(change, this.row(key)) }));
-      setRow.call(this, key, { ...row, changes });
-    },
+  return patch(
+    Draft,
+    "setRow",
+    (setRow) =>
+      function (key, row: Partial<Row>) {
+        const changes = row.changes?.map((change) => ({
+          ...change,
+          ...fields(change, this.row(key)),
+        }));
+        setRow.call(this, key, { ...row, changes });
+      },
   );
 }
 
 function forgetting(isForgotten: (lost: Lost, user: string | undefined) => boolean): Canary {
-  return patch(Draft, "setRow", (setRow) =>
-    function (key, row: Partial<Row>) {
-      const lost = row.lost?.filter((each) => !isForgotten(each, this.meta.owner.user));
-      setRow.call(this, key, { ...row, lost });
-    },
+  return patch(
+    Draft,
+    "setRow",
+    (setRow) =>
+      function (key, row: Partial<Row>) {
+        const lost = row.lost?.filter((each) => !isForgotten(each, this.meta.owner.user));
+        setRow.call(this, key, { ...row, lost });
+      },
   );
 }
 
@@ -60,7 +78,10 @@ const doingNothing = (): (() => Promise<void>) => async () => {};
 
 const keepsOnlyShown = writing(([key, value, options]) => {
   const { $values } = Object(value) as { $values?: object[] };
-  const shown = $values && { ...(value as object), $values: $values.filter((each) => !("value" in each)) };
+  const shown = $values && {
+    ...(value as object),
+    $values: $values.filter((each) => !("value" in each)),
+  };
   return [key, shown ?? value, options];
 });
 
@@ -68,8 +89,13 @@ const readsOneDelete = transacting((real) => ({
   page: async (range, limit) => {
     const page = await real.page(range, limit);
     const withOneDelete = (read: ReadResult<unknown>): ReadResult<unknown> => {
-      const [, ...others] = read.versions.filter((each) => each.type === "value" && isDeletedHead(read.key, each.value));
-      return { ...read, versions: read.versions.filter((each) => !others.includes(each)) } as typeof read;
+      const [, ...others] = read.versions.filter(
+        (each) => each.type === "value" && isDeletedHead(read.key, each.value),
+      );
+      return {
+        ...read,
+        versions: read.versions.filter((each) => !others.includes(each)),
+      } as typeof read;
     };
     return { ...page, reads: page.reads.map(withOneDelete) };
   },
@@ -77,24 +103,32 @@ const readsOneDelete = transacting((real) => ({
 
 const rescuesOnlyMissing = storing((change, { versions, changes }) => {
   const others = [...versions, ...changes.filter((each) => !isRescue(each))];
-  const isThere = others.some(({ value }) => value && change.value && isSameValue(value, change.value));
+  const isThere = others.some(
+    ({ value }) => value && change.value && isSameValue(value, change.value),
+  );
   return isRescue(change) && !change.key.endsWith("}") && isThere && NO_EFFECT;
 });
 
-const keepsNothing = patch(RowsOfRecords, "add", (add) =>
-  function (key, row: Row) {
-    add.call(this, key, { ...row, versions: [] });
-  },
+const keepsNothing = patch(
+  RowsOfRecords,
+  "add",
+  (add) =>
+    function (key, row: Row) {
+      add.call(this, key, { ...row, versions: [] });
+    },
 );
 
-const resendsDeletes = patch(Draft, "setRow", (setRow) =>
-  function (this: Draft, key, row: Partial<Row>) {
-    const deletion = this.row(key).versions.find(({ expiresAtMs }) => expiresAtMs);
-    setRow.call(this, key, row);
-    if (!deletion || !row.versions || this.meta.resets === this.base.meta.resets) return;
-    const { value, expiresAtMs } = deletion;
-    edit(this, [{ key, value, expiresAtMs, atMs: Date.now(), context: CausalContext.empty }]);
-  },
+const resendsDeletes = patch(
+  Draft,
+  "setRow",
+  (setRow) =>
+    function (this: Draft, key, row: Partial<Row>) {
+      const deletion = this.row(key).versions.find(({ expiresAtMs }) => expiresAtMs);
+      setRow.call(this, key, row);
+      if (!deletion || !row.versions || this.meta.resets === this.base.meta.resets) return;
+      const { value, expiresAtMs } = deletion;
+      edit(this, [{ key, value, expiresAtMs, atMs: Date.now(), context: CausalContext.empty }]);
+    },
 );
 
 const removesOnlyShown = writing(async (write, real) => {
@@ -111,44 +145,103 @@ const erasesUnknown = writing(([key, value, options], _, user) => {
   return [key, known, options];
 });
 
-const readsOnePart = patch(FieldsView, "stored", (stored) =>
-  function (field) {
-    const all = stored.call(this, field);
-    return { ...all, parts: new Map([...all.parts].slice(-1)) };
-  },
+const readsOnePart = patch(
+  FieldsView,
+  "stored",
+  (stored) =>
+    function (field) {
+      const all = stored.call(this, field);
+      return { ...all, parts: new Map([...all.parts].slice(-1)) };
+    },
 );
 
-const hidesInvalid = patch(Records, "list", (list) =>
-  function ({ includeInvalid: _, ...query } = {}) {
-    return list.call(this, query);
-  },
+const hidesInvalid = patch(
+  Records,
+  "list",
+  (list) =>
+    function ({ includeInvalid: _, ...query } = {}) {
+      return list.call(this, query);
+    },
 );
 
-const forgetsUploads = patch(Draft, "setMeta", (setMeta) =>
-  function (fields) {
-    setMeta.call(this, { ...fields, filesUploaded: [] });
-  },
+const forgetsUploads = patch(
+  Draft,
+  "setMeta",
+  (setMeta) =>
+    function (fields) {
+      setMeta.call(this, { ...fields, filesUploaded: [] });
+    },
 );
 
 /** The fault, the checks that find it, and the seed at which one last did. */
 export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[] = [
   ["a delete keeps only the shown values", "lost", keepsOnlyShown, 1],
-  ["values that are written back get a new time", "hidden", storing(({ writeBack, push }) => writeBack !== undefined && push === undefined && { atMs: Date.now() }), 1],
+  [
+    "values that are written back get a new time",
+    "hidden",
+    storing(
+      ({ writeBack, push }) =>
+        writeBack !== undefined && push === undefined && { atMs: Date.now() },
+    ),
+    1,
+  ],
   ["undo reads only one delete", "lost", readsOneDelete, 1],
-  ["an unsent delete is not cancelled", "cancelled delete", transacting(() => ({ cancelDelete: async () => false })), 1],
-  ["no rescue", "lost|time|half record", patch(DeviceFoundation, "declareCollection", doingNothing), 1],
+  [
+    "an unsent delete is not cancelled",
+    "cancelled delete",
+    transacting(() => ({ cancelDelete: async () => false })),
+    1,
+  ],
+  [
+    "no rescue",
+    "lost|time|half record",
+    patch(DeviceFoundation, "declareCollection", doingNothing),
+    1,
+  ],
   ["only the missing fields are written back", "lost|half record", rescuesOnlyMissing, 1],
   ["the device keeps nothing", "half record", keepsNothing, 1],
-  ["a refused rescue is dropped", "lost|time|half record", forgetting(({ wasRefused }) => wasRefused === true), 1],
+  [
+    "a refused rescue is dropped",
+    "lost|time|half record",
+    forgetting(({ wasRefused }) => wasRefused === true),
+    1,
+  ],
   ["resend sends a delete", "resent delete", resendsDeletes, 1],
-  ["resend lacks the fields of other users", "half record", forgetting(({ version }, user) => version.user !== user), 1],
-  ["resend leaves the gaps in a text", "lost text", patch(DeviceFoundation, "resend", doingNothing), 1],
+  [
+    "resend lacks the fields of other users",
+    "half record",
+    forgetting(({ version }, user) => version.user !== user),
+    1,
+  ],
+  [
+    "resend leaves the gaps in a text",
+    "lost text",
+    patch(DeviceFoundation, "resend", doingNothing),
+    1,
+  ],
   ["resend uploads no files", "lost file", forgetsUploads, 1],
-  ["a save replaces values that its user has not seen", "lost", writing(([key, value, options]) => [key, value, key.endsWith("/text") && !options?.writtenAtMs ? {} : options]), 1],
+  [
+    "a save replaces values that its user has not seen",
+    "lost",
+    writing(([key, value, options]) => [
+      key,
+      value,
+      key.endsWith("/text") && !options?.writtenAtMs ? {} : options,
+    ]),
+    1,
+  ],
   ["a rejected save counts as stored", "lost", patch(Attempt, "take", doingNothing), 1],
   ["a removal replaces only the shown value", "own save", removesOnlyShown, 1],
   ["an older app erases a nested field", "lost|half record", erasesUnknown, 1],
-  ["a renamed field gets a new key", "convergence", writing(([key, ...others], _, user) => [user === "ann" && key.endsWith("/text") ? `${key}2` : key, ...others]), 1],
+  [
+    "a renamed field gets a new key",
+    "convergence",
+    writing(([key, ...others], _, user) => [
+      user === "ann" && key.endsWith("/text") ? `${key}2` : key,
+      ...others,
+    ]),
+    1,
+  ],
   ["concurrent changes of a merging field replace each other", "lost", readsOnePart, 1],
   ["valid edits hide a record", "lost", hidesInvalid, 1],
 ];

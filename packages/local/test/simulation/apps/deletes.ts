@@ -18,15 +18,17 @@ export async function deleteCard(stage: Stage, user: User): Promise<void> {
   const forever = swarm.purges && random.chance(0.25);
   const mayUseRow = swarm.tanstack && !user.isReleased && !form && user.editor?.type !== "row";
   const rows = mayUseRow && random.chance(0.5) ? await user.rows() : undefined;
-  const seen = marksIn([card, form?.saved]);
+  const account = ledger.of(id);
+  const current = cards.find((each) => each.id === id);
+  // Users have seen their own saves, even those that the form does not show.
+  const own = marksIn(current).filter((mark) => account.saves.get(mark)?.user === user);
+  const seen = marksIn([card, form?.saved, own]);
   stage.tell(user, forever ? "deletes forever" : "deletes", id, seen, form ? "in the form" : "");
   const call = rows?.has(id)
     ? rows.delete(id, { metadata: { forever } }).isPersisted.promise
     : user.cards.delete(card, { forever });
   if (!(await resolves(stage, user, call))) return;
 
-  const account = ledger.of(id);
-  const current = cards.find((each) => each.id === id);
   // It replaces the deletes that the copy has.
   if (current === undefined || current.$conflicts?.$deleted) account.spoilDeletes();
   // The release keeps only the shown values. A form may show values that the copy no longer has.
@@ -68,7 +70,11 @@ export async function deleteByMistake(stage: Stage, user: User): Promise<void> {
   const [card] = await user.list();
   if (card === undefined || card["$invalid"] || card.$conflicts?.$deleted) return;
   const stateOf = (shown: Card | undefined): string =>
-    JSON.stringify([shown, shown && user.cards.versionOf(shown, "note"), user.local.status.pending]);
+    JSON.stringify([
+      shown,
+      shown && user.cards.versionOf(shown, "note"),
+      user.local.status.pending,
+    ]);
   const before = stateOf(card);
   stage.tell(user, "deletes by mistake", card.id);
   await user.cards.delete(card);

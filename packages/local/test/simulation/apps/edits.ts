@@ -1,6 +1,14 @@
 /** Users insert and edit records. Each save that resolves goes into the ledger. */
 import { fail } from "../history.js";
-import { type Card, dayOf, fieldOf, type Fields, marksOfField, pickCard, shownIn } from "./cards.js";
+import {
+  type Card,
+  dayOf,
+  fieldOf,
+  type Fields,
+  marksOfField,
+  pickCard,
+  shownIn,
+} from "./cards.js";
 import { DraftEditor, type Editor, FormEditor, RowEditor } from "./editors.js";
 import { type Kind, kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
@@ -127,7 +135,10 @@ export async function resolves(stage: Stage, user: User, call: Promise<unknown>)
   } catch (error) {
     const { code, message } = error as Error & { code?: string };
     // A form can lack a field, if it has shown a value that was rejected afterwards.
-    const mayBeInvalid = stage.swarm.ranges || user.refusedKeys.length > 0 || (await user.list()).some((card) => card["$invalid"]);
+    const mayBeInvalid =
+      stage.swarm.ranges ||
+      user.refusedKeys.length > 0 ||
+      (await user.list()).some((card) => card["$invalid"]);
     if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;
@@ -160,7 +171,9 @@ async function saved(
 
   const card = await user.read(id);
   // A key also has the values that the save has not changed, even if the app does not know them.
-  const isCarried = (mark: Mark): boolean => (stage.swarm.oneKey && (kindOf(mark) === "sprint" || marksIn(card).includes(mark))) || (kindOf(mark) === "sprint" && "details" in fields && !user.app.kinds.includes("sprint"));
+  const isCarried = (mark: Mark): boolean =>
+    (stage.swarm.oneKey && (kindOf(mark) === "sprint" || marksIn(card).includes(mark))) ||
+    (kindOf(mark) === "sprint" && "details" in fields && !user.app.kinds.includes("sprint"));
   touch(stage, id, [...marks, ...[...account.saves.keys()].filter(isCarried)]);
   // The release writes all fields of a deleted record with the present time.
   if (user.isReleased) return touch(stage, id, [...account.saves.keys()]);

@@ -74,7 +74,8 @@ export class Ledger {
   /** A user purges, or the deletes so far expire. */
   purge(): void {
     this.spoilDeletes();
-    for (const account of this.accounts.values()) account.mayBePurged ||= account.deletes.length > 0;
+    for (const account of this.accounts.values())
+      account.mayBePurged ||= account.deletes.length > 0;
   }
 
   /** Call it before `synced`. @returns call it when that has resolved */

@@ -1,6 +1,7 @@
 /** Compares the records that the healed devices show with what their users saw and did. */
+import { headKey } from "@vclock/protocol/internal";
 import { fail } from "../history.js";
-import { type Card, dayOf, shownIn } from "./cards.js";
+import { type Card, CARDS, dayOf, shownIn } from "./cards.js";
 import type { Account, Delete, Save } from "./ledger.js";
 import { kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
@@ -27,7 +28,7 @@ export async function checkRecords(stage: Stage): Promise<void> {
   const cards = await stage.users[0].list();
   const setAside = new Map<User, SetAside>();
   for (const user of stage.users) {
-    await checkConverged(user, cards);
+    if (!(user.isReleased && mayMixLayouts(stage))) await checkConverged(user, cards);
     const all = [...(await user.local.rejected()), ...(await user.local.lost())];
     setAside.set(user, { marks: marksIn(all), keys: all.map(({ key }) => key) });
   }
@@ -103,7 +104,8 @@ function hasDeleted(
   if (user.hasMetQuota || stage.ledger.isRestored || isRefused) return true;
   // It need not come back beside an edit that has survived the delete.
   return marksIn(card).some(
-    (other) => kindOf(other) === kind && kind !== "label" && !seen.includes(other),
+    (other) =>
+      kindOf(other) === kind && kind !== "label" && ![...seen, ...account.inserted].includes(other),
   );
 }
 
@@ -118,12 +120,18 @@ function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean
 }
 
 /** A record that is shown has a value for each field of its insert, unless a user has removed it. */
-function checkWhole({ stage, account, card }: Case): void {
+function checkWhole({ stage, account, card, setAside }: Case): void {
   if (card === undefined || isLeftToRelease(account)) return;
   const isInvalid = card["$invalid"] !== undefined;
   // A value that is sent again can meet a record of which no device has the rest.
-  if (isInvalid && account.mayBePurged && wasDisturbed(stage, account)) return stage.world.history.count("ends incomplete");
-  if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"]))) fail("half record", `${summaryOf(card)}: ${card["$invalid"]}`);
+  if (isInvalid && account.mayBePurged && stage.ledger.isRestored)
+    return stage.world.history.count("ends incomplete");
+  const keepsRest = (user: User): boolean =>
+    user.resends === "never" &&
+    setAside.get(user)?.keys.includes(headKey(CARDS, account.id)) === true;
+  if (isInvalid && stage.users.some(keepsRest)) return stage.world.history.count("ends incomplete");
+  if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"])))
+    fail("half record", `${summaryOf(card)}: ${card["$invalid"]}`);
   const there = marksIn(card);
   for (const mark of account.inserted) {
     const kind = kindOf(mark);
@@ -138,10 +146,7 @@ function checkWhole({ stage, account, card }: Case): void {
 }
 
 /** In a conflict, the latest save is shown, whatever has been written back since. */
-function checkOrder({ stage: { swarm }, account, card }: Case): void {
-  // The release gives a field its own key if the record has parts. That key is always shown.
-  if (swarm.oneKey && swarm.merges && account.hasReleasedWrite) return;
-  const { saves } = account;
+function checkOrder({ account: { saves }, card }: Case): void {
   const shown = shownIn(card);
   for (const mark of marksIn(card)) {
     const kind = kindOf(mark);
@@ -169,6 +174,11 @@ function checkDeleted({ stage, account, card }: Case): void {
 function checkLostDeletes({ account, card }: Case): void {
   if (card?.$conflicts?.$deleted && account.deletes.every(({ isLost }) => isLost))
     fail("resent delete", `${summaryOf(card)} has a delete that the servers had lost`);
+}
+
+/** If a field is in a head and in its own key (C-1), the release shows only the key. */
+function mayMixLayouts({ swarm }: Stage): boolean {
+  return swarm.oneKey && swarm.merges;
 }
 
 function wasDisturbed({ ledger, users }: Stage, account: Account): boolean {

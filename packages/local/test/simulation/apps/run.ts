@@ -24,12 +24,20 @@ import {
   resend,
   restore,
   sync,
-  setOnline, setPermission,
+  setOnline,
+  setPermission,
 } from "./faults.js";
 import { Uploaders } from "./files.js";
 import { replaceGlobals } from "./globals.js";
 import { checkRecords, checkUnchanged } from "./oracle.js";
-import { collide, deleteAroundRescue, deleteTwice, loseWork, refuseRescue, rejectSave } from "./scenes.js";
+import {
+  collide,
+  deleteAroundRescue,
+  deleteTwice,
+  loseWork,
+  refuseRescue,
+  rejectSave,
+} from "./scenes.js";
 import { Stage } from "./stage.js";
 import { type Choice, choose } from "./swarm.js";
 import { Typists } from "./text.js";

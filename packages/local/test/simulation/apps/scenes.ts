@@ -52,7 +52,7 @@ export async function deleteAroundRescue(stage: Stage, editor: User): Promise<vo
   for (const each of [early, editor, late]) await sync(stage, each);
 }
 
-/** The servers accept a user's edit, but not the rescue after a concurrent delete. */
+/** The servers accept an edit and a concurrent delete, but not the rescues. */
 export async function refuseRescue(stage: Stage, editor: User): Promise<void> {
   const deleter = otherThan(stage, editor);
   setOnline(stage, deleter, false);
@@ -60,9 +60,12 @@ export async function refuseRescue(stage: Stage, editor: User): Promise<void> {
   await edit(stage, editor);
   await sync(stage, editor);
   setPermission(stage, editor, false);
-  await sync(stage, deleter);
-  await sync(stage, editor);
-  setPermission(stage, editor, true);
+  const { writes } = stage;
+  setOnline(stage, deleter, true);
+  await stage.world.run(1_000, () => stage.writes > writes);
+  setPermission(stage, deleter, false);
+  for (const each of [deleter, editor]) await sync(stage, each);
+  for (const each of [deleter, editor]) setPermission(stage, each, true);
 }
 
 export async function rejectSave(stage: Stage, user: User): Promise<void> {
@@ -78,7 +81,11 @@ export async function rejectSave(stage: Stage, user: User): Promise<void> {
 }
 
 /** A restore loses what one user has made, and what another has built on it. */
-export async function loseWork(stage: Stage, user: User, work: (user: User) => Promise<unknown>): Promise<void> {
+export async function loseWork(
+  stage: Stage,
+  user: User,
+  work: (user: User) => Promise<unknown>,
+): Promise<void> {
   const other = otherThan(stage, user);
   backUp(stage);
   if (user.app.kinds.includes("priority") && stage.random.chance(0.4)) await insert(stage, user);
