@@ -8,14 +8,14 @@ import type { Stage } from "./stage.js";
 import type { User } from "./user.js";
 
 /** Deletes a record of the list, or the one that a form has opened some time ago. */
-export async function deleteCard(stage: Stage, user: User): Promise<void> {
+export async function deleteCard(stage: Stage, user: User, foreverChance: number = 0.25): Promise<void> {
   const { random, swarm, ledger, world } = stage;
   const cards = await user.list();
   const form = user.editor instanceof FormEditor && random.chance(0.5) ? user.editor : undefined;
   if (form === undefined && cards.length === 0) return;
   const card = form?.opened ?? pickCard(random, cards);
   const { id } = card;
-  const forever = swarm.purges && random.chance(0.25);
+  const forever = swarm.purges && random.chance(foreverChance);
   const mayUseRow = swarm.tanstack && !user.isReleased && !form && user.editor?.type !== "row";
   const rows = mayUseRow && random.chance(0.5) ? await user.rows() : undefined;
   const account = ledger.of(id);

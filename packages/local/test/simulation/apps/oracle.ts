@@ -109,9 +109,12 @@ function hasDeleted(
   );
 }
 
-/** The release erases the nested fields that it does not know, and rescues no record. */
+/**
+ * The release erases the nested fields that it does not know, hides the values of a conflict that
+ * fail the schema, and rescues no record.
+ */
 function isFaultOfRelease(account: Account, { mark, user }: Save): boolean {
-  if (kindOf(mark) === "sprint" && account.hasReleasedWrite) return true;
+  if (["sprint", "start", "end"].includes(kindOf(mark)) && account.hasReleasedWrite) return true;
   return user.isReleased && account.deletes.length > 0;
 }
 

@@ -56,7 +56,7 @@ export async function deleteAroundRescue(stage: Stage, editor: User): Promise<vo
 export async function refuseRescue(stage: Stage, editor: User): Promise<void> {
   const deleter = otherThan(stage, editor);
   setOnline(stage, deleter, false);
-  await deleteCard(stage, deleter);
+  await deleteCard(stage, deleter, 0.75);
   await edit(stage, editor);
   await sync(stage, editor);
   setPermission(stage, editor, false);
@@ -64,7 +64,8 @@ export async function refuseRescue(stage: Stage, editor: User): Promise<void> {
   setOnline(stage, deleter, true);
   await stage.world.run(1_000, () => stage.writes > writes);
   setPermission(stage, deleter, false);
-  for (const each of [deleter, editor]) await sync(stage, each);
+  for (const each of [deleter, editor]) setOnline(stage, each, true);
+  await stage.world.run(2_000);
   for (const each of [deleter, editor]) setPermission(stage, each, true);
 }
 
