@@ -8,7 +8,11 @@ import type { Stage } from "./stage.js";
 import type { User } from "./user.js";
 
 /** Deletes a record of the list, or the one that a form has opened some time ago. */
-export async function deleteCard(stage: Stage, user: User, foreverChance: number = 0.25): Promise<void> {
+export async function deleteCard(
+  stage: Stage,
+  user: User,
+  foreverChance: number = 0.25,
+): Promise<void> {
   const { random, swarm, ledger, world } = stage;
   const cards = await user.list();
   const form = user.editor instanceof FormEditor && random.chance(0.5) ? user.editor : undefined;

@@ -43,7 +43,9 @@ import { type Choice, choose } from "./swarm.js";
 import { Typists } from "./text.js";
 import type { User } from "./user.js";
 
-export const STEPS = 24;
+export const STEPS_MAX = 32;
+/** In a long run, a later delete often excuses a fault. */
+const STEPS = [4, 6, 10, 16, STEPS_MAX];
 /** Longer than the oracle's slack, so that it can tell which of two saves is later. */
 const PAUSE_MS = 15_000;
 /** Servers date a change back by 90 days at most, and the end of a run takes a month. */
@@ -72,7 +74,7 @@ export async function simulateApps(
   const stage = new Stage(seed, story);
   const { world, users } = stage;
   const run = { stage, typists: new Typists(stage), uploaders: new Uploaders(stage) };
-  const randoms = Array.from({ length: STEPS }, () => stage.random.fork());
+  const randoms = Array.from({ length: stage.random.pick(STEPS) }, () => stage.random.fork());
   const restoreGlobals = replaceGlobals(world, world.random.fork());
   try {
     await begin(stage);

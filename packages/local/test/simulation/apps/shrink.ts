@@ -1,5 +1,5 @@
 /** Shortens a run that fails, so that a person can read its story. */
-import { simulateApps, STEPS } from "./run.js";
+import { simulateApps, STEPS_MAX } from "./run.js";
 
 /** @returns the story of the fewest steps with which the same check fails, and that failure */
 export async function shortestStory(seed: number): Promise<string[]> {
@@ -8,7 +8,7 @@ export async function shortestStory(seed: number): Promise<string[]> {
   const without = new Set<number>();
   for (let before = -1; check !== undefined && without.size > before;) {
     before = without.size;
-    for (let step = STEPS - 1; step >= 0; step--) {
+    for (let step = STEPS_MAX - 1; step >= 0; step--) {
       if (without.has(step)) continue;
       const shorter = await storyOf(seed, new Set([...without, step]));
       if (shorter.check !== check) continue;
