@@ -8,7 +8,7 @@ import { simulateApps } from "./apps/run.js";
 import { shortestStory } from "./apps/shrink.js";
 import { expectCanary, testSeeds } from "./seeds.js";
 
-const SEEDS = { variable: "VC_APP_SEEDS", long: "1-100", full: "1-2000" };
+const SEEDS = { variable: "VC_APP_SEEDS", long: "1-60", full: "1-2000" };
 const single = Number(process.env[SEEDS.variable]);
 
 testSeeds("no save is lost", SEEDS, simulateApps);

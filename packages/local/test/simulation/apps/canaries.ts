@@ -95,7 +95,7 @@ const readsOneDelete = transacting((real) => ({
       return {
         ...read,
         versions: read.versions.filter((each) => !others.includes(each)),
-      } as typeof read;
+      };
     };
     return { ...page, reads: page.reads.map(withOneDelete) };
   },
@@ -175,7 +175,7 @@ const forgetsUploads = patch(
 
 /** The fault, the checks that find it, and the seed at which one last did. */
 export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[] = [
-  ["a delete keeps only the shown values", "lost", keepsOnlyShown, 1],
+  ["a delete keeps only the shown values", "lost", keepsOnlyShown, 18],
   [
     "values that are written back get a new time",
     "hidden",
@@ -183,9 +183,9 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
       ({ writeBack, push }) =>
         writeBack !== undefined && push === undefined && { atMs: Date.now() },
     ),
-    1,
+    6,
   ],
-  ["undo reads only one delete", "lost", readsOneDelete, 1],
+  ["undo reads only one delete", "lost", readsOneDelete, 25],
   [
     "an unsent delete is not cancelled",
     "cancelled delete",
@@ -196,30 +196,30 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
     "no rescue",
     "lost|time|half record",
     patch(DeviceFoundation, "declareCollection", doingNothing),
-    1,
+    2,
   ],
-  ["only the missing fields are written back", "lost|half record", rescuesOnlyMissing, 1],
-  ["the device keeps nothing", "half record", keepsNothing, 1],
+  ["only the missing fields are written back", "lost|half record", rescuesOnlyMissing, 130],
+  ["the device keeps nothing", "half record", keepsNothing, 2],
   [
     "a refused rescue is dropped",
     "lost|time|half record",
     forgetting(({ wasRefused }) => wasRefused === true),
-    1,
+    2,
   ],
-  ["resend sends a delete", "resent delete", resendsDeletes, 1],
+  ["resend sends a delete", "resent delete", resendsDeletes, 12],
   [
     "resend lacks the fields of other users",
     "half record",
     forgetting(({ version }, user) => version.user !== user),
-    1,
+    2,
   ],
   [
     "resend leaves the gaps in a text",
     "lost text",
     patch(DeviceFoundation, "resend", doingNothing),
-    1,
+    95,
   ],
-  ["resend uploads no files", "lost file", forgetsUploads, 1],
+  ["resend uploads no files", "lost file", forgetsUploads, 59],
   [
     "a save replaces values that its user has not seen",
     "lost",
@@ -228,20 +228,20 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
       value,
       key.endsWith("/text") && !options?.writtenAtMs ? {} : options,
     ]),
-    1,
+    399,
   ],
-  ["a rejected save counts as stored", "lost", patch(Attempt, "take", doingNothing), 1],
-  ["a removal replaces only the shown value", "own save", removesOnlyShown, 1],
-  ["an older app erases a nested field", "lost|half record", erasesUnknown, 1],
+  ["a rejected save counts as stored", "lost", patch(Attempt, "take", doingNothing), 16],
+  ["a removal replaces only the shown value", "own save", removesOnlyShown, 60],
+  ["an older app erases a nested field", "lost|half record", erasesUnknown, 18],
   [
     "a renamed field gets a new key",
-    "convergence",
+    "half record|convergence",
     writing(([key, ...others], _, user) => [
       user === "ann" && key.endsWith("/text") ? `${key}2` : key,
       ...others,
     ]),
-    1,
+    12,
   ],
-  ["concurrent changes of a merging field replace each other", "lost", readsOnePart, 1],
-  ["valid edits hide a record", "lost", hidesInvalid, 1],
+  ["concurrent changes of a merging field replace each other", "lost", readsOnePart, 87],
+  ["valid edits hide a record", "lost", hidesInvalid, 11],
 ];

@@ -1,9 +1,10 @@
 /** The three ways in which an app edits a record. */
-import { createTransaction, type Transaction } from "@tanstack/db";
+import { type Collection, createTransaction, type Transaction } from "@tanstack/db";
 import { commit } from "../../../src/tanstack.js";
 import type { Card, Cards, Fields } from "./cards.js";
 import type { Mark } from "./marks.js";
-import type { Rows } from "./user.js";
+
+export type Rows = Collection<Card, string>;
 
 export abstract class Editor {
   abstract readonly type: "form" | "draft" | "row";
@@ -61,7 +62,7 @@ export class DraftEditor extends Editor {
     const conflicts = Object.entries(record?.$conflicts ?? {}).filter(
       ([field]) => !(field in this.entered),
     );
-    return { ...values, id: this.id, $conflicts: Object.fromEntries(conflicts) } as Card;
+    return { ...values, id: this.id, $conflicts: Object.fromEntries(conflicts) };
   }
 
   override set(fields: Fields): void {

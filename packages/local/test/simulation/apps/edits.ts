@@ -87,15 +87,15 @@ export async function save(stage: Stage, user: User, editor: Editor): Promise<vo
 
 /** Discards the rejected saves of the open form, and presses its button again. */
 export async function saveAgain(stage: Stage, user: User, editor: Editor): Promise<void> {
-  const own = marksIn(editor.saved).filter(
-    (mark) => stage.ledger.of(editor.id).saves.get(mark)?.user === user,
+  const own = new Set(
+    marksIn(editor.saved).filter(
+      (mark) => stage.ledger.of(editor.id).saves.get(mark)?.user === user,
+    ),
   );
   const rejected = (await user.local.rejected()).filter(({ key, value }) => {
     const marks = marksIn(value);
     return (
-      key.includes(`{${editor.id}}/`) &&
-      marks.length > 0 &&
-      marks.every((mark) => own.includes(mark))
+      key.includes(`{${editor.id}}/`) && marks.length > 0 && marks.every((mark) => own.has(mark))
     );
   });
   if (rejected.length === 0 || editor.type === "row" || user.isReleased) return;
@@ -214,7 +214,9 @@ function newCard(stage: Stage, { app }: User): Fields {
   };
 }
 
-/** The next value of the field that has this kind. It is valid beside the other fields of the card. */
+/**
+ * The next value of the field that has this kind. It is valid beside the other fields of the card.
+ */
 function newValue(stage: Stage, kind: Kind, card: Card): unknown {
   const { random, swarm } = stage;
   const mark = stage.newMark(kind);

@@ -1,6 +1,7 @@
 /**
  * Each value that a user enters has a mark, such as `title#12;`, that no other value has. So the
- * oracle can follow it through records, conflicts, `rejected()` and `lost()`, whatever their layout.
+ * oracle can follow it through records, conflicts, `rejected()` and `lost()`, whatever their
+ * layout.
  */
 export type Mark = string;
 

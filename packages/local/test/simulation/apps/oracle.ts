@@ -122,7 +122,9 @@ function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean
   return hasReleasedWrite && deletes.length > 0 && saves.size > 0;
 }
 
-/** A record that is shown has a value for each field of its insert, unless a user has removed it. */
+/**
+ * A record that is shown has a value for each field of its insert, unless a user has removed it.
+ */
 function checkWhole({ stage, account, card, setAside }: Case): void {
   if (card === undefined || isLeftToRelease(account)) return;
   const isInvalid = card["$invalid"] !== undefined;
@@ -134,7 +136,7 @@ function checkWhole({ stage, account, card, setAside }: Case): void {
     setAside.get(user)?.keys.includes(headKey(CARDS, account.id)) === true;
   if (isInvalid && stage.users.some(keepsRest)) return stage.world.history.count("ends incomplete");
   if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"])))
-    fail("half record", `${summaryOf(card)}: ${card["$invalid"]}`);
+    fail("half record", `${summaryOf(card)}: ${String(card["$invalid"])}`);
   const there = marksIn(card);
   for (const mark of account.inserted) {
     const kind = kindOf(mark);

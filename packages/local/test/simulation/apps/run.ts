@@ -1,6 +1,6 @@
 /**
- * Three users work with records, text and files, through the public APIs alone. Then all faults end,
- * and the oracle looks for each save that has resolved. The same seed gives the same run.
+ * Three users work with records, text and files, through the public APIs alone. Then all faults
+ * end, and the oracle looks for each save that has resolved. The same seed gives the same run.
  *
  * @see SPEC.md, Collections and Text
  */

@@ -9,7 +9,10 @@ import type { Kind } from "./marks.js";
 import type { Stage } from "./stage.js";
 import type { User } from "./user.js";
 
-/** Two users edit one field, or the two ends of the range. One may then delete the record and undo that. */
+/**
+ * Two users edit one field, or the two ends of the range. One may then delete the record and undo
+ * that.
+ */
 export async function collide(stage: Stage, user: User): Promise<void> {
   const { random, swarm } = stage;
   const other = otherThan(stage, user);

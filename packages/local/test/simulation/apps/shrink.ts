@@ -5,8 +5,9 @@ import { simulateApps, STEPS_MAX } from "./run.js";
 export async function shortestStory(seed: number): Promise<string[]> {
   let shortest = await storyOf(seed, new Set());
   const { check } = shortest;
+  if (check === undefined) return shortest.story;
   const without = new Set<number>();
-  for (let before = -1; check !== undefined && without.size > before;) {
+  for (let before = -1; without.size > before;) {
     before = without.size;
     for (let step = STEPS_MAX - 1; step >= 0; step--) {
       if (without.has(step)) continue;

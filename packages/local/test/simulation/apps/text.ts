@@ -1,4 +1,6 @@
-/** Users type and erase words in one document. At the end, each word that was not erased is there. */
+/**
+ * Users type and erase words in one document. At the end, each word that was not erased is there.
+ */
 import { fail } from "../history.js";
 import { type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";

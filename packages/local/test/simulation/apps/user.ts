@@ -1,5 +1,7 @@
-/** A user with a device, which runs the real copy and all layers. Only the platform is simulated. */
-import { type Collection, createCollection } from "@tanstack/db";
+/**
+ * A user with a device, which runs the real copy and all layers. Only the platform is simulated.
+ */
+import { createCollection } from "@tanstack/db";
 import { VALUE_BYTES_MAX } from "@vclock/protocol";
 import { openParts } from "@vclock/sdk/internal";
 import * as Y from "yjs";
@@ -15,7 +17,7 @@ import { type Edge, tokenOf } from "../edge.js";
 import { Link } from "../link.js";
 import type { World } from "../world.js";
 import { type App, type Card, CARDS, type Cards } from "./cards.js";
-import type { Editor } from "./editors.js";
+import type { Editor, Rows } from "./editors.js";
 import { releasedCards } from "./release.js";
 
 export const DOCUMENT = "a/document/";
@@ -24,8 +26,6 @@ const { values } = await openParts({});
 
 /** What the app does with the versions that the servers have lost. */
 export type Resends = "at once" | "later" | "never";
-
-export type Rows = Collection<Card, string>;
 
 export interface OpenDocument {
   readonly text: Y.Text;
@@ -120,7 +120,7 @@ export class User {
     const { cards } = this;
     const listing = this.isReleased ? cards.list({ id }) : cards.list({ id, includeInvalid: true });
     const all: Card[] = [];
-    for await (const card of listing) all.push(card as Card);
+    for await (const card of listing) all.push(card);
     return all;
   }
 
