@@ -48,7 +48,8 @@ export function restore(stage: Stage): void {
   stage.tell("servers", "are restored");
   stage.ledger.isRestored = true;
   for (const each of stage.ledger.deletes) each.isLost ||= each.isSynced && !each.mayBeBackedUp;
-  stage.ledger.spoilDeletes();
+  // No device keeps the content of a delete that the servers have lost.
+  stage.ledger.purge();
 }
 
 /** @returns how many versions */

@@ -39,7 +39,7 @@ export class Account {
   readonly removed: Set<Kind> = new Set();
   /** Whether a user has undone a delete, or has inserted the record again. */
   isRevived = false;
-  /** Whether a delete may have left no content, at once or after a purge or an expiry. */
+  /** Whether a delete may have left no content, at once or by a purge, an expiry or a restore. */
   mayBePurged = false;
   /** Whether the app of c9607f31 has written it. */
   hasReleasedWrite = false;
@@ -71,7 +71,7 @@ export class Ledger {
     for (const account of this.accounts.values()) account.spoilDeletes();
   }
 
-  /** A user purges, or the deletes so far expire. */
+  /** The deletes so far may lose their content. */
   purge(): void {
     this.spoilDeletes();
     for (const account of this.accounts.values())

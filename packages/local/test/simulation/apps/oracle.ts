@@ -151,7 +151,9 @@ function checkWhole({ stage, account, card, setAside }: Case): void {
 }
 
 /** In a conflict, the latest save is shown, whatever has been written back since. */
-function checkOrder({ account: { saves }, card }: Case): void {
+function checkOrder({ account: { saves, deletes }, card }: Case): void {
+  // A delete by the release keeps no times, so its values come back as the oldest.
+  if (deletes.length > 1 && deletes.some(({ user }) => user.isReleased)) return;
   const shown = shownIn(card);
   for (const mark of marksIn(card)) {
     const kind = kindOf(mark);
