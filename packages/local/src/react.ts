@@ -15,7 +15,7 @@ import {
   useSyncExternalStore,
 } from "react";
 import type { Local, LocalStatus } from "./api.js";
-import { compareKeys } from "./foundation/index.js";
+import { compareKeys, foundationOf } from "./foundation/index.js";
 import {
   type Draft,
   type LocalCollection,
@@ -257,8 +257,10 @@ function watchList(
   };
 }
 
-/** A denied prefix has nothing more to load. */
-function hasLoaded({ prefixes }: Local, prefix: string): boolean {
+/** A denied prefix has nothing more to load, and nor has a copy without servers. */
+function hasLoaded(local: Local, prefix: string): boolean {
+  if (!foundationOf(local).hasServers) return true;
+  const { prefixes } = local;
   const states = [...prefixes].filter(([own]) => prefix.startsWith(own)).map(([, state]) => state);
   return states.includes("current") || (states.length > 0 && states.every((is) => is === "denied"));
 }

@@ -119,6 +119,8 @@ class Adapter {
    * the user has seen, even if a newer one has arrived under that row.
    */
   readonly #sources = new WeakMap<object, AnyRecord>();
+  /** The ids that were inserted again while TanStack still had the deleted record. */
+  readonly #reinserted = new Set<string>();
   /** The source of the row in the previous call of `keyOf`. */
   #previous: AnyRecord | undefined;
 
@@ -155,9 +157,13 @@ class Adapter {
 
   changeOf({ type, key, changes, modified, metadata, syncMetadata }: PendingMutation): Change {
     const { table } = this.records;
-    if (type === "insert") return insert(table, modified);
+    if (type === "insert") {
+      if (this.shown.has(key as string)) this.#reinserted.add(key as string);
+      return insert(table, modified);
+    }
     // A row that was deleted and inserted again has its source only in the metadata.
-    const synced = (syncMetadata as { [SOURCE]?: AnyRecord })[SOURCE];
+    const stored = (syncMetadata as { [SOURCE]?: AnyRecord })[SOURCE];
+    const synced = this.#reinserted.has(key as string) ? undefined : stored;
     const target = this.#sources.get(modified) ?? synced ?? (key as string);
     if (type === "update") return update(table, target, changes, "all");
     return remove(table, target, (metadata as { forever?: unknown } | undefined)?.forever === true);
@@ -180,6 +186,7 @@ class Adapter {
       const before = shown.get(record.id);
       if (before === record) continue;
       shown.set(record.id, record);
+      this.#reinserted.delete(record.id);
       // A form may change the record in place, and TanStack would then miss the change of the row.
       const value = copyOf({ ...record });
       params.write({ type: before ? "update" : "insert", value, metadata: { [SOURCE]: record } });

@@ -16,6 +16,8 @@ import type { FileQueue } from "./files.js";
 export interface Foundation extends Transactional {
   /** The name that the servers have given the user. */
   readonly user: string | undefined;
+  /** Whether the copy syncs at all. */
+  readonly hasServers: boolean;
   /** Fires when the copy closes. */
   readonly closed: AbortSignal;
   readonly channel: RequestChannel;

@@ -54,6 +54,10 @@ export class DeviceFoundation implements Foundation {
     return this.engine.state.meta.owner.user;
   }
 
+  get hasServers(): boolean {
+    return this.engine.options.servers > 0;
+  }
+
   get closed(): AbortSignal {
     return this.engine.closed;
   }

@@ -20,6 +20,8 @@ import { noRecord } from "./write/target.js";
 import { checkSameId, save } from "./write/update.js";
 import { copyOf, isSame, own, patched } from "./model/values.js";
 
+const ONLY_CHANGED = "Set only the fields that the user has changed.";
+
 /** @throws {NoRecordError} */
 export async function openDraft(table: Table, id: string): Promise<Draft<Fields>> {
   const key = headKey(table.prefix, checkId(id));
@@ -96,14 +98,27 @@ class RecordDraft implements Draft<Fields> {
   readonly set = (given: object): void => {
     const fields = fieldsOf(given);
     checkSameId(given, this.id);
-    for (const [field, value] of Object.entries(fields)) {
+    const entries = Object.entries(fields);
+    const changed = entries.filter(([field, value]) => {
       const edit = this.#edits.get(field);
-      if (isSame(value, edit ? edit.value : this.#shown(field))) continue;
-      const isDoubtful =
-        !edit && Object.keys(fields).length > 1 && isSame(value, own(this.#passed, field));
-      const form = edit?.form ?? (isDoubtful ? this.#formBeforeChange(field) : this.#seen);
-      // A removal loses to an edit that it has not seen.
-      if (!isDoubtful || value !== undefined) this.#edits.set(field, { field, value, form });
+      return !isSame(value, edit ? edit.value : this.#shown(field));
+    });
+    // A form library passes all its fields, and may not follow the changes of other users.
+    const isWholeForm = changed.length < entries.length;
+    for (const [field, value] of changed) {
+      const earlier = this.#edits.get(field)?.form;
+      const setsBack = !earlier && entries.length > 1 && isSame(value, own(this.#passed, field));
+      if (setsBack)
+        warn(this.#table, `a draft got the old value of ${field} again. ${ONLY_CHANGED}`);
+      if (!(setsBack && isWholeForm))
+        this.#edits.set(field, { field, value, form: earlier ?? this.#seen });
+      // Such a value conflicts with the newer one, and a removal loses to it.
+      else if (value !== undefined)
+        this.#edits.set(field, {
+          field,
+          value,
+          form: this.#saved.get(field)?.form ?? this.#opened,
+        });
     }
     this.#passed = patched(this.#passed, fields);
     this.#changed();
@@ -150,15 +165,6 @@ class RecordDraft implements Draft<Fields> {
     const stored = own(this.#form.opened.shown, field);
     const typed = this.#typed.get(field);
     return typed !== undefined && typed.stored === stored ? typed.value : stored;
-  }
-
-  /**
-   * A form library passes all its fields, and may not follow the changes of other users. So a
-   * repeated value does not replace such a change, but conflicts with it.
-   */
-  #formBeforeChange(field: string): Form {
-    warn(this.#table, `a draft got the old value of ${field} again. Set only the changed fields.`);
-    return this.#saved.get(field)?.form ?? this.#opened;
   }
 
   #follow(): void {

@@ -4,6 +4,9 @@ import * as Y from "yjs";
 /** Yjs sorts all its inputs for each step of a merge, so it gets only a few at a time. */
 const MERGED_MAX = 16;
 
+/** The documents that are getting stored updates. */
+const applying = new WeakSet<Y.Doc>();
+
 export function merge(values: readonly Uint8Array[]): Uint8Array {
   if (values.length <= MERGED_MAX) return Y.mergeUpdates([...values]);
   const groups: Uint8Array[] = [];
@@ -66,11 +69,29 @@ export function changeShown(doc: Y.Doc, origin: unknown, change: () => void): vo
     if (transaction.origin === origin) transaction._needFormattingCleanup = false;
   };
   doc.on("afterTransaction", keepMarks);
+  applying.add(doc);
   try {
     Y.transact(doc, change, origin, false);
   } finally {
+    applying.delete(doc);
     doc.off("afterTransaction", keepMarks);
   }
+}
+
+/** Yjs also deletes redundant marks when an observer reads `event.delta`, as editors do. */
+export function isTidying(transaction: Y.Transaction): boolean {
+  const { doc, origin, beforeState, afterState, deleteSet } = transaction;
+  if (origin !== null || !applying.has(doc)) return false;
+  if ([...afterState].some(([client, clock]) => beforeState.get(client) !== clock)) return false;
+  return [...deleteSet.clients].every(([client, ranges]) =>
+    ranges.every(({ clock, len }) => {
+      for (let at = clock; at < clock + len; at++) {
+        const item = Y.getItem(doc.store, Y.createID(client, at));
+        if (!(item.content instanceof Y.ContentFormat)) return false;
+      }
+      return true;
+    }),
+  );
 }
 
 /** Changes a document that only serves to compute updates. */

@@ -1,5 +1,6 @@
 /** Observes the changes of a Yjs document. */
 import * as Y from "yjs";
+import { isTidying, merge } from "./apply.js";
 
 export interface Edit {
   readonly update: Uint8Array;
@@ -18,16 +19,25 @@ export function observeEdits(doc: Y.Doc, listener: (edit: Edit) => void): () => 
   const open = new Set<Y.Transaction>();
   const began = (transaction: Y.Transaction): unknown => open.add(transaction);
   const ended = (transaction: Y.Transaction): unknown => open.delete(transaction);
+  // Yjs' own deletions wait for the next edit, so that a reader sends nothing. They are recognised
+  // before Yjs collects the deleted content.
+  const tidyings = new WeakSet<Y.Transaction>();
+  const tidied: Uint8Array[] = [];
+  const classify = (edit: Y.Transaction): unknown => isTidying(edit) && tidyings.add(edit);
   const report = (update: Uint8Array, origin: unknown, _: Y.Doc, edit: Y.Transaction): void => {
     ended(edit);
+    if (tidyings.has(edit)) return void tidied.push(update);
+    if (edit.local && tidied.length > 0) update = merge([...tidied.splice(0), update]);
     listener({ update, origin, deleted: deletedLength(edit) });
   };
   const allEnded = (): void => open.clear();
   doc.on("beforeTransaction", began);
+  doc.on("beforeObserverCalls", classify);
   doc.on("update", report);
   doc.on("afterAllTransactions", allEnded);
   return () => {
     doc.off("beforeTransaction", began);
+    doc.off("beforeObserverCalls", classify);
     doc.off("update", report);
     doc.off("afterAllTransactions", allEnded);
     for (const edit of open) {

@@ -74,3 +74,13 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     expect(await cards.get("1")).toEqual({ ...copy, details: { priority: 3, due } });
   });
 });
+
+test.each(LAYOUTS)("with %o, typing through copies that lag makes no conflict", async (layout) => {
+  const cards = cardsOf(await open(), layout);
+  const first = { ...(await cards.insert({ title: "" })) };
+  await cards.update(first, { title: "r" });
+  const second = { ...(await cards.get(first.id))! };
+  await cards.update(first, { title: "ry" });
+  await cards.update(second, { title: "rye" });
+  expect(await cards.get(first.id)).toEqual({ ...first, title: "rye" });
+});

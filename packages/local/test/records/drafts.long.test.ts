@@ -161,3 +161,27 @@ test("an autosave keeps the spaces that the user types, although the schema trim
   }
   expect([draft.values.title, (await notes.get("1"))?.title]).toEqual(["rye bread", "rye bread"]);
 });
+
+test("a draft removes another user's value together with a change of another field", async () => {
+  warnings();
+  const { ann, bob } = await startBoard();
+  const draft = await ann.cards.draft("1");
+  await bob.cards.update("1", { assignee: "bob" });
+  await eventually(() => expect(draft.values.assignee).toBe("bob"));
+  draft.set({ assignee: undefined, updatedAt: 1 });
+  await draft.save();
+  expect((await ann.card()).assignee).toBeUndefined();
+});
+
+test.each(LAYOUTS)(
+  "with %o, a page deletes a record after its draft has removed a field",
+  async (layout) => {
+    const { ann } = await startBoard(layout);
+    const card = await ann.card();
+    const draft = await ann.cards.draft("1");
+    draft.set({ details: undefined });
+    await draft.save();
+    await ann.cards.delete(card);
+    expect(await ann.cards.get("1")).toBeUndefined();
+  },
+);

@@ -287,3 +287,36 @@ describe.each(LAYOUTS)("with %o, fields that merge", (layout) => {
     expect((await one.get("1"))?.labels).toEqual(["a", "c"]);
   });
 });
+
+describe.each(LAYOUTS)("with %o, a field that merges", (layout) => {
+  test("keeps earlier clicks after a double click", async () => {
+    const cards = cardsOf(await open(), { ...layout, merge: MERGE });
+    const card = await cards.insert({ title: "" });
+    for (const label of ["a", "b", "b"])
+      await cards.update(card, { labels: [...card.labels, label] });
+    expect((await cards.get(card.id))?.labels).toEqual(["a", "b"]);
+  });
+
+  test("does not bring back the loser of a conflict with a removal", async () => {
+    const { ann, bob, part, sync } = await startBoard({ ...layout, merge: MERGE });
+    const { id } = await ann.cards.insert({ title: "" });
+    await sync().then(part);
+    await ann.cards.update(id, { assignee: "ann" });
+    await bob.cards.update(id, { assignee: "bob" });
+    await sync();
+    for (const assignee of ["cy", undefined]) await ann.cards.update(id, { assignee });
+    await ann.cards.update(id, { labels: ["a"] });
+    const card = await ann.cards.get(id);
+    expect([card?.assignee, card?.labels]).toEqual([undefined, ["a"]]);
+  });
+
+  test("does not hide another user's equal first value", async () => {
+    const { ann, bob, part, sync } = await startBoard({ ...layout, merge: MERGE });
+    const { id } = await ann.cards.insert({ title: "" });
+    await sync().then(part);
+    for (const priority of [1, 2]) await ann.cards.update(id, { details: { priority } });
+    await bob.cards.update(id, { details: { priority: 1 } });
+    await sync();
+    expect((await bob.cards.get(id))?.$conflicts?.details).toHaveLength(2);
+  });
+});

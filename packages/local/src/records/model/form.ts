@@ -118,6 +118,8 @@ export class Form {
   readonly readAt: number;
   readonly #table: Table;
   readonly #saves = new Map<string, Save>();
+  /** The merging fields for which the app has passed a value without its earlier saves. */
+  readonly #buildsOnRecord = new Set<string>();
   readonly #series: Series;
 
   /** @param earlier the previous form of the same subscription */
@@ -160,7 +162,16 @@ export class Form {
     const kind = this.#table.merge.get(field);
     const save = this.#saved().get(field);
     if (kind === undefined || kind === "latest" || !save || save.attempt.isDoubtful) return value;
-    return rebased(kind, value, own(this.opened.shown, field), save.value);
+    const result = rebased(kind, value, own(this.opened.shown, field), save.value);
+    // Without a new change, it is a form that takes back its own save, unless the app has already
+    // shown that it builds on the record.
+    if (result === undefined) return this.#buildsOnRecord.has(field) ? save.value : value;
+    const lacksSaves =
+      kind === "set"
+        ? (result as unknown[]).length !== (value as unknown[]).length
+        : !isSame(result, value);
+    if (lacksSaves) this.#buildsOnRecord.add(field);
+    return result;
   }
 
   /** The value that the user believes a field to have. */

@@ -20,6 +20,8 @@ import { InvalidValueError } from "@vclock/sdk";
 import { isObject, isSame, own, patched, unique } from "./values.js";
 
 const AS_IN_BASE = "base";
+const FIRST_PARTS_MAX = 200;
+const FIRST_PART_NAME_MAX = 200;
 
 export type PartKind = "set" | "fields";
 type Member = string | number | boolean;
@@ -208,7 +210,12 @@ export function nestedEdits(
 export function partsOfBase(kind: PartKind, field: string, base: unknown): [string, unknown][] {
   if (!isContainer(kind, base)) return [];
   const members = kind === "set" ? (base as Member[]) : Object.keys(base as object);
-  return members.map((member) => [partName(kind, field, member), AS_IN_BASE]);
+  const names = members.map((member) => partName(kind, field, member));
+  // These must fit into one request, and each name into a key.
+  const fitting = names
+    .filter(({ length }) => length <= FIRST_PART_NAME_MAX)
+    .slice(0, FIRST_PARTS_MAX);
+  return fitting.map((name) => [name, AS_IN_BASE]);
 }
 
 function hidesBase(part: Versions | undefined): boolean {
@@ -220,7 +227,7 @@ function hidesBase(part: Versions | undefined): boolean {
  *
  * @param read the field in that record
  * @param saved the field with those saves
- * @returns the passed value if it has no new change, so that a form can take a saved one back
+ * @returns `undefined` if the passed value has no new change
  */
 export function rebased(kind: PartKind, passed: unknown, read: unknown, saved: unknown): unknown {
   if (!isContainer(kind, passed) || !isContainer(kind, saved)) return passed;
@@ -234,7 +241,7 @@ export function rebased(kind: PartKind, passed: unknown, read: unknown, saved: u
   const isNew = (key: unknown): boolean =>
     !isSame(wanted.get(key), before.get(key)) && !isSame(wanted.get(key), result.get(key));
   const changed = [...wanted.keys(), ...before.keys()].filter(isNew);
-  if (changed.length === 0) return passed;
+  if (changed.length === 0) return undefined;
   for (const key of changed) {
     if (wanted.has(key)) result.set(key, wanted.get(key));
     else result.delete(key);

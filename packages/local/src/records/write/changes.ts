@@ -16,9 +16,6 @@ import { update } from "./update.js";
 import { isSame, own, patched } from "../model/values.js";
 import { deleting, GROUP_KEYS_MAX, inserting, restoring, type Seen } from "./writes.js";
 
-/** An insert is one request, so a larger set stays in its base alone. */
-const FIRST_PARTS_MAX = 500;
-
 let lastIdMs = 0;
 
 /** A random id of 20 characters. Later ids sort after earlier ones, as far as clocks agree. */
@@ -138,6 +135,6 @@ function layoutOf(
   const parts = [...(hasOwnId ? table.merge : [])].flatMap(([field, kind]) =>
     kind === "latest" ? [] : partsOfBase(kind, baseNames(table, field)[0], own(content, field)),
   );
-  const all = [...bases, ...(parts.length <= FIRST_PARTS_MAX ? parts : [])];
+  const all = [...bases, ...parts];
   return { stored: Object.fromEntries(all), isOneKey: table.oneKey && all.length === bases.length };
 }

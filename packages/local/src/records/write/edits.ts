@@ -26,6 +26,7 @@ import {
   type NameEdit,
   nestedEdits,
   type PartKind,
+  partsOfBase,
   removingParts,
   setEdits,
   type StoredField,
@@ -281,7 +282,12 @@ function mergingEdits(
   const byDefault = hasBase(change.seen) ? undefined : known[0]?.output;
   if (!hasBase(change.seen) && !isMerged(byDefault) && change.seen.parts.size === 0) {
     if (kind === "set") checkMembers(field, value as unknown[]);
-    return baseEdits(table, field, { values, replaces: isOther });
+    // Another device may write an equal first value, and then parts that would hide this one.
+    const parts = partsOfBase(kind, change.seen.name, value);
+    return [
+      ...baseEdits(table, field, { values, replaces: isOther }),
+      ...parts.map(([name, part]) => ({ name, values: [part], replaces: among([part]) })),
+    ];
   }
 
   // The schema's default becomes the base, so that two users who edit it do not conflict.

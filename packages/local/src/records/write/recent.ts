@@ -2,10 +2,11 @@
  * What this program has lately done to records, through any form. A page often holds one record for
  * its buttons, and edits through another, and the user has seen the changes of both.
  */
-import { headKey } from "@vclock/protocol/internal";
-import type { Named } from "../model/fields.js";
+import { headKey, valueOfVersion } from "@vclock/protocol/internal";
+import { type Named, unstored } from "../model/fields.js";
 import { type Form, tick } from "../model/form.js";
 import type { Table } from "../model/table.js";
+import { isSame } from "../model/values.js";
 
 /** How many records a copy or a client remembers. */
 const RECORDS_MAX = 1_000;
@@ -38,8 +39,14 @@ export function withSavesSince(table: Table, form: Form): Named {
   const { at = 0, saved = [] } = recentOf(table, form.opened.id) ?? {};
   const named = new Map(form.named);
   for (const [name, versions] of at > form.readAt ? saved : [])
-    named.set(name, [...versions.slice(0, 1), ...(named.get(name) ?? [])]);
+    named.set(name, [versions[0] ?? unstored(undefined), ...(named.get(name) ?? [])]);
   return named;
+}
+
+/** Whether a name shows what this program has last saved under it. */
+export function isOwnSave(table: Table, id: string, name: string, named: Named): boolean {
+  const [saved] = recentOf(table, id)?.saved?.get(name) ?? [];
+  return saved !== undefined && isSame(valueOfVersion(saved), valueOfVersion(named.get(name)?.[0]));
 }
 
 function recentOf({ store, prefix }: Table, id: string): Recent | undefined {

@@ -13,6 +13,7 @@ import { Form, tick } from "../model/form.js";
 import type { Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
 import { copyOf, isSame, own } from "../model/values.js";
+import { isOwnSave } from "./recent.js";
 
 export type Target = AnyRecord | string;
 
@@ -79,8 +80,13 @@ async function guessForm(
   for (const field of current ? doubtful : []) reportDoubt(table, field);
 
   const seen = new Map([...named].filter(([name]) => !stale.includes(fieldOfName(table, name))));
-  for (const field of stale.filter((each) => !doubtful.includes(each)))
-    seen.set(baseNames(table, field)[0], valuesOf(copy, field).map(unstored));
+  for (const field of stale.filter((each) => !doubtful.includes(each))) {
+    const [name] = baseNames(table, field);
+    // A store delivers a copy after each keystroke, and the user may have typed on since.
+    const isTyped = !table.merge.has(field) && isOwnSave(table, now.id, name, named);
+    const typed = isTyped ? (named.get(name) ?? []).slice(0, 1) : [];
+    seen.set(name, [...typed, ...valuesOf(copy, field).map(unstored)]);
+  }
   const shown = Object.entries(copy).filter(([name]) => isField(name) && !doubtful.includes(name));
   const opened = { id: now.id, named: seen, shown: Object.fromEntries(shown), isChecked: true };
   // The time of the read is unknown, so it counts as earlier than all changes of this program.

@@ -1,5 +1,5 @@
 /** Plans the changes that edit a record: updates, resolves and the saves of drafts. */
-import type { Fields } from "@vclock/protocol/internal";
+import { type Fields, valueOfVersion } from "@vclock/protocol/internal";
 import { InvalidOptionError, InvalidValueError } from "@vclock/sdk";
 import type { Change, Plan } from "./apply.js";
 import type { AnyRecord } from "../model/decode.js";
@@ -105,7 +105,12 @@ async function edit(
   if (wishes.length === 0) return { writes: [] };
   const isGone = now.state === "absent" || now.state === "broken";
   const named = isGone ? new Map([...form.named, ...now.versions]) : namedOf(table, now);
-  const edits = await planEdits(table, named, wishes, resolves);
+  const edits = await planEdits(
+    mayHaveParts(now) ? table : withoutParts(table),
+    named,
+    wishes,
+    resolves,
+  );
 
   const hasDefaults = table.defaults.has(now.id);
   // With defaults, a head would have only the edited fields, and hide those of another device.
@@ -138,6 +143,20 @@ async function edit(
     }
   };
   return { writes, attempt, done };
+}
+
+/**
+ * A key cannot say that its field is absent. So while the latest head lacks a field that another
+ * has, the record stays one key, and its fields do not merge.
+ */
+function mayHaveParts({ isOneKey, versions }: Stored): boolean {
+  return (
+    !isOneKey || [...versions.values()].every(([first]) => valueOfVersion(first) !== undefined)
+  );
+}
+
+function withoutParts(table: Table): Table {
+  return { ...table, merge: new Map([...table.merge].filter(([, kind]) => kind === "latest")) };
 }
 
 /**
