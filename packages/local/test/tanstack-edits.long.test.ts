@@ -366,6 +366,18 @@ describe.each(SETUPS)("with the $version version, oneKey $oneKey", ({ db, oneKey
     expect(await bob.get("1")).toEqual({ id: "1", title: "new" });
   });
 
+  test("a row that is deleted, inserted again and edited does not conflict with itself", async () => {
+    const { cards, rows } = await appOf(await open());
+    await rows.insert({ id: "1", title: "old" }).isPersisted.promise;
+    const mutations = [
+      rows.delete("1"),
+      rows.insert({ id: "1", title: "again" }),
+      rows.update("1", (card) => void (card.title = "new")),
+    ];
+    await Promise.all(mutations.map(({ isPersisted }) => isPersisted.promise));
+    expect(await cards.get("1")).toEqual({ id: "1", title: "new" });
+  });
+
   test.each([0, 3, 30, 300])(
     "closing after %i steps stores a mutation, and reports a later one",
     async (steps) => {
