@@ -2,7 +2,7 @@
  * Seeds of apps with records, text and files, and the canaries. `VC_APP_SEEDS=1000-1999` runs other
  * seeds. With a single seed, it also prints the shortest story that fails.
  */
-import { it } from "vitest";
+import { expect, it } from "vitest";
 import { APP_CANARIES } from "./apps/canaries.js";
 import { simulateApps } from "./apps/run.js";
 import { shortestStory } from "./apps/shrink.js";
@@ -12,6 +12,13 @@ const SEEDS = { variable: "VC_APP_SEEDS", long: "1-60", full: "1-2000" };
 const single = Number(process.env[SEEDS.variable]);
 
 testSeeds("no save is lost", SEEDS, simulateApps);
+
+it.each([
+  [31_399, "a draft removes a field whose earlier removal was rejected"],
+  [42_530, "a restore brings back a broken record that a user is deleting"],
+])("seed %i, in which %s", async (seed) => {
+  await expect(simulateApps(seed)).resolves.toBeDefined();
+});
 
 it.runIf(Number.isInteger(single))("prints the story", async () => {
   console.log((await shortestStory(single)).join("\n"));

@@ -180,7 +180,10 @@ export function deleting(now: Stored, seen: Seen, ttlMs: number, keepsContent: b
       now.state === "live" ? covering(now, now.key, isDelete(now)) : CausalContext.empty;
     return [[[now.key, kept ?? DELETED_FOREVER, { ...options, context }]]];
   }
-  const removals = keys.flatMap((key) => writing(key, undefined, covering(now, key, isSeen(key))));
+  // A restore can bring back the rest of a broken record. The context of a read would cover some of
+  // its fields, but not its head.
+  const cover = now.state === "broken" ? coveringDots : covering;
+  const removals = keys.flatMap((key) => writing(key, undefined, cover(now, key, isSeen(key))));
   const context = covering(now, now.key);
   const head: Write[] = kept
     ? [[now.key, kept, { ...options, context }]]
@@ -303,16 +306,26 @@ function withRoom(
 
 /** Covers the versions of one key whose values pass a test. */
 function covering(
-  { reads }: Stored,
+  now: Stored,
   key: string,
   passes: (value: unknown) => boolean = () => true,
 ): CausalContext {
-  const read = reads.get(key);
-  if (read === undefined) return CausalContext.empty;
-  const dots = read.versions.filter((each) => passes(valueOfVersion(each))).map(({ dot }) => dot);
+  const read = now.reads.get(key);
   // The context of the read also covers the siblings that a server's merge rule has merged.
-  if (dots.length === read.versions.length) return read.context;
-  return CausalContext.of(VersionVector.empty, dots);
+  const isAll = read?.versions.every((each) => passes(valueOfVersion(each)));
+  return read && isAll ? read.context : coveringDots(now, key, passes);
+}
+
+function coveringDots(
+  { reads }: Stored,
+  key: string,
+  passes: (value: unknown) => boolean,
+): CausalContext {
+  const versions = (reads.get(key)?.versions ?? []).filter((each) => passes(valueOfVersion(each)));
+  return CausalContext.of(
+    VersionVector.empty,
+    versions.map(({ dot }) => dot),
+  );
 }
 
 /** `undefined` deletes the key. */
