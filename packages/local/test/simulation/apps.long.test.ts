@@ -15,6 +15,7 @@ testSeeds("no save is lost", SEEDS, simulateApps);
 
 it.each([
   [31_399, "a draft removes a field whose earlier removal was rejected"],
+  [50_478, "an edit survives because the same user's delete is rejected"],
   [42_530, "a restore brings back a broken record that a user is deleting"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();

@@ -164,7 +164,7 @@ export function resend(draft: Draft, nowMs: number): number {
  * A refused rescue has only the values that its record lacked. If a user has deleted the surviving
  * edits since, it would bring back a part of a deleted record.
  */
-function forgetNeedlessRescues(draft: Draft, nowMs: number): void {
+export function forgetNeedlessRescues(draft: Draft, nowMs: number): void {
   const headOf = headFinder(draft.meta);
   const all = lostOf(draft);
   const isShown = (key: string): boolean =>

@@ -27,6 +27,8 @@ import { encodeValue, versionsOf } from "../view.js";
 
 type Rows = ReadonlyMap<string, Row>;
 
+const BEHIND_DELETE = { isReplaced: true, isOfRescue: true, wasRefused: true } as const;
+
 /** Collects rows, by the heads of their records. It ignores keys outside collections. */
 export class RowsOfRecords {
   readonly byHead: Map<string, Map<string, Row>> = new Map();
@@ -45,10 +47,14 @@ export class RowsOfRecords {
 
 /** @param replaced the rows that the pull has changed, as they were before it */
 export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: number): void {
-  const headless = [...replaced.byHead].filter(([head]) => lacksHead(draft.row(head)));
+  const headless = [...replaced.byHead].filter(([head]) => !hasHead(draft.row(head).versions));
   if (headless.length === 0) return;
   const keysOf = keyFinder(draft);
   for (const [head, before] of headless) {
+    if (!lacksHead(draft.row(head))) {
+      keepBehindDelete(draft, head, keysOf(head), before);
+      continue;
+    }
     const keys = keysOf(head);
     const fields = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
     if (fields.length === 0) continue;
@@ -71,6 +77,28 @@ export function rescueAsBystander(draft: Draft, head: string, nowMs: number): vo
   const keys = keyFinder(draft)(head);
   if (lacksHead(draft.row(head)) && keys.some((key) => key !== head && isShown(draft, key, nowMs)))
     rescue(draft, { head, keys, before: new Map(), by: "bystander", nowMs });
+}
+
+/**
+ * The user has edited a record and then deleted it, and a pull removes it first. If that delete
+ * fails, the edit survives, so the removed versions are then in the list of lost ones.
+ */
+function keepBehindDelete(draft: Draft, head: string, keys: readonly string[], before: Rows): void {
+  const isEdited = (key: string): boolean => {
+    const row = draft.row(key);
+    return key !== head && (hasPendingEdit(row) || row.versions.some((each) => isOwn(row, each)));
+  };
+  const isDeleting = !hasHead(versionsOf(draft.meta, draft.row(head), 0));
+  if (!isDeleting || !hasHead(before.get(head)?.versions ?? []) || !keys.some(isEdited)) return;
+  for (const [key, { versions }] of before) {
+    if (isEdited(key) || draft.row(key).changes.length === 0) continue;
+    for (const version of versions.filter(({ expiresAtMs }) => expiresAtMs === undefined)) {
+      const serial = draft.meta.serial + 1;
+      const kept = { serial, version, context: CausalContext.empty, ...BEHIND_DELETE };
+      draft.setMeta({ serial });
+      draft.setRow(key, { lost: [...draft.row(key).lost, kept] });
+    }
+  }
 }
 
 /** A head with a pending change is looked at when that change has come back in a pull. */
