@@ -126,6 +126,11 @@ export interface Lost {
   readonly wasRefused?: boolean | undefined;
   /** Whether that was for a rescue, which is needed only while an edit of the record survives. */
   readonly isOfRescue?: boolean | undefined;
+  /**
+   * Set for an edit that a refused rescue was for: the head of its record. It counts as lost only
+   * if its key is emptied while that head is lost, because the record would then lack the field.
+   */
+  readonly survivorOf?: string | undefined;
   /** Whether a pending change replaces it. It counts as lost only if that change fails. */
   readonly isReplaced?: boolean | undefined;
 }

@@ -11,7 +11,7 @@ import { endLeases } from "../prefixes.js";
 import type { StoredVersion, Draft } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
 import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
-import { forgetFound, fork, resend, reset } from "./lost.js";
+import { forgetFound, forgetSurvivors, fork, resend, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
 import { rescueAfterPull, RowsOfRecords } from "./rescue.js";
 
@@ -110,6 +110,7 @@ function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): Row
     }
     if (edited.has(key)) forgetFound(draft, key);
   }
+  forgetSurvivors(draft, edited);
   return replaced;
 }
 

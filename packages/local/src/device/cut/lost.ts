@@ -122,16 +122,33 @@ function keepLost(
 export function forgetFound(draft: Draft, key: string): void {
   const { versions, lost: all } = draft.row(key);
   const lost = all.filter(
-    ({ version }) => !versions.some(({ value }) => isSameValue(value, version.value)),
+    ({ version, survivorOf }) =>
+      survivorOf !== undefined || !versions.some(({ value }) => isSameValue(value, version.value)),
   );
   if (lost.length < all.length) draft.setRow(key, { lost });
 }
 
+/** Forgets the survivors of the records whose heads are no longer lost. */
+export function forgetSurvivors(draft: Draft, keys: Iterable<string>): void {
+  for (const key of keys) {
+    const { lost: all } = draft.row(key);
+    const lost = all.filter(
+      ({ survivorOf }) => !survivorOf || draft.row(survivorOf).lost.length > 0,
+    );
+    if (lost.length < all.length) draft.setRow(key, { lost });
+  }
+}
+
 /** All lost versions, in the order in which they were lost. */
 export function lostOf(draft: Draft): LostOfKey[] {
+  const counts = ({ key, isReplaced, survivorOf }: LostOfKey): boolean => {
+    const { versions, changes } = draft.row(key);
+    if (survivorOf === undefined) return !isReplaced || changes.length === 0;
+    return versions.length + changes.length === 0 && draft.row(survivorOf).lost.length > 0;
+  };
   return [...draft.editedKeys()]
     .flatMap((key) => draft.row(key).lost.map((each) => Object.assign({ key }, each)))
-    .filter(({ key, isReplaced }) => !isReplaced || draft.row(key).changes.length === 0)
+    .filter(counts)
     .sort(bySerial);
 }
 

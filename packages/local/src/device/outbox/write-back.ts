@@ -7,8 +7,8 @@
  */
 import { CausalContext } from "@vclock/clock";
 import { localDot } from "../meta.js";
-import { headFinder } from "../records.js";
-import type { Change, Draft, Edit, Failure } from "../state.js";
+import { hasHead, headFinder } from "../records.js";
+import type { Change, Draft, Edit, Failure, StoredVersion } from "../state.js";
 import { isSameValue, versionsOf } from "../view.js";
 import { bytesOf } from "./check.js";
 import { edit } from "./edit.js";
@@ -76,15 +76,19 @@ function keepAsLost(draft: Draft, change: Change): boolean {
   const { key, value, context, atMs, expiresAtMs, writeBack } = change;
   if (value === undefined || writeBack?.by === "bystander") return false;
   const row = draft.row(key);
-  const others = [...versionsOf(draft.meta, row, atMs), ...row.lost.map(({ version }) => version)];
-  if (others.some((each) => isSameValue(each.value, value))) return false;
+  const isSame = (each: StoredVersion): boolean => isSameValue(each.value, value);
+  if (row.lost.some(({ version }) => isSame(version))) return false;
+  const isShown = versionsOf(draft.meta, row, atMs).some(isSame);
+  const head = headFinder(draft.meta)(key);
+  const isSurvivor = isShown && isRescue(change) && head !== undefined && head !== key;
+  if (isShown && !(isSurvivor && !hasHead(draft.row(head).versions))) return false;
   const serial = draft.meta.serial + 1;
   const dot = localDot(draft.meta, change);
   const version = { dot, value, writtenAtMs: atMs, user: writeBack?.user, expiresAtMs };
   draft.setMeta({ serial });
   const lost = { serial, version, context, wasRefused: true, isOfRescue: isRescue(change) };
-  draft.setRow(key, { lost: [...row.lost, lost] });
-  return true;
+  draft.setRow(key, { lost: [...row.lost, isSurvivor ? { ...lost, survivorOf: head } : lost] });
+  return !isSurvivor;
 }
 
 /**
