@@ -17,6 +17,7 @@ it.each([
   [31_399, "a draft removes a field whose earlier removal was rejected"],
   [50_478, "an edit survives because the same user's delete is rejected"],
   [60_002, "the edit that a refused rescue was for is deleted before the resend"],
+  [76_122, "a restore loses the edit that a refused rescue was for"],
   [42_530, "a restore brings back a broken record that a user is deleting"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();

@@ -94,7 +94,10 @@ function keepLost(
   const isOfRecord = headFinder(draft.meta)(key) !== undefined;
   for (const version of row.versions) {
     const stays = isIn(safe, version) || fresh.some((each) => isSameVersion(each, version));
-    const { lost } = draft.row(key);
+    // An edit that was kept only as the survivor of a rescue is now lost itself.
+    const lost = draft
+      .row(key)
+      .lost.filter((each) => !each.survivorOf || !isSameValue(each.version.value, version.value));
     const others = [...fresh, ...lost.map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
     if (stays || isTwice || hasExpired(version, nowMs) || isSentAgain(version)) continue;
