@@ -61,12 +61,17 @@ export class Typists {
     const { stage } = this;
     const texts = new Set<string>();
     const told = new Set<User>();
+    const fillers: [User, string][] = [];
     for (const user of stage.users) {
       await stage.finish("close", user.closeDocument());
       texts.add((await stage.finish("loaded", user.document())).text.toJSON());
       const lost = await user.local.lost();
       if (user.resends === "never" && lost.some(({ key }) => key.startsWith(DOCUMENT)))
         told.add(user);
+      // A filler of a gap has its sender's name, so only that user's resend repeats it.
+      for (const { value } of lost.filter(({ isOwn }) => !isOwn))
+        if (value instanceof Uint8Array)
+          fillers.push([user, Buffer.from(value).toString("latin1")]);
     }
     if (texts.size > 1)
       fail(
@@ -75,7 +80,11 @@ export class Typists {
       );
     const there = marksIn([...texts]);
     for (const [mark, user] of this.#words)
-      if (!there.includes(mark) && !told.has(user))
+      if (
+        !there.includes(mark) &&
+        !told.has(user) &&
+        !fillers.some(([of, bytes]) => of === user && bytes.includes(mark))
+      )
         fail("lost text", `${user.name}'s ${mark} is not in ${there.join("")}`);
   }
 }
