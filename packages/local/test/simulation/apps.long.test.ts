@@ -18,6 +18,7 @@ it.each([
   [50_478, "an edit survives because the same user's delete is rejected"],
   [60_002, "the edit that a refused rescue was for is deleted before the resend"],
   [76_122, "a restore loses the edit that a refused rescue was for"],
+  [85_860, "a restore brings back the head of a record that a user is deleting"],
   [42_530, "a restore brings back a broken record that a user is deleting"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();

@@ -184,7 +184,13 @@ export function deleting(now: Stored, seen: Seen, ttlMs: number, keepsContent: b
   // its fields, but not its head.
   const cover = now.state === "broken" ? coveringDots : covering;
   const removals = keys.flatMap((key) => writing(key, undefined, cover(now, key, isSeen(key))));
-  const context = covering(now, now.key);
+  // Beside an expired delete, the head's own context has only dots. A restore could then bring back
+  // a head that survives, although its fields do not.
+  const cut = CausalContext.of(
+    now.reads.get(keys[0] ?? now.key)?.context.cut ?? VersionVector.empty,
+  );
+  const context =
+    now.state === "broken" ? covering(now, now.key) : covering(now, now.key).merge(cut);
   const head: Write[] = kept
     ? [[now.key, kept, { ...options, context }]]
     : writing(now.key, undefined, context);
