@@ -19,6 +19,8 @@ it.each([
   [60_002, "the edit that a refused rescue was for is deleted before the resend"],
   [76_122, "a restore loses the edit that a refused rescue was for"],
   [85_860, "a restore brings back the head of a record that a user is deleting"],
+  [91_732, "a record is purged before its insert has come back in a pull"],
+  [97_435, "an older app resolves a record whose heads differ in a nested field"],
   [42_530, "a restore brings back a broken record that a user is deleting"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();

@@ -70,7 +70,9 @@ export function install(
   });
   if (pull.isCheck) draft.setMeta({ isUnchecked: undefined });
   const replaced = installRows(draft, pull);
+  const sent = draft.sent().filter(({ isCopied }) => !isCopied);
   takeReceipts(draft, pull, options, nowMs);
+  replaced.addArrived(draft, sent);
   if (isReset && options.resends) resend(draft, nowMs);
   rescueAfterPull(draft, replaced, nowMs);
   // The servers can lose files without a reset, because the cut does not have their keys.

@@ -19,10 +19,10 @@ import {
 } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
-import type { Meta } from "../meta.js";
+import { localDot, type Meta } from "../meta.js";
 import { queueWriteBack } from "../outbox/write-back.js";
 import { hasHead, headFinder } from "../records.js";
-import type { Draft, Edit, Row, StoredVersion, WriteBack } from "../state.js";
+import type { Change, Draft, Edit, Row, StoredVersion, WriteBack } from "../state.js";
 import { encodeValue, versionsOf } from "../view.js";
 
 type Rows = ReadonlyMap<string, Row>;
@@ -42,6 +42,24 @@ export class RowsOfRecords {
     const head = this.#headOf(key);
     if (head === undefined) return;
     this.byHead.set(head, (this.byHead.get(head) ?? new Map<string, Row>()).set(key, row));
+  }
+
+  /**
+   * Adds the values of the device's changes that a pull has brought back. If they were deleted
+   * before that pull, no cut has ever had them.
+   */
+  addArrived(draft: Draft, sent: readonly Change[]): void {
+    for (const change of sent) {
+      const { key, serial, value, atMs, expiresAtMs } = change;
+      const head = this.#headOf(key);
+      const row = draft.row(key);
+      const isWaiting = row.changes.some((each) => each.serial === serial && !each.isCopied);
+      if (head === undefined || value === undefined || isWaiting || row.versions.length > 0)
+        continue;
+      const before = this.byHead.get(head)?.get(key) ?? row;
+      const version = { dot: localDot(draft.meta, change), value, writtenAtMs: atMs, expiresAtMs };
+      this.add(key, { ...before, versions: [version] });
+    }
   }
 }
 

@@ -124,10 +124,6 @@ async function edit(
     isReset,
     resolves,
     isLatest: (name) => table.merge.get(fieldOfName(table, name)) === "latest",
-    // The bases of a merging field are in no conflict, so a resolve must keep them all too.
-    isUnknown: (name) =>
-      !Object.hasOwn({ ...form.opened.shown, ...passed }, fieldOfName(table, name)) ||
-      (table.merge.get(fieldOfName(table, name)) ?? "latest") !== "latest",
     repeated: new Map(failed.map(({ key, context }) => [key, context])),
     onOverflow: () => warn(table, OVERFLOW),
   });

@@ -60,8 +60,6 @@ export interface Editing {
   readonly resolves: boolean;
   /** The names whose latest value wins. */
   readonly isLatest: (name: string) => boolean;
-  /** The names that only newer apps know. */
-  readonly isUnknown: (name: string) => boolean;
   /** By key: what a save that may have failed has replaced and written. */
   readonly repeated: ReadonlyMap<string, CausalContext>;
   /** Called if a key has so many values in conflict that the edit replaces the oldest. */
@@ -144,10 +142,12 @@ function editingHead({ edits, isLatest }: Editing, contents: readonly Fields[]):
   };
 }
 
-function resolvingHeads({ edits, seen, isUnknown }: Editing): Edit {
+function resolvingHeads({ edits, seen, isLatest }: Editing): Edit {
   const content = contentOfNames(seen.named);
-  // What the heads differ in beyond the app's schema stays in conflict, for the apps that know it.
   const heads = seen.heads.map(valueOfVersion).filter(isObject);
+  // The app has not seen what else the heads differ in, at any depth, so that stays in conflict.
+  const isUnknown = (name: string): boolean =>
+    !isLatest(name) && isSame(own(content, name), own(heads[0], name));
   const unknowns = heads.map((each) =>
     Object.fromEntries(Object.entries(each).filter(([name]) => isUnknown(name))),
   );
