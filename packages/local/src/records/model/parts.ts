@@ -237,7 +237,9 @@ export function rebased(kind: PartKind, passed: unknown, read: unknown, saved: u
       kind === "set" ? (value as unknown[]).map((each) => [each, true] as const) : undefined;
     return new Map<unknown, unknown>(members ?? Object.entries(value as object));
   };
-  const [wanted, before, result] = [entriesOf(passed), entriesOf(read), entriesOf(saved)];
+  const wanted = entriesOf(passed);
+  const before = entriesOf(read);
+  const result = entriesOf(saved);
   const isNew = (key: unknown): boolean =>
     !isSame(wanted.get(key), before.get(key)) && !isSame(wanted.get(key), result.get(key));
   const changed = [...wanted.keys(), ...before.keys()].filter(isNew);
