@@ -30,6 +30,10 @@ export function mayActFor(owner: Owner, { subject, user }: Owner): boolean {
   return user === owner.user;
 }
 
+export function isOfOwner(owner: Owner, { user }: StoredVersion): boolean {
+  return (user ?? ANONYMOUS) === (owner.user ?? ANONYMOUS);
+}
+
 /** Whether the outbox has a change up to this serial. */
 export function hasChanges(draft: Draft, serial: number = Infinity): boolean {
   const [unsent] = draft.unsent();

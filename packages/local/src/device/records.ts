@@ -3,6 +3,7 @@ import type { Value } from "@vclock/protocol";
 import { isDeletedHead, mayBeHead } from "@vclock/protocol/internal";
 import { decodeVersion } from "@vclock/sdk";
 import type { Dot } from "@vclock/clock";
+import { groupBy } from "./group-by.js";
 import type { Meta } from "./meta.js";
 import type { Draft, StoredVersion } from "./state.js";
 
@@ -38,6 +39,21 @@ export function headFinder({ collections }: Meta): (key: string) => string | und
       if (isId && prefixes.has(key.slice(0, at))) return key.slice(0, end);
     }
     return undefined;
+  };
+}
+
+/**
+ * Returns a function that lists the keys of a record, including those that the draft has emptied.
+ * It misses the keys that the draft adds after its first call.
+ */
+export function keyFinder(draft: Draft): (head: string) => string[] {
+  const headOf = headFinder(draft.meta);
+  let drafted: Map<string | undefined, string[]> | undefined;
+  return (head) => {
+    drafted ??= groupBy(draft.rows.keys(), headOf);
+    const stored = Array.from(draft.base.rows.range({ prefix: head }), ([key]) => key);
+    const own = stored.filter((key) => headOf(key) === head);
+    return [...new Set([head, ...own, ...(drafted.get(head) ?? [])])];
   };
 }
 

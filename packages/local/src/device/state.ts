@@ -64,15 +64,14 @@ export interface Edit {
 
 export interface WriteBack {
   /**
-   * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend` or
-   * a `rescue` goes to the lost versions. A rescue by a `bystander`, who has made neither the edit
-   * nor the delete, is dropped.
+   * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend`
+   * returns to the lost versions. The others are dropped: a `rescue`, and a `spare` that completes
+   * the record of a resend, because the device still has their values; and a rescue by a
+   * `bystander`, who has made neither the edit nor the delete.
    */
-  readonly by: "undo" | "resend" | "rescue" | "bystander";
+  readonly by: "undo" | "resend" | "spare" | "rescue" | "bystander";
   /** Who wrote the value first, if that is known. */
   readonly user?: string | undefined;
-  /** For the copy of a pending edit: the value to write back if that edit is rejected. */
-  readonly instead?: { readonly value: Value; readonly atMs: number } | undefined;
 }
 
 /** An edit in the outbox. */
@@ -122,17 +121,8 @@ export interface Lost {
   readonly version: StoredVersion;
   /** The versions that came back in its place, which it had replaced. */
   readonly context: CausalContext;
-  /** Whether this device has tried to write it back, so that it counts as the user's. */
-  readonly wasRefused?: boolean | undefined;
-  /** Whether that was for a rescue, which is needed only while an edit of the record survives. */
-  readonly isOfRescue?: boolean | undefined;
-  /**
-   * Set for an edit that a refused rescue was for: the head of its record. It counts as lost only
-   * if its key is emptied while that head is lost, because the record would then lack the field.
-   */
-  readonly survivorOf?: string | undefined;
-  /** Whether a pending change replaces it. It counts as lost only if that change fails. */
-  readonly isReplaced?: boolean | undefined;
+  /** Whether it is kept only in case its record needs it. See `cut/spares.ts`. */
+  readonly isSpare?: boolean | undefined;
 }
 
 /** Everything about one key. */

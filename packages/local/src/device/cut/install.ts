@@ -11,9 +11,11 @@ import { endLeases } from "../prefixes.js";
 import type { StoredVersion, Draft } from "../state.js";
 import { correctTime, type Reading } from "../time.js";
 import { compare, isIn, isSameVersion, safeOf } from "./compare.js";
-import { forgetFound, forgetSurvivors, fork, resend, reset } from "./lost.js";
+import { forgetFound, fork, resend, reset } from "./lost.js";
 import type { Pull } from "./pull.js";
-import { rescueAfterPull, RowsOfRecords } from "./rescue.js";
+import { RowsOfRecords } from "./removed.js";
+import { rescueAfterPull } from "./rescue.js";
+import { forgetSpares, keepSparesAfterPull } from "./spares.js";
 
 const RUNS_MAX = 32;
 
@@ -73,6 +75,8 @@ export function install(
   const sent = draft.sent().filter(({ isCopied }) => !isCopied);
   takeReceipts(draft, pull, options, nowMs);
   replaced.addArrived(draft, sent);
+  keepSparesAfterPull(draft, replaced, nowMs);
+  forgetSpares(draft);
   if (isReset && options.resends) resend(draft, nowMs);
   rescueAfterPull(draft, replaced, nowMs);
   // The servers can lose files without a reset, because the cut does not have their keys.
@@ -112,7 +116,6 @@ function installRows(draft: Draft, { overlay, prefixes, runs: more }: Pull): Row
     }
     if (edited.has(key)) forgetFound(draft, key);
   }
-  forgetSurvivors(draft, edited);
   return replaced;
 }
 

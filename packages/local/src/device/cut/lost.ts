@@ -1,15 +1,15 @@
 /** Keeps what the servers have lost, and writes it again. @see SPEC.md D-10 */
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import { groupBy } from "../group-by.js";
 import type { Meta } from "../meta.js";
 import { edit } from "../outbox/edit.js";
 import { takeWriter, unsend, UNSENT } from "../outbox/outcome.js";
 import { isRemoval, unsentRemovals } from "../outbox/removals.js";
 import { queueWriteBack } from "../outbox/write-back.js";
-import { ANONYMOUS } from "../owner.js";
-import { hasHead, headFinder, isDeletedRecord } from "../records.js";
+import { isOfOwner } from "../owner.js";
+import { hasHead, headFinder, isDeletedRecord, keyFinder } from "../records.js";
 import {
   bySerial,
-  type Change,
   type Draft,
   type Edit,
   type Lost,
@@ -17,6 +17,8 @@ import {
 } from "../state.js";
 import { dotsOf, hasExpired, isSameValue, versionsOf, within, withRealDots } from "../view.js";
 import { isIn, isSameVersion, returned } from "./compare.js";
+import { RowsOfRecords } from "./removed.js";
+import { keepSparesAfterPull, needFinder } from "./spares.js";
 
 type LostOfKey = Lost & { readonly key: string };
 
@@ -90,33 +92,27 @@ function keepLost(
     row.changes.some((change) => change.dot !== undefined && dotsEqual(change.dot, dot));
   const isCovered = ({ dot }: StoredVersion): boolean =>
     row.changes.some((each) => !each.isCleanup && withRealDots(draft.meta, row, each).covers(dot));
-  // But if that change is rejected, a record would lack the field.
-  const isOfRecord = headFinder(draft.meta)(key) !== undefined;
   for (const version of row.versions) {
     const stays = isIn(safe, version) || fresh.some((each) => isSameVersion(each, version));
-    // An edit that was kept only as the survivor of a rescue is now lost itself.
-    const lost = draft
-      .row(key)
-      .lost.filter((each) => !each.survivorOf || !isSameValue(each.version.value, version.value));
+    const lost = draft.row(key).lost.filter(({ isSpare }) => !isSpare);
     const others = [...fresh, ...lost.map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
     if (stays || isTwice || hasExpired(version, nowMs) || isSentAgain(version)) continue;
-    const isReplaced = isCovered(version);
-    if (isReplaced && !isOfRecord) continue;
+    if (isCovered(version)) continue;
     // The restore may have been meant to undo the delete, which is no edit to keep.
     if (isDeletedRecord(key, version.value)) continue;
     // The total of a counter includes those of its parts that the servers still have.
     const replaced = [...back, version].flatMap(dotsOf).filter((dot) => safe.covers(dot));
     const context = CausalContext.of(VersionVector.empty, replaced);
-    const again = { key, value: version.value, context, atMs: nowMs, wasSent: true };
+    const removal = { key, value: version.value, context, atMs: nowMs, wasSent: true };
     // Resend a lost removal even if another user made it: this user may write data that the removed
     // member must not read (A-6).
-    if (isRemoval(draft.meta, again)) {
-      edit(draft, [again]);
+    if (isRemoval(draft.meta, removal)) {
+      edit(draft, [removal]);
       continue;
     }
     draft.setMeta({ serial: draft.meta.serial + 1 });
-    const kept = { serial: draft.meta.serial, version, context, ...(isReplaced && { isReplaced }) };
+    const kept = { serial: draft.meta.serial, version, context };
     draft.setRow(key, { lost: [...lost, kept] });
   }
 }
@@ -125,38 +121,23 @@ function keepLost(
 export function forgetFound(draft: Draft, key: string): void {
   const { versions, lost: all } = draft.row(key);
   const lost = all.filter(
-    ({ version, survivorOf }) =>
-      survivorOf !== undefined || !versions.some(({ value }) => isSameValue(value, version.value)),
+({ version }) => !versions.some(({ value }) => isSameValue(value, version.value)),
   );
   if (lost.length < all.length) draft.setRow(key, { lost });
 }
 
-/** Forgets the survivors of the records whose heads are no longer lost. */
-export function forgetSurvivors(draft: Draft, keys: Iterable<string>): void {
-  for (const key of keys) {
-    const { lost: all } = draft.row(key);
-    const lost = all.filter(
-      ({ survivorOf }) => !survivorOf || draft.row(survivorOf).lost.length > 0,
-    );
-    if (lost.length < all.length) draft.setRow(key, { lost });
-  }
-}
-
 /** All lost versions, in the order in which they were lost. */
 export function lostOf(draft: Draft): LostOfKey[] {
-  const counts = ({ key, isReplaced, survivorOf }: LostOfKey): boolean => {
-    const { versions, changes } = draft.row(key);
-    if (survivorOf === undefined) return !isReplaced || changes.length === 0;
-    return versions.length + changes.length === 0 && draft.row(survivorOf).lost.length > 0;
-  };
+  const isNeeded = needFinder(draft);
   return [...draft.editedKeys()]
     .flatMap((key) => draft.row(key).lost.map((each) => Object.assign({ key }, each)))
-    .filter(counts)
+    .filter((each) => !each.isSpare || isNeeded(each.key, each))
     .sort(bySerial);
 }
 
-export function isOwn({ owner }: Meta, { version, wasRefused = false }: Lost): boolean {
-  return wasRefused || (version.user ?? ANONYMOUS) === (owner.user ?? ANONYMOUS);
+/** Whether it is for this user to write it again. */
+export function isOwn({ owner }: Meta, { version, isSpare = false }: Lost): boolean {
+  return isSpare || isOfOwner(owner, version);
 }
 
 /**
@@ -166,71 +147,65 @@ export function isOwn({ owner }: Meta, { version, wasRefused = false }: Lost): b
  * @returns how many
  */
 export function resend(draft: Draft, nowMs: number): number {
-  forgetNeedlessRescues(draft, nowMs);
-  const all = lostOf(draft);
-  const headOf = headFinder(draft.meta);
-  const own = all.filter((each) => isOwn(draft.meta, each));
-  const edited = [...own, ...draft.list("changes")].filter((each) => !isDelete(each));
-  const lacking = new Set(edited.flatMap(({ key }) => headOf(key) ?? []));
-  for (const head of lacking) if (hasHead(draft.row(head).versions)) lacking.delete(head);
-  const filled = new Set(edited.map(({ key }) => key));
-  const isNeeded = ({ key }: LostOfKey): boolean =>
-    lacking.has(headOf(key) ?? "") && !filled.has(key);
-  const chosen = all.filter((each) => isOwn(draft.meta, each) || isNeeded(each));
+  const isNeeded = needFinder(draft);
+  const chosen = lostOf(draft).filter((each) => isOwn(draft.meta, each) || isNeeded(each.key, each));
   return resendVersions(draft, chosen, nowMs);
-}
-
-/**
- * A refused rescue has only the values that its record lacked. If a user has deleted the surviving
- * edits since, it would bring back a part of a deleted record.
- */
-export function forgetNeedlessRescues(draft: Draft, nowMs: number): void {
-  const headOf = headFinder(draft.meta);
-  const all = lostOf(draft);
-  const isShown = (key: string): boolean =>
-    versionsOf(draft.meta, draft.row(key), nowMs).length > 0;
-  for (const head of new Set(all.flatMap((each) => (each.isOfRescue && headOf(each.key)) || []))) {
-    const own = all.filter(({ key }) => headOf(key) === head);
-    const stored = Array.from(draft.base.rows.range({ prefix: `${head}/` }), ([key]) => key);
-    const drafted = [...draft.rows.keys()].filter((key) => key.startsWith(`${head}/`));
-    if (own.some((each) => !each.isOfRescue) || [...stored, ...drafted].some(isShown)) continue;
-    for (const { key } of own) draft.setRow(key, { lost: [] });
-  }
-}
-
-function isDelete(each: LostOfKey | Change): boolean {
-  const value = "version" in each ? each.version.value : each.value;
-  return value === undefined || isDeletedRecord(each.key, value);
 }
 
 /** Puts lost versions into the outbox, with their times. @returns how many */
 export function resendVersions(draft: Draft, chosen: readonly LostOfKey[], nowMs: number): number {
-  const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
-  const headOf = headFinder(draft.meta);
-  /** The versions of a record go together, and each other version by itself. */
-  const batches = new Map<string | number, Edit[]>();
-  for (const lost of [...chosen].sort((a, b) => timeOf(a) - timeOf(b))) {
-    const { key, serial, version } = lost;
+  // A spare stays until its record is whole.
+  for (const { key, serial } of chosen.filter(({ isSpare }) => !isSpare))
     draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each.serial !== serial) });
-    if (hasExpired(version, nowMs) || isDelete(lost)) continue;
-    // After a later fork, the dots in the context may stand for other versions.
-    const later = draft.meta.forks.filter((each) => each.serial > serial);
-    const context = later.reduce((left, { safe }) => within(draft.meta, left, safe), lost.context);
-    const { value, expiresAtMs, user } = version;
-    const writeBack = { by: "resend", user } as const;
-    const batch = batches.get(headOf(key) ?? serial) ?? [];
-    batch.push({ key, value, context, expiresAtMs, atMs: timeOf(lost), wasSent: true, writeBack });
-    batches.set(headOf(key) ?? serial, batch);
+  const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
+  const sent = chosen
+    .filter(({ key, version }) => !hasExpired(version, nowMs) && !isDeletedRecord(key, version.value))
+    .sort((a, b) => timeOf(a) - timeOf(b));
+  const headOf = headFinder(draft.meta);
+  const keysOf = keyFinder(draft);
+  // The versions of a record go together, and each other version by itself.
+  for (const [batch, all] of groupBy(sent, ({ key, serial }) => headOf(key) ?? serial)) {
+    const edits = all.map((each) => again(draft.meta, each, timeOf(each))).reverse();
+    const keys = new Set(edits.map(({ key }) => key));
+    // A head is written only with all fields, because a delete may be removing those that are left.
+    const isNewHead = typeof batch === "string" && keys.has(batch) && !hasHead(draft.row(batch).versions);
+    const others = isNewHead ? keysOf(batch).filter((key) => !keys.has(key)) : [];
+    queueWriteBack(draft, [...edits, ...others.flatMap((key) => copiesOf(draft, key, nowMs))]);
   }
-  for (const batch of batches.values()) queueWriteBack(draft, batch.reverse());
-  return [...batches.values()].flat().length;
+  return sent.length;
+}
+
+function again(meta: Meta, lost: LostOfKey, atMs: number): Edit {
+  const { key, serial, version, isSpare } = lost;
+  // After a later fork, the dots in the context may stand for other versions.
+  const later = meta.forks.filter((each) => each.serial > serial);
+  const context = later.reduce((left, { safe }) => within(meta, left, safe), lost.context);
+  const { value, expiresAtMs, user } = version;
+  const writeBack = { by: isSpare ? "spare" : "resend", user } as const;
+  return { key, value, context, expiresAtMs, atMs, wasSent: true, writeBack };
+}
+
+/** Edits that write the values of a key once more, and replace nothing. */
+function copiesOf(draft: Draft, key: string, nowMs: number): Edit[] {
+  return versionsOf(draft.meta, draft.row(key), nowMs).map(({ value, writtenAtMs = 0 }) => ({
+    key,
+    value,
+    atMs: writtenAtMs,
+    context: CausalContext.empty,
+    writeBack: { by: "spare" },
+  }));
 }
 
 /** Leaves a cluster for another one: everything in the cut counts as lost. */
 export function startOver(draft: Draft, nowMs: number): void {
   const { empty } = VersionVector;
   const keys = [...draft.keys()];
+  const replaced = new RowsOfRecords(draft.meta);
   reset(draft, new Map(keys.map((key) => [key, []])), empty, nowMs);
-  for (const key of keys) draft.setRow(key, { versions: [] });
+  for (const key of keys) {
+    replaced.add(key, draft.row(key));
+    draft.setRow(key, { versions: [] });
+  }
+  keepSparesAfterPull(draft, replaced, nowMs);
   draft.setMeta({ clock: empty, seen: empty, copied: [], runs: [], cuts: draft.meta.cuts + 1 });
 }

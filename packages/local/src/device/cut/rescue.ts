@@ -8,83 +8,24 @@
  * @see SPEC.md C-6
  */
 import { CausalContext, dotsEqual } from "@vclock/clock";
-import {
-  type AssembledRecord,
-  assembleRecordAt,
-  type DatedValue,
-  inRounds,
-  keptValues,
-  liveValues,
-  type RecordVersion,
-} from "@vclock/protocol/internal";
-import { decodeVersion } from "@vclock/sdk";
+import { type DatedValue, inRounds } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
-import { localDot, type Meta } from "../meta.js";
 import { queueWriteBack } from "../outbox/write-back.js";
-import { hasHead, headFinder } from "../records.js";
-import type { Change, Draft, Edit, Row, StoredVersion, WriteBack } from "../state.js";
+import { hasHead, keyFinder } from "../records.js";
+import type { Draft, Edit, Row, StoredVersion } from "../state.js";
 import { encodeValue, versionsOf } from "../view.js";
-
-type Rows = ReadonlyMap<string, Row>;
-
-const BEHIND_DELETE = { isReplaced: true, isOfRescue: true, wasRefused: true } as const;
-
-/** Collects rows, by the heads of their records. It ignores keys outside collections. */
-export class RowsOfRecords {
-  readonly byHead: Map<string, Map<string, Row>> = new Map();
-  readonly #headOf: (key: string) => string | undefined;
-
-  constructor(meta: Meta) {
-    this.#headOf = headFinder(meta);
-  }
-
-  add(key: string, row: Row): void {
-    const head = this.#headOf(key);
-    if (head === undefined) return;
-    this.byHead.set(head, (this.byHead.get(head) ?? new Map<string, Row>()).set(key, row));
-  }
-
-  /**
-   * Adds the values of the device's changes that a pull has brought back. If they were deleted
-   * before that pull, no cut has ever had them.
-   */
-  addArrived(draft: Draft, sent: readonly Change[]): void {
-    for (const change of sent) {
-      const { key, serial, value, atMs, expiresAtMs } = change;
-      const head = this.#headOf(key);
-      const row = draft.row(key);
-      const isWaiting = row.changes.some((each) => each.serial === serial && !each.isCopied);
-      if (head === undefined || value === undefined || isWaiting || row.versions.length > 0)
-        continue;
-      const before = this.byHead.get(head)?.get(key) ?? row;
-      const version = { dot: localDot(draft.meta, change), value, writtenAtMs: atMs, expiresAtMs };
-      this.add(key, { ...before, versions: [version] });
-    }
-  }
-}
+import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
+import { keepSpares } from "./spares.js";
 
 /** @param replaced the rows that the pull has changed, as they were before it */
 export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: number): void {
-  const headless = [...replaced.byHead].filter(([head]) => !hasHead(draft.row(head).versions));
-  if (headless.length === 0) return;
   const keysOf = keyFinder(draft);
-  for (const [head, before] of headless) {
-    if (!lacksHead(draft.row(head))) {
-      keepBehindDelete(draft, head, keysOf(head), before);
-      continue;
-    }
-    const keys = keysOf(head);
-    const fields = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
-    if (fields.length === 0) continue;
-    const survivors = fields.map((key) => draft.row(key));
-    const headBefore = before.get(head) ?? draft.row(head);
-    const isClearing =
-      draft.row(head).versions.length === 0 && isBeingCleared(survivors, headBefore);
-    const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(row, each));
-    const isEditor =
-      survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
-    if (isEditor || hasOwnDelete(headBefore) || hasOwnDelete(draft.row(head)))
-      rescue(draft, { head, keys, before, by: "rescue", nowMs });
+  for (const [head, before] of replaced.byHead) {
+    if (!lacksHead(draft.row(head))) continue;
+    const record = { head, keys: keysOf(head), before };
+    if (!isRescuer(draft, record, nowMs)) continue;
+    keepSpares(draft, record, nowMs);
+    rescue(draft, record, "rescue", nowMs);
   }
 }
 
@@ -94,29 +35,21 @@ export function rescueAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: nu
 export function rescueAsBystander(draft: Draft, head: string, nowMs: number): void {
   const keys = keyFinder(draft)(head);
   if (lacksHead(draft.row(head)) && keys.some((key) => key !== head && isShown(draft, key, nowMs)))
-    rescue(draft, { head, keys, before: new Map(), by: "bystander", nowMs });
+    rescue(draft, { head, keys, before: new Map() }, "bystander", nowMs);
 }
 
-/**
- * The user has edited a record and then deleted it, and a pull removes it first. If that delete
- * fails, the edit survives, so the removed versions are then in the list of lost ones.
- */
-function keepBehindDelete(draft: Draft, head: string, keys: readonly string[], before: Rows): void {
-  const isEdited = (key: string): boolean => {
-    const row = draft.row(key);
-    return key !== head && (hasPendingEdit(row) || row.versions.some((each) => isOwn(row, each)));
-  };
-  const isDeleting = !hasHead(versionsOf(draft.meta, draft.row(head), 0));
-  if (!isDeleting || !hasHead(before.get(head)?.versions ?? []) || !keys.some(isEdited)) return;
-  for (const [key, { versions }] of before) {
-    if (isEdited(key) || draft.row(key).changes.length === 0) continue;
-    for (const version of versions.filter(({ expiresAtMs }) => expiresAtMs === undefined)) {
-      const serial = draft.meta.serial + 1;
-      const kept = { serial, version, context: CausalContext.empty, ...BEHIND_DELETE };
-      draft.setMeta({ serial });
-      draft.setRow(key, { lost: [...draft.row(key).lost, kept] });
-    }
-  }
+/** Whether an edit has survived, and this device has made a change that meets it. */
+function isRescuer(draft: Draft, { head, keys, before }: PulledRecord, nowMs: number): boolean {
+  const fields = keys.filter((key) => key !== head && isShown(draft, key, nowMs));
+  if (fields.length === 0) return false;
+  const survivors = fields.map((key) => draft.row(key));
+  const headNow = draft.row(head);
+  const headBefore = before.get(head) ?? headNow;
+  const isClearing = headNow.versions.length === 0 && isBeingCleared(survivors, headBefore);
+  const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(row, each));
+  const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
+  const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
+  return isEditor || hasSpares || hasOwnDelete(headBefore) || hasOwnDelete(headNow);
 }
 
 /** A head with a pending change is looked at when that change has come back in a pull. */
@@ -157,90 +90,21 @@ function isOwn({ aliases, changes }: Row, version: StoredVersion): boolean {
 }
 
 /**
- * Returns a function that lists the keys of a record, including those that the draft has emptied.
- */
-function keyFinder(draft: Draft): (head: string) => string[] {
-  const headOf = headFinder(draft.meta);
-  const drafted = new RowsOfRecords(draft.meta);
-  for (const [key, row] of draft.rows) drafted.add(key, row);
-  return (head) => {
-    const stored = Array.from(draft.base.rows.range({ prefix: head }), ([key]) => key);
-    const own = stored.filter((key) => headOf(key) === head);
-    return [...new Set([head, ...own, ...(drafted.byHead.get(head)?.keys() ?? [])])];
-  };
-}
-
-interface Rescue {
-  readonly head: string;
-  readonly keys: readonly string[];
-  readonly before: Rows;
-  readonly by: WriteBack["by"];
-  readonly nowMs: number;
-}
-
-/**
  * Writes the head and all fields, even those that have survived: another delete may be removing
  * them. The copies replace nothing, so the survivors keep their authors.
  */
-function rescue(draft: Draft, { head, keys, before, by, nowMs }: Rescue): void {
-  const recordOf = (versions: (key: string) => readonly StoredVersion[]): AssembledRecord => {
-    const reads = keys.map((key) => ({ key, versions: versions(key).map(decoded) }));
-    return assembleRecordAt(
-      head,
-      reads.filter((read) => read.versions.length > 0),
-    );
-  };
-  // This includes a delete that the device hides as expired.
-  const now = recordOf((key) =>
-    key === head ? draft.row(key).versions : versionsOf(draft.meta, draft.row(key), nowMs),
-  );
-  const earlier = recordOf((key) => (before.get(key) ?? draft.row(key)).versions);
-  const [needed, all] = missingValues(draft, now, earlier);
-  if (!needed.some(({ key }) => key === head)) return;
-
-  const editOf = ({ key, value, atMs }: DatedValue): Edit => {
-    const isPending = draft.row(key).changes.some((each) => each.value !== undefined);
-    const [hidden] = isPending
-      ? inRounds(
-          all.filter((each) => each.key === key),
-          isEqual,
-        ).flat()
-      : [];
-    const instead = hidden && { value: encodeValue(hidden.value), atMs: hidden.atMs };
-    const { empty: context } = CausalContext;
-    return { key, value: encodeValue(value), atMs, context, writeBack: { by, instead } };
-  };
-  queueWriteBack(
-    draft,
-    inRounds([...liveValues(now), ...needed], isEqual)
-      .flat()
-      .map(editOf),
-  );
-}
-
-/** What the delete has removed: the values that the record needs, and all of them. */
-function missingValues(
+function rescue(
   draft: Draft,
-  now: AssembledRecord,
-  earlier: AssembledRecord,
-): [needed: DatedValue[], all: DatedValue[]] {
-  const from = [now, earlier].find(({ state }) => state === "edited" || state === "deleted");
-  if (from !== undefined) return [keptValues(now, false, from), keptValues(now, true, from)];
-  // The delete has kept nothing. This device knows which values its own changes have replaced.
-  const all = liveValues(earlier);
-  const ofHead = new Set(draft.row(now.key).changes.map(({ group }) => group[0]));
-  // Its own delete of the record is no removal of a field.
-  const isRemoved = (key: string): boolean => {
-    const last = draft.row(key).changes.at(-1);
-    return last !== undefined && !ofHead.has(last.group[0]);
+  record: PulledRecord,
+  by: "rescue" | "bystander",
+  nowMs: number,
+): void {
+  const { surviving, missing } = remainsOf(draft, record, nowMs);
+  if (!missing.some(({ key }) => key === record.head)) return;
+  const editOf = ({ key, value, atMs }: DatedValue): Edit => {
+    const { empty: context } = CausalContext;
+    return { key, value: encodeValue(value), atMs, context, writeBack: { by } };
   };
-  const isMissing = ({ key }: DatedValue): boolean =>
-    key === now.key || (!now.reads.has(key) && !isRemoved(key));
-  return [all.filter(isMissing), all];
-}
-
-function decoded({ dot, value, writtenAtMs }: StoredVersion): RecordVersion {
-  // oxlint-disable-next-line no-restricted-globals -- it does not read the clock
-  const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
-  return { ...decodeVersion({ dot, value }), writtenAt };
+  const values = inRounds([...surviving, ...missing], isEqual).flat();
+  queueWriteBack(draft, values.map(editOf));
 }

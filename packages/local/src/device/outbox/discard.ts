@@ -7,7 +7,7 @@ import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
 import { isRemoval } from "./removals.js";
 import { noteDiscarded } from "./traces.js";
-import { isRescue, NO_EFFECT, takeOutOfRescue } from "./write-back.js";
+import { isRescue, NO_EFFECT, takeOutOfWriteBack } from "./write-back.js";
 
 const BASE_DISCARDED: Failure = {
   code: "VC_ABORTED",
@@ -147,7 +147,7 @@ function discardUnsent(draft: Draft, unwanted: Change): void {
         draft.setChange(change, undefined);
         noteDiscarded(draft, change);
       }
-      takeOutOfRescue(draft, changes);
+      takeOutOfWriteBack(draft, changes);
     } else {
       reject(draft, changes, BASE_DISCARDED);
     }

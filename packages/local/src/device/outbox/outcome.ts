@@ -8,7 +8,7 @@ import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
 import { separate } from "./merged.js";
 import { inFlight } from "./push.js";
-import { giveUpWriteBack, isLibraryWriteBack, takeOutOfRescue } from "./write-back.js";
+import { giveUpWriteBack, isLibraryWriteBack, takeOutOfWriteBack } from "./write-back.js";
 
 const REPEATS_MAX = 32;
 
@@ -109,9 +109,6 @@ function keepShowing(draft: Draft, change: Change): void {
 export function leave(draft: Draft, change: Change, dot: Dot | undefined): void {
   const { key, serial } = change;
   draft.setChange(change, undefined);
-  const { lost } = draft.row(key);
-  if (lost.some(({ isReplaced }) => isReplaced))
-    draft.setRow(key, { lost: lost.filter(({ isReplaced }) => !isReplaced) });
   if (dot === undefined) return;
   const { versions, aliases } = draft.row(key);
   const kept = aliases.filter((alias) => versions.some((each) => dotsEqual(each.dot, alias.dot)));
@@ -136,7 +133,7 @@ export function reject(draft: Draft, given: readonly Change[], error: Failure): 
     if (!change.isCleanup)
       draft.setRow(change.key, { rejected: [...rejected, { ...change, error }] });
   }
-  takeOutOfRescue(draft, changes);
+  takeOutOfWriteBack(draft, changes);
 }
 
 /** Rejects each unsent group that has one of these keys. */

@@ -1,6 +1,5 @@
 /** What becomes of a push that a server refuses. @see SPEC.md D-2, D-7 */
 import { spaceKeyOf } from "@vclock/protocol/internal";
-import { forgetNeedlessRescues } from "../cut/lost.js";
 import { localDot } from "../meta.js";
 import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { discardUnwanted } from "./discard.js";
@@ -39,8 +38,6 @@ export function refused(
   // A rescue or a resend does not wait for room, because the user's changes would wait behind it.
   if (error.detail !== "quota" || (isAlone && isLibraryWriteBack(first))) {
     if (isAlone) rejectGroup(draft, changes, error);
-    if (isAlone && changes.some(({ key }) => draft.row(key).lost.length > 0))
-      forgetNeedlessRescues(draft, sentAtMs);
     return undefined;
   }
   dropValues(draft, changes, sentAtMs);

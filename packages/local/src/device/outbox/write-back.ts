@@ -6,8 +6,9 @@
  * @see SPEC.md D-10, C-6
  */
 import { CausalContext } from "@vclock/clock";
+import { needFinder } from "../cut/spares.js";
 import { localDot } from "../meta.js";
-import { hasHead, headFinder } from "../records.js";
+import { headFinder } from "../records.js";
 import type { Change, Draft, Edit, Failure, StoredVersion } from "../state.js";
 import { isSameValue, versionsOf } from "../view.js";
 import { bytesOf } from "./check.js";
@@ -28,8 +29,8 @@ export function isRescue({ writeBack }: Edit): boolean {
   return writeBack?.by === "rescue" || writeBack?.by === "bystander";
 }
 
-export function isLibraryWriteBack(change: Edit): boolean {
-  return isRescue(change) || change.writeBack?.by === "resend";
+export function isLibraryWriteBack({ writeBack }: Edit): boolean {
+  return writeBack !== undefined && writeBack.by !== "undo";
 }
 
 /**
@@ -59,59 +60,69 @@ export function queueWriteBack(draft: Draft, edits: readonly Edit[]): void {
   }
 }
 
-/** Moves a refused group to the lost versions, with the unsent rest of its record. */
+/** Drops a refused group, with the unsent rest of its record. Their values are lost again. */
 export function giveUpWriteBack(draft: Draft, group: readonly Change[], error: Failure): void {
   const { key, serial } = group.at(-1) as Change;
   const rest = changesOfRecord(draft, key).filter(
     (each) => isLibraryWriteBack(each) && each.push === undefined && each.serial > serial,
   );
-  for (const change of [...group, ...rest]) draft.setChange(change, undefined);
-  const kept = [...group, ...rest].filter((change) => keepAsLost(draft, change));
+  const all = [...group, ...rest];
+  for (const change of all) draft.setChange(change, undefined);
+  const resent = all.filter((each) => each.writeBack?.by === "resend" && keepAsLost(draft, each));
+  const isNeeded = needFinder(draft);
+  const isMissed = (change: Change): boolean =>
+    draft.row(change.key).lost.some((each) => isNeeded(change.key, each));
   const count = (draft.meta.notTakenBack?.count ?? 0) + 1;
-  if (kept.length > 0) draft.setMeta({ notTakenBack: { count, key, error } });
+  if (resent.length > 0 || all.some(isMissed))
+    draft.setMeta({ notTakenBack: { count, key, error } });
 }
 
-/** @returns whether the value is lost, and the user's concern */
+/** @returns `false` if the device still has the value */
 function keepAsLost(draft: Draft, change: Change): boolean {
   const { key, value, context, atMs, expiresAtMs, writeBack } = change;
-  if (value === undefined || writeBack?.by === "bystander") return false;
+  if (value === undefined) return false;
   const row = draft.row(key);
-  const isSame = (each: StoredVersion): boolean => isSameValue(each.value, value);
-  if (row.lost.some(({ version }) => isSame(version))) return false;
-  const isShown = versionsOf(draft.meta, row, atMs).some(isSame);
-  const head = headFinder(draft.meta)(key);
-  const isSurvivor = isShown && isRescue(change) && head !== undefined && head !== key;
-  if (isShown && !(isSurvivor && !hasHead(draft.row(head).versions))) return false;
+  const lost = row.lost.filter(({ isSpare }) => !isSpare);
+  const known = [...versionsOf(draft.meta, row, atMs), ...lost.map(({ version }) => version)];
+  if (known.some((each) => isSameValue(each.value, value))) return false;
   const serial = draft.meta.serial + 1;
   const dot = localDot(draft.meta, change);
   const version = { dot, value, writtenAtMs: atMs, user: writeBack?.user, expiresAtMs };
   draft.setMeta({ serial });
-  const lost = { serial, version, context, wasRefused: true, isOfRescue: isRescue(change) };
-  draft.setRow(key, { lost: [...row.lost, isSurvivor ? { ...lost, survivorOf: head } : lost] });
-  return !isSurvivor;
+  draft.setRow(key, { lost: [...lost, { serial, version, context }] });
+  return true;
 }
 
 /**
- * These edits were rejected or discarded, so a rescue must not bring their values to the servers.
- * If no other edit has survived the delete, the rescue ends.
+ * These edits were rejected or discarded, so their copies must not bring their values to the
+ * servers. If no other edit has survived the delete, a rescue ends.
  */
-export function takeOutOfRescue(draft: Draft, edits: readonly Change[]): void {
+export function takeOutOfWriteBack(draft: Draft, edits: readonly Change[]): void {
   for (const { key, value } of edits) {
-    const isCopy = (each: Change): boolean =>
-      isUnsentRescue(each) && Boolean(value && each.value && isSameValue(value, each.value));
-    const copy = draft.row(key).changes.find(isCopy);
+    const isOfEdit = (each: Change): boolean =>
+      isUnsentCopy(each) && Boolean(value && each.value && isSameValue(value, each.value));
+    const copy = draft.row(key).changes.find(isOfEdit);
     if (copy === undefined) continue;
-    draft.setChange(copy, copy.writeBack?.instead ?? NO_EFFECT);
+    const instead = withoutCopies(draft, key).at(-1) ?? draft.row(key).lost[0]?.version;
+    const fields = instead && { value: instead.value, atMs: instead.writtenAtMs ?? 0 };
+    draft.setChange(copy, fields ?? NO_EFFECT);
     const changes = changesOfRecord(draft, key);
     const head = headFinder(draft.meta)(key);
-    const hasSurvivor = (each: Change): boolean => {
-      const row = draft.row(each.key);
-      const without = { ...row, changes: row.changes.filter((other) => !isUnsentRescue(other)) };
-      return each.key !== head && versionsOf(draft.meta, without, each.atMs).length > 0;
-    };
-    if (changes.some(hasSurvivor)) continue;
+    if (changes.some((each) => each.key !== head && withoutCopies(draft, each.key).length > 0))
+      continue;
     for (const each of changes.filter(isUnsentRescue)) draft.setChange(each, undefined);
   }
+}
+
+/** The values that a key of a record would show. A delete is none. */
+function withoutCopies(draft: Draft, key: string): StoredVersion[] {
+  const row = draft.row(key);
+  const changes = row.changes.filter((each) => !isUnsentCopy(each));
+  return versionsOf(draft.meta, { ...row, changes }, 0).filter(({ expiresAtMs }) => !expiresAtMs);
+}
+
+function isUnsentCopy(change: Change): boolean {
+  return (isRescue(change) || change.writeBack?.by === "spare") && change.push === undefined;
 }
 
 function isUnsentRescue(change: Change): boolean {

@@ -2,7 +2,7 @@
 import { CausalContext } from "@vclock/clock";
 import { isDeletedHead, latestFirst } from "@vclock/protocol/internal";
 import { type ReadResult, remove } from "@vclock/sdk";
-import { RowsOfRecords } from "../../../src/device/cut/rescue.js";
+import { RowsOfRecords } from "../../../src/device/cut/removed.js";
 import { edit } from "../../../src/device/outbox/edit.js";
 import { isRescue, NO_EFFECT } from "../../../src/device/outbox/write-back.js";
 import { type Change, Draft, type Lost, type Row } from "../../../src/device/state.js";
@@ -203,7 +203,7 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
   [
     "a refused rescue is dropped",
     "lost|time|half record",
-    forgetting(({ wasRefused }) => wasRefused === true),
+    forgetting(({ isSpare }) => isSpare === true),
     2,
   ],
   ["resend sends a delete", "resent delete", resendsDeletes, 12],
