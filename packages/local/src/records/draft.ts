@@ -185,7 +185,7 @@ class RecordDraft implements Draft<Fields> {
       });
     };
     try {
-      await apply([save(this.#table, edits, started)]);
+      await apply([save(this.#table, edits, this.#form, started)]);
       // Until then, `values` would go back to the record before the save.
       await this.#refresh();
       for (const edit of isRejected || this.#isOutdated ? [] : edits) this.#didSave(edit);

@@ -22,6 +22,11 @@ it.each([
   [91_732, "a record is purged before its insert has come back in a pull"],
   [97_435, "an older app resolves a record whose heads differ in a nested field"],
   [42_530, "a restore brings back a broken record that a user is deleting"],
+  [94_818, "a user deletes what a restore and a rejected delete have left of a record"],
+  [100_421, "a delete removes the edit that a resend is completing"],
+  [101_035, "a draft saves a lost record whose other edit was rejected"],
+  [110_165, "a delete by the release meets a lost record that is one key"],
+  [112_033, "a form removes a rejected value of a purged record"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

@@ -8,13 +8,7 @@ import { isRemoval, unsentRemovals } from "../outbox/removals.js";
 import { queueWriteBack } from "../outbox/write-back.js";
 import { isOfOwner } from "../owner.js";
 import { hasHead, headFinder, isDeletedRecord, keyFinder } from "../records.js";
-import {
-  bySerial,
-  type Draft,
-  type Edit,
-  type Lost,
-  type StoredVersion,
-} from "../state.js";
+import { bySerial, type Draft, type Edit, type Lost, type StoredVersion } from "../state.js";
 import { dotsOf, hasExpired, isSameValue, versionsOf, within, withRealDots } from "../view.js";
 import { isIn, isSameVersion, returned } from "./compare.js";
 import { RowsOfRecords } from "./removed.js";
@@ -121,7 +115,7 @@ function keepLost(
 export function forgetFound(draft: Draft, key: string): void {
   const { versions, lost: all } = draft.row(key);
   const lost = all.filter(
-({ version }) => !versions.some(({ value }) => isSameValue(value, version.value)),
+    ({ version }) => !versions.some(({ value }) => isSameValue(value, version.value)),
   );
   if (lost.length < all.length) draft.setRow(key, { lost });
 }
@@ -148,7 +142,9 @@ export function isOwn({ owner }: Meta, { version, isSpare = false }: Lost): bool
  */
 export function resend(draft: Draft, nowMs: number): number {
   const isNeeded = needFinder(draft);
-  const chosen = lostOf(draft).filter((each) => isOwn(draft.meta, each) || isNeeded(each.key, each));
+  const chosen = lostOf(draft).filter(
+    (each) => isOwn(draft.meta, each) || isNeeded(each.key, each),
+  );
   return resendVersions(draft, chosen, nowMs);
 }
 
@@ -159,7 +155,9 @@ export function resendVersions(draft: Draft, chosen: readonly LostOfKey[], nowMs
     draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each.serial !== serial) });
   const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
   const sent = chosen
-    .filter(({ key, version }) => !hasExpired(version, nowMs) && !isDeletedRecord(key, version.value))
+    .filter(
+      ({ key, version }) => !hasExpired(version, nowMs) && !isDeletedRecord(key, version.value),
+    )
     .sort((a, b) => timeOf(a) - timeOf(b));
   const headOf = headFinder(draft.meta);
   const keysOf = keyFinder(draft);
@@ -168,7 +166,8 @@ export function resendVersions(draft: Draft, chosen: readonly LostOfKey[], nowMs
     const edits = all.map((each) => again(draft.meta, each, timeOf(each))).reverse();
     const keys = new Set(edits.map(({ key }) => key));
     // A head is written only with all fields, because a delete may be removing those that are left.
-    const isNewHead = typeof batch === "string" && keys.has(batch) && !hasHead(draft.row(batch).versions);
+    const isNewHead =
+      typeof batch === "string" && keys.has(batch) && !hasHead(draft.row(batch).versions);
     const others = isNewHead ? keysOf(batch).filter((key) => !keys.has(key)) : [];
     queueWriteBack(draft, [...edits, ...others.flatMap((key) => copiesOf(draft, key, nowMs))]);
   }

@@ -74,12 +74,18 @@ export function remainsOf(draft: Draft, pulled: PulledRecord, nowMs: number): Re
   );
   const earlier = assemble(pulled, (key) => {
     const { versions, lost } = before.get(key) ?? draft.row(key);
-    return versions.length > 0 ? versions : lost.flatMap((each) => (each.isSpare ? each.version : []));
+    return versions.length > 0
+      ? versions
+      : lost.flatMap((each) => (each.isSpare ? each.version : []));
   });
   const surviving = liveValues(now);
   const from = [now, earlier].find(({ state }) => state === "edited" || state === "deleted");
   if (from !== undefined)
-    return { surviving, removed: keptValues(now, true, from), missing: keptValues(now, false, from) };
+    return {
+      surviving,
+      removed: keptValues(now, true, from),
+      missing: keptValues(now, false, from),
+    };
   // The delete has kept nothing. This device knows which values its own changes have replaced.
   const removed = liveValues(earlier).filter(({ key }) => !isBeingRemoved(draft, head, key));
   const missing = removed.filter(({ key }) => key === head || !now.reads.has(key));

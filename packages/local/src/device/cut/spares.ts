@@ -23,7 +23,8 @@ export function keepSparesAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs
   for (const [head, before] of replaced.byHead) {
     if (!isIncomplete(draft, head)) continue;
     const keys = keysOf(head);
-    if (keys.some((key) => hasChanges(draft.row(key))))
+    // A record that is one key cannot fall apart.
+    if (keys.length > 1 && keys.some((key) => hasChanges(draft.row(key))))
       keepSpares(draft, { head, keys, before }, nowMs);
   }
 }
@@ -66,7 +67,9 @@ export function needFinder(draft: Draft): (key: string, lost: Lost) => boolean {
   const isLacking = byRecord(
     draft,
     (head) =>
-      isIncomplete(draft, head) && !isPending(draft.row(head)) && isWanted(draft, head, keysOf(head)),
+      isIncomplete(draft, head) &&
+      !isPending(draft.row(head)) &&
+      isWanted(draft, head, keysOf(head)),
   );
   return (key, { isSpare }) => {
     const row = draft.row(key);

@@ -155,6 +155,25 @@ export class Form {
   }
 
   /**
+   * What is known of a record that is gone. A field whose only value was rejected keeps that value,
+   * because the one that it had replaced is gone too.
+   *
+   * @param edited the fields that are about to get new values
+   */
+  whole(edited: readonly string[]): Named {
+    const { named } = this;
+    const isSaved = (field: string): boolean =>
+      edited.includes(field) || this.#saved().get(field)?.attempt.isDoubtful === false;
+    const rejected = [...this.opened.named].filter(
+      ([name]) =>
+        named.get(name)?.length === 0 &&
+        !isReserved(name) &&
+        !isSaved(fieldOfName(this.#table, name)),
+    );
+    return new Map([...named, ...rejected]);
+  }
+
+  /**
    * The value to store if the app passes one that it has made from the record, as in
    * `[...record.labels, label]`. Such a value lacks the user's saves since the record was read.
    */

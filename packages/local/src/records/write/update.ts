@@ -43,6 +43,7 @@ export function update(
     const isById = typeof target === "string";
     if (isById && !exists(table, now)) throw noRecord(now);
     const form = await aim.formIn(noticing, now, mode === "changed" ? fields : {});
+    checkNotDeleted(table, now, form);
     // After a rejected insert, none of the record's values is stored.
     const isUndone = now.state === "absent" && table.foundation?.undone(now.key) !== undefined;
     // A choice that equals a default is stored too, because the servers may have another value.
@@ -78,19 +79,30 @@ export function checkSameId(fields: { readonly id?: unknown }, id: string): void
     throw new InvalidValueError("The id of a record cannot change", "id");
 }
 
-/** Stores the fields of a draft. @param started gets the attempt, before it is stored */
+/**
+ * Stores the fields of a draft.
+ *
+ * @param latest has the other fields, in case the record is gone
+ * @param started gets the attempt, before it is stored
+ */
 export function save(
   table: Table,
   wishes: readonly [Wish, ...Wish[]],
+  latest: Form,
   started: (attempt: Attempt) => void,
 ): Change {
-  const [{ form }] = wishes;
   const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
-    const planned = await edit(noticing, now, form, wishes, { resolves: false, passed: {} });
+    checkNotDeleted(table, now, wishes[0].form);
+    const planned = await edit(noticing, now, latest, wishes, { resolves: false, passed: {} });
     if (planned.attempt) started(planned.attempt);
     return planned;
   };
-  return { table, id: form.opened.id, plan };
+  return { table, id: latest.opened.id, plan };
+}
+
+/** A late autosave must not bring back a record that the same user has just deleted. */
+function checkNotDeleted(table: Table, now: Stored, form: Form): void {
+  if (!exists(table, now) && isDeletedSince(table, form)) throw noRecord(now);
 }
 
 async function edit(
@@ -100,11 +112,11 @@ async function edit(
   wishes: readonly Wish[],
   { resolves, passed }: { readonly resolves: boolean; readonly passed: Fields },
 ): Promise<Plan> {
-  // A late autosave must not bring back a record that the same user has just deleted.
-  if (!exists(table, now) && isDeletedSince(table, form)) throw noRecord(now);
   if (wishes.length === 0) return { writes: [] };
   const isGone = now.state === "absent" || now.state === "broken";
-  const named = isGone ? new Map([...form.named, ...now.versions]) : namedOf(table, now);
+  const fields = wishes.map(({ field }) => field);
+  const seen = isGone ? form.whole(fields) : form.named;
+  const named = isGone ? new Map([...seen, ...now.versions]) : namedOf(table, now);
   const edits = await planEdits(
     mayHaveParts(now) ? table : withoutParts(table),
     named,
@@ -119,7 +131,7 @@ async function edit(
   const failed = wishes.flatMap((wish) => wish.form.failed(wish.field));
   const writes = editing(now, {
     edits: edits.flat(),
-    seen: { named: form.named, heads: [head, ...others] },
+    seen: { named: seen, heads: [head, ...others] },
     isOneKey: !isReset && (now.isOneKey ?? (head.type === "value" && head.value !== true)),
     isReset,
     resolves,
@@ -127,10 +139,7 @@ async function edit(
     repeated: new Map(failed.map(({ key, context }) => [key, context])),
     onOverflow: () => warn(table, OVERFLOW),
   });
-  const attempt = new Attempt(
-    table,
-    wishes.map(({ field }) => field),
-  );
+  const attempt = new Attempt(table, fields);
   const done = (): void => {
     for (const [at, { field, value, form: editor }] of wishes.entries()) {
       const saved = afterEdits(editor.named, edits[at] ?? []);

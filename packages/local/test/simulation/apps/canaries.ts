@@ -8,7 +8,7 @@ import { isRescue, NO_EFFECT } from "../../../src/device/outbox/write-back.js";
 import { type Change, Draft, type Lost, type Row } from "../../../src/device/state.js";
 import { isSameValue } from "../../../src/device/view.js";
 import { DeviceFoundation } from "../../../src/foundation/device-foundation.js";
-import type { Transaction, Write } from "../../../src/foundation/index.js";
+import type { Housekeeping, Transaction, Write } from "../../../src/foundation/index.js";
 import { Records } from "../../../src/records/collection.js";
 import { FieldsView } from "../../../src/records/model/fields.js";
 import { Attempt } from "../../../src/records/model/form.js";
@@ -131,13 +131,49 @@ const resendsDeletes = patch(
     },
 );
 
-const removesOnlyShown = writing(async (write, real) => {
-  const [key, value] = write;
-  if (value !== remove || !key.endsWith("/note")) return write;
-  const { reads } = await real.page({ prefix: key }, 1);
-  const [shown] = latestFirst(reads[0]?.versions ?? []);
-  return shown ? [key, value, { context: CausalContext.empty.add(shown.dot) }] : write;
-});
+function replacingOnlyShown(isMeant: (write: Write) => boolean): Canary {
+  return writing(async (write, real) => {
+    const [key, value] = write;
+    if (!isMeant(write)) return write;
+    const { reads } = await real.page({ prefix: key }, 1);
+    const [shown] = latestFirst(reads[0]?.versions ?? []);
+    return shown ? [key, value, { context: CausalContext.empty.add(shown.dot) }] : write;
+  });
+}
+
+const savesWholeDraft = patch(
+  Records,
+  "draft",
+  (open) =>
+    async function (id: string) {
+      const draft = await open.call(this, id);
+      const entered = { ...draft.values };
+      const set = (fields: object): void => {
+        Object.assign(entered, fields);
+        draft.set(fields);
+      };
+      // One field at a time, or the draft would recognise a stale form.
+      const save = (): Promise<void> => {
+        for (const [field, value] of Object.entries(entered)) draft.set({ [field]: value });
+        return draft.save();
+      };
+      return new Proxy(
+        { set, save },
+        { get: (own, name) => Reflect.get(own, name) ?? draft[name] },
+      );
+    },
+);
+
+const deletesWithoutSnapshot = patch(
+  DeviceFoundation,
+  "housekeep",
+  (housekeep) =>
+    function (job: (housekeeping: Housekeeping) => Promise<void>) {
+      return housekeep.call(this, (real: Housekeeping) =>
+        job({ write: (writes) => real.write(writes.filter(([, value]) => value === remove)) }),
+      );
+    },
+);
 
 const erasesUnknown = writing(([key, value, options], _, user) => {
   if (user !== "bob" || !key.endsWith("/details") || value === remove) return [key, value, options];
@@ -231,7 +267,20 @@ export const APP_CANARIES: readonly (readonly [string, string, Canary, number])[
     399,
   ],
   ["a rejected save counts as stored", "lost", patch(Attempt, "take", doingNothing), 16],
-  ["a removal replaces only the shown value", "own save", removesOnlyShown, 60],
+  [
+    "a removal replaces only the shown value",
+    "own save",
+    replacingOnlyShown(([key, value]) => value === remove && key.endsWith("/note")),
+    60,
+  ],
+  [
+    "an edit leaves no room for more siblings",
+    "rejected",
+    replacingOnlyShown(([key]) => key.endsWith("/text")),
+    199,
+  ],
+  ["a draft saves the fields that its user has not changed", "lost", savesWholeDraft, 137],
+  ["updates are deleted without their snapshot", "lost text", deletesWithoutSnapshot, 283],
   ["an older app erases a nested field", "lost|half record", erasesUnknown, 18],
   [
     "a renamed field gets a new key",

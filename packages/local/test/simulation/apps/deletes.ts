@@ -45,7 +45,6 @@ export async function deleteCard(
     isSynced: false,
     isIntact,
   });
-  account.mayBePurged ||= forever || swarm.quota;
   account.hasReleasedWrite ||= user.isReleased;
 }
 
@@ -90,7 +89,7 @@ export async function deleteByMistake(stage: Stage, user: User): Promise<void> {
 export async function purge(stage: Stage, user: User): Promise<void> {
   stage.tell(user, "purges");
   await stage.finish("purge", user.cards.purge());
-  stage.ledger.purge();
+  stage.ledger.spoilDeletes();
 }
 
 /** Some apps list the deleted records, and others only remember the id. */

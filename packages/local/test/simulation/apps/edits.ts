@@ -36,7 +36,9 @@ export async function upsert(stage: Stage, user: User): Promise<void> {
   if (!(await resolves(stage, user, user.cards.upsert({ ...fields, id })))) return;
   account.spoilDeletes();
   account.isRevived = true;
-  if (before === undefined) account.removed.add("label").add("sprint");
+  // It keeps nothing of a deleted record, even if an edit has outlived the delete.
+  if (before === undefined || String(before["$invalid"]).includes("incomplete"))
+    account.removed.add("label").add("sprint");
   await saved(stage, user, id, fields, marksIn(before));
 }
 
@@ -134,11 +136,7 @@ export async function resolves(stage: Stage, user: User, call: Promise<unknown>)
     return true;
   } catch (error) {
     const { code, message } = error as Error & { code?: string };
-    // A form can lack a field, if it has shown a value that was rejected afterwards.
-    const mayBeInvalid =
-      stage.swarm.ranges ||
-      user.refusedKeys.length > 0 ||
-      (await user.list()).some((card) => card["$invalid"]);
+    const mayBeInvalid = stage.swarm.ranges || (await user.list()).some((card) => card["$invalid"]);
     if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;

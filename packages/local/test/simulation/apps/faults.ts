@@ -49,7 +49,7 @@ export function restore(stage: Stage): void {
   stage.ledger.isRestored = true;
   for (const each of stage.ledger.deletes) each.isLost ||= each.isSynced && !each.mayBeBackedUp;
   // No device keeps the content of a delete that the servers have lost.
-  stage.ledger.purge();
+  stage.ledger.spoilDeletes();
 }
 
 /** @returns how many versions */
@@ -63,7 +63,7 @@ export async function resend(stage: Stage, user: User): Promise<number> {
 /** All devices and servers sleep, which is cheaper than to let them idle. */
 export async function passMonth(stage: Stage): Promise<void> {
   stage.tell("time", "passes by a month");
-  stage.ledger.purge();
+  stage.ledger.spoilDeletes();
   // No request can be on its way for that long.
   for (const { link } of stage.users) link.disconnect();
   stage.world.servers.pass(MONTH_MS);

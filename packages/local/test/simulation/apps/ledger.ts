@@ -39,8 +39,6 @@ export class Account {
   readonly removed: Set<Kind> = new Set();
   /** Whether a user has undone a delete, or has inserted the record again. */
   isRevived = false;
-  /** Whether a delete may have left no content, at once or by a purge, an expiry or a restore. */
-  mayBePurged = false;
   /** Whether the app of c9607f31 has written it. */
   hasReleasedWrite = false;
 
@@ -69,13 +67,6 @@ export class Ledger {
 
   spoilDeletes(): void {
     for (const account of this.accounts.values()) account.spoilDeletes();
-  }
-
-  /** The deletes so far may lose their content. */
-  purge(): void {
-    this.spoilDeletes();
-    for (const account of this.accounts.values())
-      account.mayBePurged ||= account.deletes.length > 0;
   }
 
   /** Call it before `synced`. @returns call it when that has resolved */

@@ -1,7 +1,6 @@
 /** Compares the records that the healed devices show with what their users saw and did. */
-import { headKey } from "@vclock/protocol/internal";
 import { fail } from "../history.js";
-import { type Card, CARDS, dayOf, shownIn } from "./cards.js";
+import { type Card, dayOf, shownIn } from "./cards.js";
 import type { Account, Delete, Save } from "./ledger.js";
 import { kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
@@ -10,27 +9,22 @@ import type { User } from "./user.js";
 /** A device's times are not exact (D-13), and it dates the values that it writes back early. */
 const SLACK_MS = 10_000;
 
-/** What a user's app can get back. */
-interface SetAside {
-  readonly marks: readonly Mark[];
-  readonly keys: readonly string[];
-}
-
 /** One record at the end of a run. */
 interface Case {
   readonly stage: Stage;
   readonly account: Account;
   readonly card: Card | undefined;
-  readonly setAside: ReadonlyMap<User, SetAside>;
+  /** What each user's app can get back. */
+  readonly setAside: ReadonlyMap<User, readonly Mark[]>;
 }
 
 export async function checkRecords(stage: Stage): Promise<void> {
   const cards = await stage.users[0].list();
-  const setAside = new Map<User, SetAside>();
+  const setAside = new Map<User, Mark[]>();
   for (const user of stage.users) {
     if (!(user.isReleased && mayMixLayouts(stage))) await checkConverged(user, cards);
     const all = [...(await user.local.rejected()), ...(await user.local.lost())];
-    setAside.set(user, { marks: marksIn(all), keys: all.map(({ key }) => key) });
+    setAside.set(user, marksIn(all));
   }
   for (const account of stage.ledger.accounts.values()) {
     const card = cards.find(({ id }) => id === account.id);
@@ -85,8 +79,7 @@ function checkSaves(given: Case): void {
   const there = marksIn(card);
   for (const save of account.saves.values()) {
     const { mark, user } = save;
-    if (there.includes(mark) || save.isReplaced || setAside.get(user)?.marks.includes(mark))
-      continue;
+    if (there.includes(mark) || save.isReplaced || setAside.get(user)?.includes(mark)) continue;
     if (account.deletes.some((each) => hasDeleted(given, each, save))) continue;
     if (isFaultOfRelease(account, save)) continue;
     fail("lost", `${user.name}'s ${mark} of ${account.id} is not in ${summaryOf(card)}`);
@@ -129,16 +122,12 @@ function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean
 /**
  * A record that is shown has a value for each field of its insert, unless a user has removed it.
  */
-function checkWhole({ stage, account, card, setAside }: Case): void {
+function checkWhole({ stage, account, card }: Case): void {
   if (card === undefined || isLeftToRelease(account)) return;
   const isInvalid = card["$invalid"] !== undefined;
-  // A value that is sent again can meet a record of which no device has the rest.
-  if (isInvalid && account.mayBePurged && stage.ledger.isRestored)
+  // The release does not rescue a record that a restore has taken from under its edit.
+  if (isInvalid && account.hasReleasedWrite && stage.ledger.isRestored)
     return stage.world.history.count("ends incomplete");
-  const keepsRest = (user: User): boolean =>
-    user.resends === "never" &&
-    setAside.get(user)?.keys.includes(headKey(CARDS, account.id)) === true;
-  if (isInvalid && stage.users.some(keepsRest)) return stage.world.history.count("ends incomplete");
   if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"])))
     fail("half record", `${summaryOf(card)}: ${String(card["$invalid"])}`);
   const there = marksIn(card);

@@ -34,6 +34,7 @@ import {
   collide,
   deleteAroundRescue,
   deleteTwice,
+  ignoreConflicts,
   loseWork,
   refuseRescue,
   rejectSave,
@@ -52,6 +53,9 @@ const PAUSE_MS = 15_000;
 const PASSING_MS_MAX = 2 * MONTH_MS;
 /** Each round of resends and rescues can cause another one. */
 const ROUNDS_MAX = 8;
+
+/** So few runs start with a key at the limit of siblings, because that takes seconds. */
+const CROWDED_EVERY = 199;
 
 export interface RunOptions {
   /** Gets a line for each thing that happens. */
@@ -78,6 +82,7 @@ export async function simulateApps(
   const restoreGlobals = replaceGlobals(world, world.random.fork());
   try {
     await begin(stage);
+    if (seed % CROWDED_EVERY === 0 && !stage.swarm.quota) await ignoreConflicts(stage, users[0]);
     for (const [step, random] of randoms.entries()) {
       if (without?.has(step)) continue;
       stage.random = random;

@@ -2,6 +2,7 @@
  * Short sequences that random steps would rarely make. They start from whatever state the run has,
  * and only the oracle judges them.
  */
+import { fail } from "../history.js";
 import { deleteCard, undo } from "./deletes.js";
 import { edit, enter, insert, openEditor, save, saveAgain } from "./edits.js";
 import { backUp, restore, setOnline, setPermission, sync } from "./faults.js";
@@ -70,6 +71,19 @@ export async function refuseRescue(stage: Stage, editor: User): Promise<void> {
   for (const each of [deleter, editor]) setOnline(stage, each, true);
   await stage.world.run(2_000);
   for (const each of [deleter, editor]) setPermission(stage, each, true);
+}
+
+/** Two users edit one field at once, more often than a key can have siblings, and never resolve. */
+export async function ignoreConflicts(stage: Stage, user: User): Promise<void> {
+  const both = [user, otherThan(stage, user)];
+  for (let round = 0; round < 66; round++) {
+    for (const each of both) setOnline(stage, each, false);
+    for (const each of both) await edit(stage, each, "title");
+    for (const each of [...both, user]) await sync(stage, each);
+  }
+  for (const { name, isReleased, refusedKeys } of both)
+    if (refusedKeys.length > 0 && !isReleased)
+      fail("rejected", `${name}'s edit of ${refusedKeys[0]}`);
 }
 
 export async function rejectSave(stage: Stage, user: User): Promise<void> {
