@@ -105,7 +105,7 @@ export interface LostVersion {
   readonly value: unknown;
   readonly writtenAt: Date | undefined;
   readonly user: string | undefined;
-  /** Whether the user of this copy wrote it or wrote it back, so that `resend` writes it again. */
+  /** Whether `resend` always writes it again: the user wrote it, or it is from a refused rescue. */
   readonly isOwn: boolean;
 }
 

@@ -298,6 +298,38 @@ test("a rescue above the quota holds up nothing, and stays in lost()", async () 
   expect([await ann.card(), await poor.local.lost()]).toEqual([{ ...RYE, assignee }, []]);
 });
 
+test.each([false, true])(
+  "a lost edit is resent with its record, which was deleted since (forever: %s)",
+  async (forever) => {
+    const { cluster, ann, bob, sync } = await startBoardOnDisk();
+    await cluster.backUp();
+    await bob.cards.update("1", { title: "rye" });
+    await bob.sync();
+    await cluster.restore();
+    await sync();
+    await bob.goOffline();
+    await ann.cards.update("1", { assignee: "ann" });
+    await ann.cards.delete("1", { forever });
+    await sync();
+    await bob.local.resend();
+    await sync();
+    expect(await ann.card()).toMatchObject(forever ? RYE : { ...RYE, assignee: "ann" });
+    expect(await bob.local.lost()).toEqual([]);
+  },
+);
+
+test("a stale form writes a purged record again with a value of it that was rejected", async () => {
+  const { ann, device } = await startBoard();
+  const eve = await device("eve");
+  await eve.sync().then(eve.goOffline);
+  await eve.cards.update("1", { title: "rye" });
+  const card = await eve.card();
+  await ann.cards.delete("1", { forever: true });
+  await ann.sync().then(eve.sync).then(eve.goOffline);
+  await eve.cards.update(card, { assignee: "eve" });
+  expect(await eve.card()).toEqual({ ...RYE, assignee: "eve" });
+});
+
 test("a resend that the servers refuse stays in lost()", async () => {
   const { cluster, accessFile, device } = await startBoardOnDisk();
   const cy = await device("cy");

@@ -185,3 +185,15 @@ test.each(LAYOUTS)(
     expect(await ann.cards.get("1")).toBeUndefined();
   },
 );
+
+test.each(LAYOUTS)("with %o, a draft saves a purged record as it shows it", async (layout) => {
+  const { ann, bob, sync } = await startBoard(layout);
+  const draft = await ann.cards.draft("1");
+  draft.set({ title: "rye" });
+  await bob.cards.update("1", { assignee: "bob" });
+  await eventually(() => expect(draft.values.assignee).toBe("bob"));
+  await bob.cards.delete("1", { forever: true });
+  await sync();
+  await draft.save();
+  expect(await ann.card()).toMatchObject({ title: "rye", assignee: "bob" });
+});

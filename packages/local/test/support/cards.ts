@@ -1,14 +1,13 @@
 /** A board of cards that three users share, for the tests of what an app sees. */
 import type { ServerOptions } from "@vclock/server";
-import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { onTestFinished, vi } from "vitest";
 import { z } from "zod";
-import { type Local, type LocalEvent, type LocalOptions, memoryStorage } from "../../src/index.js";
+import { type Local, type LocalOptions, memoryStorage } from "../../src/index.js";
 import { collection, type CollectionOptions } from "../../src/records.js";
 import { loadRelease } from "./release.js";
 import { clientOf, startCluster } from "./servers.js";
-import { accessFileOf, eventually, open } from "./world.js";
+import { accessFileOf, openLinked } from "./world.js";
 
 export const LAYOUTS = [{ oneKey: false }, { oneKey: true }];
 
@@ -52,29 +51,12 @@ async function startBoardWith(
     ...server,
   });
   const device = async (token: LocalOptions["token"], more: Partial<LocalOptions> = {}) => {
-    const link = await TcpLink.open({ host: LOOPBACK, port: cluster.ports[0] });
-    onTestFinished(() => link.close());
-    const local = await open({ servers: [link.address], token, ...more });
-    const events: LocalEvent[] = [];
-    local.onEvent((event) => event.type === "status" || events.push(event));
-    const goOffline = async (): Promise<void> => {
-      link.set("reset");
-      link.disconnect();
-      await eventually(() => {
-        if (local.status.online) throw new Error("still online");
-      });
-    };
-    // The pull that ends one sync can start a rescue.
-    const sync = async (): Promise<void> => {
-      link.set("pass");
-      await local.synced();
-      await local.synced();
-    };
+    const linked = await openLinked(cluster.ports[0], { token, ...more });
+    const { local } = linked;
     return {
-      local,
-      events,
-      goOffline,
-      sync,
+      ...linked,
+      // The pull that ends one sync can start a rescue.
+      sync: () => linked.sync().then(linked.sync),
       /** A getter, so that a test can leave the collection closed. */
       get cards() {
         return cardsOf(local, options);

@@ -61,27 +61,31 @@ export async function startWorld(more: Partial<ServerOptions> = {}) {
       onTestFinished(() => client.close());
       return client;
     },
-    async device(options: Partial<LocalOptions> = {}, { online = true } = {}) {
-      const link = await TcpLink.open({ host: LOOPBACK, port });
-      onTestFinished(() => link.close());
-      if (!online) link.set("reset");
-      const local = await open({ servers: [link.address], ...options });
-      const events: LocalEvent[] = [];
-      local.onEvent((event) => event.type === "status" || events.push(event));
-      const goOffline = async (): Promise<void> => {
-        link.set("reset");
-        link.disconnect();
-        await eventually(() => {
-          if (local.status.online) throw new Error("still online");
-        });
-      };
-      const sync = (): Promise<void> => {
-        link.set("pass");
-        return local.synced();
-      };
-      return { local, link, events, goOffline, sync };
-    },
+    device: (options: Partial<LocalOptions> = {}, { online = true } = {}) =>
+      openLinked(port, options, online),
   };
+}
+
+/** A device whose link to the server at this port can be cut. */
+export async function openLinked(port: number, options: Partial<LocalOptions>, online = true) {
+  const link = await TcpLink.open({ host: LOOPBACK, port });
+  onTestFinished(() => link.close());
+  if (!online) link.set("reset");
+  const local = await open({ servers: [link.address], ...options });
+  const events: LocalEvent[] = [];
+  local.onEvent((event) => event.type === "status" || events.push(event));
+  const goOffline = async (): Promise<void> => {
+    link.set("reset");
+    link.disconnect();
+    await eventually(() => {
+      if (local.status.online) throw new Error("still online");
+    });
+  };
+  const sync = (): Promise<void> => {
+    link.set("pass");
+    return local.synced();
+  };
+  return { local, link, events, goOffline, sync };
 }
 
 /** By default, a device whose server never answers. */

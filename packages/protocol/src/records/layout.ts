@@ -182,7 +182,7 @@ function deletedContent(version: RecordVersion): Fields | undefined {
   return isFields(value) && isFields(value["$deleted"]) ? value["$deleted"] : undefined;
 }
 
-function withValue(version: RecordVersion, value: unknown): RecordVersion {
+export function withValue(version: RecordVersion, value: unknown): RecordVersion {
   return { ...version, type: "value", value };
 }
 

@@ -15,7 +15,13 @@
  *
  * @see SPEC.md C-7
  */
-import { byTime, latestFirst, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
+import {
+  byTime,
+  latestFirst,
+  type RecordVersion,
+  valueOfVersion,
+  withValue,
+} from "@vclock/protocol/internal";
 import { InvalidValueError } from "@vclock/sdk";
 import { isObject, isSame, own, patched, unique } from "./values.js";
 
@@ -263,10 +269,6 @@ export function removingParts({ kind, name, parts }: StoredField): NameEdit[] {
 /** Returns a test for whether a value equals one of these. */
 export function among(values: readonly unknown[]): (value: unknown) => boolean {
   return (value) => values.some((each) => isSame(each, value));
-}
-
-export function withValue(version: RecordVersion, value: unknown): RecordVersion {
-  return { ...version, type: "value", value };
 }
 
 function isMember(value: unknown): value is Member {
