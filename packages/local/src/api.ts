@@ -105,7 +105,7 @@ export interface LostVersion {
   readonly value: unknown;
   readonly writtenAt: Date | undefined;
   readonly user: string | undefined;
-  /** Whether `resend` always writes it again: the user wrote it, or it is from a refused rescue. */
+  /** Whether the user wrote it, or edited the deleted record that needs it. `resend` writes it. */
   readonly isOwn: boolean;
 }
 

@@ -1,6 +1,6 @@
 /** The steps that open and destroy a copy. @see SPEC.md D-7, D-14 */
 import { CausalContext } from "@vclock/clock";
-import { isOwn, lostOf } from "./cut/lost.js";
+import { lostOf } from "./cut/lost.js";
 import { failureOf } from "./failure.js";
 import { firstMeta } from "./meta.js";
 import { bytesOf, excessOf } from "./outbox/check.js";
@@ -31,7 +31,7 @@ export function open(draft: Draft, valueBytesMax: number): void {
 
 /** How many changes, versions and files of the user exist only on this device. */
 export function countUnsaved(draft: Draft): number {
-  const lost = lostOf(draft).filter((each) => isOwn(draft.meta, each));
+  const lost = lostOf(draft).filter(({ isOwn }) => isOwn);
   const changes = draft.list("changes").filter(({ writeBack }) => writeBack?.by !== "bystander");
   return [changes, draft.list("rejected"), lost, draft.meta.files].flat().length;
 }

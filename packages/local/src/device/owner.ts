@@ -1,7 +1,7 @@
 /** Whose changes a copy has, and under which name they may be sent. @see SPEC.md D-12 */
 import { claimsOf, Fingerprint } from "@vclock/protocol/internal";
-import type { Owner } from "./meta.js";
-import type { StoredVersion, Draft } from "./state.js";
+import type { Meta, Owner } from "./meta.js";
+import type { Draft, Lost, StoredVersion } from "./state.js";
 
 /** The user of a connection without a token. */
 export const ANONYMOUS = "anonymous";
@@ -32,6 +32,11 @@ export function mayActFor(owner: Owner, { subject, user }: Owner): boolean {
 
 export function isOfOwner(owner: Owner, { user }: StoredVersion): boolean {
   return (user ?? ANONYMOUS) === (owner.user ?? ANONYMOUS);
+}
+
+/** Whether the servers have lost a version of the owner. A spare is only a copy. */
+export function isOwnLoss({ owner }: Meta, { version, isSpare }: Lost): boolean {
+  return !isSpare && isOfOwner(owner, version);
 }
 
 /** Whether the outbox has a change up to this serial. */

@@ -155,7 +155,7 @@ function removeData(draft: Draft, isMeant: (key: string) => boolean): boolean {
   let isAny = false;
   for (const key of draft.keys()) {
     const { versions, lost: all } = draft.row(key);
-    const lost = all.filter(({ version }) => version.user === owner.user);
+    const lost = all.filter(({ version, isSpare }) => !isSpare && version.user === owner.user);
     if (!isMeant(key) || (versions.length === 0 && lost.length === all.length)) continue;
     draft.setRow(key, { versions: [], lost });
     isAny = true;

@@ -65,11 +65,11 @@ export interface Edit {
 export interface WriteBack {
   /**
    * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend`
-   * returns to the lost versions. The others are dropped: a `rescue`, and a `spare` that completes
+   * returns to the lost versions. The others are dropped: a `rescue`, and a `copy` that completes
    * the record of a resend, because the device still has their values; and a rescue by a
    * `bystander`, who has made neither the edit nor the delete.
    */
-  readonly by: "undo" | "resend" | "spare" | "rescue" | "bystander";
+  readonly by: "undo" | "resend" | "copy" | "rescue" | "bystander";
   /** Who wrote the value first, if that is known. */
   readonly user?: string | undefined;
 }
@@ -123,6 +123,8 @@ export interface Lost {
   readonly context: CausalContext;
   /** Whether it is kept only in case its record needs it. See `cut/spares.ts`. */
   readonly isSpare?: boolean | undefined;
+  /** Whether a pending change replaces it. It counts as lost only if that change fails. */
+  readonly isReplaced?: boolean | undefined;
 }
 
 /** Everything about one key. */

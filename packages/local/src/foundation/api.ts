@@ -8,6 +8,7 @@ import type { CausalContext, Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
+import type { Undone } from "../device/outbox/traces.js";
 import type { Outcome } from "../device/outbox/tracking.js";
 import type { Page } from "../query/reader.js";
 import type { RequestChannel } from "./channel.js";
@@ -55,11 +56,8 @@ export interface Foundation extends Transactional {
   declareCollection(prefix: string, isEdited: boolean): void;
   /** Rescues a record whose editor and deleter have not. A refusal is not reported. */
   rescue(head: string): Promise<void>;
-  /**
-   * If a pending change was rejected or discarded since, what it had replaced, as far as that is
-   * known. Without the dot of its version, any change of the key counts.
-   */
-  undone(key: string, dot?: Dot): CausalContext | undefined;
+  /** Finds a rejected or discarded change by the dot of its version, or else any one of the key. */
+  undone(key: string, dot?: Dot): Undone | undefined;
   /** How often the servers have lost what the copy had. */
   readonly resets: number;
   /** The keys that are absent after a recent discard or withdrawal, in any tab. */

@@ -10,7 +10,7 @@ import type { Range } from "../device/key-order.js";
 import { timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
 import { cancelDelete, withdraw } from "../device/outbox/discard.js";
-import { undoneIn } from "../device/outbox/traces.js";
+import { type Undone, undoneIn } from "../device/outbox/traces.js";
 import { declareCollection, needsDeclaring } from "../device/records.js";
 import type { Draft } from "../device/state.js";
 import { versionsOf } from "../device/view.js";
@@ -121,7 +121,7 @@ export class DeviceFoundation implements Foundation {
     return this.step(step, "edit");
   }
 
-  undone(key: string, dot?: Dot): CausalContext | undefined {
+  undone(key: string, dot?: Dot): Undone | undefined {
     return undoneIn(this.engine.state, key, dot?.counter);
   }
 

@@ -1,6 +1,7 @@
 /** All that records, text, files and spaces may import of the folders below them. */
 export type * from "./api.js";
 export type * from "./channel.js";
+export type { Undone } from "../device/outbox/traces.js";
 export type { Outcome } from "../device/outbox/tracking.js";
 export { clientTransactions } from "./client.js";
 export type * from "./files.js";

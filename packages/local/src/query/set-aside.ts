@@ -3,7 +3,7 @@ import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import { decodeVersion } from "@vclock/sdk";
 import type { LostVersion, PendingChange, RejectedChange } from "../api.js";
-import { isOwn, lostOf } from "../device/cut/lost.js";
+import { lostOf } from "../device/cut/lost.js";
 import { localDot, type Meta } from "../device/meta.js";
 import type { Change, Draft, Rejected } from "../device/state.js";
 
@@ -21,18 +21,10 @@ export function pendingChange(meta: Meta, change: Change): PendingChange {
 }
 
 export function lostVersions(draft: Draft): LostVersion[] {
-  return lostOf(draft).map((lost) => {
-    const { serial: id, key, version } = lost;
+  return lostOf(draft).map(({ serial: id, key, version, isOwn }) => {
     const { dot, value, writtenAtMs, user } = version;
     const writtenAt = writtenAtMs === undefined ? undefined : new Date(writtenAtMs);
-    return {
-      id,
-      key,
-      value: decoded(dot, value),
-      writtenAt,
-      user,
-      isOwn: isOwn(draft.meta, lost),
-    };
+    return { id, key, value: decoded(dot, value), writtenAt, user, isOwn };
   });
 }
 

@@ -27,6 +27,7 @@ it.each([
   [101_035, "a draft saves a lost record whose other edit was rejected"],
   [110_165, "a delete by the release meets a lost record that is one key"],
   [112_033, "a form removes a rejected value of a purged record"],
+  [116_108, "an app ignores that its rescue was refused"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

@@ -37,9 +37,9 @@ interface KeptEntry {
 }
 
 /** A value of one key, with its time; 0 if that is unknown. */
-export interface DatedValue {
+export interface DatedValue<V = unknown> {
   readonly key: string;
-  readonly value: unknown;
+  readonly value: V;
   readonly atMs: number;
 }
 
@@ -48,7 +48,7 @@ interface KeptValue extends DatedValue {
   readonly wasShown: boolean;
 }
 
-type IsSame = (a: unknown, b: unknown) => boolean;
+type IsSame<V = unknown> = (a: V, b: V) => boolean;
 
 /** Marks the conflict between an edit and a delete that keeps nothing. */
 export const DELETED_FOREVER: Fields = { $deleted: {}, $format: FORMAT, $isForever: true };
@@ -108,8 +108,11 @@ export function keptValues(
  * Dates values for writing them back, and drops repeated ones. A request has each key only once, so
  * they come in rounds: the first has the latest value of each key.
  */
-export function inRounds(values: readonly DatedValue[], isSame: IsSame): DatedValue[][] {
-  const rounds: DatedValue[][] = [];
+export function inRounds<V>(
+  values: readonly DatedValue<V>[],
+  isSame: IsSame<V>,
+): DatedValue<V>[][] {
+  const rounds: DatedValue<V>[][] = [];
   const latestFirst = [...values].sort((a, b) => b.atMs - a.atMs);
   for (const siblings of distinct(latestFirst, isSame).values()) {
     let laterMs = Infinity;
@@ -168,8 +171,11 @@ function byKey(values: readonly DatedValue[]): Map<string, DatedValue[]> {
 }
 
 /** Groups values by their keys, and keeps the first of equal ones. */
-function distinct(values: readonly DatedValue[], isSame: IsSame): Map<string, DatedValue[]> {
-  const groups = new Map<string, DatedValue[]>();
+function distinct<V>(
+  values: readonly DatedValue<V>[],
+  isSame: IsSame<V>,
+): Map<string, DatedValue<V>[]> {
+  const groups = new Map<string, DatedValue<V>[]>();
   for (const each of values) {
     const siblings = groups.get(each.key) ?? [];
     if (!siblings.some(({ value }) => isSame(value, each.value))) siblings.push(each);

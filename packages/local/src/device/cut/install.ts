@@ -75,6 +75,7 @@ export function install(
   const sent = draft.sent().filter(({ isCopied }) => !isCopied);
   takeReceipts(draft, pull, options, nowMs);
   replaced.addArrived(draft, sent);
+  // A resend and a rescue both use the spares, and a record that is resent needs no rescue.
   keepSparesAfterPull(draft, replaced, nowMs);
   forgetSpares(draft);
   if (isReset && options.resends) resend(draft, nowMs);

@@ -1,12 +1,13 @@
 /** Keeps what the servers have lost, and writes it again. @see SPEC.md D-10 */
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import { inRounds } from "@vclock/protocol/internal";
 import { groupBy } from "../group-by.js";
 import type { Meta } from "../meta.js";
 import { edit } from "../outbox/edit.js";
 import { takeWriter, unsend, UNSENT } from "../outbox/outcome.js";
 import { isRemoval, unsentRemovals } from "../outbox/removals.js";
 import { queueWriteBack } from "../outbox/write-back.js";
-import { isOfOwner } from "../owner.js";
+import { isOwnLoss } from "../owner.js";
 import { hasHead, headFinder, isDeletedRecord, keyFinder } from "../records.js";
 import { bySerial, type Draft, type Edit, type Lost, type StoredVersion } from "../state.js";
 import { dotsOf, hasExpired, isSameValue, versionsOf, within, withRealDots } from "../view.js";
@@ -14,7 +15,11 @@ import { isIn, isSameVersion, returned } from "./compare.js";
 import { RowsOfRecords } from "./removed.js";
 import { keepSparesAfterPull, needFinder } from "./spares.js";
 
-type LostOfKey = Lost & { readonly key: string };
+interface LostOfKey extends Lost {
+  readonly key: string;
+  /** Whether the user wrote it, or it is a spare for an edit of the user. */
+  readonly isOwn: boolean;
+}
 
 /** Beyond this many forks, the oldest two are merged. At worst, that leaves more siblings. */
 const FORKS_MAX = 8;
@@ -86,13 +91,16 @@ function keepLost(
     row.changes.some((change) => change.dot !== undefined && dotsEqual(change.dot, dot));
   const isCovered = ({ dot }: StoredVersion): boolean =>
     row.changes.some((each) => !each.isCleanup && withRealDots(draft.meta, row, each).covers(dot));
+  // But if that change fails, a record would lack the field.
+  const isOfRecord = headFinder(draft.meta)(key) !== undefined;
   for (const version of row.versions) {
     const stays = isIn(safe, version) || fresh.some((each) => isSameVersion(each, version));
     const lost = draft.row(key).lost.filter(({ isSpare }) => !isSpare);
     const others = [...fresh, ...lost.map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
     if (stays || isTwice || hasExpired(version, nowMs) || isSentAgain(version)) continue;
-    if (isCovered(version)) continue;
+    const isReplaced = isCovered(version);
+    if (isReplaced && !isOfRecord) continue;
     // The restore may have been meant to undo the delete, which is no edit to keep.
     if (isDeletedRecord(key, version.value)) continue;
     // The total of a counter includes those of its parts that the servers still have.
@@ -106,7 +114,7 @@ function keepLost(
       continue;
     }
     draft.setMeta({ serial: draft.meta.serial + 1 });
-    const kept = { serial: draft.meta.serial, version, context };
+    const kept = { serial: draft.meta.serial, version, context, ...(isReplaced && { isReplaced }) };
     draft.setRow(key, { lost: [...lost, kept] });
   }
 }
@@ -122,16 +130,16 @@ export function forgetFound(draft: Draft, key: string): void {
 
 /** All lost versions, in the order in which they were lost. */
 export function lostOf(draft: Draft): LostOfKey[] {
-  const isNeeded = needFinder(draft);
+  const needOf = needFinder(draft);
+  const listed = (key: string, lost: Lost): LostOfKey[] => {
+    if (lost.isReplaced && draft.row(key).changes.length > 0) return [];
+    if (!lost.isSpare) return [{ ...lost, key, isOwn: isOwnLoss(draft.meta, lost) }];
+    const need = needOf(key, lost);
+    return need === undefined ? [] : [{ ...lost, key, isOwn: need === "own" }];
+  };
   return [...draft.editedKeys()]
-    .flatMap((key) => draft.row(key).lost.map((each) => Object.assign({ key }, each)))
-    .filter((each) => !each.isSpare || isNeeded(each.key, each))
+    .flatMap((key) => draft.row(key).lost.flatMap((each) => listed(key, each)))
     .sort(bySerial);
-}
-
-/** Whether it is for this user to write it again. */
-export function isOwn({ owner }: Meta, { version, isSpare = false }: Lost): boolean {
-  return isSpare || isOfOwner(owner, version);
 }
 
 /**
@@ -141,10 +149,8 @@ export function isOwn({ owner }: Meta, { version, isSpare = false }: Lost): bool
  * @returns how many
  */
 export function resend(draft: Draft, nowMs: number): number {
-  const isNeeded = needFinder(draft);
-  const chosen = lostOf(draft).filter(
-    (each) => isOwn(draft.meta, each) || isNeeded(each.key, each),
-  );
+  const needOf = needFinder(draft);
+  const chosen = lostOf(draft).filter((each) => each.isOwn || needOf(each.key, each));
   return resendVersions(draft, chosen, nowMs);
 }
 
@@ -154,22 +160,19 @@ export function resendVersions(draft: Draft, chosen: readonly LostOfKey[], nowMs
   for (const { key, serial } of chosen.filter(({ isSpare }) => !isSpare))
     draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each.serial !== serial) });
   const timeOf = ({ version }: Lost): number => version.writtenAtMs ?? nowMs;
-  const sent = chosen
-    .filter(
-      ({ key, version }) => !hasExpired(version, nowMs) && !isDeletedRecord(key, version.value),
-    )
-    .sort((a, b) => timeOf(a) - timeOf(b));
+  const isDue = ({ key, version }: LostOfKey): boolean =>
+    !hasExpired(version, nowMs) && !isDeletedRecord(key, version.value);
+  const sent = chosen.filter(isDue).sort((a, b) => timeOf(a) - timeOf(b));
   const headOf = headFinder(draft.meta);
   const keysOf = keyFinder(draft);
   // The versions of a record go together, and each other version by itself.
-  for (const [batch, all] of groupBy(sent, ({ key, serial }) => headOf(key) ?? serial)) {
-    const edits = all.map((each) => again(draft.meta, each, timeOf(each))).reverse();
-    const keys = new Set(edits.map(({ key }) => key));
+  for (const batch of groupBy(sent, ({ key, serial }) => headOf(key) ?? serial).values()) {
+    const edits = batch.map((each) => again(draft.meta, each, timeOf(each))).reverse();
+    const head = batch.find(({ key }) => headOf(key) === key && !hasHead(draft.row(key).versions));
     // A head is written only with all fields, because a delete may be removing those that are left.
-    const isNewHead =
-      typeof batch === "string" && keys.has(batch) && !hasHead(draft.row(batch).versions);
-    const others = isNewHead ? keysOf(batch).filter((key) => !keys.has(key)) : [];
-    queueWriteBack(draft, [...edits, ...others.flatMap((key) => copiesOf(draft, key, nowMs))]);
+    const others = new Set(head ? keysOf(head.key) : []);
+    for (const { key } of batch) others.delete(key);
+    queueWriteBack(draft, [...edits, ...copiesOf(draft, [...others], nowMs)]);
   }
   return sent.length;
 }
@@ -180,19 +183,23 @@ function again(meta: Meta, lost: LostOfKey, atMs: number): Edit {
   const later = meta.forks.filter((each) => each.serial > serial);
   const context = later.reduce((left, { safe }) => within(meta, left, safe), lost.context);
   const { value, expiresAtMs, user } = version;
-  const writeBack = { by: isSpare ? "spare" : "resend", user } as const;
+  const writeBack = { by: isSpare ? "copy" : "resend", user } as const;
   return { key, value, context, expiresAtMs, atMs, wasSent: true, writeBack };
 }
 
-/** Edits that write the values of a key once more, and replace nothing. */
-function copiesOf(draft: Draft, key: string, nowMs: number): Edit[] {
-  return versionsOf(draft.meta, draft.row(key), nowMs).map(({ value, writtenAtMs = 0 }) => ({
-    key,
-    value,
-    atMs: writtenAtMs,
-    context: CausalContext.empty,
-    writeBack: { by: "spare" },
-  }));
+/** Edits that write the values of some keys once more, and replace nothing. */
+function copiesOf(draft: Draft, keys: readonly string[], nowMs: number): Edit[] {
+  const shown = keys.flatMap((key) =>
+    versionsOf(draft.meta, draft.row(key), nowMs).map(({ value, writtenAtMs = 0 }) => ({
+      key,
+      value,
+      atMs: writtenAtMs,
+    })),
+  );
+  const { empty: context } = CausalContext;
+  return inRounds(shown, isSameValue)
+    .flat()
+    .map(({ key, value, atMs }) => ({ key, value, atMs, context, writeBack: { by: "copy" } }));
 }
 
 /** Leaves a cluster for another one: everything in the cut counts as lost. */

@@ -8,12 +8,16 @@
 import { CausalContext } from "@vclock/clock";
 import { inRounds } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
-import { localDot, type Meta } from "../meta.js";
-import { isOfOwner } from "../owner.js";
+import { groupBy } from "../group-by.js";
+import { localDot } from "../meta.js";
+import { isOfOwner, isOwnLoss } from "../owner.js";
 import { hasHead, headFinder, keyFinder } from "../records.js";
 import type { Draft, Lost, Row } from "../state.js";
-import { encodeValue, versionsOf } from "../view.js";
+import { encodeValue, isSameValue, versionsOf } from "../view.js";
 import { type PulledRecord, remainsOf, type RowsOfRecords } from "./removed.js";
+
+/** Whose edit would be in an incomplete record without a lost value. */
+export type Need = "own" | "other";
 
 /** Keeps spares for the records that a pull has changed, and in which the user has changes. */
 export function keepSparesAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs: number): void {
@@ -21,7 +25,7 @@ export function keepSparesAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs
   const hasChanges = (row: Row): boolean =>
     isPending(row) || row.lost.some((each) => each.isSpare || isOwnLoss(draft.meta, each));
   for (const [head, before] of replaced.byHead) {
-    if (!isIncomplete(draft, head)) continue;
+    if (isWhole(draft, head)) continue;
     const keys = keysOf(head);
     // A record that is one key cannot fall apart.
     if (keys.length > 1 && keys.some((key) => hasChanges(draft.row(key))))
@@ -32,77 +36,80 @@ export function keepSparesAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs
 /** Gives spares to the keys that have no value, neither in the cut nor among the lost versions. */
 export function keepSpares(draft: Draft, record: PulledRecord, nowMs: number): void {
   const removed = inRounds(remainsOf(draft, record, nowMs).removed, isEqual).flat();
-  const vacant = removed.filter(({ key }) => isVacant(draft.row(key)));
-  for (const { key } of vacant) draft.setRow(key, { lost: [] });
-  for (const { key, value, atMs } of vacant) {
-    draft.setMeta({ serial: draft.meta.serial + 1 });
-    const { serial } = draft.meta;
-    const dot = localDot(draft.meta, { serial });
-    const version = { dot, value: encodeValue(value), writtenAtMs: atMs };
-    const spare: Lost = { serial, version, context: CausalContext.empty, isSpare: true };
-    draft.setRow(key, { lost: [...draft.row(key).lost, spare] });
+  for (const [key, values] of groupBy(removed, (each) => each.key)) {
+    const row = draft.row(key);
+    if (!isVacant(row)) continue;
+    const lost = values.map(({ value: decoded, atMs }): Lost => {
+      const value = encodeValue(decoded);
+      // The app may have the id of an earlier one.
+      const earlier = row.lost.find(({ version }) => isSameValue(version.value, value));
+      if (earlier !== undefined) return earlier;
+      const serial = draft.meta.serial + 1;
+      draft.setMeta({ serial });
+      const version = { dot: localDot(draft.meta, { serial }), value, writtenAtMs: atMs };
+      return { serial, version, context: CausalContext.empty, isSpare: true };
+    });
+    draft.setRow(key, { lost });
   }
 }
 
-/** Forgets the spares of records that are whole again, or of which nothing is left. */
+/** Forgets the spares of the records that a step has made whole, or has left without an edit. */
 export function forgetSpares(draft: Draft): void {
+  const headOf = headFinder(draft.meta);
+  const heads = new Set<string>();
+  for (const [key, { lost }] of draft.rows) {
+    const head = headOf(key);
+    if (head !== undefined && (lost.length > 0 || draft.base.edited.has(head))) heads.add(head);
+  }
   const keysOf = keyFinder(draft);
-  const mayBeNeeded = byRecord(draft, (head) => {
-    const isOpen = keysOf(head).some((key) => isPending(draft.row(key)));
-    return isIncomplete(draft, head) && (isOpen || isWanted(draft, head, keysOf(head)));
-  });
-  for (const key of draft.editedKeys()) {
-    const { lost } = draft.row(key);
-    if (lost.some(({ isSpare }) => isSpare) && !mayBeNeeded(key))
-      draft.setRow(key, { lost: lost.filter(({ isSpare }) => !isSpare) });
+  const hasSpares = (key: string): boolean => draft.row(key).lost.some(({ isSpare }) => isSpare);
+  for (const head of heads) {
+    const keys = keysOf(head);
+    if (!keys.some(hasSpares) || needOf(draft, head, keys) !== "none") continue;
+    for (const key of keys.filter(hasSpares))
+      draft.setRow(key, { lost: draft.row(key).lost.filter(({ isSpare }) => !isSpare) });
   }
 }
 
-/**
- * Returns a test for spares, and for other users' lost versions: whether an edit would be in an
- * incomplete record without this value.
- */
-export function needFinder(draft: Draft): (key: string, lost: Lost) => boolean {
+/** Returns a function that says who needs a spare, or another user's lost version. */
+export function needFinder(draft: Draft): (key: string, lost: Lost) => Need | undefined {
+  const headOf = headFinder(draft.meta);
   const keysOf = keyFinder(draft);
-  const isLacking = byRecord(
-    draft,
-    (head) =>
-      isIncomplete(draft, head) &&
-      !isPending(draft.row(head)) &&
-      isWanted(draft, head, keysOf(head)),
-  );
+  const needs = new Map<string, ReturnType<typeof needOf>>();
   return (key, { isSpare }) => {
-    const row = draft.row(key);
-    const isOpen = isSpare ? isVacant(row) : !row.lost.some((each) => isOwnLoss(draft.meta, each));
-    return isOpen && !isPending(row) && isLacking(key);
+    const [head, row] = [headOf(key), draft.row(key)];
+    const isFilled = isSpare
+      ? !isVacant(row)
+      : row.lost.some((each) => isOwnLoss(draft.meta, each));
+    if (head === undefined || isFilled || isPending(row)) return undefined;
+    const need = needs.get(head) ?? needOf(draft, head, keysOf(head));
+    needs.set(head, need);
+    return need === "none" || need === "undecided" ? undefined : need;
   };
 }
 
-/** Whether a record has no head, or one that `resend` would replace by another. */
-function isIncomplete(draft: Draft, head: string): boolean {
-  const { versions, lost } = draft.row(head);
-  return !hasHead(versions) || lost.some((each) => isOwnLoss(draft.meta, each));
-}
-
-/** Whether the device has the head of a record, and an edit to write it for. */
-function isWanted(draft: Draft, head: string, keys: readonly string[]): boolean {
+/** @returns `undecided` if it depends on what becomes of pending changes */
+function needOf(draft: Draft, head: string, keys: readonly string[]): Need | "none" | "undecided" {
   const { meta } = draft;
-  const heads = draft.row(head).lost;
-  // Whoever has made an edit, a device with spares is the one that rescues it.
-  const isRescuer = heads.some(({ isSpare }) => isSpare);
-  const hasEdit = (key: string): boolean => {
-    const row = draft.row(key);
-    const shown = key === head ? [] : versionsOf(meta, row, 0);
-    return (
-      row.lost.some((each) => isOwnLoss(meta, each)) ||
-      shown.some((each) => isRescuer || isPending(row) || isOfOwner(meta.owner, each))
-    );
-  };
-  return heads.length > 0 && keys.some(hasEdit);
+  const headRow = draft.row(head);
+  if (isWhole(draft, head)) return "none";
+  if (isPending(headRow)) return "undecided";
+  if (headRow.lost.length === 0) return "none";
+  const fields = keys.filter((key) => key !== head).map((key) => draft.row(key));
+  const hasOwnLoss = ({ lost }: Row): boolean => lost.some((each) => isOwnLoss(meta, each));
+  const showsOwnEdit = (row: Row): boolean =>
+    versionsOf(meta, row, 0).some((each) => isPending(row) || isOfOwner(meta.owner, each));
+  if ([headRow, ...fields].some(hasOwnLoss) || fields.some(showsOwnEdit)) return "own";
+  // The editor may be unable to rescue it, as an app of an earlier release is.
+  const isShown = fields.some((row) => versionsOf(meta, row, 0).length > 0);
+  if (isShown && headRow.lost.some(({ isSpare }) => isSpare)) return "other";
+  return fields.some(isPending) ? "undecided" : "none";
 }
 
-function isOwnLoss({ owner }: Meta, { version, isSpare }: Lost): boolean {
-  return !isSpare && isOfOwner(owner, version);
+/** Whether a record has a head that `resend` will not replace. It then has all fields (C-4). */
+function isWhole(draft: Draft, head: string): boolean {
+  const { versions, lost } = draft.row(head);
+  return hasHead(versions) && !lost.some((each) => isOwnLoss(draft.meta, each));
 }
 
 /** A record's delete is no value. Only deletes have a TTL. */
@@ -111,18 +118,5 @@ function isVacant({ versions, lost }: Row): boolean {
 }
 
 function isPending({ changes }: Row): boolean {
-  return changes.some(({ isCopied }) => !isCopied);
-}
-
-/** Turns a test of records into one of keys, which runs it once for each record. */
-function byRecord(draft: Draft, test: (head: string) => boolean): (key: string) => boolean {
-  const headOf = headFinder(draft.meta);
-  const results = new Map<string, boolean>();
-  return (key) => {
-    const head = headOf(key);
-    if (head === undefined) return false;
-    const result = results.get(head) ?? test(head);
-    results.set(head, result);
-    return result;
-  };
+  return changes.some(({ isCopied, writeBack }) => !isCopied && writeBack?.by !== "bystander");
 }

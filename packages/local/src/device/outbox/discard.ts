@@ -1,5 +1,6 @@
 /** Lists and discards changes for the app. @see SPEC.md D-7 */
 import { spaceKeyOf } from "@vclock/protocol/internal";
+import { forgetSpares } from "../cut/spares.js";
 import type { FileJob, PushedChanges } from "../meta.js";
 import { bySerial, type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { withDependents } from "./dependencies.js";
@@ -7,7 +8,7 @@ import { originalsOf, separateUnsent } from "./merged.js";
 import { reject } from "./outcome.js";
 import { isRemoval } from "./removals.js";
 import { noteDiscarded } from "./traces.js";
-import { isRescue, NO_EFFECT, takeOutOfWriteBack } from "./write-back.js";
+import { isCopy, NO_EFFECT, takeOutOfWriteBack } from "./write-back.js";
 
 const BASE_DISCARDED: Failure = {
   code: "VC_ABORTED",
@@ -21,7 +22,7 @@ export type DiscardResult = "discarded" | "absent" | "in-flight" | "maybe-applie
 /** The user's changes in the outbox, as they were made, oldest first. */
 export function pendingOf(draft: Draft): Change[] {
   const changes = draft.list("changes").flatMap((change) => originalsOf(draft.meta, change));
-  return changes.filter((change) => !change.isCleanup && !isRescue(change)).sort(bySerial);
+  return changes.filter((change) => !change.isCleanup && !isCopy(change)).sort(bySerial);
 }
 
 /**
@@ -40,6 +41,7 @@ export function discard(draft: Draft, serial: number, mayWait: boolean = false):
   if (isDoubtful || (change.wasSent && !change.wasRefused)) return "maybe-applied";
   discardUnsent(draft, change);
   rejectRestOfSeries(draft, change);
+  forgetSpares(draft);
   return "discarded";
 }
 
@@ -131,6 +133,7 @@ function discardSetAside(draft: Draft, serial: number): boolean {
     draft.setRow(key, { rejected: rejected.filter(isOther), lost: lost.filter(isOther) });
     // An upload must not overtake a removal just because the app has dismissed its rejection.
     barUploads(draft, (job) => job.after.includes(serial));
+    forgetSpares(draft);
     return true;
   }
   return false;

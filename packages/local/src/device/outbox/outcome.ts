@@ -109,6 +109,9 @@ function keepShowing(draft: Draft, change: Change): void {
 export function leave(draft: Draft, change: Change, dot: Dot | undefined): void {
   const { key, serial } = change;
   draft.setChange(change, undefined);
+  const { lost } = draft.row(key);
+  if (lost.some(({ isReplaced }) => isReplaced))
+    draft.setRow(key, { lost: lost.filter(({ isReplaced }) => !isReplaced) });
   if (dot === undefined) return;
   const { versions, aliases } = draft.row(key);
   const kept = aliases.filter((alias) => versions.some((each) => dotsEqual(each.dot, alias.dot)));

@@ -1,5 +1,6 @@
 /** What becomes of a push that a server refuses. @see SPEC.md D-2, D-7 */
 import { spaceKeyOf } from "@vclock/protocol/internal";
+import { forgetSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
 import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { discardUnwanted } from "./discard.js";
@@ -57,6 +58,7 @@ function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): vo
     const space = spaceKeyOf(key)?.space;
     rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, error);
   }
+  forgetSpares(draft);
 }
 
 /** Turns updates into deletes: all expendable ones, and those that were sent after their TTL. */

@@ -69,14 +69,22 @@ export function findDiscarded(meta: Meta, id: ChangeId, after: number): Discarde
   return [...(meta.discarded ?? [])].reverse().find(names);
 }
 
+export interface Undone {
+  /** What the change had replaced. A discard leaves no context. */
+  readonly context: CausalContext;
+  /** `false` if the user has discarded it while it was pending. */
+  readonly isRejected: boolean;
+}
+
 /**
- * What a change had replaced, if it was rejected or discarded. A discard leaves no context.
+ * Finds a change that was rejected or discarded.
  * @param serial `undefined` stands for any change of the key
  */
-export function undoneIn(state: State, key: string, serial?: number): CausalContext | undefined {
+export function undoneIn(state: State, key: string, serial?: number): Undone | undefined {
   const isMeant = (spans: readonly Span[]): boolean =>
     serial === undefined || hasSerial(spans, serial);
   const rejected = state.row(key).rejected.find((each) => isMeant(spansOf(each)));
-  const isDiscarded = state.meta.discarded?.some((each) => each.key === key && isMeant(each.spans));
-  return rejected?.context ?? (isDiscarded ? CausalContext.empty : undefined);
+  if (rejected !== undefined) return { context: rejected.context, isRejected: true };
+  const trace = state.meta.discarded?.find((each) => each.key === key && isMeant(each.spans));
+  return trace && { context: CausalContext.empty, isRejected: trace.error !== undefined };
 }

@@ -5,7 +5,7 @@
  * @see SPEC.md D-2
  */
 import { type Dot, dotsEqual } from "@vclock/clock";
-import { isOwn } from "../cut/lost.js";
+import { isOwnLoss } from "../owner.js";
 import type { Meta } from "../meta.js";
 import type { Change, Failure, Row, State } from "../state.js";
 import { type ChangeId, countDiscarded, findDiscarded, hasSerial, spansOf } from "./traces.js";
@@ -116,6 +116,6 @@ class ChangeTracker {
     const dot = this.#dot;
     return lost
       .filter((each) => each.serial > serial)
-      .some((each) => (dot ? dotsEqual(each.version.dot, dot) : isOwn(meta, each)));
+      .some((each) => (dot ? dotsEqual(each.version.dot, dot) : isOwnLoss(meta, each)));
   }
 }

@@ -29,6 +29,13 @@ export function isRescue({ writeBack }: Edit): boolean {
   return writeBack?.by === "rescue" || writeBack?.by === "bystander";
 }
 
+/**
+ * Whether it only completes a record, so that the app does not see it among the pending changes.
+ */
+export function isCopy(change: Edit): boolean {
+  return isRescue(change) || change.writeBack?.by === "copy";
+}
+
 export function isLibraryWriteBack({ writeBack }: Edit): boolean {
   return writeBack !== undefined && writeBack.by !== "undo";
 }
@@ -69,9 +76,9 @@ export function giveUpWriteBack(draft: Draft, group: readonly Change[], error: F
   const all = [...group, ...rest];
   for (const change of all) draft.setChange(change, undefined);
   const resent = all.filter((each) => each.writeBack?.by === "resend" && keepAsLost(draft, each));
-  const isNeeded = needFinder(draft);
+  const needOf = needFinder(draft);
   const isMissed = (change: Change): boolean =>
-    draft.row(change.key).lost.some((each) => isNeeded(change.key, each));
+    draft.row(change.key).lost.some((each) => needOf(change.key, each));
   const count = (draft.meta.notTakenBack?.count ?? 0) + 1;
   if (resent.length > 0 || all.some(isMissed))
     draft.setMeta({ notTakenBack: { count, key, error } });
@@ -101,11 +108,11 @@ export function takeOutOfWriteBack(draft: Draft, edits: readonly Change[]): void
   for (const { key, value } of edits) {
     const isOfEdit = (each: Change): boolean =>
       isUnsentCopy(each) && Boolean(value && each.value && isSameValue(value, each.value));
-    const copy = draft.row(key).changes.find(isOfEdit);
-    if (copy === undefined) continue;
+    const copies = draft.row(key).changes.filter(isOfEdit);
+    if (copies.length === 0) continue;
     const instead = withoutCopies(draft, key).at(-1) ?? draft.row(key).lost[0]?.version;
     const fields = instead && { value: instead.value, atMs: instead.writtenAtMs ?? 0 };
-    draft.setChange(copy, fields ?? NO_EFFECT);
+    for (const copy of copies) draft.setChange(copy, fields ?? NO_EFFECT);
     const changes = changesOfRecord(draft, key);
     const head = headFinder(draft.meta)(key);
     if (changes.some((each) => each.key !== head && withoutCopies(draft, each.key).length > 0))
@@ -122,7 +129,7 @@ function withoutCopies(draft: Draft, key: string): StoredVersion[] {
 }
 
 function isUnsentCopy(change: Change): boolean {
-  return (isRescue(change) || change.writeBack?.by === "spare") && change.push === undefined;
+  return isCopy(change) && change.push === undefined;
 }
 
 function isUnsentRescue(change: Change): boolean {

@@ -14,7 +14,7 @@ import {
   type RecordVersion,
   valueOfVersion,
 } from "@vclock/protocol/internal";
-import type { Outcome } from "../../foundation/index.js";
+import type { Outcome, Undone } from "../../foundation/index.js";
 import { fieldOfName, FieldsView, type Named } from "./fields.js";
 import { among, isContainer, mergedVersions, rebased } from "./parts.js";
 import type { Table } from "./table.js";
@@ -164,12 +164,16 @@ export class Form {
     const { named } = this;
     const isSaved = (field: string): boolean =>
       edited.includes(field) || this.#saved().get(field)?.attempt.isDoubtful === false;
-    const rejected = [...this.opened.named].filter(
-      ([name]) =>
-        named.get(name)?.length === 0 &&
-        !isReserved(name) &&
-        !isSaved(fieldOfName(this.#table, name)),
-    );
+    const isEmptied = (name: string): boolean =>
+      named.get(name)?.length === 0 &&
+      !isReserved(name) &&
+      !isSaved(fieldOfName(this.#table, name));
+    const rejected = [...this.opened.named]
+      .filter(([name]) => isEmptied(name))
+      .map(
+        ([name, all]) =>
+          [name, all.filter((each) => this.#undone(name, each)?.isRejected)] as const,
+      );
     return new Map([...named, ...rejected]);
   }
 
@@ -250,11 +254,11 @@ export class Form {
         this.#saves.set(field, { ...save, passed });
   }
 
-  #undone(name: string, version: RecordVersion): FailedWrite | undefined {
+  #undone(name: string, version: RecordVersion): (FailedWrite & Undone) | undefined {
     if (!("pending" in version)) return undefined;
     const key = this.#keyOf(name);
-    const context = this.#table.foundation?.undone(key, version.dot);
-    return context && { name, key, context };
+    const undone = this.#table.foundation?.undone(key, version.dot);
+    return undone && { name, key, ...undone };
   }
 
   #keyOf(name: string): string {

@@ -1,13 +1,16 @@
 /** Compares the records that the healed devices show with what their users saw and did. */
+import { headKey } from "@vclock/protocol/internal";
 import { fail } from "../history.js";
-import { type Card, dayOf, shownIn } from "./cards.js";
+import { type Card, CARDS, dayOf, shownIn } from "./cards.js";
 import type { Account, Delete, Save } from "./ledger.js";
 import { kindOf, type Mark, marksIn } from "./marks.js";
 import type { Stage } from "./stage.js";
 import type { User } from "./user.js";
 
-/** A device's times are not exact (D-13), and it dates the values that it writes back early. */
-const SLACK_MS = 10_000;
+/** The times of devices and servers are not exact (D-13). */
+const SLACK_MS = 5_000;
+/** A value that is written back is dated this much earlier (C-5), which each delete can cause. */
+const MARGIN_MS = 5_000;
 
 /** One record at the end of a run. */
 interface Case {
@@ -16,15 +19,20 @@ interface Case {
   readonly card: Card | undefined;
   /** What each user's app can get back. */
   readonly setAside: ReadonlyMap<User, readonly Mark[]>;
+  /** The keys that an app lists as lost, after it was told of a refusal. */
+  readonly ignored: ReadonlySet<string>;
 }
 
 export async function checkRecords(stage: Stage): Promise<void> {
   const cards = await stage.users[0].list();
   const setAside = new Map<User, Mark[]>();
+  const ignored = new Set<string>();
   for (const user of stage.users) {
     if (!(user.isReleased && mayMixLayouts(stage))) await checkConverged(user, cards);
-    const all = [...(await user.local.rejected()), ...(await user.local.lost())];
-    setAside.set(user, marksIn(all));
+    const lost = await user.local.lost();
+    setAside.set(user, marksIn([await user.local.rejected(), lost]));
+    for (const { key } of lost)
+      if (user.resends === "never" && wasRefused(user, key)) ignored.add(key);
   }
   for (const account of stage.ledger.accounts.values()) {
     const card = cards.find(({ id }) => id === account.id);
@@ -32,7 +40,7 @@ export async function checkRecords(stage: Stage): Promise<void> {
     if (card?.$conflicts?.$deleted) stage.world.history.count("ends with a delete in conflict");
     if (card?.["$invalid"]) stage.world.history.count("ends invalid");
     for (const check of [checkSaves, checkWhole, checkOrder, checkDeleted, checkLostDeletes])
-      check({ stage, account, card, setAside });
+      check({ stage, account, card, setAside, ignored });
   }
 }
 
@@ -97,7 +105,7 @@ function hasDeleted(
   const hasSeen = user.app.kinds.includes(kind) ? seen.includes(mark) : atMs <= deletion.atMs;
   if (!hasSeen || undoneBy === undefined) return hasSeen;
   // At the quota, a delete keeps nothing. A restore or a rejection can take the undo away.
-  const isRefused = [user, undoneBy].some((each) => wasRefused(each, account));
+  const isRefused = [user, undoneBy].some((each) => wasRefused(each, headKey(CARDS, account.id)));
   if (user.hasMetQuota || stage.ledger.isRestored || isRefused) return true;
   // It need not come back beside an edit that has survived the delete.
   return marksIn(card).some(
@@ -122,11 +130,14 @@ function isLeftToRelease({ saves, deletes, hasReleasedWrite }: Account): boolean
 /**
  * A record that is shown has a value for each field of its insert, unless a user has removed it.
  */
-function checkWhole({ stage, account, card }: Case): void {
+function checkWhole({ stage, account, card, ignored }: Case): void {
   if (card === undefined || isLeftToRelease(account)) return;
   const isInvalid = card["$invalid"] !== undefined;
   // The release does not rescue a record that a restore has taken from under its edit.
   if (isInvalid && account.hasReleasedWrite && stage.ledger.isRestored)
+    return stage.world.history.count("ends incomplete");
+  // A rescue was refused, and the app that was told has ignored that.
+  if (isInvalid && ignored.has(headKey(CARDS, account.id)))
     return stage.world.history.count("ends incomplete");
   if (isInvalid && !(dayOf(card["start"]) >= dayOf(card["end"])))
     fail("half record", `${summaryOf(card)}: ${String(card["$invalid"])}`);
@@ -148,11 +159,12 @@ function checkOrder({ account: { saves, deletes }, card }: Case): void {
   // A delete by the release keeps no times, so its values come back as the oldest.
   if (deletes.length > 1 && deletes.some(({ user }) => user.isReleased)) return;
   const shown = shownIn(card);
+  const slackMs = SLACK_MS + MARGIN_MS * Math.max(1, deletes.length);
   for (const mark of marksIn(card)) {
     const kind = kindOf(mark);
     if (shown.includes(mark) || kind === "label") continue;
     const hiding = saves.get(shown.find((each) => kindOf(each) === kind) ?? "");
-    if (hiding && hiding.lastAtMs + SLACK_MS < (saves.get(mark)?.atMs ?? 0))
+    if (hiding && hiding.lastAtMs + slackMs < (saves.get(mark)?.atMs ?? 0))
       fail("hidden", `${hiding.mark} hides the later ${mark} in ${summaryOf(card)}`);
   }
 }
@@ -182,11 +194,11 @@ function mayMixLayouts({ swarm }: Stage): boolean {
 }
 
 function wasDisturbed({ ledger, users }: Stage, account: Account): boolean {
-  return ledger.isRestored || users.some((user) => wasRefused(user, account));
+  return ledger.isRestored || users.some((user) => wasRefused(user, headKey(CARDS, account.id)));
 }
 
-function wasRefused({ refusedKeys }: User, { id }: Account): boolean {
-  return refusedKeys.some((key) => key.includes(`{${id}}`));
+function wasRefused({ refusedKeys }: User, head: string): boolean {
+  return refusedKeys.some((key) => key.startsWith(head));
 }
 
 function summaryOf(card: Card | undefined): string {
