@@ -28,6 +28,7 @@ it.each([
   [110_165, "a delete by the release meets a lost record that is one key"],
   [112_033, "a form removes a rejected value of a purged record"],
   [116_108, "an app ignores that its rescue was refused"],
+  [130_087, "a lost edit is resent after its user's delete has replaced other lost versions"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

@@ -38,18 +38,21 @@ export function keepSpares(draft: Draft, record: PulledRecord, nowMs: number): v
   const removed = inRounds(remainsOf(draft, record, nowMs).removed, isEqual).flat();
   for (const [key, values] of groupBy(removed, (each) => each.key)) {
     const row = draft.row(key);
-    if (!isVacant(row)) continue;
-    const lost = values.map(({ value: decoded, atMs }): Lost => {
+    // A replaced version goes when its change is accepted, which may be the delete of the record.
+    const replaced = row.lost.filter(({ isReplaced }) => isReplaced);
+    const lost = row.lost.filter(({ isReplaced }) => !isReplaced);
+    if (!isVacant({ ...row, lost })) continue;
+    const spares = values.map(({ value: decoded, atMs }): Lost => {
       const value = encodeValue(decoded);
       // The app may have the id of an earlier one.
-      const earlier = row.lost.find(({ version }) => isSameValue(version.value, value));
+      const earlier = lost.find(({ version }) => isSameValue(version.value, value));
       if (earlier !== undefined) return earlier;
       const serial = draft.meta.serial + 1;
       draft.setMeta({ serial });
       const version = { dot: localDot(draft.meta, { serial }), value, writtenAtMs: atMs };
       return { serial, version, context: CausalContext.empty, isSpare: true };
     });
-    draft.setRow(key, { lost });
+    draft.setRow(key, { lost: [...replaced, ...spares] });
   }
 }
 
