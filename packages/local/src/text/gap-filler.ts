@@ -8,7 +8,7 @@ import * as Y from "yjs";
 import type { Local } from "../api.js";
 import { failureOf, foundationOf, type Transaction } from "../foundation/index.js";
 import { type Clocks, fillersOf, gapsIn, heldBackOf, type Outlined } from "./gaps.js";
-import { lostOf, rejectedOf, sparesOf, storeAgain, storeMissing } from "./set-aside.js";
+import { lostOf, rejectedOf, updatesIn, storeAgain, storeMissing } from "./set-aside.js";
 import { isWrittenBy, readUpdates, type StoredUpdate, transactAside } from "./updates.js";
 
 interface Sources {
@@ -45,8 +45,8 @@ export class GapFiller {
     if (gaps.size > 0 && (usesDoc || this.#seen !== before)) void this.attempt({ usesDoc });
   }
 
-  /** The servers have lost updates, perhaps the fillers too. */
-  reset(): void {
+  /** Tries all sources anew: the servers may have lost the fillers, or may now accept them. */
+  startOver(): void {
     this.#tried.clear();
     if (this.heldBack.length > 0) void this.attempt({ usesDoc: false });
   }
@@ -64,20 +64,22 @@ export class GapFiller {
     const { all: stored } = await readUpdates(transaction, prefix);
     const gaps = gapsIn(stored);
     if (gaps.size === 0) return;
-    const lost = sparesOf(local, prefix, await lostOf(local, prefix));
+    const lost = updatesIn(local, prefix, await lostOf(local, prefix));
     const isWriter =
       stored.some((update) => !update.isConfirmed || isWrittenBy(update, foundation.user)) ||
       lost.some(({ items }) => items.some(({ isOwn }) => isOwn));
     if (!isWriter) return;
 
-    const rejected = sparesOf(local, prefix, await rejectedOf(local, prefix));
+    const rejected = updatesIn(local, prefix, await rejectedOf(local, prefix));
     const fillers = fillersOf<Outlined>(stored, [...lost, ...rejected]);
     const ofLost = lost.filter((each) => fillers.has(each)).flatMap(({ items }) => items);
-    if (ofLost.length > 0 && this.#isFirstAttempt("lost", gaps))
+    // If the servers have accepted an edit, they may no longer refuse this user.
+    const isAccepted = heldBackOf(stored, gaps).some((each) => each.isConfirmed);
+    if (ofLost.length > 0 && this.#isFirstAttempt(isAccepted ? "lost again" : "lost", gaps))
       await foundation.resend(ofLost.map(({ id }) => id));
 
     const ofRejected = rejected.filter((each) => fillers.has(each)).flatMap(({ items }) => items);
-    const mayRetry = isLastChance || heldBackOf(stored, gaps).some((each) => each.isConfirmed);
+    const mayRetry = isLastChance || isAccepted;
     if (ofRejected.length > 0 && mayRetry && this.#isFirstAttempt("rejected", gaps)) {
       await storeAgain(transaction, prefix, ofRejected);
       await Promise.all(ofRejected.map(({ id }) => local.discard(id)));

@@ -103,19 +103,19 @@ export function heldBackOf<U extends Outlined>(updates: readonly U[], gaps: Cloc
   return updates.filter((update) => hasSpan(update, ({ client, end }) => end > stopOf(client)));
 }
 
-/** The spare updates that fill the gaps, and their own gaps in turn. It prefers small ones. */
+/** The candidates that fill the gaps, and their own gaps in turn. It prefers small ones. */
 export function fillersOf<U extends Outlined>(
   updates: readonly Outlined[],
-  spares: readonly U[],
+  candidates: readonly U[],
 ): Set<U> {
-  const bySize = [...spares].sort((a, b) => a.bytes - b.bytes);
+  const bySize = [...candidates].sort((a, b) => a.bytes - b.bytes);
   const fillers = new Set<U>();
   for (let count = -1; count < fillers.size;) {
     count = fillers.size;
     for (const [lacking, clock] of gapsIn([...updates, ...fillers])) {
       const fills = ({ client, start, end }: Span): boolean =>
         client === lacking && start <= clock && clock < end;
-      const filler = [...fillers, ...bySize].find((spare) => hasSpan(spare, fills));
+      const filler = [...fillers, ...bySize].find((each) => hasSpan(each, fills));
       if (filler !== undefined) fillers.add(filler);
     }
   }

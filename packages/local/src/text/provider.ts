@@ -13,7 +13,7 @@ import { mergePending } from "./net-update.js";
 import { Reclaimer } from "./reclaimer.js";
 import { isDependent, retryRejected } from "./retry.js";
 import { Saver } from "./saver.js";
-import { lostOf, missingOf, rejectedOf, sparesOf } from "./set-aside.js";
+import { lostOf, missingOf, rejectedOf, updatesIn } from "./set-aside.js";
 import { nameOf, type StoredUpdate, Updates } from "./updates.js";
 
 /** How long `close` waits for a snapshot that is on its way. */
@@ -153,6 +153,7 @@ class Provider implements DocProvider {
     await Promise.all([this.flush(), retryRejected(this.#local, this.#prefix, this.#doc, this)]);
     // The copy may have closed meanwhile, which does not undo the retry.
     await this.#readRejected().catch(failureOf);
+    this.#filler.startOver();
     this.#sweep();
   }
 
@@ -250,7 +251,7 @@ class Provider implements DocProvider {
     }
     if (event.type === "reset") {
       this.#hasSeenReset = true;
-      this.#filler.reset();
+      this.#filler.startOver();
     }
     const mayBeDiscarded = event.type === "status" && this.#rejected.length > 0;
     if (mayBeDiscarded || (event.type === "rejected" && this.#isOwn(event.change))) {
@@ -290,8 +291,8 @@ class Provider implements DocProvider {
     this.#saver.saveComputed(async (transaction) => {
       // If the copy has failed, the write reports that.
       const lost = skipsLost ? await lostOf(this.#local, this.#prefix).catch(() => []) : [];
-      const spares = sparesOf(this.#local, this.#prefix, lost);
-      return missingOf(transaction, this.#prefix, state, spares);
+      const skipped = updatesIn(this.#local, this.#prefix, lost);
+      return missingOf(transaction, this.#prefix, state, skipped);
     });
   }
 

@@ -4,7 +4,7 @@ import * as Y from "yjs";
 import type { Local, RejectedChange } from "../api.js";
 import { foundationOf } from "../foundation/index.js";
 import { applyValues, changeShown, merge, tryApply } from "./apply.js";
-import { rejectedOf, sparesOf, storeAgain, storeMissing } from "./set-aside.js";
+import { rejectedOf, updatesIn, storeAgain, storeMissing } from "./set-aside.js";
 import { isBytes, nameOf, transactAside } from "./updates.js";
 
 /** @param origin of the changes to the document */
@@ -18,7 +18,7 @@ export function retryRejected(
     const rejected = await rejectedOf(local, prefix);
     const refused = rejected.filter((change) => !isDependent(change));
     const dependents = rejected.filter(isDependent);
-    const values = sparesOf(local, prefix, refused).map(({ value }) => value);
+    const values = updatesIn(local, prefix, refused).map(({ value }) => value);
     let stuck = new Set<RejectedChange>();
     changeShown(doc, origin, () => {
       applyValues(doc, values);

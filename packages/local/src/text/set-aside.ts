@@ -10,7 +10,7 @@ import { isBytes, nameOf, type Part, readUpdates, split, writeOf } from "./updat
 type Item = Pick<LostVersion | RejectedChange, "key" | "value">;
 
 /** A complete and valid update, of which the copy has set at least one part aside. */
-export interface Spare<T> extends Outlined {
+export interface SetAside<T> extends Outlined {
   readonly items: readonly T[];
   readonly value: Uint8Array;
 }
@@ -23,11 +23,11 @@ export async function lostOf(local: Local, prefix: string): Promise<LostVersion[
   return (await local.lost()).filter(({ key }) => nameOf(prefix, key) !== undefined);
 }
 
-export function sparesOf<T extends Item>(
+export function updatesIn<T extends Item>(
   local: Local,
   prefix: string,
   items: readonly T[],
-): Spare<T>[] {
+): SetAside<T>[] {
   const groups = new Map<unknown, T[]>();
   for (const item of items) {
     const { id, count } = nameOf(prefix, item.key) ?? {};
@@ -82,7 +82,7 @@ export async function missingOf(
   transaction: Transaction,
   prefix: string,
   state: Uint8Array,
-  lost: readonly Spare<unknown>[],
+  lost: readonly SetAside<unknown>[],
 ): Promise<Uint8Array | undefined> {
   const scratch = new Y.Doc({ gc: false });
   const values = lost.map(({ value }) => value);
@@ -101,7 +101,7 @@ export async function storeMissing(
   prefix: string,
   doc: Y.Doc,
 ): Promise<void> {
-  const lost = sparesOf(local, prefix, await lostOf(local, prefix));
+  const lost = updatesIn(local, prefix, await lostOf(local, prefix));
   const missing = await missingOf(transaction, prefix, Y.encodeStateAsUpdate(doc), lost);
   const parts = missing === undefined ? [] : split(prefix, missing);
   await Promise.all(parts.map((part) => transaction.write([writeOf(prefix, part)])));
