@@ -4,7 +4,7 @@
  *
  * @see SPEC.md F-1 to F-4
  */
-import type { CausalContext, Dot } from "@vclock/clock";
+import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";

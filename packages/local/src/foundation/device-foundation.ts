@@ -1,5 +1,5 @@
 /** The foundation of a local copy. The copy's own methods are built on it, as its layers are. */
-import type { CausalContext, Dot } from "@vclock/clock";
+import type { Dot } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions } from "../api.js";

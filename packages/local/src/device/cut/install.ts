@@ -77,9 +77,9 @@ export function install(
   replaced.addArrived(draft, sent);
   // A resend and a rescue both use the spares, and a record that is resent needs no rescue.
   keepSparesAfterPull(draft, replaced, nowMs);
-  forgetSpares(draft);
   if (isReset && options.resends) resend(draft, nowMs);
   rescueAfterPull(draft, replaced, nowMs);
+  forgetSpares(draft);
   // The servers can lose files without a reset, because the cut does not have their keys.
   if (options.resends && draft.meta.forks !== before.forks) resendFiles(draft);
   if (options.reading !== undefined) correctTime(draft, options.reading);

@@ -161,20 +161,16 @@ export class Form {
    * @param edited the fields that are about to get new values
    */
   whole(edited: readonly string[]): Named {
-    const { named } = this;
-    const isSaved = (field: string): boolean =>
-      edited.includes(field) || this.#saved().get(field)?.attempt.isDoubtful === false;
-    const isEmptied = (name: string): boolean =>
-      named.get(name)?.length === 0 &&
-      !isReserved(name) &&
-      !isSaved(fieldOfName(this.#table, name));
-    const rejected = [...this.opened.named]
-      .filter(([name]) => isEmptied(name))
-      .map(
-        ([name, all]) =>
-          [name, all.filter((each) => this.#undone(name, each)?.isRejected)] as const,
-      );
-    return new Map([...named, ...rejected]);
+    const named = new Map(this.named);
+    for (const [name, versions] of this.opened.named) {
+      const field = fieldOfName(this.#table, name);
+      const isSaved =
+        edited.includes(field) || this.#saved().get(field)?.attempt.isDoubtful === false;
+      if (isSaved || isReserved(name) || named.get(name)?.length !== 0) continue;
+      const rejected = versions.filter((each) => this.#undone(name, each)?.isRejected);
+      named.set(name, rejected);
+    }
+    return named;
   }
 
   /**
