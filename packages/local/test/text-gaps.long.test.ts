@@ -119,8 +119,10 @@ describe("after a restore", { timeout: 120_000 }, () => {
     expect(roy.events.map(({ type }) => type)).toEqual(["reset"]);
   });
 
-  it("a filler that the servers refuse stays lost, and is not sent again and again", async () => {
-    const { cluster, accessFile, ann, restore } = await beforeRestore({ afterReset: "resend" });
+  it("a filler that the servers refuse stays lost, and is sent again only by a retry", async () => {
+    const { cluster, accessFile, ann, restore, expectShared } = await beforeRestore({
+      afterReset: "resend",
+    });
     await ann.provider.close();
     await restore();
     await writeAccessFile(accessFile, { ...USERS, ann: READER });
@@ -132,6 +134,10 @@ describe("after a restore", { timeout: 120_000 }, () => {
     expect(ann.events.filter(({ type }) => type === "lost")).toHaveLength(1);
     expect(await ann.local.lost()).toHaveLength(2);
     expect(ann.local.status).toMatchObject({ pending: 0, rejected: 0 });
+    await writeAccessFile(accessFile, USERS);
+    await eventually(() => probe.update("a/probe", 1));
+    await provider.retry();
+    await expectShared(`old B${OF_ANN}`);
   });
 });
 

@@ -202,6 +202,17 @@ describe("a schema that relates two fields", () => {
     expect(await other.get("1")).toMatchObject({ start: 8, end: 9 });
   });
 
+  test("keeps a newer app's nested fields in a repair", async () => {
+    const { ann } = await startBoard();
+    const owner = z.object({ name: z.string() });
+    const old = collection(ann.local, "a/spans/", { schema: schema.safeExtend({ owner }) });
+    const Newer = z.object({ ...schema.shape, owner: owner.extend({ team: z.string() }) });
+    const newer = collection(ann.local, "a/spans/", { schema: Newer });
+    await newer.insert({ id: "1", start: 8, end: 5, owner: { name: "ann", team: "red" } });
+    await old.update("1", { end: 9, owner: { name: "bob" } });
+    expect(await newer.get("1")).toMatchObject({ end: 9, owner: { name: "bob", team: "red" } });
+  });
+
   test("lists a value in conflict that does not fit the shown ones", async () => {
     const { one, other, sync, part } = await startSpans();
     await part();

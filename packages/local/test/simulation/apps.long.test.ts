@@ -29,7 +29,8 @@ it.each([
   [112_033, "a form removes a rejected value of a purged record"],
   [116_108, "an app ignores that its rescue was refused"],
   [130_087, "a lost edit is resent after its user's delete has replaced other lost versions"],
-  [148_461, "a user retries text whose lost base the servers have refused"],
+  [151_346, "a rescue needs a spare for a key that also has a lost version"],
+  [157_024, "an older app repairs a record that has a nested field it does not know"],
 ])("seed %i, in which %s", async (seed) => {
   await expect(simulateApps(seed)).resolves.toBeDefined();
 });

@@ -13,7 +13,7 @@ import { bySerial, type Draft, type Edit, type Lost, type StoredVersion } from "
 import { dotsOf, hasExpired, isSameValue, versionsOf, within, withRealDots } from "../view.js";
 import { isIn, isSameVersion, returned } from "./compare.js";
 import { RowsOfRecords } from "./removed.js";
-import { keepSparesAfterPull, needFinder } from "./spares.js";
+import { keepSparesAfterPull, needFinder, withoutSpares } from "./spares.js";
 
 interface LostOfKey extends Lost {
   readonly key: string;
@@ -95,8 +95,7 @@ function keepLost(
   const isOfRecord = headFinder(draft.meta)(key) !== undefined;
   for (const version of row.versions) {
     const stays = isIn(safe, version) || fresh.some((each) => isSameVersion(each, version));
-    const lost = draft.row(key).lost.filter(({ isSpare }) => !isSpare);
-    const others = [...fresh, ...lost.map((each) => each.version)];
+    const others = [...fresh, ...withoutSpares(draft.row(key)).map((each) => each.version)];
     const isTwice = others.some(({ value }) => isSameValue(value, version.value));
     if (stays || isTwice || hasExpired(version, nowMs) || isSentAgain(version)) continue;
     const isReplaced = isCovered(version);
@@ -115,7 +114,7 @@ function keepLost(
     }
     draft.setMeta({ serial: draft.meta.serial + 1 });
     const kept = { serial: draft.meta.serial, version, context, ...(isReplaced && { isReplaced }) };
-    draft.setRow(key, { lost: [...lost, kept] });
+    draft.setRow(key, { lost: [...draft.row(key).lost, kept] });
   }
 }
 

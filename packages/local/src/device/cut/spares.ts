@@ -6,7 +6,8 @@
  * @see SPEC.md C-6
  */
 import { CausalContext } from "@vclock/clock";
-import { inRounds } from "@vclock/protocol/internal";
+import type { Value } from "@vclock/protocol";
+import { type DatedValue, inRounds } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
 import { groupBy } from "../group-by.js";
 import { localDot } from "../meta.js";
@@ -33,27 +34,34 @@ export function keepSparesAfterPull(draft: Draft, replaced: RowsOfRecords, nowMs
   }
 }
 
-/** Gives spares to the keys that have no value, neither in the cut nor among the lost versions. */
+/** Gives spares to the keys that have no value in the cut. */
 export function keepSpares(draft: Draft, record: PulledRecord, nowMs: number): void {
-  const removed = inRounds(remainsOf(draft, record, nowMs).removed, isEqual).flat();
+  const removed = inRounds(remainsOf(draft, record, nowMs).removed, isEqual)
+    .flat()
+    .filter(({ key }) => isEmpty(draft.row(key)))
+    .map(({ key, value, atMs }) => ({ key, value: encodeValue(value), atMs }));
+  const hasValue = (lost: Lost, { value }: DatedValue<Value>): boolean =>
+    isSameValue(lost.version.value, value);
+  const isLostAnyway = (dated: DatedValue<Value>): boolean =>
+    withoutSpares(draft.row(dated.key)).some((each) => !each.isReplaced && hasValue(each, dated));
+  // After a restore, the device would otherwise have each lost record twice.
+  if (removed.every(isLostAnyway)) return;
   for (const [key, values] of groupBy(removed, (each) => each.key)) {
     const row = draft.row(key);
-    // A replaced version goes when its change is accepted, which may be the delete of the record.
-    const replaced = row.lost.filter(({ isReplaced }) => isReplaced);
-    const lost = row.lost.filter(({ isReplaced }) => !isReplaced);
-    if (!isVacant({ ...row, lost })) continue;
-    const spares = values.map(({ value: decoded, atMs }): Lost => {
-      const value = encodeValue(decoded);
-      // The app may have the id of an earlier one.
-      const earlier = lost.find(({ version }) => isSameValue(version.value, value));
-      if (earlier !== undefined) return earlier;
-      const serial = draft.meta.serial + 1;
-      draft.setMeta({ serial });
-      const version = { dot: localDot(draft.meta, { serial }), value, writtenAtMs: atMs };
-      return { serial, version, context: CausalContext.empty, isSpare: true };
-    });
-    draft.setRow(key, { lost: [...replaced, ...spares] });
+    // The app may have the id of an earlier spare.
+    const spares = values.map(
+      (dated) =>
+        row.lost.find((each) => each.isSpare && hasValue(each, dated)) ?? newSpare(draft, dated),
+    );
+    draft.setRow(key, { lost: [...withoutSpares(row), ...spares] });
   }
+}
+
+function newSpare(draft: Draft, { value, atMs }: DatedValue<Value>): Lost {
+  const serial = draft.meta.serial + 1;
+  draft.setMeta({ serial });
+  const version = { dot: localDot(draft.meta, { serial }), value, writtenAtMs: atMs };
+  return { serial, version, context: CausalContext.empty, isSpare: true };
 }
 
 /** Forgets the spares of the records that a step has made whole, or has left without an edit. */
@@ -70,7 +78,7 @@ export function forgetSpares(draft: Draft): void {
     const keys = keysOf(head);
     if (!keys.some(hasSpares) || needOf(draft, head, keys) !== "none") continue;
     for (const key of keys.filter(hasSpares))
-      draft.setRow(key, { lost: draft.row(key).lost.filter(({ isSpare }) => !isSpare) });
+      draft.setRow(key, { lost: withoutSpares(draft.row(key)) });
   }
 }
 
@@ -82,7 +90,7 @@ export function needFinder(draft: Draft): (key: string, lost: Lost) => Need | un
   return (key, { isSpare }) => {
     const [head, row] = [headOf(key), draft.row(key)];
     const isFilled = isSpare
-      ? !isVacant(row)
+      ? !isEmpty(row) || withoutSpares(row).length > 0
       : row.lost.some((each) => isOwnLoss(draft.meta, each));
     if (head === undefined || isFilled || isPending(row)) return undefined;
     const need = needs.get(head) ?? needOf(draft, head, keysOf(head));
@@ -116,8 +124,12 @@ function isWhole(draft: Draft, head: string): boolean {
 }
 
 /** A record's delete is no value. Only deletes have a TTL. */
-function isVacant({ versions, lost }: Row): boolean {
-  return versions.every(({ expiresAtMs }) => expiresAtMs) && lost.every(({ isSpare }) => isSpare);
+function isEmpty({ versions }: Row): boolean {
+  return versions.every(({ expiresAtMs }) => expiresAtMs);
+}
+
+export function withoutSpares({ lost }: Row): Lost[] {
+  return lost.filter(({ isSpare }) => !isSpare);
 }
 
 function isPending({ changes }: Row): boolean {

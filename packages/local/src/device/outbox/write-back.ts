@@ -6,7 +6,7 @@
  * @see SPEC.md D-10, C-6
  */
 import { CausalContext } from "@vclock/clock";
-import { needFinder } from "../cut/spares.js";
+import { needFinder, withoutSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
 import { headFinder } from "../records.js";
 import type { Change, Draft, Edit, Failure, StoredVersion } from "../state.js";
@@ -89,14 +89,14 @@ function keepAsLost(draft: Draft, change: Change): boolean {
   const { key, value, context, atMs, expiresAtMs, writeBack } = change;
   if (value === undefined) return false;
   const row = draft.row(key);
-  const lost = row.lost.filter(({ isSpare }) => !isSpare);
-  const known = [...versionsOf(draft.meta, row, atMs), ...lost.map(({ version }) => version)];
+  const lost = withoutSpares(row).map(({ version }) => version);
+  const known = [...versionsOf(draft.meta, row, atMs), ...lost];
   if (known.some((each) => isSameValue(each.value, value))) return false;
   const serial = draft.meta.serial + 1;
   const dot = localDot(draft.meta, change);
   const version = { dot, value, writtenAtMs: atMs, user: writeBack?.user, expiresAtMs };
   draft.setMeta({ serial });
-  draft.setRow(key, { lost: [...lost, { serial, version, context }] });
+  draft.setRow(key, { lost: [...row.lost, { serial, version, context }] });
   return true;
 }
 
@@ -110,7 +110,9 @@ export function takeOutOfWriteBack(draft: Draft, edits: readonly Change[]): void
       isUnsentCopy(each) && Boolean(value && each.value && isSameValue(value, each.value));
     const copies = draft.row(key).changes.filter(isOfEdit);
     if (copies.length === 0) continue;
-    const instead = withoutCopies(draft, key).at(-1) ?? draft.row(key).lost[0]?.version;
+    const { lost } = draft.row(key);
+    const earlier = lost.find(({ isSpare }) => isSpare) ?? lost[0];
+    const instead = withoutCopies(draft, key).at(-1) ?? earlier?.version;
     const fields = instead && { value: instead.value, atMs: instead.writtenAtMs ?? 0 };
     for (const copy of copies) draft.setChange(copy, fields ?? NO_EFFECT);
     const changes = changesOfRecord(draft, key);

@@ -117,14 +117,9 @@ export async function planEdits(
       (name) => [name, now.get(name) ?? []] as const,
     );
     const seenView = viewOf(new Map([...wish.form.named, ...members]));
-    const seen = await seenValues(table, seenView, wish, resolves);
-    const values = await withUnknownOf(
-      table,
-      patched(content, patch),
-      field,
-      seen,
-      own(fields, field),
-    );
+    const edited = patched(content, patch);
+    const seen = await seenValues(table, seenView, wish, { resolves, edited });
+    const values = await withUnknownOf(table, edited, field, seen, own(fields, field));
     const stored = { seen: seenView.stored(field), now: view.stored(field) };
     const change = { ...stored, values, known: seen, output: own(fields, field), resolves };
     const kind = stored.seen.kind ?? stored.now.kind;
@@ -178,12 +173,15 @@ async function storable(
   return { patch, fields };
 }
 
-/** The shown value of a field and, to resolve it, the others that were listed in its conflict. */
+/**
+ * The shown value of a field and, to resolve it, the others that were listed in its conflict.
+ * @param edited the record after the edit
+ */
 async function seenValues(
   table: Table,
   view: FieldsView,
   { field, form }: Wish,
-  resolves: boolean,
+  { resolves, edited }: { readonly resolves: boolean; readonly edited: Fields },
 ): Promise<SeenValue[]> {
   const versions = mergedVersions(view.stored(field));
   const content = contentOf(view.versions());
@@ -201,7 +199,12 @@ async function seenValues(
       seen.push({ version, input: version, output: version });
       continue;
     }
-    const checked = await check(table, patched(content, { [field]: version }));
+    const checkIn = (record: Fields): Promise<Checked> =>
+      check(table, patched(record, { [field]: version }));
+    let checked = await checkIn(content);
+    // Only a valid record shows what the schema strips, and the edit may be a repair.
+    if (checked.type === "invalid" && (at === 0 || !form.opened.isChecked))
+      checked = await checkIn(edited);
     if (checked.type === "valid")
       seen.push({ version, input: own(checked.input, field), output: own(checked.fields, field) });
     else if (at === 0 || !form.opened.isChecked || (await choiceOf(table, content, field, each)))

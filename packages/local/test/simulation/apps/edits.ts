@@ -136,7 +136,10 @@ export async function resolves(stage: Stage, user: User, call: Promise<unknown>)
     return true;
   } catch (error) {
     const { code, message } = error as Error & { code?: string };
-    const mayBeInvalid = stage.swarm.ranges || (await user.list()).some((card) => card["$invalid"]);
+    const mayBeInvalid =
+      stage.swarm.ranges ||
+      user.hasOpenedInvalid ||
+      (await user.list()).some((card) => card["$invalid"]);
     if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;
@@ -190,6 +193,7 @@ async function newEditor({ random, swarm }: Stage, user: User): Promise<Editor |
   const cards = await user.list();
   if (cards.length === 0) return undefined;
   const card = pickCard(random, cards);
+  user.hasOpenedInvalid ||= card["$invalid"] !== undefined;
   const isCurrent = !user.isReleased;
   // A second transaction on a row would build on the edits of the first, which are not saved.
   const mayUseRow = isCurrent && swarm.tanstack && user.editor?.type !== "row";

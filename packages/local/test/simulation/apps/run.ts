@@ -181,7 +181,12 @@ async function end(run: Run): Promise<void> {
   await passMonth(stage);
   await syncAll(stage);
   await checkUnchanged(stage, cards);
-  if (stage.swarm.text) await typists.check();
+  if (stage.swarm.text) {
+    // A document that opens tries again to fill the gaps whose fillers the servers have refused.
+    await typists.reopen();
+    await syncAll(stage);
+    await typists.check();
+  }
   if (stage.swarm.files) await uploaders.check();
 }
 

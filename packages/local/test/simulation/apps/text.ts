@@ -56,15 +56,23 @@ export class Typists {
     await this.stage.finish("retry", provider.retry());
   }
 
-  /** Opens the document anew, because an open one keeps text that the copy has lost. */
+  /** An open document keeps text that the copy has lost. @returns the text of each user */
+  async reopen(): Promise<string[]> {
+    const { stage } = this;
+    const texts: string[] = [];
+    for (const user of stage.users) {
+      await stage.finish("close", user.closeDocument());
+      texts.push((await stage.finish("loaded", user.document())).text.toJSON());
+    }
+    return texts;
+  }
+
   async check(): Promise<void> {
     const { stage } = this;
-    const texts = new Set<string>();
+    const texts = new Set(await this.reopen());
     const told = new Set<User>();
     const fillers: [User, string][] = [];
     for (const user of stage.users) {
-      await stage.finish("close", user.closeDocument());
-      texts.add((await stage.finish("loaded", user.document())).text.toJSON());
       const lost = await user.local.lost();
       if (user.resends === "never" && lost.some(({ key }) => key.startsWith(DOCUMENT)))
         told.add(user);
