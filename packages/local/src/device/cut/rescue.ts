@@ -11,6 +11,7 @@ import { CausalContext, dotsEqual } from "@vclock/clock";
 import { type DatedValue, inRounds } from "@vclock/protocol/internal";
 import { isEqual } from "@vclock/sdk/internal";
 import { queueWriteBack } from "../outbox/write-back.js";
+import { isOfOwner } from "../owner.js";
 import { hasHead, keyFinder } from "../records.js";
 import type { Draft, Edit, Row, StoredVersion } from "../state.js";
 import { encodeValue, versionsOf } from "../view.js";
@@ -46,10 +47,10 @@ function isRescuer(draft: Draft, { head, keys, before }: PulledRecord, nowMs: nu
   const headNow = draft.row(head);
   const headBefore = before.get(head) ?? headNow;
   const isClearing = headNow.versions.length === 0 && isBeingCleared(survivors, headBefore);
-  const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(row, each));
+  const hasOwnVersion = (row: Row): boolean => row.versions.some((each) => isOwn(draft, row, each));
   const isEditor = survivors.some(hasPendingEdit) || (!isClearing && survivors.some(hasOwnVersion));
   const hasSpares = headNow.lost.some(({ isSpare }) => isSpare);
-  return isEditor || hasSpares || hasOwnDelete(headBefore) || hasOwnDelete(headNow);
+  return isEditor || hasSpares || [headBefore, headNow].some((row) => hasOwnDelete(draft, row));
 }
 
 /** A head with a pending change is looked at when that change has come back in a pull. */
@@ -79,13 +80,15 @@ function hasPendingEdit({ changes }: Row): boolean {
   return changes.some(({ value, isCopied }) => value !== undefined && !isCopied);
 }
 
-function hasOwnDelete(head: Row): boolean {
+function hasOwnDelete(draft: Draft, head: Row): boolean {
   const isDelete = head.changes.some(({ value, isCleanup }) => value === undefined && !isCleanup);
-  return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(head, each));
+  return isDelete || head.versions.some((each) => each.expiresAtMs && isOwn(draft, head, each));
 }
 
 /** Whether this device wrote it. Other devices of the same user would only add equal values. */
-function isOwn({ aliases, changes }: Row, version: StoredVersion): boolean {
+function isOwn({ meta, base }: Draft, { aliases, changes }: Row, version: StoredVersion): boolean {
+  // A restore can bring back a version whose dot the device has forgotten.
+  if (meta.resets !== base.meta.resets && isOfOwner(meta.owner, version)) return true;
   return [...aliases, ...changes].some(({ dot }) => dot && dotsEqual(dot, version.dot));
 }
 

@@ -36,7 +36,8 @@ export function rescueAfterRead(table: Table, stored: Stored): void {
   const { store, foundation } = table;
   if (stored.state !== "edited") return;
   const deletes = tried.get(store) ?? new Set();
-  const name = `${stored.key} ${stored.deletes[0]?.writtenAt?.getTime()}`;
+  // A restore can bring a delete back, and take its rescue away.
+  const name = [stored.key, stored.deletes[0]?.writtenAt?.getTime(), foundation?.resets].join(" ");
   if (deletes.has(name)) return;
   const versions = [...stored.reads.values()].flatMap((read) => read.versions);
   const timeOf = (each: RecordVersion): number => each.writtenAt?.getTime() ?? 0;

@@ -14,6 +14,8 @@ export abstract class Editor {
   seen: Mark[] = [];
   /** The latest value of each field that the user has saved. */
   saved: Fields = {};
+  /** Why the record failed the schema when it was opened. */
+  invalid: unknown;
 
   constructor(readonly id: string) {}
 

@@ -36,9 +36,7 @@ export async function upsert(stage: Stage, user: User): Promise<void> {
   if (!(await resolves(stage, user, user.cards.upsert({ ...fields, id })))) return;
   account.spoilDeletes();
   account.isRevived = true;
-  // It keeps nothing of a deleted record, even if an edit has outlived the delete.
-  if (before === undefined || String(before["$invalid"]).includes("incomplete"))
-    account.removed.add("label").add("sprint");
+  if (before === undefined || isIncomplete(before["$invalid"])) account.dropOptional();
   await saved(stage, user, id, fields, marksIn(before));
 }
 
@@ -74,10 +72,11 @@ export async function save(stage: Stage, user: User, editor: Editor): Promise<vo
   const { id, entered, seen } = editor;
   if (Object.keys(entered).length === 0) return;
   stage.tell(user, `saves a ${editor.type}`, id, entered, "over", seen);
-  if (!(await resolves(stage, user, editor.save()))) {
+  if (!(await resolves(stage, user, editor.save(), editor.invalid !== undefined))) {
     if (editor === user.editor) user.closeEditor();
     return;
   }
+  if (isIncomplete(editor.invalid)) stage.ledger.of(id).dropOptional();
   Object.assign(editor.saved, entered);
   editor.entered = {};
   editor.seen = [];
@@ -130,16 +129,19 @@ export async function resolveConflict(stage: Stage, user: User): Promise<void> {
 }
 
 /** @returns `false` if the call has told the user that it cannot be done */
-export async function resolves(stage: Stage, user: User, call: Promise<unknown>): Promise<boolean> {
+export async function resolves(
+  stage: Stage,
+  user: User,
+  call: Promise<unknown>,
+  wasInvalid: boolean = false,
+): Promise<boolean> {
   try {
     await stage.finish("a change of a record", call);
     return true;
   } catch (error) {
     const { code, message } = error as Error & { code?: string };
     const mayBeInvalid =
-      stage.swarm.ranges ||
-      user.hasOpenedInvalid ||
-      (await user.list()).some((card) => card["$invalid"]);
+      stage.swarm.ranges || wasInvalid || (await user.list()).some((card) => card["$invalid"]);
     if (code !== "VC_NO_RECORD" && !(code === "VC_INVALID_VALUE" && mayBeInvalid)) throw error;
     stage.tell(user, `gets ${code}`, message);
     return false;
@@ -193,15 +195,20 @@ async function newEditor({ random, swarm }: Stage, user: User): Promise<Editor |
   const cards = await user.list();
   if (cards.length === 0) return undefined;
   const card = pickCard(random, cards);
-  user.hasOpenedInvalid ||= card["$invalid"] !== undefined;
   const isCurrent = !user.isReleased;
   // A second transaction on a row would build on the edits of the first, which are not saved.
   const mayUseRow = isCurrent && swarm.tanstack && user.editor?.type !== "row";
-  return choose<() => Editor | Promise<Editor>>(random, [
+  const editor = await choose<() => Editor | Promise<Editor>>(random, [
     [1, () => new FormEditor(user.cards, card)],
     [isCurrent && swarm.drafts && 2, async () => new DraftEditor(await user.cards.draft(card.id))],
     [mayUseRow && 2, async () => new RowEditor(await user.rows(), card.id)],
   ])();
+  editor.invalid = card["$invalid"];
+  return editor;
+}
+
+function isIncomplete(invalid: unknown): boolean {
+  return String(invalid).includes("incomplete");
 }
 
 function newCard(stage: Stage, { app }: User): Fields {

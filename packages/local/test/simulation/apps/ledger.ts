@@ -44,6 +44,11 @@ export class Account {
 
   constructor(readonly id: string) {}
 
+  /** A user has made a new record of a deleted one, which need not have all of its fields. */
+  dropOptional(): void {
+    for (const kind of ["note", "label", "sprint"] as const) this.removed.add(kind);
+  }
+
   /** From now on, an undo may no longer find the content of the deletes so far. */
   spoilDeletes(): void {
     for (const each of this.deletes) each.isIntact = false;

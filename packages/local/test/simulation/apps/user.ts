@@ -47,8 +47,6 @@ export class User {
   /** The form that is open. */
   editor: Editor | undefined;
   hasMetQuota = false;
-  /** Whether the user has opened a record that failed the schema. Its form may never be valid. */
-  hasOpenedInvalid = false;
   /** The keys of all changes that the servers have refused, as the events have reported them. */
   readonly refusedKeys: string[] = [];
   readonly #world: World;
