@@ -155,9 +155,10 @@ function checkWhole({ stage, account, card, ignored }: Case): void {
 }
 
 /** In a conflict, the latest save is shown, whatever has been written back since. */
-function checkOrder({ account: { saves, deletes }, card }: Case): void {
+function checkOrder({ stage, account: { saves, deletes }, card }: Case): void {
   // A delete by the release keeps no times, so its values come back as the oldest.
-  if (deletes.length > 1 && deletes.some(({ user }) => user.isReleased)) return;
+  const mayMeetOthers = deletes.length > 1 || stage.ledger.isRestored;
+  if (mayMeetOthers && deletes.some(({ user }) => user.isReleased)) return;
   const shown = shownIn(card);
   const slackMs = SLACK_MS + MARGIN_MS * Math.max(1, deletes.length);
   for (const mark of marksIn(card)) {
