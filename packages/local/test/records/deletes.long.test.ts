@@ -279,25 +279,6 @@ test("a rejected edit does not bring a record back", async () => {
   expect([await eve.local.lost(), await all(eve.local.entries("a/"))]).toEqual([[], []]);
 });
 
-test("a rescue above the quota holds up nothing, and stays in lost()", async () => {
-  const { ann, device } = await startBoard({}, { poor: { ...RIGHTS, storageBytes: 20_000 } });
-  const poor = await device("poor");
-  const assignee = "x".repeat(12_000);
-  await ann.cards.update("1", { assignee });
-  await poor.local.update("a/ballast", assignee);
-  await ann.sync().then(poor.sync).then(poor.goOffline);
-  await poor.cards.update("1", { title: "rye" });
-  await ann.cards.delete("1", { forever: true });
-  await ann.sync().then(poor.sync);
-  expect(poor.events).toMatchObject([{ type: "lost", error: { detail: "quota" } }]);
-  expect(poor.local.status).toMatchObject({ pending: 0, rejected: 0, error: undefined });
-  await expect(poor.local.destroy()).rejects.toMatchObject({ detail: "changes-pending" });
-  await poor.local.delete("a/ballast");
-  await poor.local.resend();
-  await poor.sync().then(ann.sync);
-  expect([await ann.card(), await poor.local.lost()]).toEqual([{ ...RYE, assignee }, []]);
-});
-
 test.each([false, true])(
   "a lost edit is resent with its record, which was deleted since (forever: %s)",
   async (forever) => {

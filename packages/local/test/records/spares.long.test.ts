@@ -91,8 +91,8 @@ test("a reader whose delete was rejected can sign out, although the record lacks
   await expect(eve.local.destroy()).resolves.toBeUndefined();
 });
 
-test("the values of a refused rescue keep their ids", async () => {
-  const { cluster, ann, device } = await startBoard({}, { poor: POOR });
+test("a rescue above the quota holds up nothing, and stays in lost()", async () => {
+  const { cluster, ann, device, backend } = await startBoard({}, { poor: POOR });
   const poor = await device("poor");
   const assignee = "x".repeat(12_000);
   await ann.cards.update("1", { assignee });
@@ -102,11 +102,22 @@ test("the values of a refused rescue keep their ids", async () => {
   await ann.cards.delete("1", { forever: true });
   await ann.sync().then(poor.sync);
   await ann.local.close();
+  expect(poor.events).toMatchObject([{ type: "lost", error: { detail: "quota" } }]);
+  expect(poor.local.status).toMatchObject({ pending: 0, rejected: 0, error: undefined });
+  await expect(poor.local.destroy()).rejects.toMatchObject({ detail: "changes-pending" });
+
+  // The values keep their ids when the record changes.
   const lost = await poor.local.lost();
   expect(lost).toContainEqual(expect.objectContaining({ value: assignee, isOwn: true }));
   await (await clientOf(cluster.ports, "cy")).update("a/cards/{1}/updatedAt", 1);
   await poor.sync();
   expect(await poor.local.lost()).toEqual(lost);
+
+  await poor.local.delete("a/big");
+  await poor.local.resend();
+  await poor.sync();
+  expect(await (await backend()).get("1")).toMatchObject({ title: "rye", assignee });
+  expect(await poor.local.lost()).toEqual([]);
 });
 
 test("a stale form does not write a purged record again with a discarded value", async () => {
