@@ -28,12 +28,14 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
     await nats?.stop();
   });
 
-  /** The server that leads the log, as soon as there is one. */
-  async function leader(): Promise<NatsServer> {
+  /** The server that leads the log, as soon as there is one and so many others have caught up. */
+  async function leader(followers = 0): Promise<NatsServer> {
     const connection = await connect({ servers: nats.addresses });
     const { streams } = await jetstreamManager(connection, { checkAPI: false, timeout: 2_000 });
     const find = async () => {
       const { cluster } = await streams.info("VC_eu");
+      const caughtUp = cluster?.replicas?.filter(({ current }) => current) ?? [];
+      expect(caughtUp.length).toBeGreaterThanOrEqual(followers);
       return nats.servers.find(({ name }) => name === cluster?.leader) ?? expect.fail("no leader");
     };
     try {
@@ -85,7 +87,7 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
   }, 900_000);
 
   it("is not deceived by a leader that others have replaced", async () => {
-    const old = await leader();
+    const old = await leader(2);
     const site = await connectSite({ servers: [old.address], site: "eu" });
     const reader = await Worker.start(site);
     await reader.look(site.id);
@@ -93,11 +95,12 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
     const others = nats.servers.filter((server) => server !== old);
     const other = await connectSite({ servers: others.map(({ address }) => address), site: "eu" });
     const writer = await Worker.start(other);
-    await writer.write("newer");
+    // A log refuses entries if its election takes long, as it can on a busy machine.
+    await vi.waitFor(() => writer.write("newer"), { timeout: 150_000 });
     const looked = reader.look(site.id);
     old.resume();
     await looked;
     expect(reader.keys).toContain("newer");
     await Promise.all([site.close(), other.close()]);
-  }, 240_000);
+  }, 360_000);
 });

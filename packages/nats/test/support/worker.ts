@@ -56,10 +56,16 @@ export class Worker {
     this.log.send([{ type: "publish", id, part, entry: entryOf(key, bytes), untilMs }]);
   }
 
-  /** Publishes, and resolves when the entry has come back. */
+  /** Publishes, and resolves when the entry has come back. Fails with the reason of a refusal. */
   async write(key: string, part = 0): Promise<void> {
+    const before = this.all("notPublished").length;
+    const refusals = () =>
+      this.all("notPublished")
+        .slice(before)
+        .filter(({ id }) => id === key);
     this.publish(key, { part });
-    await expect.poll(() => this.keys, PATIENT).toContain(key);
+    await expect.poll(() => this.keys.includes(key) || refusals().length > 0, PATIENT).toBe(true);
+    expect(this.keys, refusals()[0]?.message).toContain(key);
   }
 
   /**
