@@ -30,12 +30,12 @@ function keysOf(worker: number, workers: number, count = 10): string[] {
 const keysAsked = ({ requests }: FakeServer): string[] =>
   requests.flatMap((request) => ("key" in request ? [request.key] : []));
 
-/** Makes enough requests for connections to all workers. */
+/** Makes requests until the client uses all workers, which it does only after their greetings. */
 async function settle(client: Client, workers: readonly FakeServer[]): Promise<void> {
   await eventually(async () => {
     for (const at of workers.keys())
       await Promise.all(keysOf(at, workers.length).map((key) => client.read(key)));
-    return workers.every(({ connections }) => connections === 1);
+    return workers.every(({ connections, requests }) => connections === 1 && requests.length > 0);
   });
   for (const worker of workers) worker.requests.length = 0;
 }
