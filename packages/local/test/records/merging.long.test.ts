@@ -25,7 +25,11 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     const merged = {
       id: "1",
       title: "bread",
-      labels: ["urgent", "cheap"],
+      // Members are in the order of their times, and these are closer than times are exact.
+      labels: expect.toBeOneOf([
+        ["urgent", "cheap"],
+        ["cheap", "urgent"],
+      ]),
       details: { priority: 2, due },
     };
     for (const cards of [ann.cards, await backend(), cardsOf(bob.local)])
@@ -34,10 +38,7 @@ describe.each(LAYOUTS)("with %o", (layout) => {
     await sync();
     await bob.cards.restore("1");
     await sync();
-    expect(await ann.card()).toMatchObject({
-      ...merged,
-      labels: expect.arrayContaining(merged.labels),
-    });
+    expect(await ann.card()).toMatchObject(merged);
     await ann.cards.update("1", { labels: ["food"], details: undefined });
     expect(await ann.card()).toEqual({ id: "1", title: "bread", labels: ["food"] });
   });
