@@ -9,6 +9,7 @@ export { foundationOf, isLocal } from "./lookup.js";
 
 // Helpers without state.
 export { FailureError, failureOf } from "../device/failure.js";
+export { groupBy } from "../device/group-by.js";
 export { compareKeys, firstWhere } from "../device/key-order.js";
 export { idFrom } from "../device/machine/core.js";
 export type { PrefixState } from "../device/prefixes.js";

@@ -2,7 +2,7 @@
 import { join } from "@vclock/sdk/internal";
 import * as Y from "yjs";
 import type { Local, RejectedChange } from "../api.js";
-import { foundationOf } from "../foundation/index.js";
+import { foundationOf, groupBy } from "../foundation/index.js";
 import { applyValues, changeShown, merge, tryApply } from "./apply.js";
 import { rejectedOf, updatesIn, storeAgain, storeMissing } from "./set-aside.js";
 import { isBytes, nameOf, transactAside } from "./updates.js";
@@ -47,11 +47,7 @@ function applyDependents(
   prefix: string,
   changes: readonly RejectedChange[],
 ): RejectedChange[] {
-  const byId = new Map<string | undefined, RejectedChange[]>();
-  for (const change of changes) {
-    const id = nameOf(prefix, change.key)?.id;
-    byId.set(id, [...(byId.get(id) ?? []), change]);
-  }
+  const byId = groupBy(changes, ({ key }) => nameOf(prefix, key)?.id);
   if (byId.size === 0) return [];
   // Yjs applies the deletions of an update even if it sets the rest aside, so try each on a copy.
   const scratch = new Y.Doc();

@@ -2,7 +2,7 @@
 import { join } from "@vclock/sdk/internal";
 import * as Y from "yjs";
 import type { Local, LostVersion, RejectedChange } from "../api.js";
-import { foundationOf, type Transaction } from "../foundation/index.js";
+import { foundationOf, groupBy, type Transaction } from "../foundation/index.js";
 import { applyValues, changeScratch, merge } from "./apply.js";
 import { type Outlined, outlineOf } from "./gaps.js";
 import { isBytes, nameOf, type Part, readUpdates, split, writeOf } from "./updates.js";
@@ -28,13 +28,11 @@ export function updatesIn<T extends Item>(
   prefix: string,
   items: readonly T[],
 ): SetAside<T>[] {
-  const groups = new Map<unknown, T[]>();
-  for (const item of items) {
+  const groups = groupBy(items, (item) => {
     const { id, count } = nameOf(prefix, item.key) ?? {};
     // A single key can have several versions, and each is an update.
-    const name = count === 1 ? item : id;
-    groups.set(name, [...(groups.get(name) ?? []), item]);
-  }
+    return count === 1 ? item : id;
+  });
   return [...groups.values()].flatMap((group) => {
     const value = valueOf(local, prefix, group);
     const outline = value && outlineOf(value);

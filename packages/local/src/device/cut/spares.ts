@@ -88,7 +88,8 @@ export function needFinder(draft: Draft): (key: string, lost: Lost) => Need | un
   const keysOf = keyFinder(draft);
   const needs = new Map<string, ReturnType<typeof needOf>>();
   return (key, { isSpare }) => {
-    const [head, row] = [headOf(key), draft.row(key)];
+    const head = headOf(key);
+    const row = draft.row(key);
     const isFilled = isSpare
       ? !isEmpty(row) || withoutSpares(row).length > 0
       : row.lost.some((each) => isOwnLoss(draft.meta, each));
