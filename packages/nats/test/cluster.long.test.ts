@@ -28,14 +28,12 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
     await nats?.stop();
   });
 
-  /** The server that leads the log, as soon as there is one and so many others have caught up. */
-  async function leader(followers = 0): Promise<NatsServer> {
+  /** The server that leads the log, as soon as there is one. */
+  async function leader(): Promise<NatsServer> {
     const connection = await connect({ servers: nats.addresses });
     const { streams } = await jetstreamManager(connection, { checkAPI: false, timeout: 2_000 });
     const find = async () => {
       const { cluster } = await streams.info("VC_eu");
-      const caughtUp = cluster?.replicas?.filter(({ current }) => current) ?? [];
-      expect(caughtUp.length).toBeGreaterThanOrEqual(followers);
       return nats.servers.find(({ name }) => name === cluster?.leader) ?? expect.fail("no leader");
     };
     try {
@@ -75,8 +73,9 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
           (await reader.site.health()).warnings.map(({ message }) => message).join();
         await expect.poll(warnings, { timeout: 60_000 }).toContain(`${server.name} is down`);
       } finally {
-        // The next test needs all three servers.
+        // The next round and the next test need all three servers.
         await server.start();
+        await expect.poll(() => server.isHealthy(), { timeout: 120_000 }).toBe(true);
       }
     }
     end.abort();
@@ -87,7 +86,7 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
   }, 900_000);
 
   it("is not deceived by a leader that others have replaced", async () => {
-    const old = await leader(2);
+    const old = await leader();
     const site = await connectSite({ servers: [old.address], site: "eu" });
     const reader = await Worker.start(site);
     await reader.look(site.id);
@@ -95,8 +94,7 @@ describe.skipIf(!isNatsFrom(10))(`a site on three servers${skipped}`, () => {
     const others = nats.servers.filter((server) => server !== old);
     const other = await connectSite({ servers: others.map(({ address }) => address), site: "eu" });
     const writer = await Worker.start(other);
-    // A log refuses entries if its election takes long, as it can on a busy machine.
-    await vi.waitFor(() => writer.write("newer"), { timeout: 150_000 });
+    await writer.write("newer");
     const looked = reader.look(site.id);
     old.resume();
     await looked;

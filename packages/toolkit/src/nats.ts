@@ -98,17 +98,19 @@ export class NatsCluster {
     const { program = "nats-server", text = "" } = setup;
     const version = (program === "nats-server" ? natsVersion : programVersion(program)) ?? "";
     const folder = await mkdtemp(join(tmpdir(), "vclock-nats-"));
-    const [leafPort = 0, ...ports] = await freePorts(1 + 2 * count);
+    const [leafPort = 0, ...ports] = await freePorts(1 + 3 * count);
     const leafLink = await TcpLink.open({ host: LOOPBACK, port: leafPort });
     // Leaf nodes that are told another address connect there.
     const leafnodes = { listen: `${LOOPBACK}:${leafPort}`, advertise: leafLink.address };
     const addresses = ports.map((port) => `${LOOPBACK}:${port}`);
     const routes = addresses.slice(0, count);
-    const servers = addresses.slice(count).map((address, at) => {
+    const monitors = addresses.slice(2 * count);
+    const servers = addresses.slice(count, 2 * count).map((address, at) => {
       const name = `${setup.domain ?? "n"}${at + 1}`;
       const config = {
         server_name: name,
         listen: address,
+        http: monitors[at] as string,
         jetstream: {
           ...jetstreamSettings(join(folder, name), version),
           ...(setup.domain === undefined ? {} : { domain: setup.domain }),
@@ -183,6 +185,8 @@ interface Launch {
 }
 
 interface NatsConfig {
+  /** The address of the monitoring port. */
+  http: string;
   jetstream: object;
   cluster?: object;
 }
@@ -219,6 +223,17 @@ export class NatsServer {
       },
     });
     await this.#process.until(isReady, "serve", READY_MS);
+  }
+
+  /**
+   * Whether the server has caught up with its cluster. Until then, another server's failure can
+   * leave a stream without a leader. A stream's `current` does not tell: it can be true while the
+   * server still lacks messages.
+   */
+  async isHealthy(): Promise<boolean> {
+    const response = await fetch(`http://${this.config.http}/healthz`);
+    await response.body?.cancel();
+    return response.ok;
   }
 
   async kill(): Promise<void> {
