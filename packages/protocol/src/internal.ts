@@ -37,6 +37,7 @@ export * from "./devices/abridge.js";
 export * from "./devices/pieces.js";
 export * from "./devices/fingerprint.js";
 export * from "./devices/uploads.js";
+export * from "./records/authors.js";
 export * from "./records/deletes.js";
 export * from "./records/layout.js";
 export * from "./spaces/check.js";

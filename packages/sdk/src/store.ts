@@ -224,6 +224,11 @@ export class RoutedAccess implements Access {
     return readPage(this, prefix, { after, limit });
   }
 
+  /** For the same collections, whose ids can have the user's name in them. */
+  get userName(): string | undefined {
+    return this.shared.pool.user;
+  }
+
   /** For the same collections, which write values back with their old times. */
   updateAged(
     updates: readonly KeyUpdate[],

@@ -15,8 +15,6 @@ import type { RequestChannel } from "./channel.js";
 import type { FileQueue } from "./files.js";
 
 export interface Foundation extends Transactional {
-  /** The name that the servers have given the user. */
-  readonly user: string | undefined;
   /** Whether the copy syncs at all. */
   readonly hasServers: boolean;
   /** Fires when the copy closes. */
@@ -76,6 +74,8 @@ export interface Foundation extends Transactional {
 
 /** The part that a client of the SDK can offer too. */
 export interface Transactional {
+  /** The name that the servers have given the user. */
+  readonly user: string | undefined;
   /**
    * Calls `body` at once. Its write is stored after those of earlier transactions, and before those
    * of later ones. The copy's `synced`, `close` and `destroy` wait until it has ended.

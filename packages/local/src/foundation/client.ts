@@ -7,7 +7,8 @@ import { TransactionQueue, type Turn } from "./queue.js";
 
 type PagedClient = Access &
   Pick<Transactional, "page"> & {
-    /** Clients of earlier releases lack it. */
+    /** Clients of earlier releases lack these. */
+    readonly userName?: string | undefined;
     updateAged?(updates: KeyUpdate[], id: string, agesMs: number[]): Promise<LocalWritten[]>;
   };
 
@@ -94,6 +95,9 @@ function transactionsOf(client: PagedClient): Transactional {
     };
   };
   return {
+    get user() {
+      return client.userName;
+    },
     transact: (body, scope) => queue.run((turn) => body(transactionOf(turn)), scope),
     settled: (prefix) => queue.settled(prefix),
     page: (range, limit) => client.page(range, limit),

@@ -29,6 +29,11 @@ export interface CollectionOptions<T, Input = T> {
   readonly defaults?: Readonly<Record<string, NoInfer<Input>>> | undefined;
   /** Stores each new record as one key. Concurrent edits of different fields then conflict. */
   readonly oneKey?: boolean | undefined;
+  /**
+   * Puts the user's name into the id of each new record, and lets only that user change it. The
+   * servers enforce this if their access file has the rule `{ "write": "author" }` for the prefix.
+   */
+  readonly authors?: boolean | undefined;
   /** How long a deleted record can be restored; default 30 days. */
   readonly undoMs?: number | undefined;
   /** Called when a read leaves out a record. By default, it prints a warning. */
@@ -48,6 +53,8 @@ export type FieldMerge<Value = unknown> = unknown extends Value
 /** A record as reads return it. Each field has its latest value. */
 export type StoredRecord<T> = T & {
   readonly id: string;
+  /** Only with the option `authors`: the user in the id, such as `app:ann`. */
+  readonly $author?: string;
   /** Only if the record has conflicts. */
   readonly $conflicts?: Conflicts<T>;
   /** Only in a query with `deleted`. */
@@ -66,6 +73,7 @@ export interface Deletion extends Omit<FieldVersion<true>, "value"> {
  */
 export type UncheckedRecord<T> = { readonly [Field in keyof T]?: unknown } & {
   readonly id: string;
+  readonly $author?: string;
   /** A human-readable explanation. */
   readonly $invalid: string;
   readonly $conflicts?: Conflicts<{ [Field in keyof T]: unknown }>;
@@ -170,6 +178,17 @@ export interface Draft<T, Input = T> {
  */
 export interface Collection<T, Input = T> {
   readonly prefix: string;
+  /**
+   * An id for a new record. With the option `authors`, it ends with the user's name.
+   *
+   * @param options `name` takes the place of the random part, so the same name gives each user one
+   *   record. With `author`, a backend makes an id for an end user
+   * @throws {NotAllowedError} if it needs the user's name, and no server has sent that yet
+   */
+  newId(options?: {
+    readonly name?: string | undefined;
+    readonly author?: string | undefined;
+  }): string;
   /** @throws {InvalidValueError | RecordExistsError} */
   insert(fields: Input & { readonly id?: string | undefined }): Promise<StoredRecord<T>>;
   /**
@@ -213,7 +232,8 @@ export interface Collection<T, Input = T> {
   resolve(record: StoredRecord<T> | UncheckedRecord<T>, fields: Partial<Input>): Promise<void>;
   /**
    * Deletes a record. Its content stays for `undoMs`, unless `forever` is set or the copy waits for
-   * room in the user's quota.
+   * room in the user's quota. With the option `authors`, an admin can delete another user's record,
+   * but only with `forever`.
    */
   delete(
     record: StoredRecord<T> | UncheckedRecord<T> | string,
@@ -224,7 +244,10 @@ export interface Collection<T, Input = T> {
    * @throws {NoRecordError} if its content is gone
    */
   restore(record: StoredRecord<T> | string): Promise<void>;
-  /** Frees the room of all deleted records. They can no longer be restored. */
+  /**
+   * Frees the room of all deleted records. They can no longer be restored. With the option
+   * `authors`, it skips those of other users.
+   */
   purge(): Promise<void>;
   /** The shown value of a field, with who wrote it and when. */
   versionOf<Field extends keyof T & string>(

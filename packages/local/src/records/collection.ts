@@ -14,7 +14,8 @@ import type {
   RecordTransaction,
 } from "./api.js";
 import { apply, applySeparately, type Change } from "./write/apply.js";
-import { insert, purge, remove, restore, upsert } from "./write/changes.js";
+import { insert, newId, purge, remove, restore, upsert } from "./write/changes.js";
+import { idIn, isForeign } from "./model/authors.js";
 import { type AnyRecord, decode, fieldVersion } from "./model/decode.js";
 import { openDraft } from "./draft.js";
 import { FieldsView } from "./model/fields.js";
@@ -91,6 +92,11 @@ export class Records {
   constructor(table: Table) {
     this.table = table;
     this.prefix = table.prefix;
+  }
+
+  newId(options: { readonly name?: string; readonly author?: string } = {}): string {
+    checkOptions(options, "name", "author");
+    return idIn(this.table, checkId(options.name ?? newId()), options.author);
   }
 
   async insert(fields: object): Promise<AnyRecord> {
@@ -175,7 +181,7 @@ export class Records {
 
   async purge(): Promise<void> {
     for await (const { id, state } of this.#all({}))
-      if (state === "deleted") await apply([purge(this.table, id)]);
+      if (state === "deleted" && !isForeign(this.table, id)) await apply([purge(this.table, id)]);
   }
 
   versionOf(record: AnyRecord, field: string): FieldVersion<unknown> | undefined {

@@ -29,6 +29,8 @@ export interface Chosen {
 export class Pool {
   readonly endpoints: readonly Endpoint[];
   readonly events: Feed<ClientEvent> = new Feed();
+  /** The name that the last server in use has given the user. */
+  user: string | undefined;
   /** The index of the server to try first. */
   #preferred = 0;
   /** The server used last, unless its connection was lost since. */
@@ -157,6 +159,7 @@ export class Pool {
   }
 
   #use(endpoint: Endpoint, connection: Connection): Chosen {
+    this.user = connection.hello.user;
     if (this.#using !== endpoint) {
       const before = this.#using?.info;
       this.#using = endpoint;

@@ -82,6 +82,14 @@ export function forgetSpares(draft: Draft): void {
   }
 }
 
+/** Forgets the spares of a record that the user may not write. */
+export function dropSpares(draft: Draft, head: string): void {
+  for (const key of keyFinder(draft)(head)) {
+    const row = draft.row(key);
+    if (row.lost.some(({ isSpare }) => isSpare)) draft.setRow(key, { lost: withoutSpares(row) });
+  }
+}
+
 /** Returns a function that says who needs a spare, or another user's lost version. */
 export function needFinder(draft: Draft): (key: string, lost: Lost) => Need | undefined {
   const headOf = headFinder(draft.meta);

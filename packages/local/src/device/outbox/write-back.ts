@@ -6,7 +6,8 @@
  * @see SPEC.md D-10, C-6
  */
 import { CausalContext } from "@vclock/clock";
-import { needFinder, withoutSpares } from "../cut/spares.js";
+import { authorOfId } from "@vclock/protocol/internal";
+import { dropSpares, needFinder, withoutSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
 import { headFinder } from "../records.js";
 import type { Change, Draft, Edit, Failure, StoredVersion } from "../state.js";
@@ -76,12 +77,21 @@ export function giveUpWriteBack(draft: Draft, group: readonly Change[], error: F
   const all = [...group, ...rest];
   for (const change of all) draft.setChange(change, undefined);
   const resent = all.filter((each) => each.writeBack?.by === "resend" && keepAsLost(draft, each));
+  const head = headFinder(draft.meta)(key);
+  // An admin's delete has met an edit. The author rescues the record, so nothing is missing (A-8).
+  if (head !== undefined && error.code === "VC_NOT_ALLOWED" && hasOtherAuthor(draft, head))
+    dropSpares(draft, head);
   const needOf = needFinder(draft);
   const isMissed = (change: Change): boolean =>
     draft.row(change.key).lost.some((each) => needOf(change.key, each));
   const count = (draft.meta.notTakenBack?.count ?? 0) + 1;
   if (resent.length > 0 || all.some(isMissed))
     draft.setMeta({ notTakenBack: { count, key, error } });
+}
+
+function hasOtherAuthor({ meta }: Draft, head: string): boolean {
+  const author = authorOfId(head.slice(0, -1));
+  return author !== undefined && author !== meta.owner.user;
 }
 
 /** @returns `false` if the device still has the value */

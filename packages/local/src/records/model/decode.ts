@@ -1,6 +1,7 @@
 /** Makes the record that the app gets from the keys that are stored. */
 import { type Fields, type RecordVersion, valueOfVersion } from "@vclock/protocol/internal";
 import type { Deletion, FieldVersion, InvalidRecord, StoredRecord } from "../api.js";
+import { authorField } from "./authors.js";
 import { contentOf, exists, FieldsView, isField, type Named, namedOf } from "./fields.js";
 import { Form } from "./form.js";
 import { check } from "./schema.js";
@@ -54,6 +55,7 @@ export async function decode(
   const record = {
     id,
     ...shown,
+    ...authorField(table, id),
     ...(conflicts.size > 0 && { $conflicts: Object.fromEntries(conflicts) }),
     ...(deleted && { $deleted: deletionOf(deletes) }),
     ...(reason !== undefined && { $invalid: reason }),

@@ -25,6 +25,7 @@ export interface Table extends Pick<CollectionOptions<unknown>, "schema" | "upgr
   readonly foundation: Foundation | undefined;
   readonly prefix: string;
   readonly oneKey: boolean;
+  readonly hasAuthors: boolean;
   readonly undoMs: number;
   /** By the app's names of the fields. */
   readonly merge: ReadonlyMap<string, FieldMerge>;
@@ -46,10 +47,11 @@ export function tableOf(
   options: CollectionOptions<Fields>,
 ): Table {
   const known = ["schema", "upgrade", "merge", "storedAs", "defaults", "oneKey", "undoMs"];
-  checkOptions(options, ...known, "onInvalid");
+  checkOptions(options, ...known, "authors", "onInvalid");
   if (typeof options?.schema?.["~standard"]?.validate !== "function")
     throw new InvalidOptionError("A collection needs a Standard Schema, such as one of Zod");
-  const { schema, upgrade, oneKey = false, undoMs = UNDO_MS } = options;
+  const { schema, upgrade, oneKey = false, undoMs = UNDO_MS, authors = false } = options;
+  if (typeof authors !== "boolean") throw new InvalidOptionError("authors must be true or false");
   checkCount(undoMs, "undoMs");
   const print = ({ id, reason }: InvalidRecord): void =>
     console.warn(`vclock: left out the record ${headKey(prefix, id)}. ${reason}`);
@@ -61,6 +63,7 @@ export function tableOf(
     schema,
     upgrade,
     oneKey,
+    hasAuthors: authors,
     undoMs,
     merge: mapOf(options.merge, "merge", '"set", "fields" or "latest"', isMerge),
     storedAs: renamesOf(options.storedAs),

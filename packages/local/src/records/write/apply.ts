@@ -2,6 +2,7 @@
 import { assembleRecord, headKey } from "@vclock/protocol/internal";
 import { InvalidOptionError, StoreFullError, TooLargeError } from "@vclock/sdk";
 import type { Sequence, Transaction, WriteOptions } from "../../foundation/index.js";
+import { checkAuthor } from "../model/authors.js";
 import type { Attempt } from "../model/form.js";
 import { rescueAfterWrite } from "./rescue.js";
 import { checkId, readRecord, type Stored } from "../model/stored.js";
@@ -19,6 +20,8 @@ export interface Change {
   readonly id: string;
   /** Whether the id was generated for this change, so that there is nothing to read. */
   readonly isNew?: boolean;
+  /** Whether it sets no key, so that an admin can make it in another user's record. */
+  readonly onlyRemoves?: boolean;
   /** Runs after the earlier changes of the same record. */
   plan(now: Stored, table: Table, transaction: Transaction): Promise<Plan> | Plan;
 }
@@ -62,6 +65,7 @@ async function run(changes: readonly Change[], store: Store): Promise<void> {
   const heads = changes.map(({ table, id }) => headKey(table.prefix, checkId(id)));
   if (new Set(heads).size < heads.length)
     throw new InvalidOptionError("One call can change each record only once");
+  for (const { table, id, onlyRemoves } of changes) if (!onlyRemoves) checkAuthor(table, id);
   for (const { foundation, prefix } of new Set(changes.map(({ table }) => table)))
     foundation?.declareCollection(prefix, true);
 

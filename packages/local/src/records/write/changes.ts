@@ -2,6 +2,7 @@
 import { type Fields } from "@vclock/protocol/internal";
 import { RecordExistsError } from "../api.js";
 import type { Change, Plan } from "./apply.js";
+import { authorField, idIn, isForeign } from "../model/authors.js";
 import type { AnyRecord } from "../model/decode.js";
 import { checkNew } from "./edits.js";
 import { baseNames, exists, unstored } from "../model/fields.js";
@@ -29,7 +30,7 @@ export function newId(): string {
 export function insert(table: Table, given: object, inserted?: (made: AnyRecord) => void): Change {
   const fields = fieldsOf(given);
   const ownId = (given as { id?: string }).id;
-  const id = ownId ?? newId();
+  const id = ownId ?? idIn(table, newId());
   const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
     if (exists(table, now))
       throw new RecordExistsError(`${now.key} exists`, { hint: "Use update or upsert." });
@@ -38,7 +39,7 @@ export function insert(table: Table, given: object, inserted?: (made: AnyRecord)
     const named = new Map(Object.entries(stored).map(([name, value]) => [name, [unstored(value)]]));
     const heads = [unstored(isOneKey ? stored : true)];
     const form = new Form(table, { id, named, heads, shown, isChecked: true }, tick());
-    inserted?.(form.attachTo({ id, ...shown }));
+    inserted?.(form.attachTo({ id, ...shown, ...authorField(table, id) }));
     return {
       writes: inserting(now, stored, isOneKey),
       done: () => noteSave(table, id),
@@ -76,6 +77,7 @@ export function remove(table: Table, target: Target, isForever: boolean): Change
   // Another user may have restored the record since the user saw it among the deleted ones.
   if (typeof target !== "string" && target.$deleted !== undefined)
     return isForever ? purge(table, id) : { table, id, plan: () => ({ writes: [] }) };
+  if (isForever && isForeign(table, id)) return removeForeign(table, id);
   const plan = async (now: Stored, noticing: Table): Promise<Plan> => {
     const form = typeof target === "string" ? undefined : await aim.formIn(noticing, now);
     const seen = form
@@ -90,12 +92,24 @@ export function remove(table: Table, target: Target, isForever: boolean): Change
   return { table, id, plan };
 }
 
+/**
+ * Deletes another user's record. It also removes the edits that the user has not seen, because only
+ * the author can write the conflict `$deleted`.
+ */
+function removeForeign(table: Table, id: string): Change {
+  const plan = (now: Stored): Plan => ({
+    writes: deleting(now, seenIn(now), table.undoMs, false),
+    done: () => noteDelete(table, id),
+  });
+  return { table, id, onlyRemoves: true, plan };
+}
+
 /** Removes the content of a deleted record, unless it was restored or edited meanwhile. */
 export function purge(table: Table, id: string): Change {
   const plan = (now: Stored): Plan => ({
     writes: now.state === "deleted" ? deleting(now, seenIn(now), table.undoMs, false) : [],
   });
-  return { table, id, plan };
+  return { table, id, onlyRemoves: true, plan };
 }
 
 export function restore(table: Table, target: Target): Change {

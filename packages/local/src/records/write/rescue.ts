@@ -7,6 +7,7 @@
 import type { RecordVersion } from "@vclock/protocol/internal";
 import { onAbort } from "@vclock/sdk/internal";
 import { failureOf, type Transaction } from "../../foundation/index.js";
+import { isForeign } from "../model/authors.js";
 import { readRecord, type Stored } from "../model/stored.js";
 import { type Table, warn } from "../model/table.js";
 import { rescuing } from "./writes.js";
@@ -23,6 +24,7 @@ export async function rescueAfterWrite(
   table: Table,
   earlier: Stored,
 ): Promise<void> {
+  if (isForeign(table, earlier.id)) return;
   try {
     await rescue(transaction, table, earlier);
   } catch (error) {
@@ -34,7 +36,7 @@ export async function rescueAfterWrite(
 /** Does not wait, and ignores a refusal: a reader need not be allowed to write. */
 export function rescueAfterRead(table: Table, stored: Stored): void {
   const { store, foundation } = table;
-  if (stored.state !== "edited") return;
+  if (stored.state !== "edited" || isForeign(table, stored.id)) return;
   const deletes = tried.get(store) ?? new Set();
   // A restore can bring a delete back, and take its rescue away.
   const name = [stored.key, stored.deletes[0]?.writtenAt?.getTime(), foundation?.resets].join(" ");
