@@ -1,57 +1,26 @@
 /** Spaces: what each role may do with each request, on each transport. */
-import { createHash } from "node:crypto";
 import { CausalContext } from "@vclock/clock";
-import {
-  packValue,
-  type ReadReply,
-  unpackValue,
-  ValueTag,
-  type WriteReply,
-} from "@vclock/protocol";
+import { packValue, ValueTag, type WriteReply } from "@vclock/protocol";
 import { describe, expect, it, vi } from "vitest";
 import { parseAccess } from "../src/access/access-list.js";
-import type { ServerOptions } from "../src/config/options.js";
-import { defaults, TestClient } from "./support/client.js";
-import { OURS } from "./support/http.js";
+import { TestClient } from "./support/client.js";
 import { TestIssuer } from "./support/issuer.js";
+import {
+  ask,
+  invitation,
+  OWN,
+  PATIENT,
+  PEOPLE,
+  type Person,
+  query,
+  set,
+  SPACE,
+  spaceOf,
+  start,
+  textOf,
+  texts,
+} from "./support/spaces.js";
 import { type Caller, Host, HOSTS, isFramed, TRANSPORTS } from "./support/transports.js";
-
-const PATIENT = { timeout: 30_000 };
-const OWN = { write: ["users/{sub}/"], watch: ["users/{sub}/"], spaces: "spaces/" };
-/** In the order of their rights. Each is also the subject of a user. */
-const PEOPLE = ["stranger", "none", "reader", "writer", "admin", "owner"] as const;
-type Person = (typeof PEOPLE)[number];
-
-const spaceOf = (id: string) => `spaces/{app:owner/${id}}/`;
-const SPACE = spaceOf("a");
-const invitation = (secret: string) =>
-  `${SPACE}invitations/${createHash("sha256").update(secret).digest("hex")}`;
-const query = encodeURIComponent;
-
-const textOf = (text: string) => ({ tag: ValueTag.msgpack, bytes: packValue(text) });
-
-const ask = (client: TestClient, request: Parameters<TestClient["post"]>[0]) =>
-  client.reply(
-    client.post({ ...defaults({}), returnVersions: false, ...request }),
-    PATIENT.timeout,
-  );
-const set = (client: TestClient, key: string, text: string, more = {}) =>
-  ask(client, { type: "update", key, value: textOf(text), ...more });
-const texts = async (client: TestClient, key: string) =>
-  ((await client.read(key)) as ReadReply).versions.map(({ value }) => unpackValue(value.bytes));
-
-async function start(kind: "server" | "worker", more: Partial<ServerOptions> = {}) {
-  const issuer = await TestIssuer.start();
-  const host = await Host.start(kind, {}, more, { app: issuer.entry(OWN) });
-  for (const role of PEOPLE.slice(1, -1)) await set(host.root, `${SPACE}members/app:${role}`, role);
-  await set(host.root, `${SPACE}k`, "v");
-  const socket = (sub: string) => TestClient.withToken(host.server.port, issuer.token(sub));
-  const get = (sub: string, path: string) =>
-    fetch(`http://127.0.0.1:${host.server.adminPort}${path}`, {
-      headers: { ...OURS, authorization: `Bearer ${issuer.token(sub)}` },
-    });
-  return { host, issuer, socket, get };
-}
 
 function put(caller: Caller, key: string, text: string): Promise<string> {
   if (isFramed(caller.transport)) return caller.ask({ type: "update", key, value: textOf(text) });
@@ -94,6 +63,7 @@ const several =
 const WATCH = { type: "changes", limit: 10, waitMs: 0 } as const;
 const LIST = `/v1/keys?prefix=${query(SPACE)}`;
 const FILE = `${SPACE.slice(0, -1)}+files/1`;
+const PRESENCE = `${SPACE.slice(0, -1)}+presence/`;
 
 const TABLE: readonly (readonly [string, Person | "nobody", Try])[] = [
   ["read", "reader", (caller) => caller.read(`${SPACE}k`)],
@@ -133,6 +103,9 @@ const TABLE: readonly (readonly [string, Person | "nobody", Try])[] = [
   ["remove a member", "admin", (caller) => put(caller, `${SPACE}members/app:new`, "none")],
   ["invite", "admin", (caller) => put(caller, invitation("s"), "reader")],
   ["withdraw", "admin", (caller) => remove(caller, invitation("s"))],
+  ["see who is there", "reader", (caller) => caller.read(`${PRESENCE}app:admin/0`)],
+  ["delete a profile", "admin", (caller) => remove(caller, `${SPACE}members/app:new/profile`)],
+  ["delete a presence", "admin", (caller) => remove(caller, `${PRESENCE}app:new/0`)],
   ["read another space", "owner", (caller) => caller.read(`${spaceOf("b")}k`)],
   [
     "read two spaces",
@@ -230,7 +203,7 @@ describe.each(HOSTS)("at a %s", (kind) => {
     expect(await reading).toBe("ok");
   });
 
-  it("lets a user join with an invitation, but not return after leaving", async () => {
+  it("lets a user join with an invitation, and return after leaving", async () => {
     const { host, socket } = await start(kind);
     const [ann, bob, admin] = [await socket("owner"), await socket("bob"), await socket("admin")];
     const join = async (client: TestClient) => set(client, `${SPACE}join`, "secret");
@@ -251,8 +224,10 @@ describe.each(HOSTS)("at a %s", (kind) => {
     expect(await set(bob, `${SPACE}members/app:bob`, "none")).toMatchObject({
       reason: "not-allowed",
     });
-    expect(await join(bob)).toMatchObject({ message: `app:bob was removed from ${SPACE}` });
     expect(await bob.read(`${SPACE}k`)).toMatchObject({ reason: "not-allowed" });
+    expect(await join(bob)).toMatchObject({ type: "writeReply" });
+    await set(ann, `${SPACE}members/app:bob`, "none");
+    expect(await join(bob)).toMatchObject({ message: `app:bob was removed from ${SPACE}` });
   });
 });
 

@@ -99,6 +99,11 @@ export class Access {
     this.#file.onChange((list) => this.#warnOfPrefixes(list));
   }
 
+  /** `undefined` without an access file. */
+  get list(): AccessList | undefined {
+    return this.#file?.value;
+  }
+
   /** Whether the access file cannot be reloaded. */
   get isStale(): boolean {
     return this.#file?.isStale === true;

@@ -10,7 +10,7 @@ import { failure } from "../errors/failure.js";
 import { type Access, type Asker, type Caller, TOKEN_EXPIRED } from "./access.js";
 import { hasExpired } from "./issuers.js";
 import { isAllowed, REQUEST_NEEDS } from "./rules.js";
-import { asMember, spaceKeysOf, spaceSteps } from "./spaces.js";
+import { asMember, spaceKeysOf, spaceSteps, spansOwnSpaces } from "./spaces.js";
 import { UNRESTRICTED, type User } from "./user.js";
 import {
   denial as noPermission,
@@ -175,11 +175,13 @@ export class Session {
 
   /** Whether only a role in a space can allow a request. It must then take {@link spaceSteps}. */
   needsRole(request: ClientRequest): boolean {
-    return this.#userFor(request) !== this.#user;
+    if (this.#isUnfiltered) return false;
+    return this.#userFor(request) !== this.#user || spansOwnSpaces(this.#user, request);
   }
 
   spaceSteps(request: ClientRequest): SpaceSteps | undefined {
-    return this.#isUnfiltered ? undefined : spaceSteps(this.#user, this.#server, request);
+    const list = this.#isUnfiltered ? undefined : this.#access.list;
+    return list && spaceSteps(list, this.#user, this.#server, request);
   }
 
   /** A reply, as the client gets it. @param request as the client sent it */

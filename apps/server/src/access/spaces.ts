@@ -8,14 +8,16 @@ import { createHash } from "node:crypto";
 import type { ClientRequest } from "@vclock/protocol";
 import {
   checkSpaces,
+  isWrite,
   prefixesOf,
   type SpaceKey,
   spaceKeyOf,
   type SpaceRequest,
   type SpaceSteps,
 } from "@vclock/protocol/internal";
+import type { AccessList } from "./access-list.js";
 import { REQUEST_NEEDS } from "./rules.js";
-import { type KeyPermission, may, type User } from "./user.js";
+import type { KeyPermission, User } from "./user.js";
 import { keysOf } from "./visible.js";
 
 /** The prefix of all spaces that a user owns. */
@@ -23,7 +25,7 @@ export function ownSpaces(spaces: string, user: string): string {
   return `${spaces}{${user}/`;
 }
 
-/** An end user can always see their own spaces. */
+/** An end user can list and watch all spaces that they created. The check hides those they left. */
 export function withOwnSpaces(user: User): User {
   if (user.spaces === undefined) return user;
   const own = ownSpaces(user.spaces, user.name);
@@ -49,26 +51,77 @@ export function asMember(user: User, keys: Iterable<SpaceKey>): User {
   };
 }
 
+/** The space of a key for which the user lacks one of these permissions, unless a role gives it. */
+export function guardedSpace(
+  user: User,
+  needs: readonly KeyPermission[],
+  key: string,
+): SpaceKey | undefined {
+  const found = spaceFor(user, key);
+  if (found === undefined) return undefined;
+  // The creator may have stepped down and left, so their own prefix grants nothing here.
+  const own = ownSpaces(found.stem, user.name);
+  const grants = (prefix: string): boolean => prefix !== own && key.startsWith(prefix);
+  const isGranted = (need: KeyPermission): boolean =>
+    user[need].some(grants) || (need === "read" && user.write.some(grants));
+  return needs.every(isGranted) ? undefined : found;
+}
+
 /** The keys and prefixes of a request that need a role. `undefined` if there are none. */
 export function spaceKeysOf(user: User, request: ClientRequest): Map<string, SpaceKey> | undefined {
   if (user.spaces === undefined) return undefined;
-  let keys: Map<string, SpaceKey> | undefined;
-  for (const key of namesIn(request)) {
-    const found = spaceFor(user, key);
-    if (found === undefined || needsOf(request).every((need) => may(user, need, key))) continue;
-    (keys ??= new Map()).set(key, found);
-  }
-  return keys;
+  return spacesIn(request, (key) => guardedSpace(user, needsOf(request), key));
 }
 
-/** The steps of a request that needs a role; `undefined` for any other. */
+/** Whether a listing or a watch can show several of the spaces that the user created. */
+export function spansOwnSpaces(user: User, request: ClientRequest): boolean {
+  const isOfKeys = "key" in request && !("page" in request && request.page !== undefined);
+  if (user.spaces === undefined || isOfKeys) return false;
+  const own = ownSpaces(user.spaces, user.name);
+  return namesIn(request).some(
+    (prefix) => own.startsWith(prefix) || (prefix.startsWith(own) && !spaceFor(user, prefix)),
+  );
+}
+
+/** The steps of a request that needs a role, or writes to a space; `undefined` for any other. */
 export function spaceSteps(
+  { issuers, banned }: Pick<AccessList, "issuers" | "banned">,
   user: User,
   server: string,
   request: ClientRequest,
 ): SpaceSteps | undefined {
   const keys = spaceKeysOf(user, request);
-  return keys && checkSpaces(request as SpaceRequest, { user: user.name, server, keys, hash });
+  const grantedSpace = (key: string): SpaceKey | undefined => {
+    const found = keys?.has(key) || !key.includes("{") ? undefined : spaceKeyOf(key);
+    const isSpace = found && [...issuers.values()].some(({ spaces }) => spaces === found.stem);
+    return isSpace ? found : undefined;
+  };
+  const granted = isWrite(request) ? spacesIn(request, grantedSpace) : undefined;
+  const spanned = spansOwnSpaces(user, request)
+    ? (key: string) => guardedSpace(user, needsOf(request), key)
+    : undefined;
+  if ((keys ?? granted ?? spanned) === undefined) return undefined;
+  return checkSpaces(request as SpaceRequest, {
+    user: user.name,
+    server,
+    keys: keys ?? new Map(),
+    granted,
+    spanned,
+    hash,
+    isBanned: (name) => banned.has(name),
+  });
+}
+
+function spacesIn(
+  request: ClientRequest,
+  find: (key: string) => SpaceKey | undefined,
+): Map<string, SpaceKey> | undefined {
+  let keys: Map<string, SpaceKey> | undefined;
+  for (const key of namesIn(request)) {
+    const found = find(key);
+    if (found !== undefined) (keys ??= new Map()).set(key, found);
+  }
+  return keys;
 }
 
 function needsOf(request: ClientRequest): readonly KeyPermission[] {

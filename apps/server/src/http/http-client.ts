@@ -4,10 +4,11 @@
  */
 import type { ServerResponse } from "node:http";
 import type { CausalContext, VersionVector } from "@vclock/clock";
+import type { SpaceKey } from "@vclock/protocol/internal";
 import { TOKEN_EXPIRED, TOKEN_UNKNOWN } from "../access/access.js";
 import { SERVER_ITSELF, type SessionUser } from "../access/session.js";
-import { asMember, spaceFor } from "../access/spaces.js";
-import { may, type User } from "../access/user.js";
+import { asMember, guardedSpace } from "../access/spaces.js";
+import type { User } from "../access/user.js";
 import type { Admission } from "../clients/admission.js";
 import { LocalClient } from "../clients/local-client.js";
 import { type Holder, PATIENCE_MS, SMALL_BYTES } from "../clients/memory-budget.js";
@@ -34,6 +35,16 @@ export interface Unfiltered {
   /** The permissions to apply to the replies. */
   readonly user: User;
   readonly ask: Ask;
+  /**
+   * The permissions cover all spaces that the user created. This finds those among some keys in
+   * which the user has no role any more, as of these contexts.
+   *
+   * @returns the space of a key that must not be shown
+   */
+  readonly findLeft: (
+    keys: readonly string[],
+    contexts: readonly CausalContext[],
+  ) => Promise<(key: string) => SpaceKey | undefined>;
 }
 
 interface Seen<T> {
@@ -101,13 +112,16 @@ export class HttpClient extends LocalClient implements Holder {
   ): Promise<T> {
     const { user } = this.#asker;
     const ask: Ask = (request) => this.#askUnfiltered(request);
-    const space = may(user, "list", prefix) ? undefined : spaceFor(user, prefix);
-    if (space === undefined) return (await read({ user, ask })).result;
+    const space = guardedSpace(user, ["list"], prefix);
+    if (space === undefined) {
+      const findLeft: Unfiltered["findLeft"] = (keys, contexts) =>
+        this.#findLeft(keys, newestOf(session, contexts));
+      return (await read({ user, ask, findLeft })).result;
+    }
     await this.ask({ ...NO_CHANGES, prefix, session });
-    const { result, contexts } = await read({ user: asMember(user, [space]), ask });
-    let newest = session;
-    for (const context of contexts) newest = context.ceiling().merge(newest ?? context.cut);
-    await this.ask({ ...NO_CHANGES, prefix, session: newest });
+    const findLeft = async () => () => undefined;
+    const { result, contexts } = await read({ user: asMember(user, [space]), ask, findLeft });
+    await this.ask({ ...NO_CHANGES, prefix, session: newestOf(session, contexts) });
     return result;
   }
 
@@ -163,6 +177,26 @@ export class HttpClient extends LocalClient implements Holder {
     this.#admission.memory.holders.delete(this);
   }
 
+  async #findLeft(
+    keys: readonly string[],
+    session: VersionVector | undefined,
+  ): Promise<(key: string) => SpaceKey | undefined> {
+    const spaceOf = (key: string) => guardedSpace(this.#asker.user, ["list"], key);
+    const left = new Set<string>();
+    for (const prefix of new Set(keys.flatMap((key) => spaceOf(key)?.space ?? []))) {
+      try {
+        await this.ask({ ...NO_CHANGES, prefix, session });
+      } catch (error) {
+        if (!(error instanceof HttpError && error.status === 403)) throw error;
+        left.add(prefix);
+      }
+    }
+    return (key) => {
+      const found = left.size === 0 ? undefined : spaceOf(key);
+      return found && left.has(found.space) ? found : undefined;
+    };
+  }
+
   #askUnfiltered<R extends Unnumbered>(request: R): Promise<ReplyOf<R["type"]>> {
     if (this.#unfiltered === undefined) {
       const asker = { ...this.#asker, isUnfiltered: true };
@@ -188,6 +222,15 @@ export function askAsServer(admission: Admission): Ask {
     const client = new HttpClient(admission, SERVER_ITSELF);
     return client.ask(request).finally(() => client.close());
   };
+}
+
+function newestOf(
+  session: VersionVector | undefined,
+  contexts: readonly CausalContext[],
+): VersionVector | undefined {
+  let newest = session;
+  for (const context of contexts) newest = context.ceiling().merge(newest ?? context.cut);
+  return newest;
 }
 
 function cancelled(): HttpError {

@@ -1,13 +1,8 @@
 /**
- * The keys of a space, and the roles in them. Stored data has these forms, so they never change.
+ * The names of the keys of a space. Stored data has these forms, so they never change.
  *
- * @see SPEC.md A-1, A-2
+ * @see SPEC.md A-1
  */
-import { ValueTag, type Value } from "../messages/value.js";
-
-/** From the weakest to the strongest. */
-export const ROLES = ["none", "reader", "writer", "admin"] as const;
-export type Role = (typeof ROLES)[number];
 
 /** A key, or a prefix, within a space. */
 export interface SpaceKey {
@@ -15,71 +10,96 @@ export interface SpaceKey {
   readonly stem: string;
   /** The prefix of the space, as in `spaces/{app:ann/k3q9x7}/`. */
   readonly space: string;
+  /** Who created it. They may have stepped down since. */
   readonly owner: string;
-  /** `space`, or the prefix of its files. */
+  readonly part: "keys" | "files" | "presence";
+  /** The prefix of that part. */
   readonly area: string;
-  /** What follows `space`; `undefined` for a file. */
+  /** What follows `space`; `undefined` for files and presence. */
   readonly path: string | undefined;
 }
 
 /** An issuer's name, and a subject, which has any printable characters but the slash. */
 const USER = String.raw`[\w.@-]{1,64}:[!-.0-~]{1,190}`;
-const SPACE = new RegExp(String.raw`^(([^{]*)\{(${USER})/[\w-]{1,64}\})(\+files)?/`);
+const MEMBER_NAME = new RegExp(`^${USER}$`);
+const SPACE = new RegExp(String.raw`^(([^{]*)\{(${USER})/[\w-]{1,64}\})(?:\+(files|presence))?/`);
+const PROFILE = new RegExp(`^members/(${USER})/profile$`);
+const CHOICE = new RegExp(`^members/${USER}/choice$`);
 
 export const MEMBERS = "members/";
 export const INVITATIONS = "invitations/";
 /** An update of this path with the secret of an invitation makes its user a member. */
 export const JOIN = "join";
+/** With this key, the creator is an ordinary member, and the admins have the owner's rights. */
+export const STEPPED_DOWN = "members/.stepped-down";
+/** With this key, no member has a role. It holds the name of the user who may empty the space. */
+export const DELETED = "members/.deleted";
+/** A delete of this path empties a deleted space. */
+export const CONTENTS = "members/.contents";
+
+export const PROFILE_BYTES_MAX = 16_384;
+export const PRESENCE_BYTES_MAX = 2_048;
+/** How many keys of presence a member has: `USER/0` and so on. */
+export const PRESENCE_SLOTS = 8;
 
 /** `undefined` unless it has the form of a key in a space. */
 export function spaceKeyOf(key: string): SpaceKey | undefined {
-  const [area, name, stem = "", owner = "", files] = SPACE.exec(key) ?? [];
+  const [area, name, stem = "", owner = "", part = "keys"] = SPACE.exec(key) ?? [];
   if (area === undefined) return undefined;
-  return { stem, space: `${name}/`, owner, area, path: files ? undefined : key.slice(area.length) };
+  const path = part === "keys" ? key.slice(area.length) : undefined;
+  return { stem, space: `${name}/`, owner, part: part as SpaceKey["part"], area, path };
+}
+
+export function filesPrefix(space: string): string {
+  return `${space.slice(0, -1)}+files/`;
+}
+
+export function presencePrefix(space: string): string {
+  return `${space.slice(0, -1)}+presence/`;
+}
+
+export function profileKey(space: string, user: string): string {
+  return `${space}${MEMBERS}${user}/profile`;
+}
+
+/** Says which versions of a member's key they wrote themselves, by joining or leaving. */
+export function choiceKey(space: string, user: string): string {
+  return `${space}${MEMBERS}${user}/choice`;
 }
 
 /** Whether a text is the name of an end user, as `app:ann` is. */
 export function isMemberName(name: string): boolean {
-  return new RegExp(`^${USER}$`).test(name);
+  return MEMBER_NAME.test(name);
 }
 
 /** The user whose role a key holds; `undefined` for any other key. */
 export function memberOf(key: string): string | undefined {
+  const name = pathAmongMembers(key)?.slice(MEMBERS.length);
+  return name !== undefined && isMemberName(name) ? name : undefined;
+}
+
+/** The user whose profile a key holds; `undefined` for any other key. */
+export function profileOf(key: string): string | undefined {
+  return PROFILE.exec(pathAmongMembers(key) ?? "")?.[1];
+}
+
+export function isChoice(key: string): boolean {
+  return CHOICE.test(pathAmongMembers(key) ?? "");
+}
+
+/** Whether a key decides who may do what in its space. */
+export function isMembership(key: string): boolean {
+  if (pathAmongMembers(key) !== undefined) return profileOf(key) === undefined;
+  return key.includes(INVITATIONS) && spaceKeyOf(key)?.path?.startsWith(INVITATIONS) === true;
+}
+
+/** Whether a key says that the owner has stepped down, or that the space is deleted. */
+export function isSpaceState(key: string): boolean {
+  const path = pathAmongMembers(key);
+  return path === STEPPED_DOWN || path === DELETED;
+}
+
+function pathAmongMembers(key: string): string | undefined {
   const path = key.includes(MEMBERS) ? spaceKeyOf(key)?.path : undefined;
-  return path?.startsWith(MEMBERS) ? path.slice(MEMBERS.length) : undefined;
-}
-
-/** `undefined` unless the value is the name of a role, in the shortest form of msgpack. */
-export function roleIn({ tag, bytes }: Value): Role | undefined {
-  const isShortText =
-    tag === ValueTag.msgpack && bytes.length < 8 && bytes[0] === 0x9f + bytes.length;
-  const text = isShortText && String.fromCharCode(...bytes.subarray(1));
-  return ROLES.find((role) => role === text);
-}
-
-/**
- * Returns the weakest role among the siblings. A value that is not a role counts as `none`.
- * `undefined` for an absent key.
- */
-export function weakestRole(versions: readonly { readonly value: Value }[]): Role | undefined {
-  return ROLES.find((role) => versions.some(({ value }) => (roleIn(value) ?? "none") === role));
-}
-
-export function isWeaker(role: Role, other: Role): boolean {
-  return ROLES.indexOf(role) < ROLES.indexOf(other);
-}
-
-/**
- * Whether a value gives a member a weaker role than the key's versions do. A user at the quota may
- * still write it (SPEC.md A-3).
- *
- * @param before is called only for a role
- */
-export function lowersRole(
-  key: string,
-  value: Value,
-  before: () => readonly { readonly value: Value }[],
-): boolean {
-  const role = memberOf(key) === undefined ? undefined : roleIn(value);
-  return role !== undefined && isWeaker(role, weakestRole(before()) ?? role);
+  return path?.startsWith(MEMBERS) ? path : undefined;
 }

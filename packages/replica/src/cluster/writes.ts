@@ -89,7 +89,7 @@ export class Writes {
     const { core, coordinator } = this.#deps;
     const { key, context, others } = request;
     const { value, ttlMs, add } = request.type === "update" ? request : DELETION;
-    const fault = faultOf(request) ?? this.#excessOfQuota(waiting, request, receipt);
+    const fault = faultOf(core, request) ?? this.#excessOfQuota(waiting, request, receipt);
     if (fault !== undefined) return fault;
     const author = authorOf(waiting);
     if (add !== undefined)

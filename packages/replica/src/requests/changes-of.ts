@@ -1,8 +1,14 @@
 /** What an update or a delete asks for, as changes of keys. */
 import type { CausalContext } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
-import { isRetryValue, valueKeepingTtl, type WriteRequest } from "@vclock/protocol/internal";
+import {
+  isRetryValue,
+  isSpaceState,
+  valueKeepingTtl,
+  type WriteRequest,
+} from "@vclock/protocol/internal";
 import type { Core } from "../state/core.js";
+import { allows, whyNot } from "../state/format-limit.js";
 import { isSpecial } from "../values/stored-value.js";
 import type { Excess } from "./outcome.js";
 import { storedUpdate } from "./stored.js";
@@ -17,9 +23,13 @@ export interface Change {
 
 export const DELETION = { value: undefined, ttlMs: undefined, add: undefined };
 
-/** Why a request can never be carried out. */
-export function faultOf(request: WriteRequest): Excess | undefined {
+/** Why a request cannot be carried out, whatever the keys hold. */
+export function faultOf({ formatLimit }: Core, request: WriteRequest): Excess | undefined {
   const { key, others } = request;
+  if (!allows(formatLimit, "spaceStates") && setsSpaceState(request)) {
+    const message = whyNot(formatLimit, "spaceStates", "step-downs and deletions of spaces");
+    return { code: "bad-request", message };
+  }
   const { value, add } = request.type === "update" ? request : DELETION;
   const isOwnReserved = !isRetry(request) && isReserved(value);
   if (isOwnReserved || others?.some((other) => isReserved(other.value)) === true)
@@ -60,6 +70,11 @@ export function needsRoom(request: WriteRequest): boolean {
 export function keepsTtl(request: WriteRequest): boolean {
   const own = request.type === "update" ? request : DELETION;
   return [own, ...(request.others ?? [])].some(({ value }) => value && valueKeepingTtl(value));
+}
+
+function setsSpaceState({ type, key, others = [] }: WriteRequest): boolean {
+  if (type === "update" && isSpaceState(key)) return true;
+  return others.some((other) => other.value !== undefined && isSpaceState(other.key));
 }
 
 function isReserved(value: Value | undefined): boolean {

@@ -4,7 +4,7 @@
  * @see SPEC.md R-22
  */
 import type { Value } from "@vclock/protocol";
-import { lowersRole } from "@vclock/protocol/internal";
+import { endsAccess, lowersRole } from "@vclock/protocol/internal";
 import type { Container } from "../state/container.js";
 import type { Core } from "../state/core.js";
 import { chargeOf } from "../state/usage.js";
@@ -34,6 +34,8 @@ export interface Cost {
   readonly receipt: Difference;
   /** Whether each of its changes shrinks. */
   readonly shrinks: boolean;
+  /** Whether each of them shrinks, or lets the user leave, hand over or delete a space. */
+  readonly usesReserve: boolean;
 }
 
 interface Difference {
@@ -60,6 +62,7 @@ export function costOf(
     value === undefined ? 0 : chargeOf(key, value) + stampBytes(user);
   const data = { added: 0, freed: 0 };
   let shrinks = true;
+  let usesReserve = true;
   for (const { key, value, context } of changes) {
     const before = state.container(key);
     const superseded = before.filter(({ dot }) => context?.covers(dot) ?? true);
@@ -71,16 +74,20 @@ export function costOf(
     // or add up over siblings, a user could multiply it again and again.
     const replacesAll = freed.length === chargesOf(key, before).length;
     const isSmaller = replacesAll && freed.some((bytes) => added <= bytes);
-    shrinks &&= value === undefined || isSmaller || lowersRole(key, value, () => view(before, 0));
+    const isLess =
+      value === undefined || isSmaller || lowersRole(key, value, () => view(before, 0));
+    shrinks &&= isLess;
+    usesReserve &&= isLess || endsAccess(key, value);
   }
-  if (receipt === undefined) return { data, receipt: { added: 0, freed: 0 }, shrinks };
+  const cost = { data, shrinks, usesReserve };
+  if (receipt === undefined) return { ...cost, receipt: { added: 0, freed: 0 } };
   const { key, before, context, value } = receipt;
   // The dots are not known yet, so assume the largest distances: those with a fold after each
   // change.
   const longest = value(changes.map((_, at) => 2 * (changes.length - at)));
   const handled = before.filter(({ dot }) => context.covers(dot));
   const freed = sum(chargesOf(key, handled));
-  return { data, receipt: { added: chargeOf(key, longest), freed }, shrinks };
+  return { ...cost, receipt: { added: chargeOf(key, longest), freed } };
 }
 
 /**
@@ -94,7 +101,7 @@ export function excessOfQuota(
   pending = 0,
 ): Excess | undefined {
   const { user, bytesMax } = quota;
-  const { data, receipt, shrinks } = cost;
+  const { data, receipt, shrinks, usesReserve } = cost;
   const { usage } = core.state;
   if (usage === undefined || !mayStamp(core, true)) {
     if (data.added === 0) return undefined;
@@ -105,10 +112,9 @@ export function excessOfQuota(
   }
   const stored = usage.all.of(user) + pending;
   const after = stored + growthOf(data) + growthOf(receipt);
-  if (after <= bytesMax) return undefined;
+  if (after <= bytesMax + (usesReserve ? RESERVE_BYTES : 0)) return undefined;
   const hasRoomForReceipt =
     receipt.added <= -growthOf(data) ||
-    after <= bytesMax + RESERVE_BYTES ||
     // The user may be far above a quota that was set or lowered later.
     usage.receipts.of(user) + pending + growthOf(receipt) <= RESERVE_BYTES;
   if (shrinks && hasRoomForReceipt) return undefined;

@@ -11,7 +11,13 @@ import {
   ValueTag,
   type Version,
 } from "@vclock/protocol";
-import { checkPacked, isDate, isObject, longestTtlMs, memberOf } from "@vclock/protocol/internal";
+import {
+  checkPacked,
+  isDate,
+  isObject,
+  longestTtlMs,
+  isMembership,
+} from "@vclock/protocol/internal";
 import { compareBytes } from "../bytes/compare-bytes.js";
 import { latestOf } from "./stamp.js";
 import { unionOfPacked } from "./union.js";
@@ -40,7 +46,7 @@ export function ruleFor(rules: MergeRules, key: string): Rule | undefined {
     if (key.startsWith(prefix) && prefix.length >= (found?.length ?? 0)) found = prefix;
   }
   // A rule could hide the removal of a member (SPEC.md A-2).
-  return found === undefined || memberOf(key) !== undefined ? undefined : rules[found];
+  return found === undefined || isMembership(key) ? undefined : rules[found];
 }
 
 /**

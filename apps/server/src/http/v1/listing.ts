@@ -1,8 +1,10 @@
 /** `GET /v1/keys`: one page of keys, with their values or as one level of a tree if requested. */
+import { pastArea } from "@vclock/protocol/internal";
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
 import { keysOfAll } from "../../telemetry/site-status.js";
 import { AFTER, described, type Input, OPTIONAL_STRING } from "../fields.js";
+import type { Unfiltered } from "../http-client.js";
 import { HttpError } from "../http-error.js";
 import type { Call, Reply } from "../router.js";
 import type { Services } from "../services.js";
@@ -91,7 +93,7 @@ async function list(
         delimiters === undefined
           ? undefined
           : async (): Promise<Level> =>
-              (level = await readLevel(services, user, {
+              (level = await readLevel(services, unfiltered, {
                 ...asked,
                 delimiters: checkDelimiters(delimiters),
               }));
@@ -105,8 +107,14 @@ async function list(
       const { keys, after } = await (isRange
         ? readAtOnce(reading)
         : readAndCorrect(reading, listLevel));
-      const result = { keys: keys.map((each) => entryDocument(user, each)), after };
-      return { result, contexts: keys.map(({ context }) => context) };
+      const contexts = keys.map(({ context }) => context);
+      const names = [...keys.map(({ key }) => key), after ?? ""];
+      const leftSpaceOf = await unfiltered.findLeft(names, contexts);
+      const shown = keys.filter(({ key }) => leftSpaceOf(key) === undefined);
+      const skipped = leftSpaceOf(after ?? "");
+      const next = skipped === undefined ? after : pastArea(skipped);
+      const result = { keys: shown.map((each) => entryDocument(user, each)), after: next };
+      return { result, contexts };
     },
   );
   const { branches, total } = level ?? {};
@@ -124,11 +132,15 @@ function entryDocument(user: User, { key, versions, context }: KeyValues): objec
 /** @throws HttpError */
 async function readLevel(
   { known, describe }: Services,
-  user: User,
+  { user, findLeft }: Unfiltered,
   request: LevelRequest,
 ): Promise<Level> {
   const { prefix } = request;
   const parts = visibleParts(user, "list", prefix);
   if (parts.length === 0) throw HttpError.notAllowed(user, denial(user, "list", prefix));
-  return levelOf(within(await known.read(prefix, keysOfAll(describe())), parts), request);
+  const all = within(await known.read(prefix, keysOfAll(describe())), parts);
+  if (user.spaces === undefined) return levelOf(all, request);
+  const leftSpaceOf = await findLeft(all.keys, []);
+  const shown = (keys: readonly string[]) => keys.filter((key) => leftSpaceOf(key) === undefined);
+  return levelOf({ ...all, keys: shown(all.keys), conflicts: shown(all.conflicts) }, request);
 }

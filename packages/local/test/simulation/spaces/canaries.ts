@@ -3,8 +3,7 @@ import { CausalContext } from "@vclock/clock";
 import type { ClientReply, ClientRequest, Version } from "@vclock/protocol";
 import { isWrite, roleIn } from "@vclock/protocol/internal";
 import { State } from "../../../src/device/state.js";
-import type { Checking } from "./edge.js";
-import { BOBS_KEY } from "./people.js";
+import { BOBS_KEY, type Checking } from "./edge.js";
 import type { SpaceCanary } from "./run.js";
 
 const isRole = ({ value }: Version): boolean => roleIn(value) !== "none";
@@ -34,17 +33,25 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "the strongest sibling counts",
-    3,
+    5,
     { reply: shows((versions) => (versions.some(isRole) ? versions.filter(isRole) : versions)) },
   ],
   [
     "the writer has no session",
-    9,
+    21,
     {
       asked: (request) =>
         isWrite(request) && !changesBob(request)
           ? { ...request, session: undefined, context: CausalContext.empty }
           : request,
+    },
+  ],
+  [
+    "a write at quorum does not wait for a round of clocks",
+    59,
+    {
+      step: (request, { asked }) =>
+        isWrite(asked) && request.type === "read" ? { ...request, consistency: "one" } : request,
     },
   ],
   [
@@ -62,7 +69,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a role replaces a removal that came after its check",
-    84,
+    122,
     {
       step: (request, { asked }) =>
         changesBob(asked) && isWrite(asked) && isWrite(request)
@@ -72,7 +79,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "a device sends a lost removal after its other changes",
-    436,
+    561,
     {
       patch: () => {
         const apply = Object.getOwnPropertyDescriptor(

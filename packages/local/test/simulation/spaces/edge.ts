@@ -17,16 +17,25 @@ import {
   spaceKeyOf,
   type SpaceRequest,
   type SpaceStep,
+  type WriteRequest,
 } from "@vclock/protocol/internal";
 import { Violation } from "@vclock/simulation";
 import { type Accepted, withPrivateWriter } from "../edge.js";
 import type { World } from "../world.js";
 
-/** In each key and value that was written after its writer had seen Bob's removal. */
+/**
+ * In each key and value that was written after its writer had seen Bob's removal, or at `quorum`
+ * after the servers had confirmed it.
+ */
 export const SECRET = "secret";
 /** Of the only invitation. */
 export const LINK_HASH = "0".repeat(64);
 export const BOB = "app:bob";
+export const [ANN, CARL] = ["app:ann", "app:carl"];
+export const SPACE = `spaces/{${ANN}/a}/`;
+export const BOBS_KEY = `${SPACE}members/${BOB}`;
+/** A user of the access file, who needs no role. */
+export const BACKEND = "backend";
 
 /** The request of a client, and the replies to its steps so far. */
 export interface Checking {
@@ -45,6 +54,10 @@ export interface SpaceHooks {
 export class SpaceEdge {
   /** The users who are at their quota. */
   readonly full: Set<string> = new Set();
+  /** Whether a removal that is confirmed stays known: neither a restore nor a second site. */
+  keepsRemovals = false;
+  /** Whether, by real time, the servers have confirmed Bob's removal to anyone. */
+  hasConfirmedRemoval = false;
   readonly #world: World;
   readonly #hooks: SpaceHooks;
 
@@ -76,7 +89,9 @@ export class SpaceEdge {
     const { servers, random, history } = this.#world;
     const asked = withPrivateWriter(user, this.#hooks.asked?.(given) ?? given);
     const keys = new Map(namesIn(asked).map((key) => [key, spaceKeyOf(key)!]));
-    const steps = checkSpaces(asked as SpaceRequest, { user, server, keys, hash: () => LINK_HASH });
+    const allowed = user === BACKEND ? { keys: new Map(), granted: keys } : { keys };
+    const applicant = { user, server, ...allowed, hash: () => LINK_HASH, isBanned: () => false };
+    const steps = checkSpaces(asked as SpaceRequest, applicant);
     const checking = { asked, replies: [] as ClientReply[] };
     const run = servers.identity(server)?.run;
     const answered = (reply: ClientReply): void => {
@@ -87,7 +102,10 @@ export class SpaceEdge {
     };
     const advance = (next: IteratorResult<SpaceStep, ClientReply>): void => {
       if (servers.identity(server)?.run !== run) return;
-      if (next.done) return take(this.#shown(user, next.value));
+      if (next.done) {
+        if (next.value.type === "writeReply") this.#confirmed(user, asked as WriteRequest);
+        return take(this.#shown(user, next.value));
+      }
       const step = this.#hooks.step?.(next.value, checking) ?? next.value;
       if (step.type.endsWith("Reply")) return answered(step as ClientReply);
       const needsRoom = step.type === "update" && roleIn(step.value) !== "none";
@@ -104,6 +122,12 @@ export class SpaceEdge {
       answered({ type: "errorReply", id: step.id, dot: undefined, ...error, ...who });
     };
     advance(steps.next());
+  }
+
+  #confirmed(user: string, request: WriteRequest): void {
+    if (request.type !== "update" || request.key !== BOBS_KEY || user === BOB) return;
+    if (!this.keepsRemovals || request.consistency === "one") return;
+    this.hasConfirmedRemoval ||= roleIn(request.value) === "none";
   }
 
   #shown(user: string, reply: ClientReply): ClientReply {

@@ -18,13 +18,10 @@ import { Engine } from "../../../src/sync/engine.js";
 import { tokenOf } from "../edge.js";
 import { Link } from "../link.js";
 import type { World } from "../world.js";
-import { BOB, SECRET, type SpaceEdge } from "./edge.js";
+import { ANN, BOB, BOBS_KEY, SECRET, SPACE, type SpaceEdge } from "./edge.js";
 
-export const [ANN, CARL] = ["app:ann", "app:carl"];
-export const SPACE = `spaces/{${ANN}/a}/`;
 /** Bob is never removed from this one. */
 export const OTHER_SPACE = `spaces/{${ANN}/b}/`;
-export const BOBS_KEY = `${SPACE}members/${BOB}`;
 
 export function textOf(text: string): Value {
   return { tag: ValueTag.msgpack, bytes: packValue(text) };
@@ -65,7 +62,8 @@ export class Client {
       if (reply.type !== "readReply") return;
       this.knowsRemoval ||= weakestRole(reply.versions) === "none";
       if (this.knowsRemoval || role === undefined) return;
-      const update = { type: "update", key: BOBS_KEY, value: textOf(role) };
+      const consistency = this.world.random.pick(["one", "quorum"]);
+      const update = { type: "update", key: BOBS_KEY, value: textOf(role), consistency };
       this.ask({ ...update, context: CausalContext.of(reply.clock) }, ({ type }) => {
         this.knowsRemoval ||= role === "none" && type === "writeReply";
       });
@@ -73,9 +71,13 @@ export class Client {
   }
 
   write(): void {
-    const text = this.knowsRemoval ? SECRET : "open";
-    const key = SPACE + this.world.random.pick(["k", text]);
-    this.ask({ type: "update", key, value: textOf(text), context: CausalContext.empty });
+    const { random, history } = this.world;
+    const consistency = random.pick(["one", "quorum", "all"]);
+    const isAfter = consistency !== "one" && this.edge.hasConfirmedRemoval;
+    if (isAfter && !this.knowsRemoval) history.count("a secret by real time");
+    const text = this.knowsRemoval || isAfter ? SECRET : "open";
+    const change = { key: SPACE + random.pick(["k", text]), value: textOf(text) };
+    this.ask({ type: "update", ...change, context: CausalContext.empty, consistency });
   }
 
   /** Reads at each server that answers, while all is healed. */
@@ -97,6 +99,7 @@ export class Person {
   /** The keys that it has written, each once. */
   readonly written: string[] = [];
   readonly #world: World;
+  readonly #edge: SpaceEdge;
 
   constructor(
     world: World,
@@ -106,6 +109,7 @@ export class Person {
     const { random, servers } = world;
     const first = random.below(servers.names.length);
     this.#world = world;
+    this.#edge = edge;
     this.link = new Link(world, edge, false);
     const limits = { timeoutMs: 2_000, valueBytesMax: VALUE_BYTES_MAX, pullBytesMax: 1 << 27 };
     const prefixes = user === BOB ? [SPACE, OTHER_SPACE] : [SPACE];
@@ -138,7 +142,7 @@ export class Person {
 
   async write(): Promise<void> {
     await this.#change(() => {
-      const text = this.bobsRole === "none" ? SECRET : "open";
+      const text = this.bobsRole === "none" || this.#edge.hasConfirmedRemoval ? SECRET : "open";
       this.written.push(`${SPACE}${text} ${this.written.length} of ${this.user}`);
       return [this.written.at(-1) as string, text];
     });

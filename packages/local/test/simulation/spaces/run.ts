@@ -12,8 +12,18 @@ import { Cluster } from "../cluster.js";
 import { fail } from "../history.js";
 import { Sites } from "../sites.js";
 import { World } from "../world.js";
-import { BOB, LINK_HASH, SpaceEdge, type SpaceHooks } from "./edge.js";
-import { ANN, BOBS_KEY, CARL, Client, OTHER_SPACE, Person, SPACE, textOf } from "./people.js";
+import {
+  ANN,
+  BACKEND,
+  BOB,
+  BOBS_KEY,
+  CARL,
+  LINK_HASH,
+  SPACE,
+  SpaceEdge,
+  type SpaceHooks,
+} from "./edge.js";
+import { Client, OTHER_SPACE, Person, textOf } from "./people.js";
 
 const STEPS = 70;
 /** A device asks again about a space within ten minutes. */
@@ -49,6 +59,7 @@ export async function simulateSpaces(
     people: [ANN, CARL, BOB].map((user) => new Person(world, edge, user)),
     hasRestores: servers instanceof Cluster && random.chance(0.25),
   } as unknown as Cast;
+  edge.keepsRemovals = servers.isOne && !cast.hasRestores;
   world.history.count(servers instanceof Sites ? "sites" : "cluster");
   world.look = () => cast.people.forEach(({ link }) => link.check());
   const undo = canary.patch?.();
@@ -101,6 +112,7 @@ async function disturb(cast: Cast, step: number): Promise<void> {
     [hasRestores ? removes : 0, () => loseRemoval(cast, person)],
     [30, () => pry(clients[2])],
     [10 * withClients, () => client.write()],
+    [4 * withClients, () => new Client(world, edge, BACKEND).write()],
     [6 * withClients, () => client.setRole(random.chance(0.5) ? role : undefined)],
     [removes * withClients, () => race(client, clients[2])],
     [12, () => person.write()],

@@ -256,7 +256,7 @@ export class SiteWrites implements Publisher {
   /** @returns `crowded` if it has to wait until the updates in flight of a key have come back */
   #plan(request: WriteRequest): Plan | Excess | "crowded" {
     const { state, tuning } = this.#core;
-    const fault = faultOf(request) ?? this.#faultOfParts(request);
+    const fault = faultOf(this.#core, request) ?? this.#faultOfParts(request);
     if (fault !== undefined) return fault;
     const { key } = request;
     if (request.type === "update" && request.add !== undefined) {
@@ -307,6 +307,7 @@ export class SiteWrites implements Publisher {
       data: { added: cost.data.added, freed: 0 },
       receipt: { added: cost.receipt.added, freed: 0 },
       shrinks: cost.shrinks && !isRacing,
+      usesReserve: cost.usesReserve && !isRacing,
     };
     return excessOfQuota(this.#core, quota, worst, pending) === undefined ? plan : "crowded";
   }

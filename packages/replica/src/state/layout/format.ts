@@ -6,7 +6,7 @@
  * A new kind of data gets the next number in {@link FORMATS}, and so does a new encoding that a
  * release would misread.
  */
-import { RECEIPTS_PREFIX, STAMPED } from "@vclock/protocol/internal";
+import { DELETED, RECEIPTS_PREFIX, STAMPED, STEPPED_DOWN } from "@vclock/protocol/internal";
 import { compareBytes } from "../../bytes/compare-bytes.js";
 import { interpret, type Interpreted } from "../../values/stored-value.js";
 import { Table, textKey } from "./keyspace.js";
@@ -21,6 +21,7 @@ export const FORMATS = {
   batches: 3,
   stamps: 4,
   receipts: 5,
+  spaceStates: 6,
 } as const;
 
 export const TABLE_FORMATS: Readonly<Record<keyof typeof Table, number>> = {
@@ -47,6 +48,11 @@ export const BATCHES_KEY: Uint8Array = textKey(Table.meta, "batches");
 /** A release without receipts would show them as keys. */
 const RECEIPTS = textKey(Table.containers, RECEIPTS_PREFIX).subarray(1);
 
+/** A release without these keys would give the owner and the members their rights back. */
+const SPACE_STATES = [STEPPED_DOWN, DELETED].map((path) =>
+  textKey(Table.containers, `}/${path}`).subarray(1),
+);
+
 /** The newest format that this version reads and writes. */
 export const FORMAT_MAX: number = Math.max(
   ...Object.values(TABLE_FORMATS),
@@ -63,8 +69,8 @@ const formatOfTable = new Map<number | undefined, number>(
 
 /**
  * The lowest format of a store that may hold this pair: 2 for counters and values with a TTL, 3 for
- * the record that a worker's logs have batches, 4 for stamped values, 5 for receipts, otherwise 1.
- * Accepts any bytes.
+ * the record that a worker's logs have batches, 4 for stamped values, 5 for receipts, 6 for the
+ * step-down and the deletion of a space, otherwise 1. Accepts any bytes.
  *
  * A durable store records the number before it writes the pair, and refuses to open with a number
  * above {@link FORMAT_MAX}.
@@ -75,6 +81,7 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
   let format = formatOfTable.get(table) ?? 1;
   if (table !== Table.containers && table !== Table.stage) return format;
   if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return FORMATS.receipts;
+  if (SPACE_STATES.some((end) => endsWith(key, end))) return FORMATS.spaceStates;
   const tag = plainTag(record);
   if (tag !== undefined) return tag >= STAMPED ? FORMATS.stamps : format;
   try {
@@ -87,4 +94,9 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
     // Not a container, in any format.
   }
   return format;
+}
+
+function endsWith(key: Uint8Array, end: Uint8Array): boolean {
+  const start = key.length - end.length;
+  return end.every((byte, at) => byte === key[start + at]);
 }

@@ -1,0 +1,58 @@
+/**
+ * Turns the secret of an invitation into a role.
+ *
+ * @see SPEC.md A-5
+ */
+import { CausalContext } from "@vclock/clock";
+import type { WriteRequest } from "../../messages/client-requests.js";
+import type { UpdateRequest } from "../../messages/client-messages.js";
+import { choiceKey, INVITATIONS, MEMBERS, type SpaceKey } from "../keys.js";
+import { isWeaker, type Role, weakestRole } from "../roles.js";
+import { standingKeys, standingOf } from "../standing.js";
+import { textIn, textValue } from "../text.js";
+import { changesOf } from "./changes.js";
+import { deletion, type Guard, removal } from "./guard.js";
+import type { SpaceSteps } from "./steps.js";
+import { apply, ceilingIn, dotAt, noteChoice } from "./write.js";
+
+/** `undefined` unless the request is nothing but an update with a short text. */
+export function secretIn(request: WriteRequest): string | undefined {
+  const [{ value, ttlMs } = {}, ...others] = changesOf(request);
+  return ttlMs === undefined && others.length === 0 ? textIn(value) : undefined;
+}
+
+/** A link never lowers a role, and never raises one above what an admin has set. */
+export function* join(
+  guard: Guard,
+  asked: UpdateRequest,
+  key: SpaceKey,
+  secret: string,
+): SpaceSteps {
+  const { user, hash, isBanned } = guard.applicant;
+  const { space } = key;
+  const invitation = space + INVITATIONS + hash(secret);
+  const keys = [...standingKeys(key, user), choiceKey(space, user), invitation];
+  const view = yield* guard.look(keys, asked.session, asked.consistency);
+  if ("type" in view) return view;
+  const { role = "none", isDeleted, hasSteppedDown } = standingOf(key, user, view.versionsOf);
+  if (user === key.owner && !hasSteppedDown)
+    return guard.error({ message: "the owner of a space need not join it" });
+  if (isDeleted) return guard.deny(deletion(space));
+  const offers = view.versionsOf(invitation);
+  const offered = weakestRole(offers) ?? "none";
+  if (offered === "none" || offers.some((each) => isBanned(each.user ?? ""))) {
+    const message = "the invitation is unknown, has expired, or was withdrawn";
+    return guard.deny({ message, detail: "not-a-member" });
+  }
+  const allowed = weakerOf(offered, ceilingIn(view, space, user));
+  if (allowed === "none") return guard.deny(removal(user, space));
+  const value = textValue(isWeaker(role, allowed) ? allowed : role);
+  const own = { key: space + MEMBERS + user, value, context: CausalContext.of(view.clock) };
+  const reply = yield* apply(guard, { ...asked, ...own }, view);
+  yield* noteChoice(guard, asked, key, view, dotAt(reply, 0));
+  return reply;
+}
+
+function weakerOf(role: Role, other: Role): Role {
+  return isWeaker(role, other) ? role : other;
+}
