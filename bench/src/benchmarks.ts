@@ -7,6 +7,7 @@ import { catchUp } from "./benchmarks/catch-up.js";
 import { devices } from "./benchmarks/devices.js";
 import { largeStore } from "./benchmarks/large-store.js";
 import { records } from "./benchmarks/records.js";
+import { removals } from "./benchmarks/removals.js";
 import { restart } from "./benchmarks/restart.js";
 import { scaling } from "./benchmarks/scaling.js";
 import { sites } from "./benchmarks/sites.js";
@@ -23,6 +24,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   restart,
   sites,
   spaces,
+  removals,
   devices,
   browser,
   records,

@@ -153,6 +153,8 @@ describe.each(HOSTS)("at a %s", (kind) => {
     expect(await says(set(ann, `${SPACE}k`, "again"))).toBe(deleted);
     expect(await join(await socket("bob"), "s")).toBe(deleted);
     expect(await says(ask(admin, EMPTY))).toBe(deleted);
+    const retry = { writer: { id: "w", number: 1, isRepeat: true } };
+    expect(await says(set(admin, member("admin"), "none", retry))).toBe(deleted);
     await ask(host.root, { type: "delete", key: DELETED });
     expect(await texts(admin, `${SPACE}k`)).toEqual(["v"]);
 

@@ -9,8 +9,17 @@ export interface EndUsers {
   readonly tokenOf: (issuer: string, subject: string) => string;
 }
 
-/** Writes an access file. @param permissions those of each issuer's users, by the issuer's name */
-export function endUsers(folder: string, permissions: Readonly<Record<string, object>>): EndUsers {
+/**
+ * Writes an access file.
+ *
+ * @param permissions those of each issuer's users, by the issuer's name
+ * @param anonymous those of clients without a token
+ */
+export function endUsers(
+  folder: string,
+  permissions: Readonly<Record<string, object>>,
+  anonymous: object = {},
+): EndUsers {
   const { publicKey, privateKey } = generateKeyPairSync("ed25519");
   const issuers = Object.fromEntries(
     Object.entries(permissions).map(([issuer, granted]) => [
@@ -20,7 +29,10 @@ export function endUsers(folder: string, permissions: Readonly<Record<string, ob
   );
   const accessFile = join(folder, "access.json");
   writeFileSync(join(folder, "key.pem"), publicKey.export({ format: "pem", type: "spki" }));
-  writeFileSync(accessFile, JSON.stringify({ users: { anonymous: { monitor: true } }, issuers }));
+  writeFileSync(
+    accessFile,
+    JSON.stringify({ users: { anonymous: { monitor: true, ...anonymous } }, issuers }),
+  );
   const tokenOf = (iss: string, sub: string): string =>
     signJwt(privateKey, { iss, aud: "bench", sub, exp: Date.now() / 1_000 + 86_400 });
   return { accessFile, tokenOf };

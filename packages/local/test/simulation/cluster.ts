@@ -25,7 +25,7 @@ export class Cluster extends Servers {
   ) {
     super(random, storageBytes);
     this.#losesDisks = losesDisks;
-    const capabilities = [...CAPABILITIES, DEVICES];
+    const capabilities = [...CAPABILITIES, DEVICES, "format-6"];
     const system: System = {
       open: (config, store) => {
         const own = { storeWentBack: this.#isRestored, countsUsage: storageBytes !== undefined };

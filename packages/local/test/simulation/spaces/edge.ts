@@ -88,8 +88,11 @@ export class SpaceEdge {
   ): void {
     const { servers, random, history } = this.#world;
     const asked = withPrivateWriter(user, this.#hooks.asked?.(given) ?? given);
-    const keys = new Map(namesIn(asked).map((key) => [key, spaceKeyOf(key)!]));
-    const allowed = user === BACKEND ? { keys: new Map(), granted: keys } : { keys };
+    const names = namesIn(asked).filter(spaceKeyOf);
+    const keys = new Map(names.map((key) => [key, spaceKeyOf(key)!]));
+    // Any other prefix is that of the spaces which the user created.
+    const spanned = names.length === 0 ? spaceKeyOf : undefined;
+    const allowed = user === BACKEND ? { keys: new Map(), granted: keys } : { keys, spanned };
     const applicant = { user, server, ...allowed, hash: () => LINK_HASH, isBanned: () => false };
     const steps = checkSpaces(asked as SpaceRequest, applicant);
     const checking = { asked, replies: [] as ClientReply[] };

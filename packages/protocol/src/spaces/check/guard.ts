@@ -130,8 +130,10 @@ function denialOf(user: string, { key, role: needed }: Demand, view: View): Deni
     return { message: `${user} is not a member of ${space}`, detail: "not-a-member" };
   const hasDeleted = (): boolean =>
     view.versionsOf(space + DELETED).some(({ value }) => textIn(value) === user);
-  if (needed === "owner" ? isOwner || hasDeleted() : !isWeaker(role, needed)) return undefined;
-  if (isDeleted) return deletion(space);
+  const isEnough = needed === "owner" ? isOwner || hasDeleted() : !isWeaker(role, needed);
+  // Even a member who retries leaving must put no key into a deleted space.
+  if (isDeleted && (!isEnough || needed === "none")) return deletion(space);
+  if (isEnough) return undefined;
   if (role === "none") return removal(user, space);
   const what = needed === "owner" ? "the owner's rights" : needed;
   const message = `${user} has the role ${role} in ${space}, and this needs ${what}`;
