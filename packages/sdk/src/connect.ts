@@ -21,6 +21,8 @@ import type { ServerInfo, TraceAllOptions, TraceItem } from "./api/server-info.j
 import { deadlineIn, steadyNow } from "./time/steady-time.js";
 import { traceAll } from "./streams/trace.js";
 import { statusPlan } from "./keys/plans.js";
+import { AfterRemovals } from "./keys/after-removals.js";
+import { Removals } from "./keys/removals.js";
 import { Turns } from "./keys/turns.js";
 import { checkConnectOptions } from "./options/unknown-options.js";
 import { retry } from "./time/retry.js";
@@ -68,7 +70,9 @@ export async function connect<T = Data>(
     await pool.close();
     throw error;
   }
-  return new PooledClient({ settings, pool, turns: new Turns() }, new AnyServer(pool), undefined);
+  const removals = new Removals();
+  const route = new AfterRemovals(new AnyServer(pool), removals);
+  return new PooledClient({ settings, pool, turns: new Turns(), removals }, route, undefined);
 }
 
 /**

@@ -27,6 +27,8 @@ import type { Counter, MembersOptions, StoredMap, StoredSet } from "./api/collec
 import { type CounterParts, KeyCounter } from "./collections/counter.js";
 import { throwToCaller } from "./connection/throw-to-caller.js";
 import { InvalidOptionError } from "./api/errors.js";
+import { AfterRemovals } from "./keys/after-removals.js";
+import type { Removals } from "./keys/removals.js";
 import { changeMany } from "./keys/update-many.js";
 import { KeyRequests } from "./keys/requests.js";
 import { checkKeys } from "./keys/many.js";
@@ -54,6 +56,7 @@ export interface Shared {
   readonly pool: Pool;
   /** Serialises the calls of `update(key, fn)` for each key. */
   readonly turns: Turns;
+  readonly removals: Removals;
 }
 
 export class RoutedAccess implements Access {
@@ -257,7 +260,8 @@ export class RoutedAccess implements Access {
   at(server: number | string): RoutedAccess {
     const endpoint = this.shared.pool.find(server);
     const nameWanted = server === endpoint.name ? endpoint.name : undefined;
-    return this.withRoute(new OneServer(this.shared.pool, endpoint, nameWanted));
+    const route = new OneServer(this.shared.pool, endpoint, nameWanted);
+    return this.withRoute(new AfterRemovals(route, this.shared.removals));
   }
 
   session(from?: string | VersionVector | CausalContext): Session {

@@ -5,10 +5,12 @@ import { join } from "node:path";
 import { signJwt } from "@vclock/toolkit/jwt";
 import { temporaryFolder } from "./world.js";
 
-/** The token of a user who may write all spaces. */
+/** The token of a user who may write all spaces, and the lists of them. */
 export const BACKEND = "backend";
 const hash = createHash("sha256").update(BACKEND).digest("base64url");
-const users = { backend: { tokens: [`sha256:${hash}`], write: ["spaces/"] } };
+const users = {
+  backend: { tokens: [`sha256:${hash}`], write: ["spaces/", "users/"], list: ["spaces/"] },
+};
 
 export async function startIssuer(more: object = {}) {
   const folder = await temporaryFolder();

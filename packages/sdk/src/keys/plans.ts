@@ -78,6 +78,8 @@ export function writePlan(
     reply: "writeReply",
     // In a site, all keys of a write are in one part.
     key,
+    value,
+    others,
     writes: true,
     needsAll: consistency === "all",
     request: (id, timeoutMs) =>

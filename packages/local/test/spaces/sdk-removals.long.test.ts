@@ -1,0 +1,127 @@
+/** A plain client of the SDK orders its writes to a space after its own removals. */
+import { LOOPBACK } from "@vclock/toolkit/ports";
+import { TcpLink } from "@vclock/toolkit/tcp-link";
+import { connect } from "@vclock/sdk";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { startDivisible } from "../support/divisible.js";
+import { BACKEND, startIssuer } from "../support/issuer.js";
+import { clientOf, SETUPS, startCluster } from "../support/servers.js";
+import { eventually } from "../support/world.js";
+
+const SPACE = "spaces/{app:ann/a}/";
+const BOB = `${SPACE}members/app:bob`;
+const SECRET = `${SPACE}secret`;
+const ONE = { consistency: "one", timeoutMs: 500 } as const;
+const BEHIND = { code: "VC_BEHIND", applied: "no" };
+
+async function divided(who: "owner" | "backend" = "owner") {
+  const { accessFile, token } = await startIssuer();
+  const cluster = await startDivisible({ accessFile });
+  const own = who === "owner" ? token("ann") : BACKEND;
+  const client = await clientOf(cluster.ports, own);
+  await client.update(BOB, "writer", { consistency: "all" });
+  const bob = await clientOf(cluster.ports.slice(2), token("bob"));
+  await cluster.cutOff();
+  return { cluster, client, bob, own };
+}
+
+it.each(["owner", "backend"] as const)(
+  "a server that lacks the removal takes no later write of the %s to that space",
+  async (who) => {
+    const { cluster, client, bob } = await divided(who);
+    const earlier = client.session();
+    await client.at(0).update(BOB, "none");
+    const s3 = client.at(2);
+    const writes = [
+      () => s3.update(SECRET, 1, ONE),
+      () => s3.update(SECRET, () => 1, ONE),
+      () => s3.update("spaces/{app:ann/a}+files/1", 1, ONE),
+      () => s3.counter(SECRET).add(1, ONE),
+      () => s3.map(SECRET).set("k", 1, ONE),
+      () => s3.session().update(SECRET, 1, ONE),
+      () => earlier.at(2).update(SECRET, 1, ONE),
+      () =>
+        s3.updateMany(
+          [
+            ["spaces/{app:ann/b}/k", 1],
+            [SECRET, 1],
+          ],
+          ONE,
+        ),
+    ];
+    for (const write of writes) await expect(write()).rejects.toMatchObject(BEHIND);
+    expect(await bob.get(SECRET, ONE)).toBeUndefined();
+
+    // Other keys, reads and further removals do not wait.
+    const patient = { consistency: "one" } as const;
+    await s3.update("spaces/{app:ann/b}/k", 1, patient);
+    await s3.get(SECRET, patient);
+    await s3.update(`${SPACE}members/app:eve`, "none", patient);
+
+    await cluster.heal();
+    await s3.update(SECRET, 1, patient);
+    await expect(bob.get(SECRET, patient)).rejects.toMatchObject({ detail: "removed" });
+  },
+);
+
+it.each([
+  ["a demotion", BOB, "reader"],
+  ["a lock", `${SPACE}members/.deleted`, "app:ann"],
+])("%s by a session counts for the whole client", async (_, key, value) => {
+  const { client } = await divided("backend");
+  await client
+    .session()
+    .at(0)
+    .updateMany([
+      [`${SPACE}k`, 1],
+      [key, value],
+    ]);
+  await expect(client.at(2).update(SECRET, 1, ONE)).rejects.toMatchObject(BEHIND);
+});
+
+it("a removal whose reply is lost holds later writes back, until a majority answers", async () => {
+  const { cluster, client: other, bob, own } = await divided();
+  const link = await TcpLink.open({ host: LOOPBACK, port: cluster.ports[0] ?? 0 });
+  onTestFinished(() => link.close());
+  const servers = [link.address, `${LOOPBACK}:${cluster.ports[2]}`];
+  const client = await connect({ servers, token: own, timeoutMs: 30_000 });
+  onTestFinished(() => client.close());
+  link.set({ toServer: "pass", toClient: "drop" });
+  const removing = client.update(BOB, "none").catch((error: unknown) => error);
+  await eventually(async () => expect(await other.get(BOB)).toBe("none"));
+  link.disconnect();
+  expect(await removing).toMatchObject({ applied: "unknown" });
+  await expect(client.at(1).update(SECRET, 1, ONE)).rejects.toMatchObject({ applied: "no" });
+  await cluster.heal();
+  await client.at(1).update(SECRET, 1, { consistency: "one" });
+  await expect(bob.get(SECRET, { consistency: "one" })).rejects.toThrow("was removed");
+});
+
+it("after a restore has lost the removal, one write fails and says so", async () => {
+  const { accessFile, token } = await startIssuer();
+  const cluster = await startCluster(1, { accessFile });
+  const client = await clientOf(cluster.ports, token("ann"));
+  await client.update(SECRET, 0);
+  await cluster.backUp();
+  await eventually(() => client.update(BOB, "none"));
+  await cluster.restore();
+  await eventually(() => client.update("users/ann/k", 1));
+  const { context } = await client.read(SECRET);
+  await expect(client.update(SECRET, 1, { context })).rejects.toMatchObject({
+    code: "VC_LOST",
+    message: expect.stringContaining(SPACE),
+  });
+  await client.update(SECRET, 1, { context });
+});
+
+describe.each(SETUPS)("in $name", ({ start }) => {
+  it("a client goes on writing after removals in more spaces than it tells apart", async () => {
+    const { accessFile } = await startIssuer();
+    const client = await clientOf((await start({ accessFile })).ports, BACKEND);
+    const spaces = Array.from({ length: 1_100 }, (_, at) => `spaces/{app:ann/${at}}/`);
+    await client.updateMany(spaces.slice(0, 100).map((each) => [`${each}members/app:bob`, "none"]));
+    await client.updateMany(spaces.slice(100).map((each) => [`${each}members/app:bob`, "none"]));
+    for (const space of [...spaces.slice(0, 8), ...spaces.slice(-8)])
+      await client.update(`${space}k`, 1, { consistency: "one" });
+  });
+});
