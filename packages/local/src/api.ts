@@ -259,7 +259,8 @@ export interface Local {
   /**
    * Resolves when no change is pending, and the copy has everything that servers acknowledged at
    * `quorum` before the call. It makes the device try at once, and then waits for as long as it is
-   * offline. It rejects if a prefix of `openLocal` is denied or too large.
+   * offline. It rejects if a prefix of `openLocal` is denied or too large. A followed prefix that
+   * was too large is tried again.
    */
   synced(options?: { readonly signal?: AbortSignal | undefined }): Promise<void>;
   /** Pending changes stay in the storage. */

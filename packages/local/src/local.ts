@@ -31,10 +31,11 @@ import { checkMoves } from "./check-moves.js";
 import { checkOptions } from "./check-options.js";
 import { resend, startOver } from "./device/cut/lost.js";
 import { resendFiles } from "./device/files/uploaded.js";
+import { LargePrefixes } from "./device/large-prefixes.js";
 import { countUnsaved, destroy } from "./device/lifecycle.js";
 import { timeOf } from "./device/meta.js";
 import { notCounter } from "./device/outbox/check.js";
-import { lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
+import { allow, lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
 import type { Draft } from "./device/state.js";
 import { DeviceFoundation } from "./foundation/device-foundation.js";
 import { attachFoundation } from "./foundation/lookup.js";
@@ -118,6 +119,7 @@ export async function openLocal<T>(options: Given<T>): Promise<Local> {
 export class LocalCopy implements Local {
   readonly #engine: Engine;
   readonly #pending: PendingChanges;
+  readonly #large = new LargePrefixes();
   readonly #values: Values;
   readonly #foundation: DeviceFoundation;
   readonly #members: Parameters<Values["set"]>[0];
@@ -288,6 +290,8 @@ export class LocalCopy implements Local {
 
   async synced(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     checkOptions(options, "signal");
+    const large = this.#large.due(this.#engine.state.meta, this.#engine.platform.now().nowMs);
+    if (large.length > 0) await this.#foundation.step((draft) => allow(draft, large), "sync");
     return this.#foundation.synced(options.signal);
   }
 

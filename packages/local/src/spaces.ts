@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 export type * from "./spaces/api.js";
+export { addMembers } from "./spaces/add-members.js";
 export { openSpaces } from "./spaces/spaces.js";

@@ -22,7 +22,13 @@ export interface Foundation extends Transactional {
   readonly channel: RequestChannel;
   readonly files: FileQueue;
   /** The values that a key shows now, without the app's schema. */
-  peek(key: string): readonly { readonly value: Value }[];
+  peek(key: string): readonly ShownVersion[];
+  /** The pending changes of a key that no majority has confirmed yet, oldest first. */
+  unconfirmed(key: string): readonly UnconfirmedChange[];
+  /** Whether the copy has any version from the servers under a prefix. */
+  hasCopied(prefix: string): boolean;
+  /** Like the copy's `synced`, but prefixes that are too large stay set aside. */
+  synced(signal: AbortSignal | undefined): Promise<void>;
   /**
    * The feed of changes. After each step of any tab, the listener gets the keys under the prefix
    * that have changed, in order. It is called synchronously, and must not throw.
@@ -70,6 +76,19 @@ export interface Foundation extends Transactional {
   after(ms: number, call: () => void): () => void;
   /** From 0 to 1. */
   random(): number;
+}
+
+export interface ShownVersion {
+  readonly dot: Dot;
+  readonly value: Value;
+  readonly writtenAtMs?: number | undefined;
+}
+
+export interface UnconfirmedChange {
+  readonly id: number;
+  readonly value: Value | undefined;
+  /** Whether its group alone has exceeded the user's quota. */
+  readonly isAtQuota: boolean;
 }
 
 /** The part that a client of the SDK can offer too. */

@@ -1,6 +1,5 @@
 /** The foundation of a local copy. The copy's own methods are built on it, as its layers are. */
 import type { Dot } from "@vclock/clock";
-import type { Value } from "@vclock/protocol";
 import type { Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions } from "../api.js";
 import { lostOf, resendVersions } from "../device/cut/lost.js";
@@ -17,7 +16,14 @@ import { versionsOf } from "../device/view.js";
 import { type Page, Reader } from "../query/reader.js";
 import type { StepKind } from "../storage/database.js";
 import type { Engine } from "../sync/engine.js";
-import type { Foundation, Housekeeping, Transaction, Write } from "./api.js";
+import type {
+  Foundation,
+  Housekeeping,
+  ShownVersion,
+  Transaction,
+  UnconfirmedChange,
+  Write,
+} from "./api.js";
 import type { RequestChannel } from "./channel.js";
 import { changeOf } from "./encode.js";
 import { DeviceFileQueue } from "./file-queue.js";
@@ -82,9 +88,25 @@ export class DeviceFoundation implements Foundation {
     return this.reader.page(range, limit);
   }
 
-  peek(key: string): readonly { readonly value: Value }[] {
+  peek(key: string): readonly ShownVersion[] {
     const { state, platform } = this.engine;
     return versionsOf(state.meta, state.row(key), timeOf(state.meta, platform.now().wallMs));
+  }
+
+  unconfirmed(key: string): readonly UnconfirmedChange[] {
+    const { state } = this.engine;
+    const { flight, push } = state.meta;
+    // A pull can bring the receipt before a majority has the push.
+    return state
+      .row(key)
+      .changes.filter((each) => !each.receipt || (flight !== undefined && each.push === push))
+      .map(({ serial, value, quotaError }) => ({ id: serial, value, isAtQuota: !!quotaError }));
+  }
+
+  hasCopied(prefix: string): boolean {
+    for (const [, { versions }] of this.engine.state.rows.range({ prefix }))
+      if (versions.length > 0) return true;
+    return false;
   }
 
   watch(prefix: string, listener: (keys: readonly string[]) => void): () => void {

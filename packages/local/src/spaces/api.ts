@@ -18,7 +18,10 @@ export interface InviteOptions {
   readonly role: MemberRole;
   /** For how long any number of users can join with it; default 7 days. */
   readonly ttlMs?: number | undefined;
-  /** The page that the link opens; by default the present one. */
+  /**
+   * The page that the link opens; by default the present one, without its fragment. A route in the
+   * fragment, as in `https://app.example/#/invite`, stays.
+   */
   readonly url?: string | undefined;
 }
 
@@ -27,6 +30,23 @@ export interface Invitation {
   readonly id: string;
   readonly role: MemberRole;
   readonly expiresAt: Date | undefined;
+}
+
+/** What a member says of themselves. Nothing proves it, and two members can have the same. */
+export interface Profile {
+  /** 1 to 100 characters. Show it as text, never as HTML. */
+  readonly name: string;
+  /** For an `<img>`: an `https:` URL, or a `data:` URL of up to 16,000 bytes that is no SVG. */
+  readonly picture?: string | undefined;
+}
+
+export interface AddMembersOptions {
+  /** A prefix with the owner and an id of your choice, such as `spaces/{app:ann/acme}/`. */
+  readonly space: string;
+  /** Up to 1,000 users, such as `app:bob`. List the owner too, if their devices should show it. */
+  readonly members: Readonly<Record<string, MemberRole | "owner">>;
+  /** The option `list` of `openSpaces`, with `{sub}` for the user, as in `users/{sub}/spaces/`. */
+  readonly list: string;
 }
 
 /**
@@ -39,37 +59,67 @@ export interface Space {
   readonly prefix: string;
   /** For files. It has the same members, but the copy does not follow it. */
   readonly filesPrefix: string;
+  /** The user who created it. After a step-down, `members` says whether they still have a role. */
   readonly owner: string;
-  /** `denied`: the user was removed, or the servers do not know them as a member. */
+  /** If so, no member has the role `owner`, and each admin has the owner's rights. */
+  readonly hasSteppedDown: boolean;
+  /**
+   * - `denied`: the user was removed, the space was deleted, or the servers do not know the user as
+   *   a member.
+   * - `too-large`: the copy follows only its members, profiles and invitations.
+   */
   readonly state: PrefixState;
   /** This user's role. `undefined` until the members have arrived, and after a removal. */
   readonly role: MemberRole | "owner" | undefined;
   /** By name, such as `app:bob`, with the owner first. */
   readonly members: ReadonlyMap<string, MemberRole | "owner">;
+  /** By name, for the users who have set one. It stays when a member leaves or is removed. */
+  readonly profiles: ReadonlyMap<string, Profile>;
+  /**
+   * The users that this device has removed, until the servers confirm that. They are no longer in
+   * `members`, but can still read what others write.
+   */
+  readonly pendingRemovals: readonly string[];
+  /**
+   * Replaces this user's profile in this space. Readers may do that too. If the copy has the same
+   * profile already, nothing is written.
+   */
+  setProfile(profile: Profile): Promise<void>;
   /**
    * The link works once this device has synced.
-   * @returns a link that ends with `#join=…`
+   * @returns a link that ends with `#join=…`, or with the parameter `join=…` after a route
    */
   invite(options: InviteOptions): Promise<string>;
   /** The invitations that have not expired. */
   invitations(): Promise<readonly Invitation[]>;
   withdraw(id: string): Promise<void>;
   /**
-   * Also readmits a member who was removed or has left. That member must then open a link again.
+   * Also readmits a member who was removed. That member must then open a link again. No link raises
+   * a role that was set here.
+   *
+   * @throws {BadRequestError} for the owner, and if the other members would have no admin
    */
   setRole(user: string, role: MemberRole): Promise<void>;
   /**
-   * The member never reads what this device writes from now on, nor what others write after they
-   * have seen the removal.
+   * The member never reads what this device writes from now on, nor what other devices write once
+   * the removal has left `pendingRemovals`.
    */
   remove(user: string): Promise<void>;
   /**
-   * Gives up the membership, and removes the space from the user's devices.
-   * @throws {BadRequestError} for the owner
+   * Makes the owner an admin for good, and gives all admins the owner's rights.
+   * @throws {BadRequestError} unless another member is an admin
+   */
+  stepDown(): Promise<void>;
+  /**
+   * Gives up the membership, and removes the space from the user's devices. A valid link brings the
+   * user back.
+   *
+   * @throws {BadRequestError} for the owner, and for the last admin while there are other members
    */
   leave(): Promise<void>;
   /**
-   * Only for the owner: removes all members, and deletes the keys that the copy has, but no files.
+   * Needs the owner's rights. The servers lock the space for good, and remove its keys, files and
+   * members. If they refuse, `local.rejected()` lists the key `members/.deleted`.
    */
   delete(): Promise<void>;
 }
@@ -92,11 +142,12 @@ export interface Spaces {
    */
   create(options?: { readonly signal?: AbortSignal | undefined }): Promise<Space>;
   /**
-   * Waits for a server, like `synced`. The space's data arrives afterwards. A member keeps the role
-   * that they have.
+   * Waits for a server, like `synced`. The space's data arrives afterwards. A link never lowers a
+   * role, and raises only one that came from a link.
    *
    * @throws {InvalidOptionError} if the text is no link of `invite`
    * @throws {NotAllowedError} if the invitation is no longer valid, or the user was removed
+   * @throws {StoreFullError} if the user's quota has no room for the membership
    */
   join(link: string, options?: { readonly signal?: AbortSignal | undefined }): Promise<Space>;
   /** Stops keeping `all` current. Closing the copy does so too. */

@@ -18,16 +18,23 @@ export function idOf(secret: string): string {
   return bytesToHex(sha256(utf8ToBytes(secret)));
 }
 
-/** Chat programs leave a link whole if its fragment has only letters, digits, `-` and `_`. */
+/**
+ * Chat programs leave a link whole if it ends with letters, digits, `-` and `_`. A fragment that is
+ * a route, as in `#/invite`, stays and gets a parameter. Any other is replaced.
+ */
 export function formatLink(url: string, { space, secret }: Link): string {
   const base64 = btoa(encodeURI(space + secret));
   const code = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-  return `${url.split("#")[0]}#join=${code}`;
+  const [, page, route, query = ""] = /^([^#]*)(?:#([/!][^?#]*)(?:\?([^#]*))?)?/.exec(url) ?? [];
+  if (route === undefined) return `${page}#join=${code}`;
+  const others = query.split("&").filter((each) => each !== "" && !each.startsWith("join="));
+  return `${page}#${route}?${[...others, `join=${code}`].join("&")}`;
 }
 
 /** @param stem what the names of the app's spaces start with */
 export function parseLink(link: string, stem: string): Link {
-  const [, code = ""] = /#join=([\w-]+)/.exec(link) ?? [];
+  const [, code = ""] =
+    /#join=([\w-]+)/.exec(link) ?? /#[^?]*\?(?:.*&)?join=([\w-]+)/.exec(link) ?? [];
   const found = spaceKeyOf(decode(code));
   if (found?.stem === stem && found.path?.length === 32)
     return { space: found.space, secret: found.path };

@@ -1,74 +1,74 @@
-/** One space: reads and changes the keys of its members and invitations. */
+/** One space: changes the keys of its members and invitations. */
 import {
+  filesPrefix,
   INVITATIONS,
-  isMemberName,
   MEMBERS,
+  profileKey,
   type Role,
-  type SpaceKey,
+  STEPPED_DOWN,
   weakestRole,
 } from "@vclock/protocol/internal";
-import { BadRequestError, InvalidOptionError, NotAllowedError } from "@vclock/sdk";
-import type { Local } from "../api.js";
+import { BadRequestError, InvalidOptionError, NotAllowedError, remove } from "@vclock/sdk";
+import { isEqual } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
-import type { Foundation, KeyOptions, WriteOptions } from "../foundation/index.js";
-import type { Invitation, InviteOptions, MemberRole, Space } from "./api.js";
+import type { Write } from "../foundation/index.js";
+import type { Invitation, InviteOptions, MemberRole, Profile, Space } from "./api.js";
 import { formatLink, idOf, randomHex } from "./link.js";
+import { checkRole, checkUser, type SpaceParts, write } from "./parts.js";
+import { checkProfile, profileIn } from "./profile.js";
+import type { Roster } from "./roster.js";
 
 const WEEK_MS = 7 * 86_400_000;
 
-export interface SpaceParts {
-  readonly foundation: Foundation;
-  readonly local: Local;
-  /** Takes the space out of the user's list. */
-  readonly unlist: (space: string) => Promise<void>;
-}
-
-/**
- * Writes a role, an invitation or a secret. They bypass the app's `schema`, and need not be within
- * the prefixes of the copy.
- */
-export async function write(
-  { foundation }: SpaceParts,
-  key: string,
-  text: string | boolean,
-  { ttlMs, onOutcome }: Pick<KeyOptions & WriteOptions, "ttlMs" | "onOutcome"> = {},
-): Promise<void> {
-  const options = { isInternal: true, usesReserve: text === "none", onOutcome };
-  await foundation.transact((transaction) => transaction.write([[key, text, { ttlMs }]], options));
-}
-
+/** Its fields are those of one moment. Its methods ask the roster, which is current. */
 export class SpaceNow implements Space {
   readonly prefix: string;
   readonly filesPrefix: string;
   readonly owner: string;
+  readonly hasSteppedDown: boolean;
   readonly state: Space["state"];
   readonly role: Space["role"];
   readonly members: Space["members"];
+  readonly profiles: Space["profiles"];
+  readonly pendingRemovals: Space["pendingRemovals"];
   readonly #parts: SpaceParts;
-  readonly #memberKeys: ReadonlySet<string>;
+  readonly #roster: Roster;
 
-  /** @param memberKeys those that the copy has, kept current by the caller */
-  constructor(parts: SpaceParts, { space, owner }: SpaceKey, memberKeys: ReadonlySet<string>) {
+  constructor(parts: SpaceParts, roster: Roster) {
     this.#parts = parts;
-    this.#memberKeys = memberKeys;
-    this.prefix = space;
-    this.filesPrefix = `${space.slice(0, -1)}+files/`;
-    this.owner = owner;
-    this.state = parts.local.prefixes.get(space) ?? "loading";
-    this.members = this.#members();
-    this.role = this.members.get(parts.foundation.user ?? "");
+    this.#roster = roster;
+    this.prefix = roster.key.space;
+    this.filesPrefix = filesPrefix(this.prefix);
+    this.owner = roster.key.owner;
+    this.hasSteppedDown = roster.standingOf(this.owner).hasSteppedDown;
+    this.state = roster.state();
+    this.members = roster.members();
+    this.role = this.members.get(roster.user);
+    this.profiles = roster.profiles();
+    this.pendingRemovals = roster.pendingRemovals();
   }
 
   get [Symbol.toStringTag](): string {
     return "Space";
   }
 
+  async setProfile(given: Profile): Promise<void> {
+    const profile = checkProfile(given);
+    const key = profileKey(this.prefix, this.#roster.user);
+    // The role is unknown while the space loads, as right after a join.
+    if (this.#roster.state() === "denied" && !this.#role) throw this.#denial("members");
+    if (!isEqual(profileIn(this.#parts.foundation.peek(key)), profile))
+      await write(this.#parts, [[key, profile]]);
+  }
+
   async invite(options: InviteOptions): Promise<string> {
     checkOptions(options, "role", "ttlMs", "url");
-    const { role, ttlMs = WEEK_MS, url = globalThis.location?.href ?? "" } = options;
-    this.#demand("admin");
+    const page = globalThis.location?.href.split("#")[0] ?? "";
+    const { role, ttlMs = WEEK_MS, url = page } = options;
+    this.#demandAdmin();
     const secret = randomHex(16);
-    await write(this.#parts, this.prefix + INVITATIONS + idOf(secret), checkRole(role), { ttlMs });
+    const key = this.prefix + INVITATIONS + idOf(secret);
+    await write(this.#parts, [[key, checkRole(role), { ttlMs }]]);
     return formatLink(url, { space: this.prefix, secret });
   }
 
@@ -76,7 +76,7 @@ export class SpaceNow implements Space {
     const prefix = this.prefix + INVITATIONS;
     const found: Invitation[] = [];
     for await (const { key, versions } of this.#parts.local.entries(prefix)) {
-      const role = this.#roleAt(key) ?? "none";
+      const role = weakestRole(this.#parts.foundation.peek(key)) ?? "none";
       const ttlMs = versions[0]?.ttlMs;
       const expiresAt = ttlMs === undefined ? undefined : new Date(Date.now() + ttlMs);
       if (role !== "none") found.push({ id: key.slice(prefix.length), role, expiresAt });
@@ -85,7 +85,7 @@ export class SpaceNow implements Space {
   }
 
   async withdraw(id: string): Promise<void> {
-    this.#demand("admin");
+    this.#demandAdmin();
     if (!/^[\da-f]{64}$/.test(id))
       throw new InvalidOptionError("Pass the id of one of invitations()");
     await this.#parts.local.delete(this.prefix + INVITATIONS + id);
@@ -99,68 +99,82 @@ export class SpaceNow implements Space {
     return this.#change(user, "none");
   }
 
+  async stepDown(): Promise<void> {
+    if (this.#role !== "owner") throw this.#denial("the owner");
+    const [heir] = this.#others().find(([, role]) => role === "admin") ?? [];
+    if (heir === undefined) {
+      const hint = 'Call setRole(user, "admin") first.';
+      throw new BadRequestError("The owner can step down only if there is another admin", { hint });
+    }
+    await write(this.#parts, [[this.prefix + STEPPED_DOWN, heir]], { usesReserve: true });
+  }
+
   async leave(): Promise<void> {
-    const { foundation, local, unlist } = this.#parts;
-    if (foundation.user === this.owner)
-      throw new BadRequestError("The owner cannot leave a space", { hint: "Use delete()." });
-    if (local.prefixes.get(this.prefix) !== "denied")
-      await write(this.#parts, `${this.prefix}${MEMBERS}${foundation.user}`, "none");
-    await unlist(this.prefix);
+    const roster = this.#roster;
+    if (this.#role === "owner") {
+      const hint = "Call stepDown() first, or use delete().";
+      throw new BadRequestError("The owner cannot leave a space", { hint });
+    }
+    if (roster.state() === "denied") return this.#parts.unlist(this.prefix, []);
+    this.#keepAnAdmin();
+    await this.#parts.unlist(this.prefix, [[this.prefix + MEMBERS + roster.user, "none"]]);
   }
 
   async delete(): Promise<void> {
-    const { local, unlist } = this.#parts;
-    this.#demand("owner");
-    for (const user of this.#members().keys()) if (user !== this.owner) await this.remove(user);
-    const deleting: Promise<unknown>[] = [];
-    for await (const { key } of local.entries(this.prefix))
-      if (!key.startsWith(this.prefix + MEMBERS)) deleting.push(local.delete(key));
-    await Promise.all(deleting);
-    await unlist(this.prefix);
+    const { isOwner } = this.#roster.standingOf(this.#roster.user);
+    if (!isOwner || !this.#role) throw this.#denial("the owner");
+    const members = this.prefix + MEMBERS;
+    const writes = this.#others().map(([user]): Write => [members + user, "none"]);
+    for await (const { key } of this.#parts.local.entries(this.prefix))
+      if (!key.startsWith(members)) writes.push([key, remove]);
+    await write(this.#parts, writes, { usesReserve: true });
+    await this.#parts.unlist(this.prefix, []);
   }
 
   async #change(user: string, role: Role): Promise<void> {
-    if (!isMemberName(user))
-      throw new InvalidOptionError(`${JSON.stringify(user)} is not a name such as "app:bob"`);
-    if (user === this.owner) throw new BadRequestError("The role of the owner cannot be changed");
-    this.#demand("admin");
-    const key = this.prefix + MEMBERS + user;
+    const roster = this.#roster;
+    checkUser(user);
+    if (roster.roleOf(user) === "owner")
+      throw new BadRequestError("The role of the owner cannot be changed");
+    this.#demandAdmin();
     // Reject an unknown name: after a typo, the intended member would keep access.
-    if (role === "none" && this.#roleAt(key) === undefined)
+    if (role === "none" && roster.standingOf(user).role === undefined)
       throw new BadRequestError(`${user} is not a member of ${this.prefix}`);
-    await write(this.#parts, key, role);
+    if (user === roster.user && role !== "admin") this.#keepAnAdmin();
+    const key = this.prefix + MEMBERS + user;
+    roster.keys.add(key);
+    await write(this.#parts, [[key, role]], { usesReserve: role === "none" });
     // Send the change at once, without waiting for a backoff to end.
     this.#parts.foundation.retry();
+  }
+
+  /** Without an admin, no member could invite, remove or delete ever again. */
+  #keepAnAdmin(): void {
+    const others = this.#others().map(([, role]) => role);
+    const isLast = !others.includes("owner") && !others.includes("admin");
+    if (this.#role !== "admin" || others.length === 0 || !isLast) return;
+    const hint = 'Call setRole(user, "admin") for another member first, or use delete().';
+    throw new BadRequestError(`The other members of ${this.prefix} would have no admin`, { hint });
   }
 
   /**
    * Checks the role locally, to spare the app a certain rejection. The servers have the final say.
    */
-  #demand(least: "admin" | "owner"): void {
-    const role = this.#members().get(this.#parts.foundation.user ?? "");
-    if (role === "owner" || role === least) return;
-    const who = least === "admin" ? "the owner and admins" : "the owner";
-    throw new NotAllowedError(`Only ${who} of ${this.prefix} may do this`, {
-      detail: "no-permission",
-    });
+  #demandAdmin(): void {
+    if (this.#role !== "owner" && this.#role !== "admin")
+      throw this.#denial("the owner and admins");
   }
 
-  #members(): Space["members"] {
-    const members = new Map<string, MemberRole | "owner">([[this.owner, "owner"]]);
-    for (const key of [...this.#memberKeys].sort()) {
-      const user = key.slice(this.prefix.length + MEMBERS.length);
-      const role = this.#roleAt(key) ?? "none";
-      if (role !== "none" && user !== this.owner) members.set(user, role);
-    }
-    return members;
+  #denial(who: string): NotAllowedError {
+    const message = `Only ${who} of ${this.prefix} may do this`;
+    return new NotAllowedError(message, { detail: "no-permission" });
   }
 
-  #roleAt(key: string): Role | undefined {
-    return weakestRole(this.#parts.foundation.peek(key));
+  get #role(): Space["role"] {
+    return this.#roster.roleOf(this.#roster.user);
   }
-}
 
-function checkRole(role: MemberRole): MemberRole {
-  if (role === "reader" || role === "writer" || role === "admin") return role;
-  throw new InvalidOptionError('The role must be "reader", "writer" or "admin"');
+  #others(): [string, MemberRole | "owner"][] {
+    return [...this.#roster.members()].filter(([user]) => user !== this.#roster.user);
+  }
 }

@@ -1,22 +1,26 @@
 /** Keeps the user's list of spaces, and makes the copy follow it. @see SPEC.md A-7 */
 import { packValue, ValueTag } from "@vclock/protocol";
-import { isMemberName, JOIN, MEMBERS, type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
-import { AbortedError, ClosedError, InvalidOptionError, NotAllowedError } from "@vclock/sdk";
+import { INVITATIONS, MEMBERS, type SpaceKey, spaceKeyOf } from "@vclock/protocol/internal";
+import { ClosedError, InvalidOptionError } from "@vclock/sdk";
 import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
-import { foundationOf, isSameValue, type Outcome } from "../foundation/index.js";
+import { foundationOf, isSameValue, type Write } from "../foundation/index.js";
 import type { Space, Spaces, SpacesOptions } from "./api.js";
+import { askToJoin, sync, userOf } from "./join.js";
 import { parseLink, randomHex } from "./link.js";
-import { SpaceNow, type SpaceParts, write } from "./space.js";
+import { type SpaceParts, write } from "./parts.js";
+import { Roster } from "./roster.js";
+import { SpaceNow } from "./space.js";
 
 type Waiting = { readonly signal?: AbortSignal | undefined };
 
 /** A space that the copy follows. */
 interface Followed {
-  readonly key: SpaceKey;
-  readonly memberKeys: Set<string>;
+  readonly roster: Roster;
   readonly unsubscribe: () => void;
   now: Space;
+  /** The states of its prefixes, when the copy was last adjusted to them. */
+  states?: string;
 }
 
 /**
@@ -49,7 +53,7 @@ class UserSpaces implements Spaces {
   #isClosed = false;
 
   constructor(parts: Omit<SpaceParts, "unlist">, list: string, stem: string) {
-    this.#parts = { ...parts, unlist: (space) => this.#setListed(space, false) };
+    this.#parts = { ...parts, unlist: (space, writes) => this.#unlist(space, writes) };
     this.#list = list;
     this.#stem = stem;
   }
@@ -76,27 +80,24 @@ class UserSpaces implements Spaces {
 
   async create(options: Waiting = {}): Promise<Space> {
     checkOptions(options, "signal");
-    const space = `${this.#stem}{${await this.#user(options)}/${randomHex(8)}}/`;
+    const space = `${this.#stem}{${await userOf(this.#parts, options.signal)}/${randomHex(8)}}/`;
     return this.#add(space);
   }
 
   async join(link: string, options: Waiting = {}): Promise<Space> {
     checkOptions(options, "signal");
-    const { local } = this.#parts;
+    const { signal } = options;
     const { space, secret } = parseLink(link, this.#stem);
-    if ((await this.#user(options)) === spaceKeyOf(space)?.owner) return this.#add(space);
-    // The join goes through the outbox, so that it gets a receipt and the session covers it.
-    let outcome: Outcome | undefined;
-    await write(this.#parts, space + JOIN, secret, { onOutcome: (next) => (outcome = next) });
-    await local.synced(options);
-    const refusals = (await local.rejected()).filter(({ key }) => key === space + JOIN);
-    for (const { id } of refusals) await local.discard(id);
-    if (outcome?.type === "lost") throw new AbortedError("The request to join was discarded");
-    if (outcome?.type === "rejected") {
-      const message = `Cannot join: ${outcome.error.message}`;
-      throw new NotAllowedError(message, { detail: "no-permission" });
-    }
-    return this.#add(space);
+    const isCreator = (await userOf(this.#parts, signal)) === spaceKeyOf(space)?.owner;
+    const known = this.#followed.get(space)?.now;
+    if (known?.role === "owner" && known.state === "current") return known;
+    await askToJoin(this.#parts, { space, secret }, signal);
+    const joined = await this.#add(space);
+    if (!isCreator) return joined;
+    // Until the members have arrived, a creator who has stepped down would look like the owner.
+    const roster = this.#followed.get(space)?.roster;
+    await sync(this.#parts, signal, () => roster?.state() !== "loading");
+    return new SpaceNow(this.#parts, await this.#rosterOf(spaceKeyOf(space) as SpaceKey));
   }
 
   close(): void {
@@ -105,29 +106,24 @@ class UserSpaces implements Spaces {
     for (const { unsubscribe } of this.#followed.values()) unsubscribe();
   }
 
-  /** The name that the servers have given the user. */
-  async #user(options: Waiting): Promise<string> {
-    const { local, foundation } = this.#parts;
-    const name = (): string => foundation.user ?? "";
-    if (!isMemberName(name())) await local.synced(options);
-    if (isMemberName(name())) return name();
-    const message = "Only a user who has signed in through an issuer can have spaces";
-    throw new NotAllowedError(message, { detail: "not-signed-in" });
-  }
-
   async #add(space: string): Promise<Space> {
     await this.#parts.local.follow(space);
-    await this.#setListed(space, true);
+    await write(this.#parts, [[this.#list + space, true]]);
+    await this.#reconcile(this.#list + space);
     const followed = this.#followed.get(space);
     if (followed !== undefined) return followed.now;
     // The list was closed or has changed meanwhile, or the copy was destroyed.
     if (this.#parts.foundation.closed.aborted) throw new ClosedError("The local copy is closed");
-    return new SpaceNow(this.#parts, spaceKeyOf(space) as SpaceKey, new Set());
+    return new SpaceNow(this.#parts, new Roster(this.#parts, spaceKeyOf(space) as SpaceKey));
   }
 
-  async #setListed(space: string, isListed: boolean): Promise<void> {
-    await write(this.#parts, this.#list + space, isListed);
-    await this.#reconcile(this.#list + space);
+  async #unlist(space: string, writes: readonly Write[]): Promise<void> {
+    const entry = this.#list + space;
+    const series = writes[0]?.[0];
+    const all = [...writes, [entry, false] as const];
+    const inSeries = all.map(([key, value]): Write => [key, value, { series }]);
+    await write(this.#parts, inSeries, { usesReserve: true });
+    await this.#reconcile(entry);
   }
 
   /**
@@ -141,56 +137,99 @@ class UserSpaces implements Spaces {
       const value = { tag: ValueTag.msgpack, bytes: packValue(flag) };
       return foundation.peek(entry).some((each) => isSameValue(each.value, value));
     };
-    const carryOut = async (): Promise<void> => {
-      if (key?.path !== "" || this.#isClosed) return;
+    return this.#inTurn(async () => {
+      if (key?.path !== "") return;
       if (holds(true)) await this.#follow(key);
       else if (holds(false) && (local.prefixes.has(key.space) || this.#followed.has(key.space)))
         await this.#unfollow(key);
-    };
-    const turn = this.#turn.then(carryOut);
+    });
+  }
+
+  #inTurn(carryOut: () => Promise<void>): Promise<void> {
+    const turn = this.#turn.then(() => (this.#isClosed ? undefined : carryOut()));
     this.#turn = turn.catch(() => undefined);
     return turn;
   }
 
   async #follow(key: SpaceKey): Promise<void> {
-    const { local } = this.#parts;
+    const { local, foundation } = this.#parts;
     const { space } = key;
-    const memberKeys = new Set<string>();
+    // The user may have joined again, on another device.
+    if (local.prefixes.get(space) === "denied") foundation.retry();
     if (this.#followed.has(space)) return;
     if (!local.prefixes.has(space)) await local.follow(space);
-    for await (const member of local.entries(space + MEMBERS)) memberKeys.add(member.key);
+    const roster = await this.#rosterOf(key);
     if (this.#isClosed) return;
     const unsubscribe = local.subscribe(space + MEMBERS, (reads) => {
-      for (const read of reads) memberKeys.add(read.key);
+      for (const read of reads) roster.keys.add(read.key);
       this.#refresh([followed]);
     });
-    const now = new SpaceNow(this.#parts, key, memberKeys);
-    const followed = { key, memberKeys, unsubscribe, now };
+    const followed = { roster, unsubscribe, now: new SpaceNow(this.#parts, roster) };
     this.#followed.set(space, followed);
     this.#refresh([]);
+    this.#adjust(followed);
+  }
+
+  async #rosterOf(key: SpaceKey): Promise<Roster> {
+    const roster = new Roster(this.#parts, key);
+    for await (const entry of this.#parts.local.entries(key.space + MEMBERS))
+      roster.keys.add(entry.key);
+    return roster;
   }
 
   async #unfollow({ space }: SpaceKey): Promise<void> {
     this.#followed.get(space)?.unsubscribe();
     this.#followed.delete(space);
     this.#refresh([]);
+    await this.#unfollowMembership(space);
     await this.#parts.local.unfollow(space);
   }
 
+  /** While a space is too large, the copy follows its members and invitations on their own. */
+  #adjust(followed: Followed): void {
+    const { local } = this.#parts;
+    const { space } = followed.roster.key;
+    const state = local.prefixes.get(space);
+    const ofMembers = local.prefixes.get(space + MEMBERS);
+    if (followed.states === `${state} ${ofMembers}`) return;
+    followed.states = `${state} ${ofMembers}`;
+    const carryOut = async (): Promise<void> => {
+      if (!this.#followed.has(space) || local.prefixes.get(space) !== state) return;
+      if (state === "current" || state === "denied") return this.#unfollowMembership(space);
+      if (state !== "too-large") return;
+      // After a removal, the device must ask for the space itself to find it denied.
+      if (ofMembers === "denied") return local.follow(space);
+      for (const prefix of membershipOf(space))
+        if (!local.prefixes.has(prefix)) await local.follow(prefix);
+    };
+    // The copy may have no room for more prefixes.
+    this.#inTurn(carryOut).catch(() => undefined);
+  }
+
+  async #unfollowMembership(space: string): Promise<void> {
+    const { local } = this.#parts;
+    for (const prefix of membershipOf(space))
+      if (local.prefixes.has(prefix)) await local.unfollow(prefix);
+  }
+
   #refreshStale(): void {
-    const { local, foundation } = this.#parts;
-    const user = foundation.user ?? "";
-    const stale = [...this.#followed.values()].filter(
-      ({ now }) =>
-        now.state !== local.prefixes.get(now.prefix) || now.role !== now.members.get(user),
+    const all = [...this.#followed.values()];
+    const stale = all.filter(
+      ({ now, roster }) =>
+        now.state !== roster.state() || now.role !== now.members.get(roster.user),
     );
     if (stale.length > 0) this.#refresh(stale);
+    for (const each of all) this.#adjust(each);
   }
 
   #refresh(changed: readonly Followed[]): void {
-    for (const each of changed) each.now = new SpaceNow(this.#parts, each.key, each.memberKeys);
+    for (const each of changed) each.now = new SpaceNow(this.#parts, each.roster);
     const all = [...this.#followed.values()].map(({ now }) => now);
     this.all = all.sort((a, b) => (a.prefix < b.prefix ? -1 : 1));
     for (const listener of this.#listeners) queueMicrotask(listener);
   }
+}
+
+function membershipOf(space: string): string[] {
+  return [space + MEMBERS, space + INVITATIONS];
 }

@@ -7,6 +7,7 @@ import { isFinal } from "../failure.js";
 import { type Meta, timeOf } from "../meta.js";
 import { PUSH_CHANGES_MAX } from "../outbox/check.js";
 import { acknowledged, isInFlight, takeWriter } from "../outbox/outcome.js";
+import { afterRefusal } from "../outbox/endings.js";
 import { inFlight, nextPush, type PushOptions } from "../outbox/push.js";
 import { nextAttempt, type Round } from "../outbox/quota.js";
 import { refused } from "../outbox/refusal.js";
@@ -232,7 +233,11 @@ export class Pusher {
       this.#askedAfter = core.meta.serial;
       this.#connector.askToken();
     } else if (isDenied || isFinal(failure)) {
-      core.store((draft) => refused(draft, meta, failure, atMs));
+      core.store((draft) => {
+        const changes = inFlight(draft);
+        refused(draft, meta, failure, atMs);
+        afterRefusal(draft, changes);
+      });
     } else if (detail === "quota") {
       this.error = failure;
       this.#isBusy = true;

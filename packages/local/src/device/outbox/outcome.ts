@@ -6,6 +6,7 @@ import { learnName } from "../owner.js";
 import { type Change, type StoredVersion, type Draft, type Failure, groupsOf } from "../state.js";
 import { versionsOf } from "../view.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
+import { afterConfirmation } from "./endings.js";
 import { separate } from "./merged.js";
 import { inFlight } from "./push.js";
 import { giveUpWriteBack, isLibraryWriteBack, takeOutOfWriteBack } from "./write-back.js";
@@ -53,6 +54,7 @@ export function confirm(draft: Draft, { dots, ...receipt }: Receipt, parts: numb
       receipt: dot,
       dot: change.amount === undefined ? dots[at] : ofCounter,
     });
+  afterConfirmation(draft, changes);
   const part = partOf(first.key, parts);
   draft.setMeta({
     confirmed: CausalContext.of(confirmed, [dot]).ceiling(),

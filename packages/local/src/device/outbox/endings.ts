@@ -1,0 +1,74 @@
+/**
+ * What becomes of the outbox when the user's deletion of a space, or leaving it, is confirmed or
+ * refused. Such a change starts a series that is named after its key.
+ *
+ * The series of a deletion has the lock and the request that empties the space. For servers that
+ * cannot lock, it then removes each member and deletes each key of the copy. Last, it takes the
+ * space out of the user's list.
+ *
+ * @see SPEC.md A-7
+ */
+import { CONTENTS, DELETED, isMembership, spaceKeyOf } from "@vclock/protocol/internal";
+import type { FileJob } from "../meta.js";
+import { type Change, type Draft, type Edit, type Failure, groupsOf } from "../state.js";
+import { separateUnsent } from "./merged.js";
+
+/** Whether it is the lock or the emptying of the user's own deletion. They wait for nothing. */
+export function isDeletion({ key, series }: Edit): boolean {
+  const { space, path } = (series === undefined ? undefined : spaceKeyOf(key)) ?? {};
+  return series === space + DELETED && (path === DELETED || path === CONTENTS);
+}
+
+/** Once a space is locked, the servers would refuse all other changes and files of it. */
+export function afterConfirmation(draft: Draft, changes: readonly Change[]): void {
+  for (const { key: lock } of changes.filter((each) => isDeletion(each) && isFirst(each))) {
+    const space = spaceKeyOf(lock)?.space;
+    const isInSpace = (key: string): boolean => spaceKeyOf(key)?.space === space;
+    dropUnsent(draft, (change) => isInSpace(change.key) && !isDeletion(change));
+    const { files, fileSweeps = [], filesUploaded = [] } = draft.meta;
+    const isElsewhere = ({ file }: Pick<FileJob, "file">): boolean => !isInSpace(file.key);
+    draft.setMeta({
+      files: files.filter(isElsewhere),
+      fileSweeps: fileSweeps.filter(isElsewhere),
+      filesUploaded: filesUploaded.filter(isElsewhere),
+    });
+  }
+}
+
+/** @param sent the changes of a push that was refused. They may have been rejected for it */
+export function afterRefusal(draft: Draft, sent: readonly Change[]): void {
+  for (const change of sent.filter((each) => isFirst(each) && isMembership(each.key))) {
+    const { key, serial } = change;
+    const { rejected } = draft.row(key);
+    const own = rejected.find((each) => each.serial === serial);
+    if (own === undefined) continue;
+    const isDenied = own.error.code === "VC_NOT_ALLOWED";
+    const isInSeries = ({ series }: Change): boolean => series === key;
+    if (isDeletion(change) && !isDenied) {
+      dropUnsent(draft, (each) => isInSeries(each) && isDeletion(each));
+      const explained = { ...own, error: cannotLock(own.error) };
+      draft.setRow(key, { rejected: rejected.map((each) => (each === own ? explained : each)) });
+    } else if (isDeletion(change) || !isDenied) {
+      // The space stays the user's. But a user who is denied leaving is no member anyway.
+      dropUnsent(draft, isInSeries);
+    }
+  }
+}
+
+function isFirst({ key, series }: Change): boolean {
+  return key === series;
+}
+
+/** Drops the groups that have only such changes. */
+function dropUnsent(draft: Draft, isMeant: (change: Change) => boolean): void {
+  separateUnsent(draft);
+  for (const group of Array.from(groupsOf(draft.unsent())))
+    if (group.every(isMeant)) for (const change of group) draft.setChange(change, undefined);
+}
+
+function cannotLock({ message }: Failure): Failure {
+  return {
+    code: "VC_OUTDATED_SERVER",
+    message: `The servers cannot delete a whole space until they are upgraded. The device removes only the members and keys that it has, and no files. The servers say: ${message}`,
+  };
+}

@@ -1,0 +1,85 @@
+/** The calls that wait for a server. @see SPEC.md A-5, A-7 */
+import { isMemberName, JOIN, MEMBERS, spaceKeyOf } from "@vclock/protocol/internal";
+import { AbortedError, NotAllowedError, StoreFullError } from "@vclock/sdk";
+import { onAbort } from "@vclock/sdk/internal";
+import { failureOf, type Outcome } from "../foundation/index.js";
+import type { Link } from "./link.js";
+import { type SpaceParts, write } from "./parts.js";
+
+const POLL_MS = 100;
+
+/** The name that the servers have given the user. */
+export async function userOf(parts: SpaceParts, signal: AbortSignal | undefined): Promise<string> {
+  const name = (): string => parts.foundation.user ?? "";
+  if (!isMemberName(name())) await sync(parts, signal, () => isMemberName(name()));
+  if (isMemberName(name())) return name();
+  const message = "Only a user who has signed in through an issuer can have spaces";
+  throw new NotAllowedError(message, { detail: "not-signed-in" });
+}
+
+/** The request goes through the outbox, so that it gets a receipt and the session covers it. */
+export async function askToJoin(
+  parts: SpaceParts,
+  { space, secret }: Link,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const { foundation, local } = parts;
+  const key = space + JOIN;
+  let outcome = { type: "stored" } as Outcome;
+  await write(parts, [[key, secret]], { onOutcome: (next) => (outcome = next) });
+  await sync(parts, signal, () => outcome.type !== "stored" || needsRoom(parts, space));
+  const waiting = outcome.type === "stored" ? foundation.unconfirmed(key) : [];
+  // The servers may accept one before it is discarded.
+  for (const { id } of waiting) await local.discard(id).catch(failureOf);
+  for (const rejected of await local.rejected())
+    if (rejected.key === key) await local.discard(rejected.id);
+  if (outcome.type === "confirmed") return;
+  if (waiting.length > 0) {
+    const hint = "Delete some of the user's data, and open the link again.";
+    throw new StoreFullError("Cannot join: the user's quota is full", { detail: "quota", hint });
+  }
+  if (outcome.type === "lost") throw new AbortedError("The request to join was discarded");
+  if (outcome.type !== "rejected") return;
+  // This is how servers tell an owner that there is no need to join.
+  const isOwner = foundation.user === spaceKeyOf(space)?.owner;
+  if (isOwner && outcome.error.code === "VC_BAD_REQUEST") return;
+  throw new NotAllowedError(`Cannot join: ${outcome.error.message}`, { detail: "no-permission" });
+}
+
+/**
+ * Waits like `synced`. But other changes can be stuck for days, as at the quota. Then it waits only
+ * for a condition.
+ */
+export async function sync(
+  { foundation, local }: SpaceParts,
+  signal: AbortSignal | undefined,
+  isEnough: () => boolean,
+): Promise<void> {
+  const wait = new AbortController();
+  let cancelPoll: (() => void) | undefined;
+  const check = (): void => {
+    cancelPoll?.();
+    const { online, error, pending } = local.status;
+    if (wait.signal.aborted || !online || error === undefined || pending === 0) return;
+    if (isEnough()) wait.abort();
+    else cancelPoll = foundation.after(POLL_MS, check);
+  };
+  const ends = [local.onEvent(check), signal && onAbort(signal, () => wait.abort(signal.reason))];
+  if (signal?.aborted) wait.abort(signal.reason);
+  check();
+  try {
+    await foundation.synced(wait.signal);
+  } catch (error) {
+    if (!(error instanceof AbortedError) || signal?.aborted) throw error;
+  } finally {
+    wait.abort();
+    for (const end of [...ends, cancelPoll]) end?.();
+  }
+}
+
+/** A join cannot pass the user's own leaving, because that would undo it. */
+function needsRoom({ foundation, local }: SpaceParts, space: string): boolean {
+  const isLeaving = foundation.unconfirmed(space + MEMBERS + foundation.user).length > 0;
+  if (isLeaving) return local.status.error?.detail === "quota";
+  return foundation.unconfirmed(space + JOIN).some(({ isAtQuota }) => isAtQuota);
+}

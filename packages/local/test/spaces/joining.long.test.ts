@@ -1,0 +1,89 @@
+/** How users get into a space. */
+import { describe, expect, it, vi } from "vitest";
+import { foundationOf } from "../../src/foundation/index.js";
+import { addMembers } from "../../src/spaces.js";
+import { BACKEND, startIssuer } from "../support/issuer.js";
+import { personOf, share } from "../support/people.js";
+import { clientOf, SETUPS, startCluster } from "../support/servers.js";
+import { all, eventually } from "../support/world.js";
+
+describe.each(SETUPS)("in $name", ({ start }) => {
+  it("a link raises a reader, and brings back a user who left, on all their devices", async () => {
+    const issuer = await startIssuer();
+    const { ports } = await start({ accessFile: issuer.accessFile });
+    const { ann, bob, space } = await share(issuer, ports, "reader");
+    const phone = await personOf("bob", issuer, ports);
+    const link = await space.invite({ role: "writer" });
+    await ann.local.update(`${space.prefix}k`, 1);
+    await ann.sync();
+    expect(await bob.spaces.join(link)).toMatchObject({ role: "writer" });
+    await phone.until(space, { role: "writer" });
+
+    await bob.now(space).leave();
+    await eventually(() => expect(phone.spaces.all).toEqual([]));
+    await bob.spaces.join(link);
+    for (const device of [bob, phone]) {
+      await device.until(space, { role: "writer", state: "current" });
+      expect(await device.local.get(`${space.prefix}k`)).toBe(1);
+    }
+  });
+
+  it("a backend adds members, whose devices then show the space", async () => {
+    const issuer = await startIssuer();
+    const { ports } = await start({ accessFile: issuer.accessFile });
+    const ann = await personOf("ann", issuer, ports);
+    const bob = await personOf("bob", issuer, ports);
+    const backend = await clientOf(ports, BACKEND);
+    const space = { prefix: "spaces/{app:ann/acme}/" };
+    const list = "users/{sub}/spaces/";
+    const add = (members: object, more = {}) =>
+      addMembers(backend, { space: space.prefix, members, list, ...more } as never);
+    const wrong = [
+      () => add({ "app:eve": "reader", "app:bob": "Admin" }),
+      () => add({ bob: "admin" }),
+      () => add({ "app:bob": "owner" }),
+      () => add({ "app:ann": "reader" }),
+      () => add({ "app:bob": "admin" }, { list: "users/bob/spaces/" }),
+      () => add({ "app:bob": "admin" }, { space: "spaces/acme/" }),
+      () => add({ "app:bob": "admin" }, { owner: "app:ann" }),
+      () => add(["app:bob"]),
+    ];
+    for (const call of wrong)
+      await expect(call()).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
+    expect(await all(backend.keys("spaces/"))).toEqual([]);
+
+    await add({ "app:ann": "owner", "app:bob": "admin" });
+    await ann.until(space, { role: "owner", state: "current" });
+    await bob.until(space, { role: "admin", state: "current" });
+  });
+});
+
+it("a device that was denied asks again at once when the user joins on another", async () => {
+  const issuer = await startIssuer();
+  const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+  const { ann, bob, space, link } = await share(issuer, ports);
+  await space.remove("app:bob");
+  await bob.until(space, { state: "denied" });
+  const retry = vi.spyOn(foundationOf(bob.local), "retry");
+  await space.setRole("app:bob", "writer");
+  await ann.sync();
+  await (await personOf("bob", issuer, ports)).spaces.join(link);
+  await bob.until(space, { state: "current" });
+  await eventually(() => expect(retry).toHaveBeenCalled());
+});
+
+it.each([
+  ["https://app.example/#/invite", "https://app.example/#/invite?join="],
+  ["https://app.example/#!/invite?from=ann", "https://app.example/#!/invite?from=ann&join="],
+  ["https://app.example/#/invite?join=old&a=1", "https://app.example/#/invite?a=1&join="],
+  ["https://app.example/?join=1#join=old", "https://app.example/?join=1#join="],
+])("an invitation to %s starts with %s", async (url, start) => {
+  const issuer = await startIssuer();
+  const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+  const ann = await personOf("ann", issuer, ports);
+  const link = await (await ann.spaces.create()).invite({ role: "reader", url });
+  expect(link.slice(0, start.length)).toBe(start);
+  expect(link.slice(start.length)).toMatch(/^[\w-]+$/);
+  await ann.sync();
+  await (await personOf("bob", issuer, ports)).spaces.join(link);
+});
