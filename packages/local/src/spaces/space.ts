@@ -121,8 +121,8 @@ export class SpaceNow implements Space {
   }
 
   async delete(): Promise<void> {
-    const { isOwner } = this.#roster.standingOf(this.#roster.user);
-    if (!isOwner || !this.#role) throw this.#denial("the owner");
+    const { isOwner, hasSteppedDown } = this.#roster.standingOf(this.#roster.user);
+    if (!isOwner || !this.#role) throw this.#denial(hasSteppedDown ? "the admins" : "the owner");
     const members = this.prefix + MEMBERS;
     const writes = this.#others().map(([user]): Write => [members + user, "none"]);
     for await (const { key } of this.#parts.local.entries(this.prefix))
