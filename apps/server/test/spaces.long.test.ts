@@ -1,9 +1,11 @@
 /** Spaces: what each role may do with each request, on each transport. */
+import { randomUUID } from "node:crypto";
 import { CausalContext } from "@vclock/clock";
 import { packValue, ValueTag, type WriteReply } from "@vclock/protocol";
 import { describe, expect, it, vi } from "vitest";
 import { parseAccess } from "../src/access/access-list.js";
 import { TestClient } from "./support/client.js";
+import { value } from "./support/http.js";
 import { TestIssuer } from "./support/issuer.js";
 import {
   ask,
@@ -21,6 +23,14 @@ import {
   texts,
 } from "./support/spaces.js";
 import { type Caller, Host, HOSTS, isFramed, TRANSPORTS } from "./support/transports.js";
+
+const rules = {
+  "comments/": { write: "author" },
+  "likes/": { write: "author", role: "reader" },
+  "polls/": { role: "reader" },
+  "settings/": { role: "admin" },
+  "numbers/": { role: "backend" },
+} as const;
 
 function put(caller: Caller, key: string, text: string): Promise<string> {
   if (isFramed(caller.transport)) return caller.ask({ type: "update", key, value: textOf(text) });
@@ -47,7 +57,7 @@ function remove(caller: Caller, key: string): Promise<string> {
 }
 
 /** `undefined`: the transport has no such request. */
-type Try = (caller: Caller) => Promise<string> | undefined;
+type Try = (caller: Caller, person: Person) => Promise<string> | undefined;
 const framed =
   (request: Parameters<Caller["ask"]>[0]): Try =>
   (caller) =>
@@ -58,14 +68,83 @@ const v1 =
     caller.transport === "/v1" ? caller.fetch(path, init) : undefined;
 const several =
   (ask: Try): Try =>
-  (caller) =>
-    caller.transport === "/api" ? undefined : ask(caller);
+  (caller, person) =>
+    caller.transport === "/api" ? undefined : ask(caller, person);
 const WATCH = { type: "changes", limit: 10, waitMs: 0 } as const;
 const LIST = `/v1/keys?prefix=${query(SPACE)}`;
 const FILE = `${SPACE.slice(0, -1)}+files/1`;
 const PRESENCE = `${SPACE.slice(0, -1)}+presence/`;
 
-const TABLE: readonly (readonly [string, Person | "nobody", Try])[] = [
+type Row = readonly [name: string, least: Person | "nobody", attempt: Try];
+type Ways = Readonly<Record<string, (key: string) => Try>>;
+
+/** Any member may write it, so only the other key of a request decides. */
+const FREE = `${SPACE}polls/free`;
+const V = { value: textOf("v") };
+const other = (key: string, given?: object) => ({ others: [{ key, value: given }] });
+const batch = (method: string, key: string, more = {}): Try => {
+  const operations = [
+    { method: "DELETE", key: FREE },
+    { method, key, ...more },
+  ];
+  return v1("/v1/batch", { method: "POST", body: JSON.stringify({ operations, atomic: true }) });
+};
+const pushed = () => ({ writer: { id: randomUUID(), number: 1, isRepeat: false } });
+const resolve =
+  (key: string): Try =>
+  (caller) => {
+    const body = JSON.stringify({ key, value: value("v"), context: CausalContext.empty.toToken() });
+    return caller.transport === "/api"
+      ? caller.fetch("/api/resolve", { method: "POST", body })
+      : undefined;
+  };
+
+const WAYS_TO_SET: Ways = {
+  update: (key) => (caller) => caller.update(key),
+  "update with a TTL": (key) => (caller) => caller.update(key, { ttlMs: 60_000 }),
+  "update and keep the TTL": (key) =>
+    v1(`/v1/keys/${query(key)}?keepTtl=true`, { method: "PUT", body: "v" }),
+  "update first of several": (key) => several((caller) => caller.updateMany([key, FREE])),
+  "update last of several": (key) => several((caller) => caller.updateMany([FREE, key])),
+  "update beside a delete": (key) => framed({ type: "delete", key: FREE, ...other(key, V.value) }),
+  "update in a batch": (key) => batch("PUT", key, { value: "v" }),
+  resolve,
+  "push an update": (key) => framed({ type: "update", key, ...V, ...pushed() }),
+  add: (key) =>
+    framed({ type: "update", key: `${key}n`, ...V, add: { amount: 1 }, returnVersions: true }),
+  "add over HTTP": (key) => v1(`/v1/counters/${query(key)}n?amount=1`, { method: "POST" }),
+};
+const WAYS_TO_DELETE: Ways = {
+  delete: (key) => (caller) => remove(caller, key),
+  "delete beside an update": (key) => framed({ type: "update", key: FREE, ...V, ...other(key) }),
+  "delete in a batch": (key) => batch("DELETE", key),
+  "push a delete": (key) => framed({ type: "delete", key, ...pushed() }),
+};
+
+/** A path, in which ME is the caller, and who may set and delete it. */
+const RULED: readonly (readonly [string, Row[1], Row[1]])[] = [
+  ["comments/{1~app:ME}/text", "writer", "writer"],
+  ["comments/{1~app:cy}/text", "nobody", "admin"],
+  ["comments/{1}/text", "nobody", "admin"],
+  ["likes/{1~app:ME}/emoji", "reader", "reader"],
+  ["likes/{1~app:cy}/emoji", "nobody", "admin"],
+  ["polls/k", "reader", "reader"],
+  ["settings/k", "admin", "admin"],
+  ["numbers/k", "nobody", "nobody"],
+];
+
+function rowsOf(path: string, least: Row[1], ways: Ways): Row[] {
+  return Object.entries(ways).map(([name, way]) => [
+    `${name}: ${path}`,
+    least,
+    (caller, person) => way(SPACE + path.replace("ME", person))(caller, person),
+  ]);
+}
+
+const TABLE: readonly Row[] = [
+  ...RULED.flatMap(([path, toSet, toDelete]) =>
+    rowsOf(path, toSet, WAYS_TO_SET).concat(rowsOf(path, toDelete, WAYS_TO_DELETE)),
+  ),
   ["read", "reader", (caller) => caller.read(`${SPACE}k`)],
   ["read a member", "reader", (caller) => caller.read(`${SPACE}members/app:admin`)],
   ["read a file", "reader", (caller) => caller.read(FILE)],
@@ -129,12 +208,12 @@ const TABLE: readonly (readonly [string, Person | "nobody", Try])[] = [
 
 describe.each(HOSTS)("at a %s", (kind) => {
   it.each(TRANSPORTS)("each role has its rights, and no more, over %s", async (transport) => {
-    const { host, issuer } = await start(kind);
+    const { host, issuer } = await start(kind, {}, { rules });
     const [found, expected]: [string[], string[]] = [[], []];
     for (const [rank, person] of PEOPLE.entries()) {
       const caller = await host.withToken(issuer.token(person), transport);
       for (const [name, least, attempt] of TABLE) {
-        const outcome = await attempt(caller);
+        const outcome = await attempt(caller, person);
         if (outcome === undefined) continue;
         const isAllowed = least !== "nobody" && rank >= PEOPLE.indexOf(least);
         found.push(`${person}: ${name}: ${outcome}`);

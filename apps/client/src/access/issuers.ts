@@ -30,6 +30,8 @@ export function withIssuer(
   // An issuer has one source of keys.
   if (given["jwks"] !== undefined) delete entry.keyFile;
   if (given["keyFile"] !== undefined) delete entry.jwks;
+  // Servers of earlier releases reject the field, even if it is empty.
+  if (Object.keys(entry.rules ?? {}).length === 0) delete entry.rules;
   const issuers = { ...document.issuers, [name]: entry };
   try {
     return parseAccess(JSON.stringify({ ...document, issuers }));
@@ -37,6 +39,15 @@ export function withIssuer(
     if (!(error instanceof AccessFileError)) throw error;
     throw new UsageError(`Nothing was changed: ${error.message}.`);
   }
+}
+
+/** @throws UsageError */
+export function rulesIn(json: string): Readonly<Record<string, unknown>> {
+  const rules = objectIn(json);
+  if (rules !== undefined) return rules;
+  throw new UsageError(
+    `--rules must be a JSON object, such as '{"comments/": {"write": "author"}}'.`,
+  );
 }
 
 /** Asks an issuer for the address of its keys (OpenID Connect Discovery). */

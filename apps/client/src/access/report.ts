@@ -6,6 +6,7 @@ import {
   ANONYMOUS,
   KEY_PERMISSIONS,
   type AccessDocument,
+  type IssuerEntry,
   type User,
 } from "@vclock/server/access";
 import { columns, count, list, shellWord, type Cell } from "@vclock/toolkit/text";
@@ -40,6 +41,14 @@ export function permissionsOf(user: User): string {
   return [...keys, ...spaces, ...others].join("; ") || "nothing";
 }
 
+/** `rule of app for comments/: write author, role reader` */
+export function ruleLines(issuer: string, entry: IssuerEntry | undefined): string[] {
+  return Object.entries(entry?.rules ?? {}).map(([path, rule]) => {
+    const fields = Object.entries(rule).map(([name, value]) => `${name} ${value}`);
+    return `rule of ${issuer} for ${shellWord(path)}: ${fields.join(", ")}`;
+  });
+}
+
 /** `vc access list` */
 export function usersReport(document: AccessDocument, { out }: View): Report {
   const { users } = new AccessList(document);
@@ -56,6 +65,7 @@ export function usersReport(document: AccessDocument, { out }: View): Report {
     { text: limitsOf(user) },
     { text: permissionsOf(user) },
   ]);
+  const rules = Object.entries(issuers ?? {}).flatMap(([name, entry]) => ruleLines(name, entry));
   const bans = (banned ?? []).map((name) => `${out.bold(name)} is banned`);
   const headings = heading.map((text, i) => ({ text, style: out.dim, right: i === 1 }));
   return {
@@ -64,7 +74,7 @@ export function usersReport(document: AccessDocument, { out }: View): Report {
       ...(issuers && { issuers }),
       ...(banned && { banned }),
     },
-    text: rows.length === 0 ? "" : [columns([headings, ...rows]), ...bans].join("\n"),
+    text: rows.length === 0 ? "" : [columns([headings, ...rows]), ...rules, ...bans].join("\n"),
     remarks: rows.length === 0 ? ["The access file has no users."] : [],
   };
 }

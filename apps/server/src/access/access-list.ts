@@ -7,10 +7,12 @@
  */
 import { createHash, randomBytes } from "node:crypto";
 import { KEY_BYTES_MAX } from "@vclock/protocol";
+import { isFields } from "@vclock/protocol/internal";
 import { decodeFile } from "@vclock/trace";
 import { hasTenants, isTenant, TENANT } from "./sign-in/tenants.js";
 import { isTemplate, LONGEST_SUBJECT, overlaps, prefixesOf, withSubject } from "./subject.js";
-import { KEY_PERMISSIONS, may, type User } from "./user.js";
+import { KEY_PERMISSIONS, may, type User, type WriteRule } from "./user.js";
+import { faultOfRules } from "./write-rules-file.js";
 
 /** The user of a client without a token. */
 export const ANONYMOUS = "anonymous";
@@ -51,6 +53,8 @@ export interface IssuerEntry extends Omit<UserEntry, "tokens" | "administer" | "
   readonly keyFile?: string;
   /** Lets its end users create and join spaces, whose names start with this: `"spaces/"`. */
   readonly spaces?: string;
+  /** Write rules by path. A path is relative to a space, or to a prefix in `write`. */
+  readonly rules?: Readonly<Record<string, WriteRule>>;
 }
 
 /** The content of an access file. */
@@ -210,6 +214,10 @@ const ISSUER_RULES: Readonly<Record<keyof IssuerEntry, Rule>> = {
       'a prefix such as "spaces/": up to 64 characters, without braces, and a slash at the end',
     isValid: (value) => isPrefix(value) && matches(value, /^[^{}]{1,63}\/$/),
   },
+  rules: {
+    allowed: 'an object such as {"comments/": {"write": "author"}}',
+    isValid: isFields,
+  },
   read: TEMPLATES,
   write: TEMPLATES,
   list: TEMPLATES,
@@ -264,6 +272,8 @@ function checkIssuers(issuers: readonly [string, IssuerEntry][]): void {
   for (const [name, entry] of issuers) {
     checkUserName(name);
     checkEntry(`issuers.${name}`, entry, ISSUER_RULES);
+    const fault = faultOfRules(entry);
+    if (fault !== undefined) throw new AccessFileError(`issuers.${name}.${fault}`);
     if ((entry.jwks === undefined) === (entry.keyFile === undefined))
       throw new AccessFileError(`issuers.${name} must have either jwks or keyFile`);
     if (entry.tenants !== undefined && !hasTenants(entry))

@@ -15,4 +15,4 @@ export {
   type IssuerEntry,
   type UserEntry,
 } from "./access-list.js";
-export { KEY_PERMISSIONS, may, type KeyPermission, type User } from "./user.js";
+export { KEY_PERMISSIONS, may, type KeyPermission, type User, type WriteRule } from "./user.js";

@@ -166,6 +166,11 @@ export function endUser(
   };
   const user = { ...userOf(`${issuer}:${subject}`, entry) };
   for (const one of KEY_PERMISSIONS) user[one] = user[one].flatMap(fill);
+  const byPath = Object.entries(entry.rules ?? {});
+  if (byPath.length > 0) {
+    const privatePrefixes = (entry.write ?? []).filter((prefix) => claimIn(prefix) === "sub");
+    user.rules = { byPath, privatePrefixes: privatePrefixes.flatMap(fill) };
+  }
   return list.effective(withOwnSpaces(user));
 }
 

@@ -20,6 +20,7 @@ import {
   whyDenied,
   withPrivateWriter,
 } from "./visible.js";
+import { ruleDemandsOf, whyRulesDeny } from "./write-rules.js";
 
 /** A client that may connect. */
 export interface Guest extends Asker {
@@ -161,7 +162,7 @@ export class Session {
     if (this.isGone) return this.#gone(request);
     if (this.#isUnfiltered)
       return this.#state === "same" ? undefined : this.#deny(request, PERMISSIONS_CHANGED);
-    const why = whyDenied(this.#userFor(request), request);
+    const why = whyDenied(this.#userFor(request), request) ?? whyRulesDeny(this.#user, request);
     return why === undefined ? undefined : this.#deny(request, why);
   }
 
@@ -181,7 +182,8 @@ export class Session {
 
   spaceSteps(request: ClientRequest): SpaceSteps | undefined {
     const list = this.#isUnfiltered ? undefined : this.#access.list;
-    return list && spaceSteps(list, this.#user, this.#server, request);
+    const user = this.#user;
+    return list && spaceSteps(list, user, this.#server, request, ruleDemandsOf(user, request));
   }
 
   /** A reply, as the client gets it. @param request as the client sent it */

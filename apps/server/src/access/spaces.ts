@@ -7,6 +7,7 @@
 import { createHash } from "node:crypto";
 import type { ClientRequest } from "@vclock/protocol";
 import {
+  type Applicant,
   checkSpaces,
   isWrite,
   prefixesOf,
@@ -89,6 +90,7 @@ export function spaceSteps(
   user: User,
   server: string,
   request: ClientRequest,
+  ruled?: Applicant["ruled"],
 ): SpaceSteps | undefined {
   const keys = spaceKeysOf(user, request);
   const grantedSpace = (key: string): SpaceKey | undefined => {
@@ -107,6 +109,7 @@ export function spaceSteps(
     keys: keys ?? new Map(),
     granted,
     spanned,
+    ruled,
     hash,
     isBanned: (name) => banned.has(name),
   });

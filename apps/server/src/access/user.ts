@@ -4,6 +4,21 @@
 export const KEY_PERMISSIONS = ["read", "write", "list", "watch"] as const;
 export type KeyPermission = (typeof KEY_PERMISSIONS)[number];
 
+/** Who may write the keys under a path. */
+export interface WriteRule {
+  /** Only the user in a record's id may set its keys. An admin may delete them too. */
+  readonly write?: "author";
+  /** The weakest role that may write; default `writer`. `backend` allows no end user. */
+  readonly role?: "reader" | "writer" | "admin" | "backend";
+}
+
+/** @internal */
+export interface UserRules {
+  readonly byPath: readonly (readonly [path: string, rule: WriteRule])[];
+  /** The prefixes that the user may write, and that have their subject in them. */
+  readonly privatePrefixes: readonly string[];
+}
+
 export interface User {
   readonly name: string;
   readonly read: readonly string[];
@@ -19,6 +34,8 @@ export interface User {
   readonly monitor: boolean;
   /** The prefix of the spaces that the user can own and join. */
   readonly spaces?: string | undefined;
+  /** The write rules of an end user's issuer. @internal */
+  readonly rules?: UserRules | undefined;
   readonly requestsPerSecond?: number | undefined;
   readonly connections?: number | undefined;
   /** The quota: how much the versions with this user's name may take up. */

@@ -1,6 +1,7 @@
 /** A space with a member of each role, at a server or a worker. */
 import { createHash } from "node:crypto";
 import { packValue, type ReadReply, unpackValue, ValueTag } from "@vclock/protocol";
+import type { IssuerEntry } from "../../src/access/access-list.js";
 import type { ServerOptions } from "../../src/config/options.js";
 import { defaults, TestClient } from "./client.js";
 import { OURS } from "./http.js";
@@ -31,9 +32,13 @@ export const set = (client: TestClient, key: string, text: string, more = {}) =>
 export const texts = async (client: TestClient, key: string) =>
   ((await client.read(key)) as ReadReply).versions.map(({ value }) => unpackValue(value.bytes));
 
-export async function start(kind: "server" | "worker", more: Partial<ServerOptions> = {}) {
+export async function start(
+  kind: "server" | "worker",
+  more: Partial<ServerOptions> = {},
+  ofIssuer: Partial<IssuerEntry> = {},
+) {
   const issuer = await TestIssuer.start();
-  const host = await Host.start(kind, {}, more, { app: issuer.entry(OWN) });
+  const host = await Host.start(kind, {}, more, { app: issuer.entry({ ...OWN, ...ofIssuer }) });
   for (const role of PEOPLE.slice(1, -1)) await set(host.root, `${SPACE}members/app:${role}`, role);
   await set(host.root, `${SPACE}k`, "v");
   const socket = (sub: string) => TestClient.withToken(host.server.port, issuer.token(sub));

@@ -3,8 +3,8 @@ import { dirname, resolve } from "node:path";
 
 import { accessPath, editAccess, readAccess } from "../../access/file.js";
 import { accessFlags, limitFlag } from "../../access/flags.js";
-import { discoverKeys, issuerOf, withIssuer } from "../../access/issuers.js";
-import { changed, permissionsOf, userOf } from "../../access/report.js";
+import { discoverKeys, issuerOf, rulesIn, withIssuer } from "../../access/issuers.js";
+import { changed, permissionsOf, ruleLines, userOf } from "../../access/report.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
 import { ConfigError, UsageError } from "../../cli/errors.js";
@@ -21,6 +21,7 @@ export default class AccessIssuer extends VcCommand {
       "vc access issuer app --issuer https://id.example/ --audience todo --write 'users/{sub}/' --watch 'users/{sub}/'",
     "Accept the tokens of two apps": "vc access issuer app --audience web,ios",
     "Let users read the keys of their teams": "vc access issuer app --read 'teams/{claim:org_id}/'",
+    "Let only its author change a comment": `vc access issuer app --rules '{"comments/": {"write": "author"}}'`,
   });
   static override documents = {
     "--json": '{"name", "issuer", "isNew"}; issuer is the entry in the access file',
@@ -41,6 +42,7 @@ export default class AccessIssuer extends VcCommand {
     list: listOption("PREFIX", "list these keys, without their values"),
     watch: listOption("PREFIX", "watch these keys, with their values"),
     spaces: option("PREFIX", "let users create and join spaces under this prefix, such as spaces/"),
+    rules: option("JSON", "the write rules, by path; {} removes all"),
     "requests-per-second": limitFlag("throttle a user above this rate"),
     connections: limitFlag("reject a user's connections above this number, at each server"),
     "storage-bytes": limitFlag("reject writes above this many stored bytes for a user"),
@@ -76,6 +78,7 @@ export default class AccessIssuer extends VcCommand {
       list: flags.list,
       watch: flags.watch,
       spaces: flags.spaces,
+      rules: flags.rules === undefined ? undefined : rulesIn(flags.rules),
       requestsPerSecond: flags["requests-per-second"],
       connections: flags.connections,
       storageBytes: flags["storage-bytes"],
@@ -89,7 +92,9 @@ export default class AccessIssuer extends VcCommand {
     const warnings = prefixWarnings(name, entry ?? {});
     this.print({
       document: { name, issuer: entry, isNew },
-      text: `each user of ${name} may ${permissionsOf(user)}`,
+      text: [`each user of ${name} may ${permissionsOf(user)}`, ...ruleLines(name, entry)].join(
+        "\n",
+      ),
       notes: warnings.map(({ message, hint }) => this.ui.view.err.yellow(`${message} ${hint}`)),
       remarks: [
         `The keys of ${name} are at ${entry?.jwks ?? entry?.keyFile}.`,

@@ -4,7 +4,9 @@
  * @packageDocumentation
  */
 export { endUser } from "../issuers.js";
+export { guardedSpace } from "../spaces.js";
 export { prefixWarnings } from "../subject.js";
+export { type Ruling, rulingOf } from "../write-rules.js";
 export { download } from "./download.js";
 export { readKeyFile } from "./key-file.js";
 export { IssuerError, KeySet } from "./key-set.js";

@@ -25,6 +25,8 @@ export interface View {
 export interface Demand {
   readonly key: SpaceKey;
   readonly role: Need;
+  /** Explains a denial of a weaker role, if a write rule makes the demand. */
+  readonly message?: string;
 }
 
 export type Denial = Pick<ErrorReply, "message" | "detail">;
@@ -123,7 +125,8 @@ export class Guard {
 }
 
 /** A non-member gets the same answer, whether or not the space exists. */
-function denialOf(user: string, { key, role: needed }: Demand, view: View): Denial | undefined {
+function denialOf(user: string, demand: Demand, view: View): Denial | undefined {
+  const { key, role: needed } = demand;
   const { space } = key;
   const { role, isOwner, isDeleted } = standingOf(key, user, view.versionsOf);
   if (role === undefined)
@@ -137,7 +140,7 @@ function denialOf(user: string, { key, role: needed }: Demand, view: View): Deni
   if (role === "none") return removal(user, space);
   const what = needed === "owner" ? "the owner's rights" : needed;
   const message = `${user} has the role ${role} in ${space}, and this needs ${what}`;
-  return { message, detail: "weak-role" };
+  return { message: demand.message ?? message, detail: "weak-role" };
 }
 
 export function removal(user: string, space: string): Denial {

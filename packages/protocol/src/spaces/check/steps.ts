@@ -9,8 +9,16 @@ import type {
   ReadRequest,
 } from "../../messages/client-messages.js";
 import type { SpaceKey } from "../keys.js";
+import type { Role } from "../roles.js";
 
 export type SpaceRequest = ReadRequest | KeysRequest | ChangesRequest | WriteRequest;
+
+/** The role that a write rule asks for, in place of `writer`. */
+export interface RuleDemand {
+  readonly role: Role;
+  /** What a member with a weaker role is told. */
+  readonly message: string;
+}
 
 export interface Applicant {
   readonly user: string;
@@ -25,6 +33,8 @@ export interface Applicant {
    * key that only a role can show.
    */
   readonly spanned?: ((key: string) => SpaceKey | undefined) | undefined;
+  /** The keys of a write that a rule covers. */
+  readonly ruled?: ReadonlyMap<string, RuleDemand> | undefined;
   /** SHA-256, in hexadecimal. */
   readonly hash: (secret: string) => string;
   readonly isBanned: (user: string) => boolean;

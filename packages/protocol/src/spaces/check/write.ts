@@ -26,7 +26,7 @@ interface Guarded {
 }
 
 export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
-  const { user, keys, granted = new Map<string, SpaceKey>() } = guard.applicant;
+  const { user, keys, ruled, granted = new Map<string, SpaceKey>() } = guard.applicant;
   const changes = changesOf(asked);
   const isRepeat = asked.writer?.isRepeat === true;
   const guarded: Guarded[] = [];
@@ -38,7 +38,8 @@ export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
     if (fault !== undefined) return guard.error({ message: fault });
     if (key === undefined) continue;
     guarded.push({ change, key });
-    demands.push({ key, role: roleNeeded(change, key, user, isRepeat) });
+    const need = ruled?.get(change.key) ?? { role: roleNeeded(change, key, user, isRepeat) };
+    demands.push({ key, ...need });
   }
   const level = levelBefore(asked);
   // A backend needs no role, but waits for the round too. Any short key of the space will do.

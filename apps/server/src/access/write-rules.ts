@@ -1,0 +1,129 @@
+/**
+ * The write rules of an issuer. A rule depends only on the key, the user and their role, so it
+ * needs no read, and all servers decide alike.
+ *
+ * @see SPEC.md A-8
+ */
+import type { ClientRequest } from "@vclock/protocol";
+import {
+  authorOfKey,
+  isWeaker,
+  isWrite,
+  type Role,
+  type RuleDemand,
+} from "@vclock/protocol/internal";
+import { spaceFor } from "./spaces.js";
+import { may, type User, type WriteRule } from "./user.js";
+
+/** What a rule asks of one change. */
+export interface Ruling {
+  /** The name of the rule in the access file. */
+  readonly path: string;
+  readonly rule: WriteRule;
+  /** The weakest role that may make the change; `undefined` if no end user may. */
+  readonly role: Role | undefined;
+  /** The user's role if the key is under a prefix that they may write; `undefined` in a space. */
+  readonly ownRole: Role | undefined;
+  /** The rule's path and its demand, as in `"settings/" needs the role admin`. */
+  readonly summary: string;
+  /** What a denial says. */
+  readonly message: string;
+}
+
+interface Match extends Pick<Ruling, "path" | "rule"> {
+  /** The space or prefix that the path is relative to. */
+  readonly base: string;
+}
+
+/**
+ * Applies the rule with the longest path to a change.
+ *
+ * @param isDelete `false` for anything that sets the key, such as an increment
+ * @returns `undefined` if no rule covers the key
+ */
+export function rulingOf(user: User, key: string, isDelete: boolean): Ruling | undefined {
+  const match = matchOf(user, key);
+  if (match === undefined) return undefined;
+  const { base, path, rule } = match;
+  const author = authorOfKey(key.slice(base.length + path.length));
+  const { role, who } = demandOf(rule, user.name, author, isDelete);
+  const what = `${user.name} may not ${isDelete ? "delete" : "write"} ${JSON.stringify(key)}`;
+  const summary = `${JSON.stringify(path)} ${who}`;
+  const ownRole = roleOutsideSpaces(user, key);
+  return { path, rule, role, ownRole, summary, message: `${what}: the rule ${summary}` };
+}
+
+/** Why the rules deny a request, whatever the user's roles in spaces are. */
+export function whyRulesDeny(user: User, request: ClientRequest): string | undefined {
+  for (const { role, ownRole, message } of rulingsOf(user, request)?.values() ?? [])
+    if (role === undefined || (ownRole !== undefined && isWeaker(ownRole, role))) return message;
+  return undefined;
+}
+
+/** The roles that rules ask for, by key. {@link whyRulesDeny} covers what no role allows. */
+export function ruleDemandsOf(
+  user: User,
+  request: ClientRequest,
+): ReadonlyMap<string, RuleDemand> | undefined {
+  const rulings = rulingsOf(user, request);
+  if (rulings === undefined) return undefined;
+  const demands = new Map<string, RuleDemand>();
+  for (const [key, { role, message }] of rulings)
+    if (role !== undefined) demands.set(key, { role, message });
+  return demands;
+}
+
+function rulingsOf(user: User, request: ClientRequest): Map<string, Ruling> | undefined {
+  if (user.rules === undefined || !isWrite(request)) return undefined;
+  let rulings: Map<string, Ruling> | undefined;
+  const add = (key: string, isDelete: boolean): void => {
+    // If a request both sets and deletes a key, the stricter of the two counts.
+    const ruling = isDelete && rulings?.has(key) ? undefined : rulingOf(user, key, isDelete);
+    if (ruling !== undefined) (rulings ??= new Map()).set(key, ruling);
+  };
+  add(request.key, request.type === "delete");
+  for (const { key, value } of request.others ?? []) add(key, value === undefined);
+  return rulings;
+}
+
+function matchOf(user: User, key: string): Match | undefined {
+  let best: Match | undefined;
+  for (const [path, rule] of user.rules?.byPath ?? []) {
+    // This spares most keys the search for their space.
+    if (!key.includes(path)) continue;
+    for (const base of basesOf(user, key)) {
+      const isLonger = !best || base.length + path.length > best.base.length + best.path.length;
+      if (isLonger && key.startsWith(path, base.length)) best = { base, path, rule };
+    }
+  }
+  return best;
+}
+
+function basesOf(user: User, key: string): string[] {
+  const space = spaceFor(user, key)?.space;
+  const bases = space === undefined ? user.write : [space, ...user.write];
+  return bases.filter((base) => key.startsWith(base));
+}
+
+/** @returns `who` completes the sentence "The rule …" */
+function demandOf(
+  { write, role = "writer" }: WriteRule,
+  user: string,
+  author: string | undefined,
+  isDelete: boolean,
+): { readonly role: Role | undefined; readonly who: string } {
+  if (role === "backend") return { role: undefined, who: "allows only backends" };
+  if (write === undefined || author === user) return { role, who: `needs the role ${role}` };
+  const admins = isDelete ? ", and admins" : "";
+  const who =
+    author === undefined
+      ? `allows only the author${admins}, and the key has no author in its id`
+      : `allows only the author, ${author}${admins}`;
+  return { role: isDelete ? "admin" : undefined, who };
+}
+
+/** A user is the admin of their private prefixes, and a writer of those that they share. */
+function roleOutsideSpaces(user: User, key: string): Role | undefined {
+  if (user.rules?.privatePrefixes.some((prefix) => key.startsWith(prefix))) return "admin";
+  return may(user, "write", key) ? "writer" : undefined;
+}
