@@ -213,6 +213,9 @@ catalogs:
     y-codemirror.next:
       specifier: 0.3.6
       version: 0.3.6
+    y-protocols:
+      specifier: 1.0.7
+      version: 1.0.7
     yaml:
       specifier: 2.9.1
       version: 2.9.1
@@ -953,6 +956,9 @@ importers:
       y-codemirror.next:
         specifier: 'catalog:'
         version: 0.3.6(@codemirror/state@6.7.6)(@codemirror/view@6.44.3)(yjs@13.6.33)
+      y-protocols:
+        specifier: 'catalog:'
+        version: 1.0.7(yjs@13.6.33)
       yjs:
         specifier: 'catalog:'
         version: 13.6.33

@@ -76,6 +76,7 @@ catalog:
   vue: 3.5.48
   ws: 8.23.4
   y-codemirror.next: 0.3.6
+  y-protocols: 1.0.7
   yaml: 2.9.1
   yjs: 13.6.33
   zod: 4.6.7

@@ -127,6 +127,7 @@ const layers = {
     "records",
     "files",
     "spaces",
+    "presence",
     "text",
     "foundation",
     "sync",
@@ -253,14 +254,14 @@ export function checkLayers(file, source) {
     .map((target) => `${file}: ${own}/ must not import ${target}/, which is above it`);
 }
 
-const deviceLayers = ["records", "text", "files", "spaces"];
+const deviceLayers = ["records", "text", "files", "spaces", "presence"];
 /** These files may use every layer. */
 const layerAdapters = new Set(["react.ts", "tanstack.ts"]);
 
 /** All that the layers of a device may import of their package, apart from their own folder. */
 const forDeviceLayers = new Set(["foundation/index.js", "api.js", "check-options.js"]);
 
-/** The imports by which records, text, files or spaces get round the foundation, as messages. */
+/** The imports by which the layers of a device get round the foundation, as messages. */
 export function checkFoundation(file, source) {
   const base = "packages/local/src";
   const [own] = relative(base, file).split("/");

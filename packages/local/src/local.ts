@@ -296,8 +296,7 @@ export class LocalCopy implements Local {
   }
 
   async close(): Promise<void> {
-    await this.#foundation.drained();
-    await this.#engine.close();
+    await this.#foundation.close();
   }
 
   async destroy(options: { readonly force?: boolean | undefined } = {}): Promise<void> {

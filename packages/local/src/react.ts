@@ -370,3 +370,5 @@ function isSame(a: DependencyList, b: DependencyList): boolean {
 }
 
 export { type ShownFile, useFile } from "./files/use-file.js";
+export { type ShownPresence, usePresence } from "./presence/use-presence.js";
+export { type ShownSpaces, useSpaces } from "./spaces/hooks.js";

@@ -3,4 +3,10 @@
  *
  * @packageDocumentation
  */
+export {
+  type AwarenessOptions,
+  type AwarenessProvider,
+  syncAwareness,
+  type YjsAwareness,
+} from "./presence/awareness.js";
 export { type DocProvider, type DocStatus, syncDoc } from "./text/provider.js";

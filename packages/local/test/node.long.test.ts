@@ -8,6 +8,7 @@ import { ServerProcess } from "@vclock/toolkit/server-process";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { expect, it, onTestFinished } from "vitest";
 import { diskStorage } from "../src/node.js";
+import * as hooks from "../src/react.js";
 import { bundle } from "./support/bundle.js";
 import {
   all,
@@ -19,13 +20,20 @@ import {
   valuesOf,
 } from "./support/world.js";
 
-it("an app with records, React, spaces and files has less than 115 KB of our code with gzip", async () => {
-  const entries = ["", "/records", "/react", "/spaces", "/files"].map(
-    (path) => `@vclock/local${path}`,
+it("an app with records, React, spaces and files has less than 115 KB of our code with gzip, and presence adds less than 5", async () => {
+  const entries = ["", "/records", "/spaces", "/files"].map((path) => `@vclock/local${path}`);
+  const sizeWith = async (names: readonly string[]): Promise<number> => {
+    const app = entries.map((entry, at) => `export * as entry${at} from "${entry}";`);
+    app.push(`export { ${names.join()} } from "@vclock/local/react";`);
+    const code = await bundle(app.join("\n"), "production", ["react"]);
+    expect(code.includes("pagehide")).toBe(names.includes("usePresence"));
+    return gzipSync(code, { level: 9 }).length;
+  };
+  const withoutPresence = await sizeWith(
+    Object.keys(hooks).filter((name) => name !== "usePresence"),
   );
-  const app = entries.map((entry, at) => `export * as entry${at} from "${entry}";`);
-  const code = await bundle(app.join("\n"), "production", ["react"]);
-  expect(gzipSync(code, { level: 9 }).length).toBeLessThan(115_000);
+  expect(withoutPresence).toBeLessThan(115_000);
+  expect((await sizeWith(Object.keys(hooks))) - withoutPresence).toBeLessThan(5_000);
 }, 120_000);
 
 it("a killed process has lost no change that had resolved, and no half of one", async () => {

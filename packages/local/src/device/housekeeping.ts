@@ -35,7 +35,13 @@ export class HousekeepingJob {
     const isComplete = changes.every(({ key }) => hasKey(meta.copied, key));
     // The job was planned on data that the servers, or the copy, may have lost since.
     if (!isComplete || this.#hasGoneBack(meta)) return { type: "drop" };
-    if (hasPendingRemoval(state, changes)) return { type: "wait" };
+    if (
+      hasPendingRemoval(
+        state,
+        changes.map(({ key }) => key),
+      )
+    )
+      return { type: "wait" };
 
     const [first, ...others] = changes.map((change) => withConfirmedDots(state, change));
     assert(first !== undefined, "housekeeping has no changes");
@@ -58,8 +64,9 @@ export class HousekeepingJob {
   }
 }
 
-function hasPendingRemoval(state: State, changes: readonly KeyChange[]): boolean {
-  const spaces = new Set(changes.map(({ key }) => spaceKeyOf(key)?.space));
+/** Whether the outbox has the removal of a member from the space of one of these keys. */
+export function hasPendingRemoval(state: State, keys: readonly string[]): boolean {
+  const spaces = new Set(keys.map((key) => spaceKeyOf(key)?.space));
   return [...state.editedMembers]
     .filter((key) => spaces.has(spaceKeyOf(key)?.space))
     .some((key) => state.row(key).changes.some((change) => isRemoval(state.meta, change)));

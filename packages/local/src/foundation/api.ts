@@ -1,10 +1,10 @@
 /**
- * What a local copy offers to its layers: records, text, files and spaces. They use this interface
- * and the public `Local`, and know nothing of the storage, the outbox or the connections.
+ * What a local copy offers to its layers: records, text, files, spaces and presence. They use this
+ * interface and the public `Local`, and know nothing of the storage, the outbox or the connections.
  *
  * @see SPEC.md F-1 to F-4
  */
-import type { Dot } from "@vclock/clock";
+import type { Dot, VersionVector } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
@@ -20,7 +20,21 @@ export interface Foundation extends Transactional {
   /** Fires when the copy closes. */
   readonly closed: AbortSignal;
   readonly channel: RequestChannel;
+  /** Covers the cut and the confirmed changes, for a request through the channel. */
+  readonly session: VersionVector;
   readonly files: FileQueue;
+  /**
+   * Whether a write of this key through the channel would overtake the removal of a member, which
+   * an earlier transaction has made (A-6).
+   */
+  awaitsRemoval(key: string): Promise<boolean>;
+  /**
+   * Runs a job when the app closes the copy, while the channel still works. The copy waits for it,
+   * so it must be short, and must not reject.
+   *
+   * @returns removes the job
+   */
+  beforeClose(job: () => Promise<void>): () => void;
   /** The values that a key shows now, without the app's schema. */
   peek(key: string): readonly ShownVersion[];
   /** The pending changes of a key that no majority has confirmed yet, oldest first. */
@@ -70,8 +84,8 @@ export interface Foundation extends Transactional {
   fitsOneRequest(writes: readonly Write[]): boolean;
   /** Ends the backoff after a failure, so that the device tries to sync at once. */
   retry(): void;
-  /** The device's own clock, which can jump. */
-  now(): { readonly wallMs: number };
+  /** The device's own clock, which can jump, and a monotonic one, which a suspend may stop. */
+  now(): { readonly wallMs: number; readonly nowMs: number };
   /** A timer, which the simulator can replace. @returns cancels it */
   after(ms: number, call: () => void): () => void;
   /** From 0 to 1. */

@@ -7,8 +7,8 @@ export type { ChannelRequest, ReplyTo, RequestOptions };
 /** It works in any tab, with the device's timeouts and backoff. Edits never wait behind it. */
 export interface RequestChannel {
   /**
-   * Sends a read, an update or a delete. A long write travels in pieces. A read of a slice may
-   * return only its start, if the link is slow.
+   * Sends a read, an update, a delete or a request for changes. A long write travels in pieces. A
+   * read of a slice may return only its start, if the link is slow.
    *
    * The channel repeats a request after a disconnect or a server's failure, until each server has
    * failed without progress. So a write may be applied more than once, and even if the call
@@ -21,6 +21,13 @@ export interface RequestChannel {
    * @throws {AbortedError | ClosedError}
    */
   request<R extends ChannelRequest>(request: R, options: RequestOptions): Promise<ReplyTo<R>>;
+  /**
+   * Calls the listener whenever the channel starts to connect. The new server may lack the clocks
+   * of earlier replies.
+   *
+   * @returns removes the listener
+   */
+  onDial(listener: () => void): () => void;
   /** Ends the backoff after a failure, so that the next request is tried at once. */
   retry(): void;
 }

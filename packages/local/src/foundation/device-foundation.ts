@@ -1,12 +1,13 @@
 /** The foundation of a local copy. The copy's own methods are built on it, as its layers are. */
-import type { Dot } from "@vclock/clock";
+import type { Dot, VersionVector } from "@vclock/clock";
 import type { Values } from "@vclock/sdk/internal";
 import type { LocalWriteOptions } from "../api.js";
 import { lostOf, resendVersions } from "../device/cut/lost.js";
 import { rescueAsBystander } from "../device/cut/rescue.js";
 import { failureOf } from "../device/failure.js";
+import { hasPendingRemoval } from "../device/housekeeping.js";
 import type { Range } from "../device/key-order.js";
-import { timeOf } from "../device/meta.js";
+import { sessionOf, timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
 import { cancelDelete, withdraw } from "../device/outbox/discard.js";
 import { type Undone, undoneIn } from "../device/outbox/traces.js";
@@ -39,6 +40,7 @@ export class DeviceFoundation implements Foundation {
   readonly #writer: Writer;
   readonly #housekeeper: Housekeeper;
   readonly #queue = new TransactionQueue();
+  readonly #closingJobs = new Set<() => Promise<void>>();
 
   /** @param engine must be open */
   constructor(engine: Engine, values: Values) {
@@ -70,6 +72,26 @@ export class DeviceFoundation implements Foundation {
 
   get channel(): RequestChannel {
     return this.engine.channel;
+  }
+
+  get session(): VersionVector {
+    return sessionOf(this.engine.state.meta);
+  }
+
+  async awaitsRemoval(key: string): Promise<boolean> {
+    await this.stored();
+    return hasPendingRemoval(this.engine.state, [key]);
+  }
+
+  beforeClose(job: () => Promise<void>): () => void {
+    this.#closingJobs.add(job);
+    return () => void this.#closingJobs.delete(job);
+  }
+
+  async close(): Promise<void> {
+    if (this.#closingJobs.size > 0) await Promise.all([...this.#closingJobs].map((job) => job()));
+    await this.drained();
+    await this.engine.close();
   }
 
   transact<R>(
@@ -164,7 +186,7 @@ export class DeviceFoundation implements Foundation {
     this.engine.retry();
   }
 
-  now(): { readonly wallMs: number } {
+  now(): { readonly wallMs: number; readonly nowMs: number } {
     return this.engine.platform.now();
   }
 

@@ -1,4 +1,4 @@
-/** All that records, text, files and spaces may import of the folders below them. */
+/** All that the layers may import of the folders below them. */
 export type * from "./api.js";
 export type * from "./channel.js";
 export type { Undone } from "../device/outbox/traces.js";
@@ -14,7 +14,7 @@ export { compareKeys, firstWhere } from "../device/key-order.js";
 export { idFrom } from "../device/machine/core.js";
 export type { PrefixState } from "../device/prefixes.js";
 export type { Failure } from "../device/state.js";
-export { isSameValue } from "../device/view.js";
+export { encodeValue, isSameValue } from "../device/view.js";
 export { pacer } from "../query/pacer.js";
 export { randomId } from "../storage/database.js";
 export { storageError } from "../storage/storage.js";

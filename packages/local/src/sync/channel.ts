@@ -29,6 +29,7 @@ export class Channel {
   readonly #platform: Platform;
   readonly #source: Source;
   readonly #callers = new Map<number, (ending: Ending) => void>();
+  readonly #dialListeners = new Set<() => void>();
   /** Started by the first request. */
   #runner: Runner<ChannelInput, ChannelEffects> | undefined;
   #lastId = 0;
@@ -53,6 +54,11 @@ export class Channel {
     if (ending !== undefined) return ending.result as ReplyTo<R>;
     if (this.#closedBy !== undefined) throw this.#closedBy;
     throw new AbortedError("The caller aborted the request", { cause: signal?.reason });
+  }
+
+  onDial(listener: () => void): () => void {
+    this.#dialListeners.add(listener);
+    return () => void this.#dialListeners.delete(listener);
   }
 
   retry(): void {
@@ -91,8 +97,10 @@ export class Channel {
 
   #start(): Runner<ChannelInput, ChannelEffects> {
     this.#runner = new Runner(new ChannelMachine(this.#config, this.#source), this.#platform, {
-      stepped: ({ settled }) => {
+      stepped: ({ settled, effects }) => {
         for (const { id, outcome } of settled) this.#callers.get(id)?.(outcome);
+        if (effects.some(({ type }) => type === "dial"))
+          for (const listener of this.#dialListeners) listener();
       },
     });
     return this.#runner;

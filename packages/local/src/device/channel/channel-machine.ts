@@ -2,24 +2,32 @@
  * Makes the requests that do not go through the outbox. It has a connector of its own, so that any
  * tab can use it, and edits never wait behind a long request. It connects only while it is needed.
  *
- * Reads and writes have a queue each, so that a download continues during an upload.
+ * Reads and writes have a queue each, so that a download continues during an upload. Each
+ * request for changes has its own, because it may wait for a long time.
  *
  * @see SPEC.md D-15
  */
 import { Connector } from "../machine/connector.js";
 import { Core } from "../machine/core.js";
 import type { MachineConfig, Now } from "../machine/io.js";
+import { RateShare } from "../machine/rate-share.js";
 import type { Source } from "../state.js";
 import type { ChannelEffects, ChannelInput, Settled, Submitted } from "./io.js";
 import { RequestQueue } from "./request-queue.js";
 
 /** The connection closes when no request has needed it for this long. */
 const IDLE_MS = 2_000;
+/** The shares of the user's rate limit. Edits use the other half. */
+const RATE_SHARES = { reads: 0.2, writes: 0.2, watches: 0.1 };
 
 export class ChannelMachine {
   readonly #core: Core;
   readonly #connector: Connector;
-  readonly #queues: readonly [reads: RequestQueue, writes: RequestQueue];
+  readonly #reads: RequestQueue;
+  readonly #writes: RequestQueue;
+  /** By the id of their one request. */
+  readonly #watches = new Map<number, RequestQueue>();
+  readonly #watchRate: RateShare;
   readonly #settled: Settled[] = [];
   #idleSinceMs: number | undefined;
 
@@ -30,9 +38,9 @@ export class ChannelMachine {
         for (const queue of this.#queues) queue.faulted(failure);
       },
     });
-    const newQueue = (): RequestQueue =>
-      new RequestQueue(this.#core, this.#connector, (settled) => this.#settled.push(settled));
-    this.#queues = [newQueue(), newQueue()];
+    this.#reads = this.#newQueue(new RateShare(this.#core, RATE_SHARES.reads));
+    this.#writes = this.#newQueue(new RateShare(this.#core, RATE_SHARES.writes));
+    this.#watchRate = new RateShare(this.#core, RATE_SHARES.watches);
   }
 
   step(now: Now, input: ChannelInput): ChannelEffects {
@@ -47,6 +55,10 @@ export class ChannelMachine {
     return { effects: core.effects, wakeAtMs: core.wakeAtMs, settled: this.#settled.splice(0) };
   }
 
+  get #queues(): readonly RequestQueue[] {
+    return [this.#reads, this.#writes, ...this.#watches.values()];
+  }
+
   get #isIdle(): boolean {
     return this.#queues.every(({ isIdle }) => isIdle);
   }
@@ -57,6 +69,7 @@ export class ChannelMachine {
         return this.#add(input.submitted);
       case "cancel":
         for (const queue of this.#queues) queue.cancel(input.id);
+        this.#watches.delete(input.id);
         return;
       case "retry":
         for (const queue of this.#queues) queue.retry();
@@ -76,9 +89,17 @@ export class ChannelMachine {
   }
 
   #add(submitted: Submitted): void {
-    const [reads, writes] = this.#queues;
-    const queue = submitted.request.type === "read" ? reads : writes;
+    const { id, request } = submitted;
+    if (request.type === "changes") this.#watches.set(id, this.#newQueue(this.#watchRate));
+    const queue = this.#watches.get(id) ?? (request.type === "read" ? this.#reads : this.#writes);
     queue.add(submitted);
+  }
+
+  #newQueue(rate: RateShare): RequestQueue {
+    return new RequestQueue(this.#core, this.#connector, rate, (settled) => {
+      this.#watches.delete(settled.id);
+      this.#settled.push(settled);
+    });
   }
 
   #closeIfIdle(): void {

@@ -1,5 +1,7 @@
 /** What the machine of the request channel takes, and what it returns. */
 import type {
+  ChangesReply,
+  ChangesRequest,
   DeleteRequest,
   ReadReply,
   ReadRequest,
@@ -11,9 +13,16 @@ import type { Outcome, RunnerEffects, RunnerInput } from "../machine/io.js";
 import type { Owner } from "../meta.js";
 
 /** The channel adds the id and the timeout. */
-export type ChannelRequest = Request<ReadRequest | UpdateRequest | DeleteRequest>;
-export type ChannelReply = ReadReply | WriteReply;
-export type ReplyTo<R extends ChannelRequest> = R["type"] extends "read" ? ReadReply : WriteReply;
+export type ChannelRequest = Request<ReadRequest | UpdateRequest | DeleteRequest | ChangesRequest>;
+export type ChannelReply = ReadReply | WriteReply | ChangesReply;
+export type ReplyTo<R extends ChannelRequest> = Replies[R["type"]];
+
+interface Replies {
+  readonly read: ReadReply;
+  readonly update: WriteReply;
+  readonly delete: WriteReply;
+  readonly changes: ChangesReply;
+}
 
 export interface RequestTerms {
   /** The request is sent only under this user's name. `{}` allows any user. */

@@ -8,14 +8,12 @@ import type { Connection } from "../machine/connection.js";
 import { type Connector, OTHER_USER, SIGNED_OUT } from "../machine/connector.js";
 import { Backoff, type Core } from "../machine/core.js";
 import { encodeRequest } from "../machine/frames.js";
-import { RateShare } from "../machine/rate-share.js";
+import type { RateShare } from "../machine/rate-share.js";
 import { type Transmission, type Transmitted, Transmitter } from "../machine/transmitter.js";
 import { mayActFor } from "../owner.js";
 import type { Failure } from "../state.js";
 import type { ChannelReply, ChannelRequest, Settled, Submitted } from "./io.js";
 
-/** Each of the channel's two queues uses this share of the user's rate limit. Edits use half. */
-const RATE_SHARE = 0.2;
 const REQUESTS_MAX = 1_000;
 
 const TOO_MANY: Failure = {
@@ -55,12 +53,17 @@ export class RequestQueue {
   /** The connection whose server has failed the last request. */
   #failedOn: Connection | undefined;
 
-  constructor(core: Core, connector: Connector, report: (settled: Settled) => void) {
+  constructor(
+    core: Core,
+    connector: Connector,
+    rate: RateShare,
+    report: (settled: Settled) => void,
+  ) {
     this.#core = core;
     this.#connector = connector;
     this.#report = report;
     this.#transmitter = new Transmitter(core, connector);
-    this.#rate = new RateShare(core, RATE_SHARE);
+    this.#rate = rate;
     this.#backoff = new Backoff(core);
   }
 
@@ -124,11 +127,12 @@ export class RequestQueue {
 
   #begin(connection: Connection, request: ChannelRequest): Transmission<ChannelReply> {
     const id = this.#core.nextId();
-    const { timeoutMs } = this.#core.config;
+    const waitMs = request.type === "changes" ? request.waitMs : 0;
+    const timeoutMs = this.#core.config.timeoutMs + waitMs;
     const frame = encodeRequest({ ...fitted(request, this.#transmitter.bytes), id, timeoutMs });
-    if (request.type === "read") {
+    if (request.type === "read" || request.type === "changes") {
       this.#rate.spend(connection, 1);
-      return { id, frame, reply: "readReply", isLong: false };
+      return { id, frame, reply: `${request.type}Reply`, isLong: false, waitMs };
     }
     this.#rate.spend(connection, 1 + (request.others?.length ?? 0));
     const isLong = this.#transmitter.needsPieces(connection, frame);

@@ -23,6 +23,8 @@ export interface Transmission<R extends Reply> {
   readonly reply: R["type"];
   /** Whether it travels in pieces. */
   readonly isLong: boolean;
+  /** How long the server may wait for a change before it replies. */
+  readonly waitMs?: number | undefined;
 }
 
 /** `partial`: the server needs more pieces. Call `send` again. */
@@ -77,7 +79,7 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
 
   #sendWhole(
     connection: Connection,
-    { id, frame, reply }: Transmission<R>,
+    { id, frame, reply, waitMs: watchMs }: Transmission<R>,
     done: (answer: Answer<R>) => void,
   ): void {
     // An older server would close the connection without a reply.
@@ -86,7 +88,7 @@ export class Transmitter<R extends Exclude<Reply, PieceReply>> {
       : excessOf(frame.length - FRAME_HEADER_BYTES, this.#core.config.valueBytesMax);
     if (excess !== undefined)
       return done({ type: "error", failure: failureOf(excess), isNoMember: false });
-    const waitMs = this.#isOversized(frame) ? frame.length / BYTES_PER_MS_MIN : 0;
+    const waitMs = this.#isOversized(frame) ? frame.length / BYTES_PER_MS_MIN : watchMs;
     this.#connector.send<R>(id, frame, { replies: [reply], waitMs, sizer: this.#sizer, done });
   }
 

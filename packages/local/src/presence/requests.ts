@@ -1,0 +1,99 @@
+/** Sends the requests of the presence machine through the channel, and returns its next inputs. */
+import { isMemberName, MEMBERS, presencePrefix } from "@vclock/protocol/internal";
+import { encodeValue, type Failure, failureOf, type Foundation } from "../foundation/index.js";
+import type { Write } from "./announcer.js";
+import type { Read } from "./follower.js";
+import type { Input } from "./machine.js";
+import { WAIT_MS } from "./timing.js";
+
+const PAGE_KEYS = 1_000;
+/** Only a reply to a device has the server's time. This writer has no receipts. */
+const DEVICE = { writer: "presence", prefixes: [] };
+
+const OUTDATED: Failure = {
+  code: "VC_OUTDATED_SERVER",
+  message: "The server runs an earlier release, without presence. Upgrade all servers",
+};
+
+export class Requests {
+  readonly #foundation: Foundation;
+  readonly #space: string;
+  readonly #inFlight = new Map<"read" | "write", AbortController>();
+
+  constructor(foundation: Foundation, space: string) {
+    this.#foundation = foundation;
+    this.#space = space;
+  }
+
+  cancel(kinds: readonly ("read" | "write")[]): void {
+    for (const kind of kinds) this.#inFlight.get(kind)?.abort();
+  }
+
+  async read({ since, session, isListing }: Read): Promise<Input> {
+    const { channel, user } = this.#foundation;
+    const signal = this.#begin("read");
+    const request = {
+      type: "changes",
+      prefix: presencePrefix(this.#space),
+      since,
+      session: session.merge(this.#foundation.session),
+      limit: PAGE_KEYS,
+      unmerged: true,
+      waitMs: isListing ? 0 : WAIT_MS,
+      device: isListing ? DEVICE : undefined,
+    } as const;
+    try {
+      const reply = await channel.request(request, { owner: { user }, signal });
+      return { type: "read", reply };
+    } catch (error) {
+      const failure = await this.#explain(failureOf(error), signal);
+      return signal.aborted ? { type: "readCancelled" } : { type: "readFailed", failure };
+    }
+  }
+
+  /**
+   * At level `one`, since the next write soon replaces it. Its session has the removals that this
+   * device has made or seen, so a removed member cannot read it.
+   */
+  async write({ user, slot, announcement }: Write): Promise<Input> {
+    const foundation = this.#foundation;
+    const key = `${presencePrefix(this.#space)}${user}/${slot}`;
+    const signal = this.#begin("write");
+    const isLeaving = announcement.states.length === 0;
+    if (!isLeaving && (await foundation.awaitsRemoval(this.#space))) return { type: "held" };
+    const request = {
+      type: "update",
+      key,
+      value: encodeValue(announcement),
+      context: undefined,
+      consistency: "one",
+      session: foundation.session,
+      returnVersions: false,
+    } as const;
+    try {
+      await foundation.channel.request(request, { owner: { user }, signal });
+      return { type: "written" };
+    } catch (error) {
+      const failure = await this.#explain(failureOf(error), signal);
+      return signal.aborted ? { type: "held" } : { type: "writeFailed", failure };
+    }
+  }
+
+  #begin(kind: "read" | "write"): AbortSignal {
+    const controller = new AbortController();
+    this.#inFlight.set(kind, controller);
+    return controller.signal;
+  }
+
+  /** A server that denies presence to a user who may read the space is of an earlier release. */
+  async #explain(failure: Failure, signal: AbortSignal): Promise<Failure> {
+    const { channel, user, session } = this.#foundation;
+    if (failure.detail !== "no-permission" || !isMemberName(user ?? "")) return failure;
+    const key = this.#space + MEMBERS + user;
+    const request = { type: "read", key, consistency: "one", session } as const;
+    return channel.request(request, { owner: { user }, signal }).then(
+      () => OUTDATED,
+      () => failure,
+    );
+  }
+}

@@ -1,0 +1,50 @@
+/** The React hooks for spaces and their members. */
+import { useEffect, useState } from "react";
+import type { Local } from "../api.js";
+import { foundationOf } from "../foundation/index.js";
+import type { Space, Spaces, SpacesOptions } from "./api.js";
+import { openSpaces } from "./spaces.js";
+
+/** The result of {@link useSpaces}. Both are `undefined` until the list is read. */
+export type ShownSpaces =
+  | { readonly spaces: Spaces; readonly all: readonly Space[] }
+  | { readonly spaces: undefined; readonly all: undefined };
+
+const NOT_OPEN: ShownSpaces = { spaces: undefined, all: undefined };
+
+/**
+ * Opens the user's spaces, and renders again when one of them changes. If they cannot be opened,
+ * the component throws that error.
+ *
+ * @example
+ * const { spaces, all } = useSpaces(local, { list: "users/ann/spaces/" });
+ */
+export function useSpaces(local: Local | undefined, options: SpacesOptions): ShownSpaces {
+  const [opened, setOpened] = useState<{ local: Local; name: string; shown: ShownSpaces }>();
+  const name = JSON.stringify(options);
+  useEffect(() => {
+    if (local === undefined) return undefined;
+    let isActive = true;
+    const follow = (spaces: Spaces): Spaces => {
+      const show = (): void => {
+        if (isActive) setOpened({ local, name, shown: { spaces, all: spaces.all } });
+      };
+      spaces.subscribe(show);
+      show();
+      return spaces;
+    };
+    const fail = (error: unknown): void => {
+      if (!isActive || foundationOf(local).closed.aborted) return;
+      setOpened(() => {
+        throw error;
+      });
+    };
+    const opening = openSpaces(local, options).then(follow, fail);
+    return () => {
+      isActive = false;
+      setOpened(undefined);
+      void opening.then((spaces) => spaces?.close());
+    };
+  }, [local, name]);
+  return opened?.local === local && opened?.name === name ? opened.shown : NOT_OPEN;
+}
