@@ -371,4 +371,4 @@ function isSame(a: DependencyList, b: DependencyList): boolean {
 
 export { type ShownFile, useFile } from "./files/use-file.js";
 export { type ShownPresence, usePresence } from "./presence/use-presence.js";
-export { type ShownSpaces, useSpaces } from "./spaces/hooks.js";
+export { type ShownMember, type ShownSpaces, useMembers, useSpaces } from "./spaces/hooks.js";

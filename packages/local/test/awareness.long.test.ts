@@ -64,6 +64,15 @@ describe("awareness", { timeout: 120_000 }, () => {
     await eventually(() => expect(ann.others()).toContainEqual(ofBob));
   });
 
+  it("labels a cursor with the name in the member's profile", async () => {
+    const { deviceOf } = await start();
+    const [ann, ofCy] = [connect(await deviceOf("ann")), await deviceOf("cy")];
+    connect(ofCy);
+    await eventually(() => expect(ann.others()).toHaveLength(1));
+    await ofCy.local.update(`${SPACE}members/app:cy/profile`, { name: "Cy" });
+    await eventually(() => expect(ann.others()).toEqual([{ user: { id: "app:cy", name: "Cy" } }]));
+  });
+
   it("refuses bad input, and reports a state that is too large", async () => {
     const local = await open({ prefixes: [SPACE] });
     expect(() => connect({ local }, "notes/1/")).toThrow("in a space");

@@ -8,6 +8,7 @@ export type * from "./files.js";
 export { foundationOf, isLocal } from "./lookup.js";
 
 // Helpers without state.
+export { checkProfile, type Profile, profileIn } from "./profile.js";
 export { FailureError, failureOf } from "../device/failure.js";
 export { groupBy } from "../device/group-by.js";
 export { compareKeys, firstWhere } from "../device/key-order.js";

@@ -5,11 +5,11 @@
  * The wire format of `y-protocols` lets a sender name any client. So only the local state is sent,
  * and the receiver gives each peer a client id.
  */
-import { MEMBERS, spaceKeyOf } from "@vclock/protocol/internal";
+import { MEMBERS, profileKey, spaceKeyOf } from "@vclock/protocol/internal";
 import { InvalidKeyError, InvalidOptionError } from "@vclock/sdk";
 import type { Local } from "../api.js";
 import { checkOptions } from "../check-options.js";
-import { type Failure, failureOf, foundationOf } from "../foundation/index.js";
+import { type Failure, failureOf, foundationOf, profileIn } from "../foundation/index.js";
 import type { Peer } from "./api.js";
 import { type AwarenessState, checkedState } from "./awareness-state.js";
 import { TopicPresence } from "./presence.js";
@@ -67,7 +67,10 @@ export function syncAwareness<Awareness extends YjsAwareness>(
     throw new InvalidKeyError("Cursors need the prefix of a document in a space");
   if (typeof awareness?.getLocalState !== "function")
     throw new InvalidOptionError('Pass new Awareness(doc), from "y-protocols/awareness"');
-  const { nameOf = (user) => user } = options;
+  const foundation = foundationOf(local);
+  const ofProfile = (user: string): string =>
+    profileIn(foundation.peek(profileKey(space, user)))?.name ?? user;
+  const { nameOf = ofProfile } = options;
   if (typeof nameOf !== "function") throw new InvalidOptionError("nameOf must be a function");
   return new Provider(local, { space, path }, awareness, nameOf);
 }

@@ -1,5 +1,5 @@
 /** The public interfaces of spaces. */
-import type { PrefixState } from "../foundation/index.js";
+import type { PrefixState, Profile } from "../foundation/index.js";
 
 /** A reader reads everything, a writer also writes, and an admin also manages the members. */
 export type MemberRole = "reader" | "writer" | "admin";
@@ -32,13 +32,7 @@ export interface Invitation {
   readonly expiresAt: Date | undefined;
 }
 
-/** What a member says of themselves. Nothing proves it, and two members can have the same. */
-export interface Profile {
-  /** 1 to 100 characters. Show it as text, never as HTML. */
-  readonly name: string;
-  /** For an `<img>`: an `https:` URL, or a `data:` URL of up to 16,000 bytes that is no SVG. */
-  readonly picture?: string | undefined;
-}
+export type { Profile };
 
 export interface AddMembersOptions {
   /** A prefix with the owner and an id of your choice, such as `spaces/{app:ann/acme}/`. */

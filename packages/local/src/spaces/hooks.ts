@@ -1,8 +1,8 @@
 /** The React hooks for spaces and their members. */
-import { useEffect, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import type { Local } from "../api.js";
 import { foundationOf } from "../foundation/index.js";
-import type { Space, Spaces, SpacesOptions } from "./api.js";
+import type { Profile, Space, Spaces, SpacesOptions } from "./api.js";
 import { openSpaces } from "./spaces.js";
 
 /** The result of {@link useSpaces}. Both are `undefined` until the list is read. */
@@ -47,4 +47,24 @@ export function useSpaces(local: Local | undefined, options: SpacesOptions): Sho
     };
   }, [local, name]);
   return opened?.local === local && opened?.name === name ? opened.shown : NOT_OPEN;
+}
+
+/** A member of a space. Without a profile, their `name` is `user`. */
+export interface ShownMember extends Profile {
+  /** Such as `app:bob`. */
+  readonly user: string;
+  readonly role: NonNullable<Space["role"]>;
+}
+
+/**
+ * The members of a space, with their profiles, in the order of `space.members`.
+ *
+ * @param space one of `all` of {@link useSpaces}, which renders again when the members change
+ */
+export function useMembers(space: Space | undefined): readonly ShownMember[] {
+  return useMemo(() => (space ? membersOf(space) : []), [space]);
+}
+
+function membersOf({ members, profiles }: Space): ShownMember[] {
+  return Array.from(members, ([user, role]) => ({ user, role, name: user, ...profiles.get(user) }));
 }

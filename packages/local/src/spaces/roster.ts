@@ -8,10 +8,9 @@ import {
   type Standing,
   standingOf,
 } from "@vclock/protocol/internal";
-import type { Foundation } from "../foundation/index.js";
+import { profileIn, type Foundation } from "../foundation/index.js";
 import type { MemberRole, Profile, Space } from "./api.js";
 import type { SpaceParts } from "./parts.js";
-import { profileIn } from "./profile.js";
 
 export class Roster {
   readonly key: SpaceKey;

@@ -11,11 +11,10 @@ import {
 import { BadRequestError, InvalidOptionError, NotAllowedError, remove } from "@vclock/sdk";
 import { isEqual } from "@vclock/sdk/internal";
 import { checkOptions } from "../check-options.js";
-import type { Write } from "../foundation/index.js";
+import { checkProfile, profileIn, type Write } from "../foundation/index.js";
 import type { Invitation, InviteOptions, MemberRole, Profile, Space } from "./api.js";
 import { formatLink, idOf, randomHex } from "./link.js";
 import { checkRole, checkUser, type SpaceParts, write } from "./parts.js";
-import { checkProfile, profileIn } from "./profile.js";
 import type { Roster } from "./roster.js";
 
 const WEEK_MS = 7 * 86_400_000;

@@ -3,8 +3,15 @@ import type { Value } from "@vclock/protocol";
 import { isPlainObject } from "@vclock/protocol/internal";
 import { decodeVersion, InvalidOptionError } from "@vclock/sdk";
 import { checkOptions } from "../check-options.js";
-import type { ShownVersion } from "../foundation/index.js";
-import type { Profile } from "./api.js";
+import type { ShownVersion } from "./api.js";
+
+/** What a member says of themselves. Nothing proves it, and two members can have the same. */
+export interface Profile {
+  /** 1 to 100 characters. Show it as text, never as HTML. */
+  readonly name: string;
+  /** For an `<img>`: an `https:` URL, or a `data:` URL of up to 16,000 bytes that is no SVG. */
+  readonly picture?: string | undefined;
+}
 
 const NAME_LENGTH_MAX = 100;
 /** With the longest name, this fits into the servers' limit for a profile. */
