@@ -111,7 +111,10 @@ export interface LostVersion {
 
 /** A change that waits for the servers. Reads show it. */
 export interface PendingChange extends Omit<RejectedChange, "error"> {
-  /** Has the detail `quota` if the change, with its atomic group, waits for room. */
+  /**
+   * Has the detail `quota` if the change, with its atomic group, waits for room. With
+   * `lost-removal` or `lost-role`, it waits for an admin of its space, after a restore.
+   */
   readonly error: Failure | undefined;
 }
 

@@ -33,6 +33,7 @@ import { resend, startOver } from "./device/cut/lost.js";
 import { resendFiles } from "./device/files/uploaded.js";
 import { LargePrefixes } from "./device/large-prefixes.js";
 import { countUnsaved, destroy } from "./device/lifecycle.js";
+import { heldChanges } from "./device/membership/holds.js";
 import { timeOf } from "./device/meta.js";
 import { notCounter } from "./device/outbox/check.js";
 import { allow, lease, PREFIXES_MAX, type PrefixState, unfollow } from "./device/prefixes.js";
@@ -236,8 +237,11 @@ export class LocalCopy implements Local {
   }
 
   async pending(): Promise<readonly PendingChange[]> {
-    const list = (draft: Draft): PendingChange[] =>
-      this.#pending.list(draft).map((change) => pendingChange(draft.meta, change));
+    const list = (draft: Draft): PendingChange[] => {
+      const held = heldChanges(draft);
+      const changes = this.#pending.list(draft);
+      return changes.map((change) => pendingChange(draft.meta, change, held.get(change.serial)));
+    };
     await this.#foundation.stored();
     return this.#engine.run(list, "sync");
   }

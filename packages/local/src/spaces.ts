@@ -5,4 +5,5 @@
  */
 export type * from "./spaces/api.js";
 export { addMembers } from "./spaces/add-members.js";
+export type { LostMember } from "./spaces/lost-members.js";
 export { openSpaces } from "./spaces/spaces.js";

@@ -9,6 +9,7 @@ import type { DeleteRequest, KeyChange, UpdateRequest } from "@vclock/protocol";
 import { spaceKeyOf } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
 import type { Request } from "./machine/connector.js";
+import { isHeld } from "./membership/holds.js";
 import { hasKey, type Meta, sessionOf } from "./meta.js";
 import { isRemoval } from "./outbox/removals.js";
 import type { State } from "./state.js";
@@ -35,13 +36,10 @@ export class HousekeepingJob {
     const isComplete = changes.every(({ key }) => hasKey(meta.copied, key));
     // The job was planned on data that the servers, or the copy, may have lost since.
     if (!isComplete || this.#hasGoneBack(meta)) return { type: "drop" };
-    if (
-      hasPendingRemoval(
-        state,
-        changes.map(({ key }) => key),
-      )
-    )
-      return { type: "wait" };
+    const keys = changes.map(({ key }) => key);
+    // A hold can last for days.
+    if (keys.some((key) => isHeld(state, key))) return { type: "drop" };
+    if (hasPendingRemoval(state, keys)) return { type: "wait" };
 
     const [first, ...others] = changes.map((change) => withConfirmedDots(state, change));
     assert(first !== undefined, "housekeeping has no changes");

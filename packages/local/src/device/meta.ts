@@ -1,6 +1,6 @@
 /** What a device stores beside its rows. */
 import { type Dot, type NodeId, VersionVector } from "@vclock/clock";
-import type { Receipt } from "@vclock/protocol";
+import type { Receipt, Value } from "@vclock/protocol";
 
 export interface Meta {
   /** The node of local dots. It never reaches a server. */
@@ -45,6 +45,8 @@ export interface Meta {
   readonly notTakenBack?: NotTakenBack | undefined;
   /** The prefixes of collections, whose records the device rescues; the newest last (C-6). */
   readonly collections?: readonly string[] | undefined;
+  /** The latest step-downs and locks that this device has sent. Earlier releases ignore them. */
+  readonly spaceStates?: readonly SpaceState[] | undefined;
 
   readonly writer: string;
   /** The number of the last push, and whether it still lacks a reply. */
@@ -87,6 +89,11 @@ export interface FileSweep extends Pick<FileJob, "file" | "owner" | "resets"> {
   readonly atMs: number;
   /** When it was first deleted, in the servers' time. */
   readonly deletedAtMs?: number | undefined;
+}
+
+export interface SpaceState {
+  readonly key: string;
+  readonly version: { dot: Dot; value: Value; writtenAtMs: number; user: string | undefined };
 }
 
 export interface NotTakenBack {
@@ -231,6 +238,7 @@ export function firstMeta(id: string): Meta {
     resets: 0,
     lostCount: 0,
     collections: [],
+    spaceStates: [],
     writer: id,
     push: 0,
     repeats: [],

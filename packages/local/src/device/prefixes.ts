@@ -1,5 +1,7 @@
 /** Which prefixes a device copies, and the state of each. @see SPEC.md D-9 */
-import { DEVICE_PREFIXES_MAX } from "@vclock/protocol/internal";
+import { DEVICE_PREFIXES_MAX, isMembership, MEMBERS } from "@vclock/protocol/internal";
+import { barUploads } from "./files/jobs.js";
+import { holdOn, holdsOf } from "./membership/holds.js";
 import { hasKey, type Meta, type Refused, wantedOf, union } from "./meta.js";
 import { rejectUnsent, settle } from "./outbox/outcome.js";
 import type { Draft, Failure } from "./state.js";
@@ -142,8 +144,20 @@ function want(draft: Draft, fields: Partial<Pick<Meta, "followed" | "opened" | "
     copied: draft.meta.copied.filter((prefix) => wanted.includes(prefix)),
     refused: draft.meta.refused.filter(({ prefix }) => wanted.includes(prefix)),
   });
-  removeData(draft, (key) => hasKey(dropped, key) && !hasKey(wanted, key));
+  const isDropped = (key: string): boolean => hasKey(dropped, key) && !hasKey(wanted, key);
+  rejectHeld(draft, isDropped);
+  removeData(draft, isDropped);
   settle(draft);
+}
+
+/** Without the members of a space, the device would never learn that its hold is over (A-11). */
+function rejectHeld(draft: Draft, isDropped: (key: string) => boolean): void {
+  const holds = holdsOf(draft);
+  for (const [space, hold] of holds) {
+    if (!isDropped(space + MEMBERS)) continue;
+    rejectUnsent(draft, (key) => holdOn(holds, key) === hold, hold);
+    barUploads(draft, ({ file }) => holdOn(holds, file.key) === hold);
+  }
 }
 
 /**
@@ -155,7 +169,8 @@ function removeData(draft: Draft, isMeant: (key: string) => boolean): boolean {
   let isAny = false;
   for (const key of draft.keys()) {
     const { versions, lost: all } = draft.row(key);
-    const lost = all.filter(({ version, isSpare }) => !isSpare && version.user === owner.user);
+    const own = all.filter(({ version, isSpare }) => !isSpare && version.user === owner.user);
+    const lost = isMembership(key) ? [] : own;
     if (!isMeant(key) || (versions.length === 0 && lost.length === all.length)) continue;
     draft.setRow(key, { versions: [], lost });
     isAny = true;

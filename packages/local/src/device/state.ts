@@ -9,7 +9,7 @@
  */
 import type { CausalContext, Dot } from "@vclock/clock";
 import type { Value, Version } from "@vclock/protocol";
-import { memberOf } from "@vclock/protocol/internal";
+import { isMembership } from "@vclock/protocol/internal";
 import { assert } from "./assert.js";
 import type { Pair } from "./key-order.js";
 import type { Meta, Moment, Span } from "./meta.js";
@@ -67,9 +67,10 @@ export interface WriteBack {
    * Decides what a refusal does. An `undo` is rejected, like any change of the user. A `resend`
    * returns to the lost versions. The others are dropped: a `rescue`, and a `copy` that completes
    * the record of a resend, because the device still has their values; and a rescue by a
-   * `bystander`, who has made neither the edit nor the delete.
+   * `bystander`, who has made neither the edit nor the delete. A `restriction` lowers access to a
+   * space again, and stays among the lost versions until it is confirmed.
    */
-  readonly by: "undo" | "resend" | "copy" | "rescue" | "bystander";
+  readonly by: "undo" | "resend" | "copy" | "rescue" | "bystander" | "restriction";
   /** Who wrote the value first, if that is known. */
   readonly user?: string | undefined;
 }
@@ -125,6 +126,10 @@ export interface Lost {
   readonly isSpare?: boolean | undefined;
   /** Whether a pending change replaces it. It counts as lost only if that change fails. */
   readonly isReplaced?: boolean | undefined;
+  /** Whether it is a role that the member has chosen, by joining or leaving. */
+  readonly isChoice?: boolean | undefined;
+  /** Whether it is an invitation that has come back: the servers have lost its delete. */
+  readonly isWithdrawn?: boolean | undefined;
 }
 
 /** Everything about one key. */
@@ -159,7 +164,7 @@ export class State {
   readonly rows: PagedMap<Row>;
   /** The keys with pending or rejected changes, or with lost versions. */
   readonly edited: Set<string> = new Set();
-  /** The edited keys that hold the role of a member. */
+  /** The edited keys that decide who may do what in a space. */
   readonly editedMembers: Set<string> = new Set();
   /** The changes of the outbox that are in no push, and the others, by their serials. */
   readonly unsent: Map<number, Change> = new Map();
@@ -214,7 +219,7 @@ export class State {
       }
       this.rejectedCount += row.rejected.length;
       if (isEdited(row)) this.edited.add(key);
-      if (isEdited(row) && memberOf(key) !== undefined) this.editedMembers.add(key);
+      if (isEdited(row) && isMembership(key)) this.editedMembers.add(key);
       this.rows.set(key, isEdited(row) || row.versions.length > 0 ? row : NO_ROW);
     }
   }
@@ -251,6 +256,11 @@ export class Draft implements Patch {
   /** Includes all keys with pending or rejected changes, or with lost versions. */
   editedKeys(): Set<string> {
     return new Set([...this.base.edited, ...this.rows.keys()]);
+  }
+
+  /** Like {@link editedKeys}, for the keys that decide who may do what in a space. */
+  membershipKeys(): Set<string> {
+    return new Set([...this.base.editedMembers, ...[...this.rows.keys()].filter(isMembership)]);
   }
 
   row(key: string): Row {

@@ -8,6 +8,7 @@ import type { Dot, VersionVector } from "@vclock/clock";
 import type { Value } from "@vclock/protocol";
 import type { LocalWriteOptions, LocalWritten } from "../api.js";
 import type { Range } from "../device/key-order.js";
+import type { LostRole } from "../device/membership/review.js";
 import type { Undone } from "../device/outbox/traces.js";
 import type { Outcome } from "../device/outbox/tracking.js";
 import type { Page } from "../query/reader.js";
@@ -25,7 +26,7 @@ export interface Foundation extends Transactional {
   readonly files: FileQueue;
   /**
    * Whether a write of this key through the channel would overtake the removal of a member, which
-   * an earlier transaction has made (A-6).
+   * an earlier transaction has made (A-6), or the servers have lost (A-11).
    */
   awaitsRemoval(key: string): Promise<boolean>;
   /**
@@ -67,6 +68,8 @@ export interface Foundation extends Transactional {
    * they are lost again.
    */
   resend(ids: readonly number[]): Promise<void>;
+  /** The roles in a space that the servers have lost, and about which no change is pending. */
+  lostRoles(space: string): Promise<readonly LostRole[]>;
   /**
    * Notes that a prefix has records, so that the device rescues them even while it is not open.
    * @param isEdited if not, it is noted only while there are few collections

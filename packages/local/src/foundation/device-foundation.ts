@@ -7,6 +7,8 @@ import { rescueAsBystander } from "../device/cut/rescue.js";
 import { failureOf } from "../device/failure.js";
 import { hasPendingRemoval } from "../device/housekeeping.js";
 import type { Range } from "../device/key-order.js";
+import { isHeld } from "../device/membership/holds.js";
+import { type LostRole, lostRolesOf } from "../device/membership/review.js";
 import { sessionOf, timeOf } from "../device/meta.js";
 import { fitsOneRequest } from "../device/outbox/check.js";
 import { cancelDelete, withdraw } from "../device/outbox/discard.js";
@@ -80,7 +82,8 @@ export class DeviceFoundation implements Foundation {
 
   async awaitsRemoval(key: string): Promise<boolean> {
     await this.stored();
-    return hasPendingRemoval(this.engine.state, [key]);
+    const { state } = this.engine;
+    return hasPendingRemoval(state, [key]) || isHeld(state, key);
   }
 
   beforeClose(job: () => Promise<void>): () => void {
@@ -151,6 +154,11 @@ export class DeviceFoundation implements Foundation {
       const chosen = lostOf(draft).filter(({ serial }) => wanted.has(serial));
       resendVersions(draft, chosen, timeOf(draft.meta, this.now().wallMs));
     }, "edit");
+  }
+
+  async lostRoles(space: string): Promise<readonly LostRole[]> {
+    await this.stored();
+    return this.engine.run((draft) => lostRolesOf(draft, space), "sync");
   }
 
   declareCollection(prefix: string, isEdited: boolean): void {

@@ -5,15 +5,16 @@ import { decodeVersion } from "@vclock/sdk";
 import type { LostVersion, PendingChange, RejectedChange } from "../api.js";
 import { lostOf } from "../device/cut/lost.js";
 import { localDot, type Meta } from "../device/meta.js";
-import type { Change, Draft, Rejected } from "../device/state.js";
+import type { Change, Draft, Failure, Rejected } from "../device/state.js";
 
 export function rejectedChange(meta: Meta, change: Rejected): RejectedChange {
   return { ...pendingChange(meta, change), error: change.error };
 }
 
-export function pendingChange(meta: Meta, change: Change): PendingChange {
+/** @param hold why its space is held */
+export function pendingChange(meta: Meta, change: Change, hold?: Failure): PendingChange {
   const { serial: id, key, amount, value, atMs, receipt, quotaError } = change;
-  const error = receipt === undefined ? quotaError : undefined;
+  const error = receipt === undefined ? (hold ?? quotaError) : undefined;
   const common = { id, key, writtenAt: new Date(atMs), error };
   if (amount !== undefined) return { type: "increment", value: amount, ...common };
   if (value === undefined) return { type: "delete", value, ...common };

@@ -1,5 +1,6 @@
 /** The public interfaces of spaces. */
 import type { PrefixState, Profile } from "../foundation/index.js";
+import type { LostMember } from "./lost-members.js";
 
 /** A reader reads everything, a writer also writes, and an admin also manages the members. */
 export type MemberRole = "reader" | "writer" | "admin";
@@ -99,6 +100,11 @@ export interface Space {
    * the removal has left `pendingRemovals`.
    */
   remove(user: string): Promise<void>;
+  /**
+   * After a restore, the roles that this device had and the servers lack. An admin decides about
+   * each with `setRole` or `remove`.
+   */
+  lostMembers(): Promise<readonly LostMember[]>;
   /**
    * Makes the owner an admin for good, and gives all admins the owner's rights.
    * @throws {BadRequestError} unless another member is an admin

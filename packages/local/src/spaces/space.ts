@@ -14,6 +14,7 @@ import { checkOptions } from "../check-options.js";
 import { checkProfile, profileIn, type Write } from "../foundation/index.js";
 import type { Invitation, InviteOptions, MemberRole, Profile, Space } from "./api.js";
 import { formatLink, idOf, randomHex } from "./link.js";
+import { isLostMember, type LostMember } from "./lost-members.js";
 import { checkRole, checkUser, type SpaceParts, write } from "./parts.js";
 import type { Roster } from "./roster.js";
 
@@ -98,6 +99,10 @@ export class SpaceNow implements Space {
     return this.#change(user, "none");
   }
 
+  lostMembers(): Promise<readonly LostMember[]> {
+    return this.#parts.foundation.lostRoles(this.prefix);
+  }
+
   async stepDown(): Promise<void> {
     if (this.#role !== "owner") throw this.#denial("the owner");
     const [heir] = this.#others().find(([, role]) => role === "admin") ?? [];
@@ -137,7 +142,8 @@ export class SpaceNow implements Space {
       throw new BadRequestError("The role of the owner cannot be changed");
     this.#demandAdmin();
     // Reject an unknown name: after a typo, the intended member would keep access.
-    if (role === "none" && roster.standingOf(user).role === undefined)
+    const isUnknown = role === "none" && roster.standingOf(user).role === undefined;
+    if (isUnknown && !(await isLostMember(this.#parts.foundation, this.prefix, user)))
       throw new BadRequestError(`${user} is not a member of ${this.prefix}`);
     if (user === roster.user && role !== "admin") this.#keepAnAdmin();
     const key = this.prefix + MEMBERS + user;

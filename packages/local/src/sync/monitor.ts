@@ -6,6 +6,7 @@ import { isEqual } from "@vclock/sdk/internal";
 import type { LocalEvent, LocalStatus } from "../api.js";
 import type { Pair } from "../device/key-order.js";
 import type { SyncStatus } from "../device/machine/io.js";
+import { firstHold } from "../device/membership/holds.js";
 import type { Meta } from "../device/meta.js";
 import { faultOf, type PrefixState, stateOf } from "../device/prefixes.js";
 import type { Failure, Row, State } from "../device/state.js";
@@ -69,6 +70,7 @@ export class Monitor {
     const syncedAt = meta.syncedAtMs === undefined ? undefined : new Date(meta.syncedAtMs);
     const error =
       syncStatus.error ??
+      firstHold(state) ??
       faultOf(
         meta,
         prefixes.filter((each) => !meta.followed.includes(each)),

@@ -3,6 +3,7 @@ import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
 import type { Receipt } from "@vclock/protocol";
 import { assert } from "../assert.js";
 import { resendFiles } from "../files/uploaded.js";
+import { reviewMembership } from "../membership/review.js";
 import { activeOf, hasKey, timeOf } from "../meta.js";
 import { noticeRestore, type RestoreEvidence } from "../outbox/restore.js";
 import { edit } from "../outbox/edit.js";
@@ -79,6 +80,7 @@ export function install(
   keepSparesAfterPull(draft, replaced, nowMs);
   if (isReset && options.resends) resend(draft, nowMs);
   rescueAfterPull(draft, replaced, nowMs);
+  reviewMembership(draft, pull.overlay.rows.keys());
   forgetSpares(draft);
   // The servers can lose files without a reset, because the cut does not have their keys.
   if (options.resends && draft.meta.forks !== before.forks) resendFiles(draft);

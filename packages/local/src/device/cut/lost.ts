@@ -1,11 +1,12 @@
 /** Keeps what the servers have lost, and writes it again. @see SPEC.md D-10 */
 import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
-import { inRounds } from "@vclock/protocol/internal";
+import { inRounds, isMembership, spaceKeyOf } from "@vclock/protocol/internal";
 import { groupBy } from "../group-by.js";
+import { keepLostMembership, keepLostWithdrawals } from "../membership/losses.js";
 import type { Meta } from "../meta.js";
-import { edit } from "../outbox/edit.js";
 import { takeWriter, unsend, UNSENT } from "../outbox/outcome.js";
-import { isRemoval, unsentRemovals } from "../outbox/removals.js";
+import { inFlight } from "../outbox/push.js";
+import { isEmptying, isRemoval, unsentMembership } from "../outbox/removals.js";
 import { queueWriteBack } from "../outbox/write-back.js";
 import { isOwnLoss } from "../owner.js";
 import { hasHead, headFinder, isDeletedRecord, keyFinder } from "../records.js";
@@ -49,10 +50,14 @@ export function reset(
   nowMs: number,
 ): void {
   const { resets, push, flight, confirmed, serial } = draft.meta;
-  for (const [key, versions] of fresh) keepLost(draft, key, versions, safe, nowMs);
+  for (const [key, versions] of fresh)
+    if (!isMembership(key)) keepLost(draft, key, versions, safe, nowMs);
+  keepLostMembership(draft, { fresh, safe });
+  const lostCount = draft.meta.serial - serial;
+  keepLostWithdrawals(draft, { fresh, safe });
   draft.setMeta({
     resets: resets + 1,
-    lostCount: draft.meta.serial - serial,
+    lostCount,
     confirmed: confirmed.meet(safe),
     ahead: draft.meta.ahead.filter(({ dot }) => safe.covers(dot)),
     repeats: [],
@@ -70,11 +75,18 @@ export function reset(
     if (change.receipt === undefined || safe.covers(change.receipt)) continue;
     const isInFlight = flight !== undefined && change.push === push;
     if (isInFlight) draft.setChange(change, { ...UNSENT, push });
+    // The restore may have been meant to undo the deletion of a space.
+    else if (isEmptying(change)) draft.setChange(change, undefined);
     else unsend(draft, change);
   }
-  // Cancels the push in flight: it may rely on a lost removal of a member, which must be sent
-  // first.
-  if (unsentRemovals(draft).length > 0) takeWriter(draft, draft.meta.writer);
+  // Cancels the push in flight: it may rely on lost membership, which comes first.
+  const isInSpace = inFlight(draft).some(({ key }) => spaceKeyOf(key));
+  if (isInSpace && hasOpenMembership(draft)) takeWriter(draft, draft.meta.writer);
+}
+
+function hasOpenMembership(draft: Draft): boolean {
+  const isLost = (key: string): boolean => draft.row(key).lost.length > 0;
+  return unsentMembership(draft).length > 0 || [...draft.membershipKeys()].some(isLost);
 }
 
 function keepLost(
@@ -105,13 +117,6 @@ function keepLost(
     // The total of a counter includes those of its parts that the servers still have.
     const replaced = [...back, version].flatMap(dotsOf).filter((dot) => safe.covers(dot));
     const context = CausalContext.of(VersionVector.empty, replaced);
-    const removal = { key, value: version.value, context, atMs: nowMs, wasSent: true };
-    // Resend a lost removal even if another user made it: this user may write data that the removed
-    // member must not read.
-    if (isRemoval(draft.meta, removal)) {
-      edit(draft, [removal]);
-      continue;
-    }
     draft.setMeta({ serial: draft.meta.serial + 1 });
     const kept = { serial: draft.meta.serial, version, context, ...(isReplaced && { isReplaced }) };
     draft.setRow(key, { lost: [...draft.row(key).lost, kept] });
@@ -120,6 +125,7 @@ function keepLost(
 
 /** A lost version leaves the list when the cut has its value again. Its dot proves nothing. */
 export function forgetFound(draft: Draft, key: string): void {
+  if (isMembership(key)) return;
   const { versions, lost: all } = draft.row(key);
   const lost = all.filter(
     ({ version }) => !versions.some(({ value }) => isSameValue(value, version.value)),
@@ -132,6 +138,9 @@ export function lostOf(draft: Draft): LostOfKey[] {
   const needOf = needFinder(draft);
   const listed = (key: string, lost: Lost): LostOfKey[] => {
     if (lost.isReplaced && draft.row(key).changes.length > 0) return [];
+    // An app that discards all that is listed must not end the wait for a removal.
+    if (lost.isWithdrawn || isRemoval(draft.meta, { key, value: lost.version.value })) return [];
+    if (isMembership(key)) return [{ ...lost, key, isOwn: false }];
     if (!lost.isSpare) return [{ ...lost, key, isOwn: isOwnLoss(draft.meta, lost) }];
     const need = needOf(key, lost);
     return need === undefined ? [] : [{ ...lost, key, isOwn: need === "own" }];

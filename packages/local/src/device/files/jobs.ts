@@ -6,6 +6,7 @@
  */
 import { memberOf, tagOf } from "@vclock/protocol/internal";
 import { StoreFullError } from "@vclock/sdk";
+import { holdOn, holdsOf } from "../membership/holds.js";
 import type { FileJob, Meta, Owner, UploadedFile } from "../meta.js";
 import type { Change, Draft, Failure } from "../state.js";
 import { startSweeps } from "./sweeps.js";
@@ -104,6 +105,11 @@ export function discard(draft: Draft, file: FileRef, wallMs: number): boolean {
   return true;
 }
 
+export function barUploads(draft: Draft, isMeant: (job: FileJob) => boolean): void {
+  const bar = (job: FileJob): FileJob => (isMeant(job) ? { ...job, isBarred: true } : job);
+  if (draft.meta.files.some(isMeant)) draft.setMeta({ files: draft.meta.files.map(bar) });
+}
+
 function hasFailed(draft: Draft, { key }: FileRef): boolean {
   return pendingOf(draft).some(({ file, isFailed }) => isFailed && file.key === key);
 }
@@ -140,7 +146,7 @@ export function pendingOf(draft: Draft): PendingJob[] {
 
 /**
  * The uploads that may send now. An upload waits for the earlier changes with its tag, and for
- * every change of that tag's members.
+ * every change of that tag's members. It also waits while its space is held (A-11).
  */
 export function freeUploads(draft: Draft): Set<FileJob> {
   if (draft.meta.files.length === 0) return new Set();
@@ -154,8 +160,11 @@ export function freeUploads(draft: Draft): Set<FileJob> {
   }
   const pending = pendingOf(draft);
   const live = draft.meta.files.filter((_, at) => pending[at]?.isFailed === false);
+  const holds = holdsOf(draft);
   const isFree = ({ type, file, serial }: FileJob): boolean =>
-    type === "upload" && serial < (firstSerials.get(tagOf(file.key)) ?? Infinity);
+    type === "upload" &&
+    !holdOn(holds, file.key) &&
+    serial < (firstSerials.get(tagOf(file.key)) ?? Infinity);
   return new Set(live.filter(isFree));
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Receipt, WriteReply } from "@vclock/protocol";
 import { isFinal } from "../failure.js";
+import { hasFreeChanges } from "../membership/holds.js";
 import { type Meta, timeOf } from "../meta.js";
 import { PUSH_CHANGES_MAX } from "../outbox/check.js";
 import { acknowledged, isInFlight, takeWriter } from "../outbox/outcome.js";
@@ -88,7 +89,7 @@ export class Pusher {
   advance(isEditing: boolean): void {
     const core = this.#core;
     const connection = this.#connector.ready;
-    const hasChanges = core.state.unsent.size > 0 || (isEditing && !this.#connector.maySignIn);
+    const hasChanges = hasFreeChanges(core.state) || (isEditing && !this.#connector.maySignIn);
     if (core.meta.flight === undefined && !hasChanges) {
       this.error = undefined;
       this.#upload = undefined;

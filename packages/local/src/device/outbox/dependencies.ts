@@ -4,10 +4,19 @@
  *
  * @see SPEC.md D-7, A-6
  */
-import { lowersRole, memberOf, spaceKeyOf } from "@vclock/protocol/internal";
+import {
+  DELETED,
+  isMembership,
+  lowersRole,
+  memberOf,
+  MEMBERS,
+  spaceKeyOf,
+  STEPPED_DOWN,
+  textIn,
+} from "@vclock/protocol/internal";
 import { localDot, type Meta } from "../meta.js";
 import { type Change, type Draft, groupsOf } from "../state.js";
-import { goesFirst, isRemoval } from "./removals.js";
+import { goesFirst, isEmptying, isRemoval } from "./removals.js";
 import { isRescue } from "./write-back.js";
 
 export interface Group {
@@ -23,10 +32,10 @@ interface Entry {
   readonly followsAll: boolean;
 }
 
-/** The user's unsent groups, in the order in which they are due. */
-export function unsentGroups(draft: Draft): Group[] {
+/** The groups of these unsent changes, in the order in which they are due. */
+export function unsentGroups(draft: Draft, unsent: readonly Change[]): Group[] {
   // While all changes are going to arrive, only a new key could show as half a record.
-  return link(draft, [...groupsOf(draft.unsent())], (change) => addsKey(draft, change));
+  return link(draft, [...groupsOf(unsent)], (change) => addsKey(draft, change));
 }
 
 /** The group of an unsent change, and then all groups that build on it. */
@@ -49,7 +58,7 @@ export function withDependents(draft: Draft, { key, serial }: Change): Group[] {
 }
 
 /** What all keys of a record, or of a space, start with. */
-function stemOf(key: string): string {
+export function stemOf(key: string): string {
   const end = key.indexOf("}");
   return end < 0 ? key : key.slice(0, end);
 }
@@ -68,12 +77,14 @@ function link(
   linkKeys(draft.meta, groups);
   linkRecords(groups, needsRecord);
   linkRemovals(draft, groups);
+  linkSpaceStates(draft.meta, groups);
   return groups;
 }
 
-/** Whether a change deletes or lowers a role. It needs no room, and reveals nothing. */
+/** Whether a change deletes, lowers a role or locks. It needs no room, and reveals nothing. */
 export function takesAway(draft: Draft, { key, value, amount }: Change): boolean {
   if (value === undefined) return amount === undefined;
+  if (key.endsWith(DELETED) && spaceKeyOf(key)?.path === DELETED) return true;
   return lowersRole(key, value, () => draft.row(key).versions);
 }
 
@@ -157,6 +168,29 @@ function linkRemovals(draft: Draft, groups: readonly Group[]): void {
     }
     for (const change of group.changes)
       if (isRemoval(draft.meta, change)) listIn(bySpace, spaceKeyOf(change.key)?.space).push(group);
+  }
+}
+
+/**
+ * A step-down builds on the promotion of the successor, and the creator's own role on the
+ * step-down. The emptying of a space builds on its lock.
+ */
+function linkSpaceStates({ owner }: Meta, groups: readonly Group[]): void {
+  const lastOfKey = new Map<string, Group>();
+  const baseKey = (change: Change): string | undefined => {
+    const { key, value } = change;
+    const { space, path } = spaceKeyOf(key) ?? {};
+    if (path === STEPPED_DOWN) return value && space + MEMBERS + textIn(value);
+    if (isEmptying(change)) return space + DELETED;
+    return memberOf(key) === owner.user ? space + STEPPED_DOWN : undefined;
+  };
+  for (const group of groups) {
+    const changes = group.changes.filter(({ key }) => isMembership(key));
+    for (const change of changes) {
+      const base = lastOfKey.get(baseKey(change) ?? "");
+      if (base !== undefined) group.buildsOn.add(base);
+    }
+    for (const { key } of changes) lastOfKey.set(key, group);
   }
 }
 

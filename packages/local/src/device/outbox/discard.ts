@@ -1,7 +1,8 @@
 /** Lists and discards changes for the app. @see SPEC.md D-7 */
 import { spaceKeyOf } from "@vclock/protocol/internal";
 import { forgetSpares } from "../cut/spares.js";
-import type { FileJob, PushedChanges } from "../meta.js";
+import { barUploads } from "../files/jobs.js";
+import type { PushedChanges } from "../meta.js";
 import { bySerial, type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { withDependents } from "./dependencies.js";
 import { originalsOf, separateUnsent } from "./merged.js";
@@ -157,9 +158,4 @@ function discardUnsent(draft: Draft, unwanted: Change): void {
     for (const { key } of changes.filter((each) => isRemoval(draft.meta, each)))
       barUploads(draft, ({ file }) => spaceKeyOf(file.key)?.space === spaceKeyOf(key)?.space);
   }
-}
-
-function barUploads(draft: Draft, isMeant: (job: FileJob) => boolean): void {
-  const bar = (job: FileJob): FileJob => (isMeant(job) ? { ...job, isBarred: true } : job);
-  if (draft.meta.files.some(isMeant)) draft.setMeta({ files: draft.meta.files.map(bar) });
 }

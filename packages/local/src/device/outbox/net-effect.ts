@@ -7,7 +7,7 @@ import { withRealDots } from "../view.js";
 import { bytesOf, CONTEXT_BYTES, PUSH_CHANGES_MAX } from "./check.js";
 import { type Group, takesAway } from "./dependencies.js";
 import type { Merger } from "./merged.js";
-import { isRemoval } from "./removals.js";
+import { goesAlone, isRemoval } from "./removals.js";
 
 /** About what servers charge for a version, beside its key, its value and the name of its user. */
 const VERSION_BYTES = 72;
@@ -25,7 +25,7 @@ interface Totals {
   readonly growthBytes: number;
   /** The part of that growth in keys whose replaced versions the copy does not have. */
   readonly unsureBytes: number;
-  /** How many keys one request cannot have: with several values, an increment or another part. */
+  /** How many keys one request cannot have: with several values, another part, or alone. */
   readonly misfits: number;
 }
 
@@ -110,7 +110,8 @@ export class NetEffect {
       context,
       keys: 1,
       requestBytes: bytesOf([sent]) + CONTEXT_BYTES,
-      misfits: live.length <= 1 && sent.amount === undefined && isInPart ? 0 : 1,
+      misfits:
+        live.length <= 1 && sent.amount === undefined && isInPart && !goesAlone(change) ? 0 : 1,
       ...growthOf(this.#draft, { ...sent, context }),
     };
   }

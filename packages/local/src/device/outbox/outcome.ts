@@ -1,7 +1,9 @@
 /** How changes leave a push, and the outbox. @see SPEC.md D-4, D-6, D-7 */
 import { CausalContext, type Dot, dotsEqual } from "@vclock/clock";
 import { partOf, type Receipt } from "@vclock/protocol";
-import { activeOf, hasKey, type Meta } from "../meta.js";
+import { JOIN, spaceKeyOf } from "@vclock/protocol/internal";
+import { rememberSpaceState } from "../membership/losses.js";
+import { activeOf, hasKey, type Meta, type Refused } from "../meta.js";
 import { learnName } from "../owner.js";
 import { type Change, type StoredVersion, type Draft, type Failure, groupsOf } from "../state.js";
 import { versionsOf } from "../view.js";
@@ -84,15 +86,20 @@ export function acknowledged(draft: Draft, sent: Sending, receipt: Receipt, at: 
 export function settle(draft: Draft, changes: readonly Change[] = draft.sent()): void {
   const { clock, copied, flight, push, refused } = draft.meta;
   const active = activeOf(draft.meta);
-  const large = refused.filter(({ state }) => state === "too-large").map(({ prefix }) => prefix);
+  // The denial of a space can mean that a restore has lost the user's role, and the change.
+  const keepsData = ({ prefix, state, isRevoked }: Refused): boolean =>
+    state === "too-large" || (!isRevoked && spaceKeyOf(prefix) !== undefined);
+  const setAside = refused.filter(keepsData).map(({ prefix }) => prefix);
   for (const change of changes) {
     const { key, receipt, dot } = change;
     if (receipt === undefined || (flight !== undefined && change.push === push)) continue;
     const isPulled = hasKey(active, key);
     if (isPulled && !(hasKey(copied, key) && clock.covers(receipt))) continue;
-    if (!isPulled && hasKey(large, key)) keepShowing(draft, change);
+    if (!isPulled && hasKey(setAside, key) && spaceKeyOf(key)?.path !== JOIN)
+      keepShowing(draft, change);
     const written = dot && draft.row(key).versions.find((each) => dotsEqual(each.dot, dot));
     if (written !== undefined && change.amount === undefined) learnName(draft, written);
+    rememberSpaceState(draft, change);
     leave(draft, change, dot);
   }
 }
@@ -102,7 +109,7 @@ function keepShowing(draft: Draft, change: Change): void {
   const { key, dot, atMs } = change;
   const shown = versionsOf(draft.meta, { ...draft.row(key), changes: [change] }, atMs);
   const withDot = (each: StoredVersion): StoredVersion =>
-    dot && each.dot.node === draft.meta.node ? { ...each, dot } : each;
+    dot && each.dot.node === draft.meta.node ? { ...each, dot, user: draft.meta.owner.user } : each;
   const versions = shown.map(withDot);
   draft.setRow(key, { versions });
 }

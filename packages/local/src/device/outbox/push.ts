@@ -10,11 +10,12 @@ import {
 } from "@vclock/protocol";
 import { addRequest } from "@vclock/protocol/internal";
 import { assert } from "../assert.js";
+import { freeGroups, heldChanges } from "../membership/holds.js";
 import { type Meta, sessionOf } from "../meta.js";
-import { type Change, type Draft, groupsOf } from "../state.js";
+import type { Change, Draft } from "../state.js";
 import { dotsOf, withRealDots } from "../view.js";
 import { bytesOf, CONTEXT_BYTES } from "./check.js";
-import { goesFirst, unsentRemovals } from "./removals.js";
+import { goesAlone, goesFirst, unsentMembership } from "./removals.js";
 
 /**
  * In a site, an outbox with more changes is sent part by part, because a push has the keys of one
@@ -77,8 +78,10 @@ function nextNumber(
 }
 
 function choose(draft: Draft, options: PushOptions): readonly Change[] {
-  const removal = unsentRemovals(draft).find((change) => goesFirst(draft.meta, change));
-  return removal === undefined ? oldest(draft, options) : [removal];
+  const urgent = unsentMembership(draft).filter((change) => goesFirst(draft.meta, change));
+  const held = urgent.length > 0 ? heldChanges(draft) : undefined;
+  const first = urgent.find(({ serial }) => !held?.has(serial));
+  return first === undefined ? oldest(draft, options) : [first];
 }
 
 /**
@@ -94,7 +97,7 @@ function oldest(draft: Draft, { parts, bytesMax, changesMax }: PushOptions): rea
   let overtakes = draft.base.unsent.size > IN_ORDER_MAX ? OVERTAKEN_MAX : 0;
   const fits = ({ key, amount }: Change): boolean =>
     amount === undefined && !chosen.has(key) && partOf(key, parts) === part;
-  for (const group of groupsOf(draft.unsent())) {
+  for (const group of freeGroups(draft)) {
     if (first === undefined) {
       first = group[0];
       part = partOf(first.key, parts);
@@ -102,9 +105,10 @@ function oldest(draft: Draft, { parts, bytesMax, changesMax }: PushOptions): rea
     if (partOf(group[0].key, parts) !== part && (overtakes -= group.length) >= 0) continue;
     bytes += bytesOf(group) + CONTEXT_BYTES * group.length;
     const hasRoom = bytes <= bytesMax && chosen.size + group.length <= changesMax;
-    if (groups > 0 && !(hasRoom && group.every(fits))) break;
+    const isAlone = group.some(goesAlone);
+    if (groups > 0 && (isAlone || !(hasRoom && group.every(fits)))) break;
     for (const change of group) chosen.set(change.key, change);
-    if (++groups === draft.meta.groupsMax || first.amount !== undefined) break;
+    if (++groups === draft.meta.groupsMax || isAlone || first.amount !== undefined) break;
   }
   return [...chosen.values()];
 }

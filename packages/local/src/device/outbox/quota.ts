@@ -7,13 +7,14 @@
  *
  * @see SPEC.md D-7
  */
+import { heldChanges } from "../membership/holds.js";
 import { hasKey } from "../meta.js";
 import type { Change, Draft } from "../state.js";
 import { PUSH_CHANGES_MAX } from "./check.js";
 import { type Group, relatedSets, takesAway, unsentGroups } from "./dependencies.js";
 import { merge, separateUnsent } from "./merged.js";
 import { NetEffect, type RequestLimits, type Trial } from "./net-effect.js";
-import { goesFirst } from "./removals.js";
+import { goesAlone, goesFirst } from "./removals.js";
 
 export interface Round {
   /** The serial of a change in the group that was refused. */
@@ -75,12 +76,13 @@ function* candidates(
   round: Round,
   limits: RequestLimits,
 ): Generator<readonly Group[]> {
-  const unsent = [...draft.unsent()];
+  const held = heldChanges(draft);
+  const unsent = [...draft.unsent()].filter(({ serial }) => !held.has(serial));
   const helpful = new Set(unsent.filter((change) => mayHelp(draft, change)));
   if (helpful.size === 0) return;
   const isHelpful = ({ changes }: Group): boolean => changes.some((each) => helpful.has(each));
   const isUrgent = ({ changes }: Group): boolean => goesFirst(draft.meta, changes[0]);
-  const groups = unsentGroups(draft).filter(
+  const groups = unsentGroups(draft, unsent).filter(
     (group) => group.changes[0].serial <= round.lastSerial || isUrgent(group),
   );
   // A cleanup is never merged (D-4).
@@ -122,7 +124,7 @@ function mayHelp(draft: Draft, change: Change): boolean {
   const { versions, changes } = draft.row(change.key);
   const isNew =
     versions.length === 0 && changes.length === 1 && hasKey(draft.meta.copied, change.key);
-  return !isNew || change.value === undefined || goesFirst(draft.meta, change);
+  return !isNew || change.value === undefined || goesFirst(draft.meta, change) || goesAlone(change);
 }
 
 /** The start of a list that fits a request and needs the least room, if it has a chance. */

@@ -7,7 +7,7 @@ import { discardUnwanted } from "./discard.js";
 import { mayDrop, replace } from "./edit.js";
 import { isInFlight, reject, rejectUnsent, type Sending, settle, unsend } from "./outcome.js";
 import { inFlight } from "./push.js";
-import { isRemoval } from "./removals.js";
+import { isRemoval, isRestriction } from "./removals.js";
 import { isLibraryWriteBack } from "./write-back.js";
 
 /**
@@ -37,7 +37,8 @@ export function refused(
   if (discardUnwanted(draft)) return undefined;
   const isAlone = groups === 1 && first.merged === undefined;
   // A rescue or a resend does not wait for room, because the user's changes would wait behind it.
-  if (error.detail !== "quota" || (isAlone && isLibraryWriteBack(first))) {
+  const givesWay = isAlone && isLibraryWriteBack(first) && !isRestriction(first);
+  if (error.detail !== "quota" || givesWay) {
     if (isAlone) rejectGroup(draft, changes, error);
     return undefined;
   }
@@ -53,9 +54,11 @@ export function refused(
 
 function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): void {
   reject(draft, group, group[0]?.isRetry ? { ...error, detail: "maybe-applied" } : error);
-  for (const { key } of group.filter((each) => isRemoval(draft.meta, each))) {
+  for (const removal of group.filter((each) => isRemoval(draft.meta, each))) {
+    const space = spaceKeyOf(removal.key)?.space;
+    // A removal that is still listed as lost holds the later changes, if it has to.
+    if (isRestriction(removal) && draft.row(removal.key).lost.length > 0) continue;
     // The removal failed, so the member could read the later changes of the space.
-    const space = spaceKeyOf(key)?.space;
     rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, error);
   }
   forgetSpares(draft);

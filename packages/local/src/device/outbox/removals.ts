@@ -1,6 +1,6 @@
-/** The removals of members in the outbox, which nothing may overtake. @see SPEC.md A-6 */
-import { memberOf, roleIn } from "@vclock/protocol/internal";
-import { type Meta, union } from "../meta.js";
+/** The changes of membership in the outbox whose order matters. @see SPEC.md A-6 */
+import { CONTENTS, isSpaceState, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/internal";
+import type { Meta } from "../meta.js";
 import { bySerial, type Change, type Draft, type Edit } from "../state.js";
 
 /**
@@ -12,15 +12,34 @@ export function isRemoval({ owner }: Meta, { key, value }: Pick<Edit, "key" | "v
   return member !== undefined && member !== owner.user;
 }
 
-/** A removal in a larger group keeps its place, since its other keys may have earlier changes. */
+/** Whether it lowers access again, after a restore (A-11). */
+export function isRestriction({ writeBack }: Edit): boolean {
+  return writeBack?.by === "restriction";
+}
+
+/** Whether it is the request that empties a deleted space. */
+export function isEmptying({ key }: Pick<Edit, "key">): boolean {
+  return key.endsWith(CONTENTS) && spaceKeyOf(key)?.path === CONTENTS;
+}
+
+/** Whether its group needs a request of its own, because the servers check what came before. */
+export function goesAlone(change: Edit): boolean {
+  return isSpaceState(change.key) || isEmptying(change);
+}
+
+/**
+ * A removal in a larger group keeps its place, since its other keys may have earlier changes. So
+ * does a change of the user's own role, which those changes need.
+ */
 export function goesFirst(meta: Meta, change: Change): boolean {
+  if (isRestriction(change)) return memberOf(change.key) !== meta.owner.user;
   return change.group[1] === 1 && isRemoval(meta, change);
 }
 
-/** Oldest first. */
-export function unsentRemovals(draft: Draft): Change[] {
-  return union(draft.base.editedMembers, draft.rows.keys())
+/** The unsent changes of membership, oldest first. */
+export function unsentMembership(draft: Draft): Change[] {
+  return [...draft.membershipKeys()]
     .flatMap((key) => draft.row(key).changes)
-    .filter((change) => change.push === undefined && isRemoval(draft.meta, change))
+    .filter(({ push }) => push === undefined)
     .sort(bySerial);
 }

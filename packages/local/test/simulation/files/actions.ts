@@ -1,8 +1,8 @@
 /** What users and operators do in a run. */
 import { ClosedError } from "@vclock/sdk";
 import { CHUNK_BYTES } from "../../../src/files/layout.js";
-import { SECRET } from "../spaces/edge.js";
-import { ANN, BOBS_KEY, CARL, Client, SPACE, textOf } from "../spaces/people.js";
+import { ANN, BOBS_KEY, CARL, SECRET, SPACE } from "../spaces/edge.js";
+import { Client, textOf } from "../spaces/people.js";
 import type { World } from "../world.js";
 import type { FileDevice, Tab } from "./device.js";
 import { type Cast, checkContent, type Saved } from "./oracle.js";

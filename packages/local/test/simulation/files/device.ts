@@ -8,7 +8,7 @@ import { Engine } from "../../../src/sync/engine.js";
 import type { Platform } from "../../../src/sync/runner.js";
 import { tokenOf } from "../edge.js";
 import { Link } from "../link.js";
-import { SPACE } from "../spaces/people.js";
+import { SPACE } from "../spaces/edge.js";
 import type { World } from "../world.js";
 import type { FileEdge } from "./edge.js";
 

@@ -7,7 +7,8 @@
 import { Random } from "@vclock/simulation";
 import { Cluster } from "../cluster.js";
 import { Sites } from "../sites.js";
-import { ANN, BOBS_KEY, CARL, Client, textOf } from "../spaces/people.js";
+import { ANN, BOBS_KEY, CARL } from "../spaces/edge.js";
+import { Client, textOf } from "../spaces/people.js";
 import type { SpaceCanary } from "../spaces/run.js";
 import { World } from "../world.js";
 import {

@@ -1,7 +1,7 @@
 /** Sequences that random faults seldom produce. They run before those faults begin. */
 import { CHUNK_BYTES } from "../../../src/files/layout.js";
 import { fail } from "../history.js";
-import { CARL } from "../spaces/people.js";
+import { CARL } from "../spaces/edge.js";
 import { demoteCarl, halfUpload, removeBob, restore, save } from "./actions.js";
 import type { FileDevice, Tab } from "./device.js";
 import type { Cast } from "./oracle.js";

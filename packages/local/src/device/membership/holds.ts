@@ -1,0 +1,129 @@
+/**
+ * After a restore, the changes of a space are _held_ while an admin has to act: they stay pending,
+ * and all others pass them.
+ *
+ * @see SPEC.md A-11
+ */
+import {
+  isMembership,
+  isWeaker,
+  JOIN,
+  memberOf,
+  type SpaceKey,
+  spaceKeyOf,
+  weakestRole,
+} from "@vclock/protocol/internal";
+import { stemOf } from "../outbox/dependencies.js";
+import { goesFirst, isRemoval } from "../outbox/removals.js";
+import { type Change, Draft, type Failure, groupsOf, type State } from "../state.js";
+import { lostRole } from "./losses.js";
+
+type Group = [Change, ...Change[]];
+
+/** The reason for each held space. */
+export type Holds = ReadonlyMap<string, Failure>;
+
+export function holdsOf(draft: Draft): Holds {
+  const holds = new Map<string, Failure>();
+  for (const key of draft.membershipKeys()) {
+    const member = draft.row(key).lost.length > 0 ? memberOf(key) : undefined;
+    if (member === undefined) continue;
+    const { space, owner } = spaceKeyOf(key) as SpaceKey;
+    if (member !== draft.meta.owner.user) {
+      if (lacksRemoval(draft, key) && !holds.has(space))
+        holds.set(space, lostRemoval(member, space));
+    } else if (member !== owner && lacksRole(draft, key, space))
+      holds.set(space, lostOwnRole(member, space));
+  }
+  return holds;
+}
+
+/** Why a key cannot be written now. The key may also be that of a file, or of presence. */
+export function holdOn(holds: Holds, key: string): Failure | undefined {
+  const at = holds.size === 0 ? undefined : spaceKeyOf(key);
+  const hold = at && holds.get(at.space);
+  // A join, or a decision about the members, can end the wait, and reveals no data.
+  const passes = at?.path === JOIN || (hold?.detail === "lost-removal" && isMembership(key));
+  return passes ? undefined : hold;
+}
+
+export function isHeld(state: State, key: string): boolean {
+  return holdOn(holdsOf(new Draft(state)), key) !== undefined;
+}
+
+/** The unsent groups that may be sent, oldest first. Lazy. */
+export function* freeGroups(draft: Draft): Generator<Group> {
+  for (const [group, hold] of withHolds(draft)) if (hold === undefined) yield group;
+}
+
+/** The reason for each held change, by its serial. */
+export function heldChanges(draft: Draft): Map<number, Failure> {
+  const held = new Map<number, Failure>();
+  if (holdsOf(draft).size === 0) return held;
+  for (const [group, hold] of withHolds(draft))
+    for (const { serial } of group) if (hold !== undefined) held.set(serial, hold);
+  return held;
+}
+
+/** Whether the outbox has a change that may be sent. */
+export function hasFreeChanges(state: State): boolean {
+  if (state.editedMembers.size === 0) return state.unsent.size > 0;
+  return freeGroups(new Draft(state)).next().done !== true;
+}
+
+/** Why the oldest held change or upload waits. */
+export function firstHold(state: State): Failure | undefined {
+  const { editedMembers, unsent, meta } = state;
+  if (editedMembers.size === 0 || unsent.size + meta.files.length === 0) return undefined;
+  const draft = new Draft(state);
+  const holds = holdsOf(draft);
+  if (holds.size === 0) return undefined;
+  for (const [, hold] of withHolds(draft)) if (hold !== undefined) return hold;
+  const uploads = meta.files.filter(({ type }) => type === "upload");
+  return uploads.map(({ file }) => holdOn(holds, file.key)).find(Boolean);
+}
+
+function* withHolds(draft: Draft): Generator<[Group, Failure | undefined]> {
+  const holds = holdsOf(draft);
+  // A held group can have keys outside its space. Later changes of those may build on it.
+  const byStem = new Map<string, Failure>();
+  const holdOf = ({ key }: Change): Failure | undefined =>
+    holdOn(holds, key) ?? byStem.get(stemOf(key));
+  for (const group of groupsOf(draft.unsent())) {
+    const hold = holds.size === 0 ? undefined : group.map(holdOf).find(Boolean);
+    for (const { key } of group)
+      if (hold !== undefined && holdOn(holds, key) === undefined) byStem.set(stemOf(key), hold);
+    yield [group, hold];
+  }
+}
+
+/** A removal in the outbox needs no hold, because nothing overtakes it (A-6). */
+function lacksRemoval(draft: Draft, key: string): boolean {
+  const { lost, changes } = draft.row(key);
+  const isLost = lost.some((each) => lostRole(each) === "none" && !each.isChoice);
+  return (
+    isLost &&
+    !changes.some((change) => goesFirst(draft.meta, change) && isRemoval(draft.meta, change))
+  );
+}
+
+/** Whether the servers would refuse changes that the user's lost role allows. */
+function lacksRole(draft: Draft, key: string, space: string): boolean {
+  const { lost, versions } = draft.row(key);
+  const role = weakestRole(versions) ?? "none";
+  if (!lost.some((each) => isWeaker(role, lostRole(each)))) return false;
+  // A writer needs the lost role only to manage the members.
+  const isPending = (each: string): boolean =>
+    each !== key && each.startsWith(space) && draft.row(each).changes.length > 0;
+  return role !== "writer" || [...draft.membershipKeys()].some(isPending);
+}
+
+function lostRemoval(member: string, space: string): Failure {
+  const message = `The servers have lost the removal of ${member} from ${space}. Changes in that space wait until an admin removes or confirms this member`;
+  return { code: "VC_BEHIND", detail: "lost-removal", message };
+}
+
+function lostOwnRole(user: string, space: string): Failure {
+  const message = `The servers have lost the role of ${user} in ${space}. Changes in that space wait until an admin confirms this member`;
+  return { code: "VC_BEHIND", detail: "lost-role", message };
+}

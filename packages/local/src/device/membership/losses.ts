@@ -1,0 +1,127 @@
+/**
+ * Notes what a restore has undone in the membership of spaces. These lost versions are never sent
+ * by `resend`: `review.ts` decides about them, when the cut shows what the servers have now.
+ *
+ * @see SPEC.md A-11
+ */
+import { CausalContext, dotsEqual, VersionVector } from "@vclock/clock";
+import {
+  choiceKey,
+  DELETED,
+  hasLeft,
+  INVITATIONS,
+  isSpaceState,
+  isWeaker,
+  memberOf,
+  type Role,
+  roleIn,
+  type SpaceKey,
+  spaceKeyOf,
+  weakestRole,
+} from "@vclock/protocol/internal";
+import { isIn, isSameVersion, returned } from "../cut/compare.js";
+import { hasKey, timeOf } from "../meta.js";
+import type { Change, Draft, Lost, StoredVersion } from "../state.js";
+
+/** Beyond this many, the device forgets its oldest step-down or lock. */
+const SPACE_STATES_MAX = 100;
+/** By how much the clocks of two servers may differ. */
+const SKEW_MS = 30_000;
+
+/** What a reset knows about the servers. */
+export interface Restored {
+  /** The new versions of the keys that differ. */
+  readonly fresh: ReadonlyMap<string, readonly StoredVersion[]>;
+  /** The dots that they still have, with the same meaning. */
+  readonly safe: VersionVector;
+}
+
+/** The role in a lost version of a member's key. */
+export function lostRole({ version }: Lost): Role {
+  return roleIn(version.value) ?? "none";
+}
+
+/**
+ * Remembers a confirmed step-down or lock. Its user usually drops the space next, so no cut has it.
+ */
+export function rememberSpaceState(draft: Draft, { key, value, dot, atMs }: Change): void {
+  if (value === undefined || dot === undefined || !isSpaceState(key)) return;
+  const { spaceStates = [], owner } = draft.meta;
+  const others = spaceStates.filter((each) => each.key !== key);
+  const own = { key, version: { dot, value, writtenAtMs: atMs, user: owner.user } };
+  draft.setMeta({ spaceStates: [...others, own].slice(-SPACE_STATES_MAX) });
+}
+
+/** Runs before the rows get their new versions. */
+export function keepLostMembership(draft: Draft, restored: Restored): void {
+  for (const [key, fresh] of restored.fresh) {
+    const isLost = (version: StoredVersion): boolean =>
+      !isIn(restored.safe, version) && !fresh.some((each) => isSameVersion(each, version));
+    const member = memberOf(key);
+    if (member !== undefined) keepRole(draft, key, member, isLost, restored);
+    else if (isSpaceState(key)) keepState(draft, key, draft.row(key).versions.find(isLost));
+  }
+  const { spaceStates = [] } = draft.meta;
+  const kept = spaceStates.filter(({ version }) => isIn(restored.safe, version));
+  if (kept.length === spaceStates.length) return;
+  for (const each of spaceStates)
+    if (!kept.includes(each)) keepState(draft, each.key, each.version);
+  draft.setMeta({ spaceStates: kept });
+}
+
+/** Finds the invitations that have come back, although the device saw them deleted. */
+export function keepLostWithdrawals(draft: Draft, { fresh, safe }: Restored): void {
+  const { copied, seen, syncedAtMs = 0 } = draft.meta;
+  // After a rollback, only the time tells an old invitation from one that has its dot now.
+  const isOld = (version: StoredVersion): boolean =>
+    isIn(safe, version) || (version.writtenAtMs ?? 0) < timeOf(draft.meta, syncedAtMs) + SKEW_MS;
+  for (const [key, versions] of fresh) {
+    const { space, path } = (key.includes(INVITATIONS) && spaceKeyOf(key)) || {};
+    if (!path?.startsWith(INVITATIONS) || !hasKey(copied, key)) continue;
+    // The emptying of a space is not repeated.
+    if (draft.row(space + DELETED).versions.length > 0) continue;
+    const row = draft.row(key);
+    const version = returned(row.versions, versions, seen).find(isOld);
+    if (version === undefined || row.versions.length > 0) continue;
+    const context = CausalContext.empty.add(version.dot);
+    keep(draft, key, { version: { ...version, user: undefined }, context, isWithdrawn: true });
+  }
+}
+
+/** Of siblings, only the weakest has counted. So a key has at most one lost role. */
+function keepRole(
+  draft: Draft,
+  key: string,
+  member: string,
+  isLost: (version: StoredVersion) => boolean,
+  { fresh, safe }: Restored,
+): void {
+  const { versions, lost, changes } = draft.row(key);
+  const role = weakestRole(versions);
+  const deciding = versions.filter(({ value }) => (roleIn(value) ?? "none") === role);
+  // A removal by an admin counts before a concurrent leaving.
+  const version = deciding.find(({ user }) => user !== member) ?? deciding[0];
+  if (role === undefined || version === undefined || !deciding.every(isLost)) return;
+  const isSentAgain = changes.some(({ dot }) => dot && dotsEqual(dot, version.dot));
+  if (isSentAgain || lost.some((each) => isWeaker(lostRole(each), role))) return;
+  const { space } = spaceKeyOf(key) as SpaceKey;
+  const choices = draft.row(choiceKey(space, member)).versions;
+  // Earlier releases store no choices.
+  const isChoice =
+    role === "none" && choices.length > 0 ? hasLeft(versions, choices) : version.user === member;
+  const old = (fresh.get(key) ?? []).filter((each) => isIn(safe, each)).map(({ dot }) => dot);
+  const context = CausalContext.of(VersionVector.empty, old);
+  const isReplaced = changes.some((each) => each.context.covers(version.dot));
+  keep(draft, key, { version, context, isChoice, isReplaced });
+}
+
+function keepState(draft: Draft, key: string, version: StoredVersion | undefined): void {
+  if (version !== undefined && draft.row(key).changes.length === 0)
+    keep(draft, key, { version, context: CausalContext.empty });
+}
+
+function keep(draft: Draft, key: string, lost: Omit<Lost, "serial">): void {
+  const serial = draft.meta.serial + 1;
+  draft.setMeta({ serial });
+  draft.setRow(key, { lost: [{ ...lost, serial }] });
+}

@@ -1,0 +1,151 @@
+/**
+ * Decides about lost membership after each pull. It forgets what is settled, and sends the
+ * _restrictions_ again: the lost changes that lower access. What raises access is only listed,
+ * because the device may have missed a later removal.
+ *
+ * @see SPEC.md A-11
+ */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import {
+  DELETED,
+  isMembership,
+  isSpaceState,
+  isWeaker,
+  memberOf,
+  MEMBERS,
+  type Role,
+  type SpaceKey,
+  spaceKeyOf,
+  standingOf,
+  STEPPED_DOWN,
+  textIn,
+  textValue,
+  weakestRole,
+} from "@vclock/protocol/internal";
+import { hasKey } from "../meta.js";
+import { edit } from "../outbox/edit.js";
+import type { Draft, Lost, StoredVersion } from "../state.js";
+import { lostRole } from "./losses.js";
+
+interface Loss {
+  readonly key: string;
+  readonly at: SpaceKey;
+  readonly lost: Lost;
+}
+
+/** A role that an admin can confirm. */
+export interface LostRole {
+  readonly id: number;
+  readonly user: string;
+  readonly role: Role;
+}
+
+export function reviewMembership(draft: Draft, pulledKeys: Iterable<string>): void {
+  const losses = lossesOf(draft);
+  if (losses.length === 0) return;
+  const changed = new Set(
+    [...pulledKeys].filter(isMembership).map((key) => spaceKeyOf(key)?.space),
+  );
+  for (const loss of losses.sort((a, b) => rankOf(a) - rankOf(b))) {
+    const { key, at, lost } = loss;
+    if (isSettled(draft, loss)) {
+      draft.setRow(key, { lost: draft.row(key).lost.filter((each) => each !== lost) });
+      continue;
+    }
+    // After a refusal, another attempt makes sense only when the members have changed.
+    const isDue =
+      !lost.isReplaced || (draft.row(key).changes.length === 0 && changed.has(at.space));
+    if (isDue && lowersAccess(draft, loss) && maySend(draft, loss)) send(draft, loss);
+  }
+}
+
+/** The lost roles in a space about which no change is pending. */
+export function lostRolesOf(draft: Draft, space: string): LostRole[] {
+  return lossesOf(draft).flatMap(({ key, at, lost }) => {
+    const user = memberOf(key);
+    const isOpen = user !== undefined && at.space === space && draft.row(key).changes.length === 0;
+    return isOpen ? [{ id: lost.serial, user, role: lostRole(lost) }] : [];
+  });
+}
+
+function lossesOf(draft: Draft): Loss[] {
+  return [...draft.membershipKeys()]
+    .sort()
+    .flatMap((key) =>
+      draft.row(key).lost.map((lost) => ({ key, at: spaceKeyOf(key) as SpaceKey, lost })),
+    );
+}
+
+/** A step-down and a lock come last, because they take the sender's own rights away. */
+function rankOf({ at }: Loss): number {
+  return [STEPPED_DOWN, DELETED].indexOf(at.path ?? "");
+}
+
+function isSettled(draft: Draft, loss: Loss): boolean {
+  const { key, at, lost } = loss;
+  const { versions, changes } = draft.row(key);
+  // A lock gets one attempt. Otherwise it could hit a space that has long been in use again.
+  if (at.path === DELETED && (lost.isReplaced ? changes.length === 0 : !maySend(draft, loss)))
+    return true;
+  if (!hasKey(draft.meta.copied, key)) return false;
+  if (lost.isWithdrawn) return !versions.some(({ dot }) => lost.context.covers(dot));
+  if (isSpaceState(key)) return versions.length > 0;
+  if (memberOf(key) === undefined) return false;
+  // A user who has joined and left since the backup can stay unknown.
+  const role = roleNow(draft, loss) ?? (lost.isChoice ? "none" : undefined);
+  return role === lostRole(lost) || versions.some((each) => isNewDecision(each, loss));
+}
+
+/** A member cannot overrule an admin, as by opening a link. */
+function isNewDecision(
+  { dot, user, writtenAtMs = 0 }: StoredVersion,
+  { key, lost }: Loss,
+): boolean {
+  const isNew = !lost.context.covers(dot) && writtenAtMs > (lost.version.writtenAtMs ?? 0);
+  return isNew && (lost.isChoice === true || user !== memberOf(key));
+}
+
+/** A creator without a key is an admin. */
+function roleNow(draft: Draft, { key, at }: Loss): Role | undefined {
+  return weakestRole(draft.row(key).versions) ?? (memberOf(key) === at.owner ? "admin" : undefined);
+}
+
+function lowersAccess(draft: Draft, loss: Loss): boolean {
+  const { key, lost } = loss;
+  if (memberOf(key) === undefined) return lost.isWithdrawn === true || isSpaceState(key);
+  // Without a removal, a link would let an unknown user in.
+  return lostRole(lost) === "none" || isWeaker(lostRole(lost), roleNow(draft, loss) ?? "none");
+}
+
+/** Whether the servers will accept it, as far as the cut shows. */
+function maySend(draft: Draft, { key, at, lost }: Loss): boolean {
+  const { owner, copied } = draft.meta;
+  const { user = "" } = owner;
+  if (isSpaceState(key) && !hasKey(copied, key)) return lost.version.user === user;
+  const versionsOf = (each: string): readonly StoredVersion[] => draft.row(each).versions;
+  const { role, isOwner, hasSteppedDown } = standingOf(at, user, versionsOf);
+  if (at.path === DELETED) return isOwner;
+  if (at.path === STEPPED_DOWN) {
+    const successor = at.space + MEMBERS + textIn(lost.version.value);
+    return user === at.owner && isOwner && weakestRole(versionsOf(successor)) === "admin";
+  }
+  return role === "admin" && (hasSteppedDown || memberOf(key) !== at.owner);
+}
+
+/**
+ * The version stays in the list until the change is confirmed. It keeps its time, or other devices
+ * would take it for a new decision.
+ */
+function send(draft: Draft, { key, at, lost }: Loss): void {
+  const { versions, lost: all } = draft.row(key);
+  const { value: own, writtenAtMs: atMs = 0 } = lost.version;
+  // A lock names the user who sends it.
+  const value = at.path === DELETED ? textValue(draft.meta.owner.user ?? "") : own;
+  const dots = versions.map(({ dot }) => dot);
+  const context = CausalContext.of(VersionVector.empty, dots);
+  const change = { key, context, atMs, wasSent: true, writeBack: { by: "restriction" } } as const;
+  edit(draft, [lost.isWithdrawn ? change : { ...change, value }]);
+  draft.setRow(key, {
+    lost: [...all.filter((each) => each !== lost), { ...lost, isReplaced: true }],
+  });
+}

@@ -1,0 +1,92 @@
+/** The order of step-downs and locks in the outbox, in exact steps. @see SPEC.md */
+import { type NodeId, VersionVector } from "@vclock/clock";
+import { VALUE_BYTES_MAX } from "@vclock/protocol";
+import { CONTENTS, DELETED, STEPPED_DOWN, textValue } from "@vclock/protocol/internal";
+import { expect, it } from "vitest";
+import { reset } from "../../src/device/cut/lost.js";
+import { firstMeta } from "../../src/device/meta.js";
+import { discard } from "../../src/device/outbox/discard.js";
+import { edit } from "../../src/device/outbox/edit.js";
+import { acknowledged } from "../../src/device/outbox/outcome.js";
+import { inFlight, nextPush } from "../../src/device/outbox/push.js";
+import { nextAttempt } from "../../src/device/outbox/quota.js";
+import { type Change, Draft, State } from "../../src/device/state.js";
+
+const SPACE = "spaces/{app:ann/a}/";
+const OPTIONS = { parts: 1, bytesMax: 1e6, changesMax: 100, nowMs: 0, random: 0 };
+const LIMITS = { parts: 1, valueBytesMax: VALUE_BYTES_MAX };
+const HAND_OVER = {
+  "members/app:bob": "admin",
+  [STEPPED_DOWN]: "app:bob",
+  "members/app:ann": "none",
+};
+const DELETION = { [DELETED]: "app:ann", [CONTENTS]: undefined };
+
+const pathsOf = (changes: readonly Change[]) => changes.map(({ key }) => key.slice(SPACE.length));
+
+/** Ann's device, with a change for each path. */
+function outboxOf(texts: Record<string, string | undefined>): Draft {
+  const meta = {
+    ...firstMeta("d"),
+    owner: { user: "app:ann" },
+    followed: [SPACE],
+    copied: [SPACE],
+  };
+  const draft = new Draft(new State(meta));
+  for (const [path, text] of Object.entries(texts))
+    edit(draft, [{ key: SPACE + path, value: text ? textValue(text) : undefined, atMs: 0 }]);
+  return draft;
+}
+
+/** Confirms the next push. @returns its paths */
+function accept(draft: Draft, chosen?: readonly Change[]): string[] {
+  nextPush(draft, { ...OPTIONS, chosen });
+  const changes = inFlight(draft);
+  const dot = { node: "s1" as NodeId, counter: draft.meta.push };
+  const receipt = { number: draft.meta.push, print: 0, dots: changes.map(() => dot), dot };
+  acknowledged(draft, draft.meta, receipt, { parts: 1, user: undefined, nowMs: 0 });
+  return pathsOf(changes);
+}
+
+/** What passes the first change, which exceeds the quota. */
+function passing(draft: Draft): string[][] {
+  const round = { blocked: 2, lastSerial: Infinity, tried: new Set<string>() };
+  const pushes: string[][] = [];
+  for (let next = nextAttempt(draft, round, LIMITS); next; next = nextAttempt(draft, round, LIMITS))
+    pushes.push(accept(draft, next.changes));
+  return pushes;
+}
+
+it("a step-down, a lock and the emptying each have a push of their own", () => {
+  const draft = outboxOf({ k: "1", ...HAND_OVER, ...DELETION, later: "1" });
+  expect(Array.from({ length: 6 }, () => accept(draft))).toEqual([
+    ["k", "members/app:bob"],
+    [STEPPED_DOWN],
+    ["members/app:ann"],
+    [DELETED],
+    [CONTENTS],
+    ["later"],
+  ]);
+});
+
+it("at the quota, a deletion passes, and a step-down waits for the promotion", () => {
+  expect(passing(outboxOf({ k: "1", ...DELETION }))).toEqual([[DELETED], [CONTENTS]]);
+  expect(passing(outboxOf(HAND_OVER))).toEqual([]);
+});
+
+it.each([
+  [HAND_OVER, [STEPPED_DOWN, "members/app:ann"]],
+  [DELETION, [CONTENTS]],
+])("a discard rejects the steps that build on it", (texts, rejected) => {
+  const draft = outboxOf(texts);
+  discard(draft, 2);
+  expect(pathsOf(draft.list("rejected"))).toEqual(rejected);
+});
+
+it("after a restore, the lock is sent again, and the emptying is not", () => {
+  const draft = outboxOf(DELETION);
+  accept(draft);
+  accept(draft);
+  reset(draft, new Map(), VersionVector.empty, 0);
+  expect(pathsOf([...draft.unsent()])).toEqual([DELETED]);
+});
