@@ -150,6 +150,7 @@ const layers = {
     "messages",
   ],
   "packages/replica/src": [
+    "restore",
     "cluster",
     "site",
     "requests",

@@ -9,6 +9,7 @@ import AccessErase from "./commands/access/erase.js";
 import AccessIssuer from "./commands/access/issuer.js";
 import AccessList from "./commands/access/list.js";
 import AccessRemove from "./commands/access/remove.js";
+import AccessSpaces from "./commands/access/spaces.js";
 import AccessTest from "./commands/access/test.js";
 import AccessUnban from "./commands/access/unban.js";
 import Add from "./commands/add.js";
@@ -62,6 +63,7 @@ export const COMMANDS: Readonly<Record<string, Command.Class>> = {
   "access test": AccessTest,
   "access ban": AccessBan,
   "access unban": AccessUnban,
+  "access spaces": AccessSpaces,
   "access erase": AccessErase,
   backup: Backup,
   export: Export,

@@ -217,7 +217,10 @@ it("changes only the given fields of an issuer, and writes no file that servers 
 
   const literal = await issuer("--write", "{app:config}/");
   expect(literal).toMatchObject({ code: 0, stderr: expect.stringContaining("{claim:NAME}") });
-  const findings = await checkIssuers({ app: entry() }, dirname(env["VC_ACCESS_FILE"] ?? ""));
+  const findings = await checkIssuers(
+    { users: {}, issuers: { app: entry() } },
+    dirname(env["VC_ACCESS_FILE"] ?? ""),
+  );
   expect(findings.at(-1)?.message).toContain('"{app:config}/" of issuer app has literal text');
 });
 

@@ -4,6 +4,7 @@ import type { ServerStatus } from "@vclock/protocol";
 import { formatAddress } from "@vclock/protocol/internal";
 import type { Effects, End, Input } from "@vclock/replica";
 import { Access } from "./access/access.js";
+import { banWarning, dataWarning } from "./access/missing-issuers.js";
 import { HttpPorts } from "./http/ports.js";
 import { lastBackupOf } from "./backup/last-backup.js";
 import { Admission } from "./clients/admission.js";
@@ -253,6 +254,8 @@ export class Server {
     incarnation.start();
     this.#peers.start();
     this.#logListening(incarnation.node);
+    this.#warnOfMissingIssuers();
+    this.#access.onChange(() => this.#warnOfMissingIssuers());
   }
 
   status(): ServerStatus {
@@ -422,6 +425,12 @@ export class Server {
     this.#admission.failAll(message);
     void this.#clients.dismiss(message, 0);
     this.#peers.hangUpAll(message);
+  }
+
+  #warnOfMissingIssuers(): void {
+    const { bans = [], data = [] } = this.#usage.missingIssuers() ?? {};
+    for (const { issuer, message, hint } of [...bans.map(banWarning), ...data.map(dataWarning)])
+      this.#log.warn({ event: "missing-issuer", issuer }, `${message} ${hint}`);
   }
 
   #logListening(node: NodeId): void {

@@ -1,12 +1,13 @@
 /** `POST /v1/erase` at real servers and workers. */
 import { readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { type KeysReply, packValue, ValueTag } from "@vclock/protocol";
 import { receiptsListing } from "@vclock/protocol/internal";
 import { isNatsFrom } from "@vclock/toolkit/nats";
 import { describe, expect, it } from "vitest";
 import type { RunningServer } from "../src/start-server.js";
 import { TestAccess } from "./support/access.js";
-import { TestClient } from "./support/client.js";
+import { defaults, TestClient } from "./support/client.js";
 import { TestCluster } from "./support/cluster.js";
 import { TestIssuer } from "./support/issuer.js";
 import { ALL, Host, HOSTS } from "./support/transports.js";
@@ -54,6 +55,9 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
       receipts,
       isComplete: true,
       unreachable: [],
+      spaces:
+        spaces === 0 ? [] : [{ prefix: "spaces/{app:ann/s}/", outcome: "deleted", members: [] }],
+      dryRun: false,
     });
     expect(await erase(server, "app:ann")).toEqual(erased(450, 1, 2, 4));
     expect(await erase(server, "app:ann")).toEqual(erased(0, 0, 0, 0));
@@ -61,6 +65,42 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
     await put(server, issuer.token("ann"), "users/ann/a");
     expect((await root.keys()).keys.map(({ key }) => key)).toEqual(["open/ann", ...others]);
     expect(await erase(server, "app:anna")).toMatchObject({ receipts: 2 });
+  });
+
+  it("a shared space goes on without its owner, and profiles and presence go", async () => {
+    const issuer = await TestIssuer.start();
+    const issuers = { app: issuer.entry(RULES) };
+    const { server, root } = await Host.start(kind, ADMINISTRATOR, {}, issuers);
+    const own = "spaces/{app:ann/s}";
+    const other = "spaces/{app:bob/s}";
+    const role = { tag: ValueTag.msgpack, bytes: packValue("admin") };
+    for (const key of [`${own}/members/app:bob`, `${other}/members/app:ann`])
+      await root.reply(
+        root.post({ ...defaults({}), type: "update", key, value: role, returnVersions: false }),
+      );
+    // More than a page, so that the search has to skip the rest of the space.
+    const files = Array.from({ length: 250 }, (_, at) =>
+      root.postUpdate(`${own}+files/${at}`, "v"),
+    );
+    for (const id of files) await root.reply(id);
+    for (const name of [own, other]) {
+      for (const path of ["/doc", "/members/app:ann/profile", "+presence/app:ann/0"])
+        await put(server, issuer.token("ann"), name + path);
+    }
+
+    const members = [{ user: "app:bob", role: "admin" }];
+    const spaces = [{ prefix: `${own}/`, outcome: "kept", members }];
+    expect(await erase(server, "app:ann")).toMatchObject({ spaces, isComplete: true });
+    const listing = { type: "keys", prefix: "", limit: 1_000, conflictsOnly: false } as const;
+    const { keys } = (await root.reply(root.post({ ...defaults({}), ...listing }))) as KeysReply;
+    expect(keys.slice(250).map(({ key }) => key)).toEqual([
+      `${own}/doc`,
+      `${own}/members/.stepped-down`,
+      `${own}/members/app:ann`,
+      `${own}/members/app:bob`,
+      `${other}/doc`,
+      `${other}/members/app:ann`,
+    ]);
   });
 });
 

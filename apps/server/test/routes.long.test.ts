@@ -103,6 +103,8 @@ const ALLOWED: Readonly<Record<string, readonly Role[]>> = {
   "GET /v1/backup": ["administrator"],
   "POST /v1/backup/saved": ["administrator"],
   "POST /v1/erase": ["administrator"],
+  "GET /v1/spaces": ["administrator"],
+  "POST /v1/spaces/remove": ["administrator"],
 };
 
 describe("each route and each role", () => {

@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 export { backUpSite } from "./backup/back-up.js";
+export type { Carrier } from "./backup/carry.js";
 export { restoreSite } from "./backup/restore.js";

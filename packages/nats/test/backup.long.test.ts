@@ -7,6 +7,7 @@ import { Readable } from "node:stream";
 import { jetstreamManager, type StreamAPI } from "@nats-io/jetstream";
 import { connect } from "@nats-io/transport-node";
 import { VersionVector } from "@vclock/clock";
+import { textValue } from "@vclock/protocol/internal";
 import { counterAfter } from "@vclock/replica/site";
 import { NatsCluster, type NatsSetup, natsVersion, OLD_NATS, skipped } from "@vclock/toolkit/nats";
 import { programVersion } from "@vclock/toolkit/programs";
@@ -240,6 +241,31 @@ describe.skipIf(natsVersion === undefined)(`a backup${skipped}`, { timeout: 300_
       expect((await eu.streams.info("VC_eu")).state.first_seq).toBe(2);
       expect((await eu.streams.info("VC_eu_us")).config.deny_purge).toBe(false);
       expect([...far.errors, ...worker.errors]).toEqual([]);
+    });
+
+    it("repeats a restore that was killed after the other site had copied its members", async () => {
+      const { eu, far, remove } = await startBoth();
+      const dir = await backUp(eu);
+      await remove();
+      const key = "spaces/{app:ann/a}/members/app:bob";
+      const clock = VersionVector.of([[eu.site.id, counterAfter(9)]]);
+      const dot = { node: eu.site.id, counter: counterAfter(8) + 1 };
+      const containers = new Map([[key, [{ dot, value: textValue("none") }]]]);
+      const stored = { cluster: "vclock", node: eu.site.id, parts: undefined, clock, containers };
+      const membership = { ...stored, clockOf: () => clock, isEmptied: () => false };
+      const carrier = {
+        replaced: async () => [{ path: "w1", membership }],
+        readCopy: () => Readable.from([]),
+      };
+      await restoreSite({ ...eu, carrier }, dir);
+      await expect.poll(() => far.keys, PATIENT).toContain(key);
+      const { logs } = await new Folder(dir).verify();
+      const description = `vclock is restoring this stream from ${logs[0].sha256}`;
+      await eu.streams.update("VC_eu", { description });
+
+      await restoreSite({ ...eu, carrier }, dir);
+      await (await Worker.start(await open(eu))).write("d");
+      await expect.poll(() => far.keys, PATIENT).toEqual(["a", "b", "c", key, key, "d"]);
     });
 
     it("is not restored if the other site has later entries", async () => {

@@ -1,6 +1,11 @@
 /** What our other packages share with this one. Not part of the API. */
 export { formatCapability } from "./cluster/members/member-formats.js";
 export { contextOf } from "./requests/stored.js";
+export { carryBatches } from "./restore/carry.js";
+export { type Membership, membershipOf, type StoredMembership } from "./restore/membership.js";
+export { type CarriedSummary, planCarry, summarise } from "./restore/plan.js";
+export { SiteMembership } from "./restore/site-membership.js";
+export { type Replaced, type Sources, sourcesAmong } from "./restore/sources.js";
 export { StoreFiller, storeRecords } from "./site/fill.js";
 export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/bookmarks.js";

@@ -2,11 +2,11 @@
 
 import { count, list, shellWord } from "@vclock/toolkit/text";
 
-import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
-import { sentence } from "../base/failure.js";
+import { ExitCode } from "../cli/errors.js";
 import type { Report } from "../cli/report.js";
-import { formatAddress, type ServerAddress } from "../settings/address.js";
-import { httpJson, type HttpOptions } from "../settings/http.js";
+import type { Call } from "../cli/suggestions.js";
+import { type Asking, askServers } from "./ask-server.js";
+import { type Member, membersText, noAdminNotes } from "./spaces.js";
 
 /** The response of `POST /v1/erase`. */
 export interface Erased {
@@ -15,61 +15,60 @@ export interface Erased {
   readonly receipts: number;
   readonly isComplete: boolean;
   readonly unreachable: readonly string[];
+  /** Older servers leave out this field and the next. */
+  readonly spaces?: readonly {
+    readonly prefix: string;
+    readonly outcome: "deleted" | "kept";
+    readonly members: readonly Member[];
+  }[];
+  readonly dryRun?: boolean;
 }
 
-type Answer = Erased & { readonly detail?: string };
+/** Older servers reject both parameters, and delete all spaces of the user without them. */
+export interface EraseQuery {
+  readonly user: string;
+  readonly shared?: string;
+  readonly dryRun?: "true";
+}
 
-/**
- * Asks one server after the other, until one has finished.
- *
- * @param servers with their HTTP ports
- * @throws CliError
- */
-export async function askToErase(
-  servers: readonly ServerAddress[],
-  user: string,
-  options: HttpOptions,
-): Promise<Erased> {
-  const failures: string[] = [];
-  const path = `/v1/erase?user=${encodeURIComponent(user)}`;
-  for (const server of servers) {
-    const { status, document, failure } = await httpJson<Answer>(
-      "POST",
-      { ...server, path },
-      options,
+/** @throws CliError */
+export function askToErase(asking: Asking, query: EraseQuery): Promise<Erased> {
+  const outcome = query.dryRun ? "Nothing was deleted." : "Some keys may be gone.";
+  return askServers<Erased>(asking, {
+    method: "POST",
+    path: `/v1/erase?${new URLSearchParams({ ...query }).toString()}`,
+    purpose: "erase a user",
+    failure: `No server finished erasing ${query.user}. ${outcome}`,
+  });
+}
+
+/** A line for each space that is kept, or that other members lose. */
+export function sharedLines({ spaces = [], dryRun }: Erased): string[] {
+  const verbs = dryRun
+    ? { kept: "would keep", deleted: "would DELETE" }
+    : { kept: "kept", deleted: "deleted" };
+  return spaces
+    .filter(({ outcome, members }) => outcome === "kept" || members.length > 0)
+    .map(
+      ({ prefix, outcome, members }) =>
+        `${verbs[outcome]} ${shellWord(prefix)}, shared with ${membersText(members)}`,
     );
-    if (failure !== undefined) {
-      failures.push(`${server.name} at ${formatAddress(server)}: ${failure}`);
-      continue;
-    }
-    if (status === 200 && document !== undefined) return document;
-    const detail = sentence(document?.detail ?? `HTTP status ${status}`);
-    if (status === 400) throw new UsageError(detail);
-    if (status === 401 || status === 403) {
-      const hint = "To erase a user, you need the permission administer.";
-      throw new RequestFailedError("VC_NOT_ALLOWED", ExitCode.notAllowed, detail, hint);
-    }
-    failures.push(`${server.name}: ${status === 404 ? "its release cannot erase users" : detail}`);
-  }
-  throw new RequestFailedError(
-    "VC_NO_SERVER",
-    ExitCode.unavailable,
-    `No server finished erasing ${user}. Some keys may be gone.\n  ${failures.join("\n  ")}`,
-    "It is safe to try again. If the HTTP ports are not the default (each port minus 1000), add --http-ports.",
-  );
 }
 
-export function erasedReport(erased: Erased): Report {
-  const { user, prefixes, receipts, isComplete, unreachable } = erased;
+export function erasedReport(erased: Erased, call: Call): Report {
+  const { user, prefixes, receipts, isComplete, unreachable, spaces = [], dryRun } = erased;
   const lines = prefixes.map(({ prefix, keys }) => `${count(keys, "key")} in ${shellWord(prefix)}`);
-  const notes: string[] = [];
-  if (!isComplete) notes.push(`Clients still write these keys. Ban ${user}, and erase again.`);
-  if (unreachable.length > 0)
-    notes.push(`No answer from ${list(unreachable)}. Erase again when all servers are up.`);
+  const verb = dryRun ? "would erase" : "erased";
+  const erasures = [...lines, count(receipts, "receipt")].map((line) => `${verb} ${line}`);
+  const problems: string[] = [];
+  if (!isComplete) problems.push(`Clients still write these keys. Ban ${user}, and erase again.`);
+  if (unreachable.length > 0 && !dryRun)
+    problems.push(`No answer from ${list(unreachable)}. Erase again when all servers are up.`);
+  const kept = spaces.filter(({ outcome }) => outcome === "kept");
   return {
     document: erased,
-    text: [...lines, count(receipts, "receipt")].map((line) => `erased ${line}`).join("\n"),
-    notes,
-    exitCode: notes.length === 0 ? ExitCode.done : ExitCode.unavailable,
+    text: [...erasures, ...sharedLines(erased)].join("\n"),
+    notes: [...problems, ...noAdminNotes(user, kept, call)],
+    exitCode: problems.length === 0 ? ExitCode.done : ExitCode.unavailable,
   };
 }

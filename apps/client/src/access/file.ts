@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 
 import { AccessFileError, parseAccess, type AccessDocument } from "@vclock/server/access";
+import { banWarnings } from "@vclock/server/internal/issuers";
 import { shellWord } from "@vclock/toolkit/text";
 
 import { advice, vc } from "../cli/hint.js";
@@ -25,7 +26,7 @@ export function accessPath(flags: ClusterFlags, env: Env): string {
 /** @throws ConfigError if the file does not exist, or is invalid */
 export function readAccess(path: string): AccessDocument {
   const document = readIfPresent(path);
-  if (document !== undefined) return document;
+  if (document !== undefined) return warnOfBans(document);
   throw new ConfigError(
     `${path}: the access file does not exist`,
     advice`To create it:  ${vc("access add", "NAME", "--all")}`,
@@ -51,6 +52,7 @@ export async function editAccess<T extends { readonly document: AccessDocument }
     next.write(`${JSON.stringify(changed.document, undefined, 2)}\n`);
     await beforeReplace(changed);
     next.replace();
+    warnOfBans(changed.document);
     return { ...changed, isNewFile: present === undefined };
   } finally {
     next.discard();
@@ -61,7 +63,7 @@ export async function editAccess<T extends { readonly document: AccessDocument }
  * @throws ConfigError if the file is invalid. An empty one is too: it may have lost its users by
  *   accident.
  */
-function readIfPresent(path: string): AccessDocument | undefined {
+export function readIfPresent(path: string): AccessDocument | undefined {
   try {
     const content = readFileSync(path);
     if (content.toString("latin1").trim() === "") throw isEmpty(path);
@@ -74,6 +76,13 @@ function readIfPresent(path: string): AccessDocument | undefined {
     const hint = "Correct the file, and run the command again. Nothing was changed.";
     throw new ConfigError(`${path}: ${reason}`, hint, { cause: error });
   }
+}
+
+function warnOfBans(document: AccessDocument): AccessDocument {
+  const { banned = [], issuers = {} } = document;
+  for (const { message, hint } of banWarnings(banned, new Set(Object.keys(issuers))))
+    process.stderr.write(`Warning: ${message} ${hint}\n`);
+  return document;
 }
 
 function isEmpty(path: string): ConfigError {

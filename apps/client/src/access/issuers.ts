@@ -50,6 +50,12 @@ export function rulesIn(json: string): Readonly<Record<string, unknown>> {
   );
 }
 
+/** For an issuer that now names another provider. */
+export function providerWarning(name: string, entry: IssuerEntry | undefined): string {
+  const claim = entry?.subjectClaim ?? "sub";
+  return `Users of ${name} keep their keys, spaces and bans only if the claim ${claim} of the new provider has their old subject. To use another claim, add --subject-claim.`;
+}
+
 /** Asks an issuer for the address of its keys (OpenID Connect Discovery). */
 export async function discoverKeys(issuer: string): Promise<string> {
   if (!SAFE_ISSUER.test(issuer)) {

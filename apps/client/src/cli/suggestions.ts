@@ -71,6 +71,7 @@ const KEY_COMMAND = [...CLIENT, "server", "consistency"];
 const OTHER_COMMANDS: ReadonlyMap<string, readonly string[]> = new Map([
   ["access", ["config", "access-file"]],
   ["access erase", [...CLIENT, "server", "http-ports"]],
+  ["access spaces", [...CLIENT, "server", "http-ports"]],
   ["add", [...KEY_COMMAND, "id", "ttl"]],
   ["backup", [...CLIENT, "http-ports"]],
   ["certs", CLUSTER],

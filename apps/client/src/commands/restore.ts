@@ -6,6 +6,12 @@ import { areOrIs, list } from "@vclock/toolkit/text";
 import { copyIn, type ServerCopy } from "../backup/copy-in.js";
 import { BackupError, toBackupError } from "../backup/errors.js";
 import {
+  membersFlags,
+  membersFrom,
+  membershipNotes,
+  membershipText,
+} from "../backup/membership.js";
+import {
   dataElsewhereNote,
   nextSteps,
   nextText,
@@ -30,21 +36,21 @@ import { startOf } from "../settings/local-servers/start-call.js";
 export default class Restore extends VcCommand {
   static override summary = "Restore a backup, while all servers are stopped.";
   static override description =
-    "This resets the whole cluster: later updates are lost. Run it on the machine of the server that was backed up. It installs the backup, moves the data of other local servers aside, and prints the commands for the other machines. Those servers then copy the restored data. Old data is renamed, never deleted. Nothing changes if a server is still running.";
+    "This resets the whole cluster: later updates are lost, except that spaces keep their present members, links and locks. Run it on the machine of the server that was backed up. It installs the backup, moves the data of other local servers aside, and prints the commands for the other machines. Those servers then copy the restored data. Old data is renamed, never deleted. Nothing changes if a server is still running.";
   static override examples = examples({
     "Restore a backup": "vc restore /backup/monday",
     "Restore a server that systemd starts": "vc restore /backup/monday --data /var/lib/vclock",
   });
   static override exits = [EXIT.backupFailed];
   static override documents = {
-    "--json":
-      '{"server", "path", "moved": [{"from", "to"}], "next": [{"on": server or null, "commands"}]}; next is what to run then, and on which server\'s machine: null is this one',
+    "--json": `{"server", "path", "moved": [{"from", "to"}], "next": [{"on": server or null, "commands"}], "membership"}; next is what to run then, and on which server's machine: null is this one; membership is {"from": [folders], "skipped": [{"path", "problem"}], "changes": N, "locked": [spaces]}, or null without spaces and with --reset-members`,
   };
   static override related = ["backup", "serve"];
   static override args = { folder: requiredArg("the folder that vc backup has made") };
   static override flags = {
     ...clusterFlags,
     data: option("DIR", "data folder of vc serve [default: .vclock]"),
+    ...membersFlags,
     ...jsonFlag,
   };
 
@@ -66,7 +72,11 @@ export default class Restore extends VcCommand {
     const here = local.map((server) => ({ ...server, data: folderOf(server.name) }));
     await this.checkStopped(settings);
     const data = folderOf(copy.server);
-    const moved = await this.restore(copy, data, here);
+    const steps = await this.restore(copy, data, here, membersFrom(flags));
+    const moved = steps.flatMap((step) =>
+      step.type === "set-aside" ? [{ from: step.from, to: step.to }] : [],
+    );
+    const membership = steps.find((step) => step.type === "restored")?.membership;
     // The data of the others was moved away, or is older than the backup's cluster.
     writeRecords(
       here.map(({ name, data, ...address }) => {
@@ -79,9 +89,16 @@ export default class Restore extends VcCommand {
     const restored: Restored = { server: copy.server, data, here, elsewhere };
     const next = nextSteps(restored, start.call);
     this.print({
-      document: { server: copy.server, path: join(data, copy.server), moved, next },
-      text: "",
+      document: {
+        server: copy.server,
+        path: join(data, copy.server),
+        moved,
+        next,
+        membership: membership ?? null,
+      },
+      text: membershipText(membership),
       notes: [
+        ...membershipNotes(membership, flags),
         ...dataElsewhereNote(restored, moved),
         ...otherMachinesNotes(restored),
         nextText(next, restored),
@@ -120,14 +137,15 @@ export default class Restore extends VcCommand {
     { server, path }: ServerCopy,
     data: string,
     here: readonly ServerHere[],
-  ): Promise<readonly { from: string; to: string }[]> {
+    members: readonly string[] | undefined,
+  ): Promise<readonly RestoreStep[]> {
     const steps: RestoreStep[] = [];
     const others = here.flatMap((each) =>
       each.name === server ? [] : [join(each.data, each.name)],
     );
     try {
       const { restoreData } = await import("@vclock/server/backup");
-      const task = { source: path, dataDir: join(data, server), others };
+      const task = { source: path, dataDir: join(data, server), others, membersFrom: members };
       await withProgress(`copying ${path}`, process.stderr, () =>
         restoreData(task, (step) => void steps.push(step)),
       );
@@ -140,9 +158,7 @@ export default class Restore extends VcCommand {
     } finally {
       if (!this.ui.json) for (const step of steps) this.ui.line(stepText(step, server));
     }
-    return steps.flatMap((step) =>
-      step.type === "set-aside" ? [{ from: step.from, to: step.to }] : [],
-    );
+    return steps;
   }
 }
 

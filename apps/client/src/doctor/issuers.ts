@@ -1,25 +1,47 @@
 /** Checks each issuer in the access file: its prefixes, and that this machine can load its keys. */
 import { resolve } from "node:path";
 
-import type { IssuerEntry } from "@vclock/server/access";
+import type { AccessDocument, IssuerEntry } from "@vclock/server/access";
 import { count } from "@vclock/toolkit/text";
 
 import { findingsOf, type Finding } from "../status/finding.js";
+import type { PageReport } from "./pages.js";
 
 const finding = findingsOf("machine");
 
 /** @param folder of the access file */
 export async function checkIssuers(
-  issuers: Readonly<Record<string, IssuerEntry>>,
+  { issuers = {}, banned = [] }: AccessDocument,
   folder: string,
 ): Promise<Finding[]> {
-  const { prefixWarnings } = await import("@vclock/server/internal/issuers");
+  const { banWarnings, prefixWarnings } = await import("@vclock/server/internal/issuers");
   const entries = Object.entries(issuers);
   const ofKeys = await Promise.all(entries.map(([name, entry]) => checkKeys(name, entry, folder)));
-  const ofPrefixes = entries
-    .flatMap(([name, entry]) => prefixWarnings(name, entry))
-    .map(({ message, hint }) => finding.warning("issuer", message, hint));
-  return [...ofKeys, ...ofPrefixes];
+  const warnings = [
+    ...entries.flatMap(([name, entry]) => prefixWarnings(name, entry)),
+    ...banWarnings(banned, new Set(Object.keys(issuers))),
+  ];
+  return [
+    ...ofKeys,
+    ...warnings.map(({ message, hint }) => finding.warning("issuer", message, hint)),
+  ];
+}
+
+/**
+ * Warns of issuers that servers still have bans or data of, but that are gone from their file.
+ * @param found what the check of this machine has reported already
+ */
+export async function checkMissingIssuers(
+  pages: readonly PageReport[],
+  found: readonly Finding[],
+): Promise<Finding[]> {
+  const { banWarning, dataWarning } = await import("@vclock/server/internal/issuers");
+  const named = (kind: "bans" | "data"): string[] => [
+    ...new Set(pages.flatMap(({ missingIssuers }) => missingIssuers?.[kind] ?? [])),
+  ];
+  return [...named("bans").map(banWarning), ...named("data").map(dataWarning)]
+    .filter(({ message }) => found.every((each) => each.message !== message))
+    .map(({ message, hint }) => findingsOf("cluster").warning("missing-issuer", message, hint));
 }
 
 async function checkKeys(name: string, entry: IssuerEntry, folder: string): Promise<Finding> {

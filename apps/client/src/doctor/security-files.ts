@@ -67,10 +67,11 @@ async function accessFile({ accessFile: file }: Security): Promise<Finding[]> {
   if (file === undefined) return [];
   const { parseAccess } = await import("@vclock/server/access");
   try {
-    const { users, issuers = {} } = parseAccess(readFileSync(file.path));
+    const document = parseAccess(readFileSync(file.path));
+    const { users } = document;
     return [
       finding.ok("access-file", `${count(Object.keys(users).length, "user")} in ${file.path}`),
-      ...(await checkIssuers(issuers, dirname(file.path))),
+      ...(await checkIssuers(document, dirname(file.path))),
     ];
   } catch (error) {
     const { message } = error as Error;

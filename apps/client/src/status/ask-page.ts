@@ -26,6 +26,8 @@ export interface PageStatus {
   readonly members?: readonly { readonly name: string; readonly address: string }[];
   /** By peer, how far its wall clock is ahead of this server's. */
   readonly clockSkewMs?: Readonly<Record<string, number>>;
+  /** Issuers that its access file lacks, although it has bans or data of their users. */
+  readonly missingIssuers?: Readonly<Record<"bans" | "data", readonly string[]>>;
   /** Only workers have a site. */
   readonly site?: WorkerSite;
 }

@@ -45,6 +45,8 @@ export interface IssuerEntry extends Omit<UserEntry, "tokens" | "administer" | "
   readonly audience: string;
   /** For tokens without `aud`: the claim that names the app instead, such as `azp`. */
   readonly audienceClaim?: string;
+  /** The claim with the user's subject, if that is not `sub`. Users must not be able to edit it. */
+  readonly subjectClaim?: string;
   /** With `{tenantid}`: the tenants that may sign in. By default, all may. */
   readonly tenants?: readonly string[];
   /** The address of its public keys. */
@@ -203,6 +205,7 @@ const ISSUER_RULES: Readonly<Record<keyof IssuerEntry, Rule>> = {
     allowed: 'the claim that names the app, such as "azp" or "client_id"',
     isValid: (value) => TEXT.isValid(value) && value !== "iss",
   },
+  subjectClaim: TEXT,
   tenants: { allowed: "a list of tenant ids", isValid: (value) => isListOf(value, isTenant) },
   jwks: {
     allowed: "an https:// or loopback URL",

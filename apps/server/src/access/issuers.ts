@@ -49,8 +49,10 @@ export async function verifyJwt(list: AccessList, keyring: Keyring, token: strin
     const { issuer, entry, tenant } = named;
     const source = keyring.sourceOf(entry);
     const { payload: claims, protectedHeader, signer: key } = await checkSignature(token, source);
-    const { sub, exp = 0 } = claims;
-    if (!isSubject(sub, [])) return { type: "invalid", why: 'invalid "sub"' };
+    const { exp = 0 } = claims;
+    const { subjectClaim = "sub" } = entry;
+    const sub = claimOf(claims, subjectClaim);
+    if (!isSubject(sub, [])) return { type: "invalid", why: `invalid "${subjectClaim}"` };
     const subject = tenant === undefined ? sub : `${tenant}.${sub}`;
     const why =
       typeFault(protectedHeader, claims) ??
@@ -188,8 +190,8 @@ function valuesOf(entry: IssuerEntry, subject: string, claims: Claims, claim: st
 
 /** The fields that decide which tokens are valid. */
 function trustOf(entry: IssuerEntry): string {
-  const { issuer, audience, audienceClaim, tenants, jwks, keyFile } = entry;
-  return JSON.stringify([issuer, audience, audienceClaim, tenants, jwks, keyFile]);
+  const { issuer, audience, audienceClaim, subjectClaim, tenants, jwks, keyFile } = entry;
+  return JSON.stringify([issuer, audience, audienceClaim, subjectClaim, tenants, jwks, keyFile]);
 }
 
 export function hasExpired(jwt: Jwt | undefined): boolean {

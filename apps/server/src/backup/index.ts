@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 export { loadAnyCopy, loadCopy } from "@vclock/store-lmdb";
+export type { CarriedMembership } from "./carry.js";
 export { restoreData, type RestoreStep, type RestoreTask } from "./restore.js";

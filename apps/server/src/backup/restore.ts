@@ -15,6 +15,7 @@ import {
   writeFile,
 } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import type { Store } from "@vclock/replica";
 import {
   DirectoryNewerError,
   isStoreOpen,
@@ -31,7 +32,9 @@ import {
   setAside,
 } from "../incarnation/data-dir.js";
 import { DataDirectoryError, messageOf } from "../errors/errors.js";
+import { type CarriedMembership, carryMembership } from "./carry.js";
 import { giveTo, makeParents, type Owner, ownerOf } from "./owner.js";
+import { readLatest, readRequired } from "./replaced.js";
 
 export interface RestoreTask {
   /** The server's folder in the backup. */
@@ -43,12 +46,23 @@ export interface RestoreTask {
    * the restored one.
    */
   readonly others: readonly string[];
+  /**
+   * Data directories whose members, invitations, step-downs and locks of spaces stay in force. By
+   * default `dataDir` and `others`, as far as they can be read. With none, they are as in the
+   * backup.
+   */
+  readonly membersFrom?: readonly string[] | undefined;
 }
 
 export type RestoreStep =
   /** A data directory was renamed. */
   | { readonly type: "set-aside"; readonly from: string; readonly to: string }
-  | { readonly type: "restored"; readonly to: string };
+  | {
+      readonly type: "restored";
+      readonly to: string;
+      /** Absent if no space has members or invitations, or `membersFrom` is empty. */
+      readonly membership?: CarriedMembership;
+    };
 
 /** Added to the name of the data directory until the copy is complete and checked. */
 const UNFINISHED = ".restoring";
@@ -68,24 +82,33 @@ const KEPT = [ISSUER_KEYS, LAST_BACKUP];
  *   renamed. Only the reported steps have happened.
  */
 export async function restoreData(
-  { source, dataDir, others }: RestoreTask,
+  { source, dataDir, others, membersFrom }: RestoreTask,
   report: (step: RestoreStep) => void,
 ): Promise<void> {
   const all = [dataDir, ...others];
   for (const directory of all) checkUnused(directory, source);
   const isProtected = (await Promise.all([source, ...all].map(wasProtected))).includes(true);
   const markers = isProtected ? [PROTECTED] : [];
+  const replaced = await (membersFrom
+    ? readRequired(membersFrom)
+    : Promise.all(all.map(readLatest)));
+  let membership: CarriedMembership | undefined;
+  // The copy gets the members before it is put in place, so no server can start without them.
+  const carry = async (store: Store): Promise<void> => {
+    if (replaced.length > 0) membership = await carryMembership(store, replaced);
+  };
   const place = followLink(dataDir);
   const copied = place + UNFINISHED;
   await rm(copied, { recursive: true, force: true });
   try {
     const old = await latestOf(dataDir);
     const owner = ownerOf(old);
-    await copyChecked(source, copied, [RESTORED, ...markers], owner);
+    await copyChecked(source, copied, [RESTORED, ...markers], owner, carry);
     for (const name of KEPT) await keep(join(old, name), join(copied, name), owner);
     for (const from of all) {
       const to = existsSync(from) ? await setAside(followLink(from), new Date()) : undefined;
       if (to !== undefined) report({ type: "set-aside", from, to });
+      if (to !== undefined) membership &&= afterMove(membership, from, to);
       // Creates an empty store if a symbolic link needs a target, or a marker file needs a store
       // beside it.
       if (from !== dataDir && (isProtected || followLink(from) !== resolve(from))) {
@@ -97,7 +120,14 @@ export async function restoreData(
     await rm(copied, { recursive: true, force: true });
   }
   await sync(dirname(place));
-  report({ type: "restored", to: dataDir });
+  report({ type: "restored", to: dataDir, ...(membership && { membership }) });
+}
+
+/** Names a directory by its new path: the old one now has the backup, or nothing. */
+function afterMove(membership: CarriedMembership, from: string, to: string): CarriedMembership {
+  const moved = (path: string): string => (path === from ? to : path);
+  const skipped = membership.skipped.map(({ path, problem }) => ({ path: moved(path), problem }));
+  return { ...membership, from: membership.from.map(moved), skipped };
 }
 
 function checkUnused(directory: string, source: string): void {
@@ -149,6 +179,7 @@ async function copyChecked(
   target: string,
   markers: readonly string[],
   owner: Owner,
+  change: (store: Store) => Promise<void>,
 ): Promise<void> {
   try {
     await makeParents(owner, target);
@@ -159,7 +190,7 @@ async function copyChecked(
       await chmod(join(target, name), 0o600);
     }
     if (!existsSync(join(target, "data.mdb"))) throw new Error("it has no data.mdb");
-    await prepareStore(target, markers, owner);
+    await prepareStore(target, markers, owner, change);
   } catch (cause) {
     const isBad = cause instanceof StoreDirectoryError;
     const problem = isBad ? cause.problem : messageOf(cause);
@@ -180,11 +211,13 @@ async function prepareStore(
   directory: string,
   markers: readonly string[],
   owner: Owner,
+  change?: (store: Store) => Promise<void>,
 ): Promise<void> {
   await makeParents(owner, directory);
   const store = await openLmdbStore({ directory });
   try {
     await store.updateFormat();
+    await change?.(store);
   } finally {
     await store.close();
   }

@@ -29,11 +29,13 @@ import { namesReceipt } from "../access/visible.js";
 import { replicaTuning, REQUEST_MS_MAX, watchesMaxOf } from "../config/limits.js";
 import type { Settings } from "../config/options.js";
 import type { Front } from "../incarnation/loop.js";
+import type { Log } from "../log/log.js";
 import type { Metrics } from "../telemetry/metrics/metrics.js";
 import type { TraceAnswers } from "../telemetry/trace/answers.js";
 import { BriefMap } from "./brief-map.js";
 import { type Client, KINDS, type Transport, type Waiting } from "./client.js";
 import { appliedIfLost, failure, tooLarge } from "../errors/failure.js";
+import { loggingMembership } from "./membership-log.js";
 import { MemoryBudget, SMALL_BYTES } from "./memory-budget.js";
 import { Pool, WatchPool } from "./pool.js";
 import { bytesOfReply, expectedBytes } from "./reply-bytes.js";
@@ -48,6 +50,7 @@ const CHECK_MS_MIN = 500;
 export interface AdmissionParts {
   readonly settings: Pick<Settings, "name" | "limits" | "tuning">;
   readonly access: Access;
+  readonly log: Log;
   readonly metrics: Pick<Metrics, "request">;
   /** `undefined` before the start. */
   readonly front: () => Front | undefined;
@@ -340,7 +343,8 @@ export class Admission {
       waiting.check = ++this.#lastHandle;
       const ask = (step: SpaceStep, check: ClientHandle) =>
         this.#step(client, waiting, step, check);
-      this.#checks.start(waiting.check, { steps, ask, done });
+      const logged = loggingMembership(steps, request, session.user.name, this.#parts.log);
+      this.#checks.start(waiting.check, { steps: logged, ask, done });
     }
   }
 

@@ -3,13 +3,18 @@
  *
  * @see SPEC.md R-23
  */
-import { mayBeHead, receiptsListing, receiptsOf, receiptValue } from "@vclock/protocol/internal";
+import {
+  isSpaceState,
+  mayBeHead,
+  receiptsListing,
+  receiptsOf,
+  receiptValue,
+  spaceKeyOf,
+} from "@vclock/protocol/internal";
 import { contextOf } from "@vclock/replica/internal";
 import { type Ask, Operations } from "./operations.js";
+import { PAGE_KEYS, pastSpace, TERMS } from "./user-spaces.js";
 
-/** The keys of a page are changed at the same time. */
-const PAGE_KEYS = 200;
-const TERMS = { consistency: "quorum", timeoutMs: 30_000, session: undefined } as const;
 /** Each pass finds what was written during the one before. */
 const PASSES_MAX = 4;
 
@@ -21,27 +26,40 @@ export interface Erased {
   readonly isComplete: boolean;
 }
 
+interface EraseOptions {
+  /** Spaces whose keys stay. */
+  readonly kept?: ReadonlySet<string>;
+  /** Only count. */
+  readonly isDryRun?: boolean;
+}
+
 /**
  * Erases an end user's data.
  *
  * @param ask sends requests with the server's own permissions
- * @param prefixes all keys with these prefixes are deleted, even those that other users wrote
+ * @param prefixes all keys with these prefixes are deleted, even those that other users wrote. The
+ *   locks of spaces stay
  */
-export async function erase(ask: Ask, user: string, prefixes: readonly string[]): Promise<Erased> {
+export async function erase(
+  ask: Ask,
+  user: string,
+  prefixes: readonly string[],
+  options: EraseOptions = {},
+): Promise<Erased> {
   const counts = prefixes.map((prefix) => ({ prefix, keys: 0 }));
   let receipts = 0;
   let isComplete = false;
   for (let pass = 0; pass < PASSES_MAX && !isComplete; pass++) {
-    isComplete = true;
+    let found = 0;
     for (const count of counts) {
-      const fields = await deleteKeys(ask, count.prefix, (key) => !mayBeHead(key));
-      const keys = fields + (await deleteKeys(ask, count.prefix, mayBeHead));
+      const fields = await deleteKeys(ask, count.prefix, (key) => !mayBeHead(key), options);
+      const keys = fields + (await deleteKeys(ask, count.prefix, mayBeHead, options));
       count.keys += keys;
-      isComplete &&= keys === 0;
+      found += keys;
     }
-    const blanked = await blankReceipts(ask, user);
+    const blanked = await blankReceipts(ask, user, options);
     receipts += blanked;
-    isComplete &&= blanked === 0;
+    isComplete = found + blanked === 0 || options.isDryRun === true;
   }
   return { prefixes: counts, receipts, isComplete };
 }
@@ -50,8 +68,14 @@ async function deleteKeys(
   ask: Ask,
   prefix: string,
   isMeant: (key: string) => boolean,
+  { kept, isDryRun }: EraseOptions,
 ): Promise<number> {
   const operations = new Operations(ask);
+  const keptSpaceOf = (key = ""): string | undefined => {
+    const space = spaceKeyOf(key)?.space;
+    return space !== undefined && kept?.has(space) ? space : undefined;
+  };
+  const stays = (key: string): boolean => keptSpaceOf(key) !== undefined || isSpaceState(key);
   let deleted = 0;
   let after: string | undefined;
   do {
@@ -60,22 +84,26 @@ async function deleteKeys(
     const reply = await ask({ type: "read", key: prefix, others: [], page, ...TERMS });
     const { others = [], clock: session } = reply;
     const terms = { ...TERMS, session, context: undefined };
-    const keys = others.map(({ key }) => key).filter(isMeant);
-    await Promise.all(keys.map((key) => operations.delete(key, terms)));
+    const keys = others.map(({ key }) => key).filter((key) => isMeant(key) && !stays(key));
+    // The keys of a page are deleted at the same time.
+    if (!isDryRun) await Promise.all(keys.map((key) => operations.delete(key, terms)));
     deleted += keys.length;
-    after = reply.after;
+    const skipped = keptSpaceOf(reply.after);
+    after = skipped === undefined ? reply.after : pastSpace(skipped);
   } while (after !== undefined);
   return deleted;
 }
 
-async function blankReceipts(ask: Ask, user: string): Promise<number> {
+async function blankReceipts(ask: Ask, user: string, options: EraseOptions): Promise<number> {
   const listing = { prefix: receiptsListing(user), limit: PAGE_KEYS, conflictsOnly: false };
   const operations = new Operations(ask);
   let blanked = 0;
   let after: string | undefined;
   do {
     const reply = await ask({ type: "keys", ...listing, after, timeoutMs: TERMS.timeoutMs });
-    const counts = await Promise.all(reply.keys.map(({ key }) => blank(operations, key, user)));
+    const counts = await Promise.all(
+      reply.keys.map(({ key }) => blank(operations, key, user, options)),
+    );
     for (const count of counts) blanked += count;
     after = reply.after;
   } while (after !== undefined);
@@ -88,11 +116,17 @@ async function blankReceipts(ask: Ask, user: string): Promise<number> {
  *
  * @returns how many it has replaced
  */
-async function blank(operations: Operations, key: string, user: string): Promise<number> {
+async function blank(
+  operations: Operations,
+  key: string,
+  user: string,
+  { isDryRun }: EraseOptions,
+): Promise<number> {
   const { versions } = await operations.read(key, { ...TERMS, others: [], unmerged: true });
   const [last] = receiptsOf(versions).toSorted((a, b) => b.number - a.number);
   const named = versions.filter((version) => version.user === user);
   if (last === undefined || named.length === 0) return 0;
+  if (isDryRun) return named.length;
   const value = receiptValue(
     last.number,
     last.print,

@@ -29,7 +29,11 @@ export class SpaceChecks {
 
   /** Ends a check. @returns whether one of its requests is still waiting in the replica */
   end(handle: ClientHandle): boolean {
-    return this.#running.delete(handle);
+    const check = this.#running.get(handle);
+    this.#running.delete(handle);
+    // Lets the steps clean up. Their result is not used.
+    check?.steps.return(undefined as never);
+    return check !== undefined;
   }
 
   #advance(handle: ClientHandle, check: SpaceCheck, next: ReturnType<SpaceSteps["next"]>): void {

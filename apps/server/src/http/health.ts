@@ -21,7 +21,11 @@ const routes = [
     run: ({ services: { settings, wallClock } }) =>
       json(200, { name: settings.name, ...wallClock() } satisfies ClockDocument),
   }),
-  route("GET /status", { need: "monitor", run: ({ services }) => json(200, services.describe()) }),
+  route("GET /status", {
+    need: "monitor",
+    run: ({ services }) =>
+      json(200, { ...services.describe(), missingIssuers: services.usage.missingIssuers() }),
+  }),
   route("GET /metrics", {
     need: "monitor",
     async run({ services }) {

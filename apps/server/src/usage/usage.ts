@@ -1,5 +1,6 @@
 /** The usage of each user at one server, and the users with the highest usage. */
 import type { Access } from "../access/access.js";
+import { missingIssuers } from "../access/missing-issuers.js";
 import type { Pool } from "../clients/pool.js";
 import { FIGURES, type Figure, type UserUsage } from "../telemetry/usage.js";
 import type { UsageQuestion } from "../telemetry/usage.js";
@@ -38,6 +39,15 @@ export class Usage {
     for (const [name, stored] of bytes())
       if (stored >= NEAR * (access.quotaOf(name) ?? Infinity)) count += 1;
     return count;
+  }
+
+  /** Issuers that the access file lacks, although it bans their users, or these store something. */
+  missingIssuers(): Record<"bans" | "data", string[]> | undefined {
+    const { list } = this.#parts.access;
+    if (list === undefined) return undefined;
+    const bans = missingIssuers(list.banned, list.issuers);
+    const data = missingIssuers(this.#parts.bytes().keys(), list.issuers);
+    return bans.length + data.length === 0 ? undefined : { bans, data };
   }
 
   #usersWith(figure: Figure): Iterable<string> {

@@ -13,15 +13,23 @@ import { createBucket } from "../init.js";
 import { describe, keepingAll, parseDescription, streamOf } from "../names.js";
 import { Snapshots } from "../snapshots.js";
 import { ARCHIVE_PING_MS, unarchive } from "./archive.js";
+import { type CarriedToSite, type Carrier, carryMembership } from "./carry.js";
 import { type BackupSummary, type Contents, Folder, type SavedLog, summaryOf } from "./folder.js";
 
 export interface RestoreOptions extends NatsOptions {
   /** On how many servers each entry is stored. By default, as before. */
   readonly replicas?: number | undefined;
+  /** Without it, the members of spaces are as in the backup. */
+  readonly carrier?: Carrier | undefined;
 }
 
 /** The description of a log until the whole site is restored. No worker accepts such a stream. */
 const UNFINISHED = "vclock is restoring this stream";
+/**
+ * The description of the site's own log once all of a backup is in NATS. Other sites may copy what
+ * is appended from then on, so a repeated restore keeps the log.
+ */
+const completing = ({ sha256 }: SavedLog): string => `${UNFINISHED} from ${sha256}`;
 const USE_EMPTY_NATS =
   "stop the workers, and restore into NATS servers that were started with empty folders";
 
@@ -29,13 +37,23 @@ const USE_EMPTY_NATS =
 const attempt: Attempts = (request) => attemptsWithin()(request);
 
 /** @throws {SiteError}, or an error of the file system */
-export async function restoreSite(options: RestoreOptions, path: string): Promise<BackupSummary> {
+export async function restoreSite(
+  options: RestoreOptions,
+  path: string,
+): Promise<BackupSummary & { readonly membership: CarriedToSite | undefined }> {
   const folder = new Folder(path);
   const contents = await folder.verify();
-  const nats = await openNats(options, `vclock restore ${contents.logs[0].name}`, ARCHIVE_PING_MS);
+  const [own] = contents.logs;
+  const { carrier } = options;
+  const old = carrier && { ...carrier, replaced: await carrier.replaced(own.name) };
+  const nats = await openNats(options, `vclock restore ${own.name}`, ARCHIVE_PING_MS);
   try {
-    await restore(nats, folder, contents, options.replicas);
-    return summaryOf(contents);
+    const present = await findStream(nats, own.stream);
+    if (present?.config.description !== completing(own))
+      await restore(nats, folder, contents, options.replicas);
+    const membership = old && (await carryMembership(nats, folder, contents, old));
+    await release(nats, contents);
+    return { ...summaryOf(contents), membership };
   } finally {
     await nats.connection.close();
   }
@@ -66,7 +84,11 @@ async function restore(
     );
     await store.save({ first, last, clock, skippedFrom, skippedTo }, folder.read(file));
   }
-  // Workers start when the site's own log is there, so that comes last.
+  await attempt(() => streams.update(own.stream, { description: completing(own) }));
+}
+
+/** Lets workers accept the logs. They start when the site's own is there, so that comes last. */
+async function release({ manager: { streams } }: Nats, { logs }: Contents): Promise<void> {
   for (const { stream, config } of logs.toReversed()) {
     const found = parseDescription(config.description);
     if (found) await attempt(() => streams.update(stream, { description: describe(found) }));
@@ -83,20 +105,24 @@ function checkComplete({ stream, state }: SavedLog, { last_seq }: StreamInfo["st
   throw new SiteOptionError(message, { hint: "use another backup" });
 }
 
-/** @throws {SiteMismatchError} if NATS has one of the logs */
-async function findUnfinished({ manager }: Nats, logs: readonly SavedLog[]): Promise<string[]> {
-  const find = (stream: string): Promise<StreamInfo | undefined> =>
+function findStream({ manager }: Nats, stream: string): Promise<StreamInfo | undefined> {
+  return attempt(() =>
     manager.streams.info(stream).catch((error: unknown) => {
       if (isNoStream(error)) return undefined;
       throw error;
-    });
+    }),
+  );
+}
+
+/** @throws {SiteMismatchError} if NATS has one of the logs */
+async function findUnfinished(nats: Nats, logs: readonly SavedLog[]): Promise<string[]> {
   const found: string[] = [];
   let isInterrupted = false;
   for (const { stream } of logs) {
-    const info = await attempt(() => find(stream));
+    const info = await findStream(nats, stream);
     if (info === undefined) continue;
     // While the site's own log is unfinished, no worker has used the copies after it.
-    isInterrupted ||= info.config.description === UNFINISHED;
+    isInterrupted ||= info.config.description?.startsWith(UNFINISHED) === true;
     if (!isInterrupted)
       throw new SiteMismatchError(`NATS has the log ${stream} already`, { hint: USE_EMPTY_NATS });
     found.push(stream);

@@ -1,4 +1,7 @@
-import { askToErase, erasedReport } from "../../access/erase.js";
+import * as Flags from "@oclif/core/flags";
+
+import { SILENCE_MS, TooOldError } from "../../access/ask-server.js";
+import { askToErase, type Erased, erasedReport, sharedLines } from "../../access/erase.js";
 import { examples, REQUEST_EXITS } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
 import { UsageError } from "../../cli/errors.js";
@@ -15,27 +18,33 @@ import { commandLine } from "../../cli/suggestions.js";
 import { httpAddressesOf } from "../../serve/plan.js";
 import { readCredentials } from "../../settings/credentials.js";
 
-/** A server responds only when it has finished. */
-const SILENCE_MS = 600_000;
+const OLD_SERVERS =
+  "Warning: these servers delete all spaces that the user owns, even those with other members. To keep those, upgrade the servers first.";
 
 /** `vc access erase NAME` */
 export default class AccessErase extends VcCommand {
   static override summary = "Erase the data of an end user.";
   static override description =
-    "It deletes all keys under the prefixes with {sub} of the user's issuer, and all spaces that the user owns. Receipts lose the user's name. Ban the user first, or their devices can go on writing. It needs the permission administer, and is safe to repeat.";
+    "It deletes all keys under the prefixes with {sub} of the user's issuer, their profiles, and the spaces that only they use. Spaces with other members go on without the user, unless you add --shared delete. Receipts lose the user's name. Ban the user first, or their devices can go on writing. It needs the permission administer, and is safe to repeat.";
   static override examples = examples({
     "Erase ann, who signs in with the issuer app": "vc access erase app:ann",
+    "See what would go, and which spaces have other members": "vc access erase app:ann --dry-run",
   });
   static override exits = REQUEST_EXITS;
   static override documents = {
     "--json":
-      '{"user", "prefixes": [{"prefix", "keys": N}], "receipts": N, "isComplete", "unreachable": [servers]}',
+      '{"user", "prefixes": [{"prefix", "keys": N}], "receipts": N, "isComplete", "unreachable": [servers], "spaces": [{"prefix", "outcome", "members"}], "dryRun"}',
   };
-  static override related = ["access ban", "delete"];
+  static override related = ["access ban", "access spaces", "delete"];
   static override args = {
     name: requiredArg("the end user: an issuer's name, a colon and a subject"),
   };
   static override flags = {
+    "dry-run": toggle("change nothing, and show what would be erased"),
+    shared: Flags.string({
+      options: ["keep", "delete"],
+      description: "what becomes of the user's own spaces that have other members [default: keep]",
+    }),
     yes: toggle("do not ask for confirmation"),
     ...clusterFlags,
     server: requestFlags.server,
@@ -51,17 +60,36 @@ export default class AccessErase extends VcCommand {
     const servers = httpAddressesOf(settings, flags["http-ports"]);
     if (servers.length === 0) throw new UsageError("--http-ports has no port to ask");
     const credentials = readCredentials(settings.security);
-    if (!flags.yes) await this.confirm(args.name);
-    const options = { credentials, silenceMs: SILENCE_MS };
-    this.print(erasedReport(await askToErase(servers, args.name, options)));
+    const asking = { servers, credentials, silenceMs: SILENCE_MS };
+    const query = { user: args.name, shared: flags.shared ?? "keep" };
+    const { call } = this.ui.view;
+    let plan: Erased;
+    try {
+      plan = await askToErase(asking, { ...query, dryRun: "true" });
+    } catch (error) {
+      if (!(error instanceof TooOldError) || flags["dry-run"] || flags.shared === "keep")
+        throw error;
+      await this.confirm(args.name, [OLD_SERVERS], flags);
+      return this.print(erasedReport(await askToErase(asking, { user: args.name }), call));
+    }
+    if (flags["dry-run"]) return this.print(erasedReport(plan, call));
+    if (!flags.yes) await this.confirm(args.name, sharedLines(plan), flags);
+    this.print(erasedReport(await askToErase(asking, query), call));
   }
 
   /** @throws CliError unless the user agrees */
-  private async confirm(name: string): Promise<void> {
-    const what = `the keys and spaces of ${name} for good`;
+  private async confirm(
+    name: string,
+    warnings: readonly string[],
+    { yes, shared }: { readonly yes: boolean; readonly shared: string | undefined },
+  ): Promise<void> {
+    for (const warning of warnings) process.stderr.write(`${warning}\n`);
+    if (yes) return;
+    const what = `the data of ${name} for good`;
     if (!this.canAsk) {
-      const yes = commandLine(this.ui.view.call, "access erase", [name], ["--yes"]);
-      throw new UsageError(`This deletes ${what}. Nothing was deleted yet.`, `To go on:  ${yes}`);
+      const words = shared === undefined ? ["--yes"] : ["--shared", shared, "--yes"];
+      const again = commandLine(this.ui.view.call, "access erase", [name], words);
+      throw new UsageError(`This deletes ${what}. Nothing was deleted yet.`, `To go on:  ${again}`);
     }
     await this.confirmDeletion(`Delete ${what}?`);
   }

@@ -1,9 +1,14 @@
-import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
-import { accessPath, editAccess, readAccess } from "../../access/file.js";
+import { accessPath, editAccess, readIfPresent } from "../../access/file.js";
 import { accessFlags, limitFlag } from "../../access/flags.js";
-import { discoverKeys, issuerOf, rulesIn, withIssuer } from "../../access/issuers.js";
+import {
+  discoverKeys,
+  issuerOf,
+  providerWarning,
+  rulesIn,
+  withIssuer,
+} from "../../access/issuers.js";
 import { changed, permissionsOf, ruleLines, userOf } from "../../access/report.js";
 import { examples } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
@@ -34,6 +39,7 @@ export default class AccessIssuer extends VcCommand {
     issuer: option("URL", "the claim iss of its tokens; {tenantid} stands for a tenant"),
     audience: listOption("APP", "the claim aud must have one of these"),
     "audience-claim": option("CLAIM", "for tokens without aud: the claim that names the app"),
+    "subject-claim": option("CLAIM", "the claim with the user's subject, if that is not sub"),
     tenants: listOption("ID", "with {tenantid}: accept only these tenants"),
     jwks: option("URL", "the address of its public keys"),
     "key-file": option("FILE", "a file with its public keys, relative to the access file"),
@@ -56,7 +62,7 @@ export default class AccessIssuer extends VcCommand {
     const { name } = args;
     const { issuer, jwks, "key-file": keyFile } = flags;
     const path = accessPath(flags, process.env);
-    const present = existsSync(path) ? issuerOf(readAccess(path), name) : undefined;
+    const present = issuerOf(readIfPresent(path) ?? { users: {} }, name);
     const isNew = present === undefined;
     if (isNew && (issuer === undefined || flags.audience === undefined))
       throw new UsageError("A new issuer needs --issuer and --audience.");
@@ -70,6 +76,7 @@ export default class AccessIssuer extends VcCommand {
       // Servers of earlier releases know only a single audience.
       audience: audiences?.length === 1 ? audiences[0] : audiences,
       audienceClaim: flags["audience-claim"],
+      subjectClaim: flags["subject-claim"],
       tenants: splitAtCommas(flags.tenants),
       jwks: jwks ?? (needsKeys ? await discoverKeys(issuer) : undefined),
       keyFile,
@@ -89,13 +96,16 @@ export default class AccessIssuer extends VcCommand {
     const entry = issuerOf(document, name);
     const user = userOf({ users: { [name]: { ...entry } } }, name);
     const { prefixWarnings } = await import("@vclock/server/internal/issuers");
-    const warnings = prefixWarnings(name, entry ?? {});
+    const warnings = prefixWarnings(name, entry ?? {}).map(
+      (each) => `${each.message} ${each.hint}`,
+    );
+    if (!isNew && entry?.issuer !== present.issuer) warnings.push(providerWarning(name, entry));
     this.print({
       document: { name, issuer: entry, isNew },
       text: [`each user of ${name} may ${permissionsOf(user)}`, ...ruleLines(name, entry)].join(
         "\n",
       ),
-      notes: warnings.map(({ message, hint }) => this.ui.view.err.yellow(`${message} ${hint}`)),
+      notes: warnings.map((warning) => this.ui.view.err.yellow(warning)),
       remarks: [
         `The keys of ${name} are at ${entry?.jwks ?? entry?.keyFile}.`,
         isNewFile

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { endUser } from "../issuers.js";
+export { banWarning, banWarnings, dataWarning } from "../missing-issuers.js";
 export { guardedSpace } from "../spaces.js";
 export { prefixWarnings } from "../subject.js";
 export { type Ruling, rulingOf } from "../write-rules.js";

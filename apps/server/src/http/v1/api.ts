@@ -13,6 +13,7 @@ import { openApi } from "./openapi.js";
 import { PROBLEM_TYPE, problemOf } from "./problem.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import { asJson, component, count, listOf, object, string } from "./schemas.js";
+import { listSpaces, removeFromSpaces } from "./spaces.js";
 
 /** A client that reads nothing for this long is disconnected. */
 const STALLED_MS = 70_000;
@@ -67,7 +68,18 @@ const routes: readonly PublicRoute[] = [
     run: ({ services }) => jsonReply(services.backup.confirm()),
   }),
   eraseUser,
+  listSpaces,
+  removeFromSpaces,
 ];
+
+/** These reach the data of all users, and no page needs them. */
+const NOT_FOR_PAGES = new Set([
+  "/v1/backup",
+  "/v1/backup/saved",
+  "/v1/erase",
+  "/v1/spaces",
+  "/v1/spaces/remove",
+]);
 
 /** What the pages of other origins may send. */
 const REQUEST_HEADERS = [
@@ -92,9 +104,7 @@ export const PUBLIC_API: Family = {
   guard(exchange) {
     const { services, request, response } = exchange;
     response.setTimeout(STALLED_MS, () => response.destroy());
-    // These reach the data of all users, and no page needs them.
-    if (["/v1/backup", "/v1/backup/saved", "/v1/erase"].includes(exchange.path))
-      return services.guard.checkRead(request.headers);
+    if (NOT_FOR_PAGES.has(exchange.path)) return services.guard.checkRead(request.headers);
     services.gate.checkOrigin(request);
     allowOrigin(exchange);
   },

@@ -1,15 +1,25 @@
 /** The route that erases an end user. */
-import { SERVER_ITSELF } from "../../access/session.js";
 import { erase } from "../../clients/erase.js";
+import { fateOf, prepareSpaces, type SharedSpaces } from "../../clients/erase-spaces.js";
+import { spacesOf } from "../../clients/user-spaces.js";
 import { type Field, OPTIONAL_STRING } from "../fields.js";
-import { HttpClient } from "../http-client.js";
 import { HttpError } from "../http-error.js";
+import { flag } from "./parameters.js";
 import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
 import { about, asJson, count, listOf, object, string } from "./schemas.js";
+import { askingAsServer, MEMBERS, membersDocument, notAnEndUser, stemOf, USER } from "./spaces.js";
 
-const USER: Field<string> = {
-  schema: about(string, "An issuer's name and a subject, as in app:ann."),
-  parse: (given, name) => OPTIONAL_STRING.parse(given, name) ?? "",
+const SHARED: Field<SharedSpaces> = {
+  schema: {
+    enum: ["keep", "delete"],
+    default: "keep",
+    description: "What becomes of the user's own spaces that have other members.",
+  },
+  parse(given, name) {
+    const choice = OPTIONAL_STRING.parse(given, name) ?? "keep";
+    if (choice === "keep" || choice === "delete") return choice;
+    throw HttpError.badRequest(`${name} must be keep or delete`);
+  },
 };
 
 const ERASED = object({
@@ -18,28 +28,42 @@ const ERASED = object({
   receipts: count,
   isComplete: about({ type: "boolean" }, "False if clients kept writing these keys."),
   unreachable: about(listOf(string), "Servers that may have further keys of the user."),
+  spaces: about(
+    listOf(object({ prefix: string, outcome: { enum: ["deleted", "kept"] }, members: MEMBERS })),
+    "The spaces that the user has created.",
+  ),
+  dryRun: { type: "boolean" },
 });
 
 export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
   id: "eraseUser",
   summary: "Erase an end user",
-  description: "Removes the user's own keys, spaces and receipts. It is safe to repeat.",
+  description:
+    "Removes the user's own keys, spaces, profiles and receipts. Spaces with other members go on without the user. It is safe to repeat.",
   need: "administer",
-  input: { user: USER },
+  input: {
+    user: USER,
+    shared: SHARED,
+    dryRun: flag("Change nothing, and report what would be erased."),
+  },
   reply: asJson(ERASED),
-  async run({ services: { access, admission, log, status }, response }, { user }) {
+  async run(call, { user, shared, dryRun }) {
+    const { access, log, status } = call.services;
     const prefixes = access.prefixesOwnedBy(user);
-    if (prefixes === undefined) {
-      throw HttpError.badRequest(
-        `${JSON.stringify(user)} is not an end user: give the name of an issuer in the access file, a colon and a subject`,
-      );
-    }
-    // No timeout: nothing is sent until the erasure is done.
-    response.setTimeout(0);
-    const client = new HttpClient(admission, SERVER_ITSELF, response, "part");
-    const erased = await erase((request) => client.ask(request), user, prefixes);
-    log.info({ event: "user-erased", user, ...erased }, `erased the data of ${user}`);
+    if (prefixes === undefined) throw notAnEndUser(user);
+    const ask = askingAsServer(call);
+    const stem = stemOf(access, user);
+    const all = stem === undefined ? [] : await spacesOf(ask, stem, user);
+    const spaces = all.flatMap((found) => {
+      const outcome = fateOf(found, user, shared);
+      const members = membersDocument(found);
+      return outcome === "joined" ? [] : { prefix: found.space, outcome, members };
+    });
+    const kept = new Set(spaces.flatMap((each) => (each.outcome === "kept" ? each.prefix : [])));
+    if (!dryRun) await prepareSpaces(ask, all, user, shared);
+    const erased = await erase(ask, user, prefixes, { kept, isDryRun: dryRun });
+    if (!dryRun) log.info({ event: "user-erased", user, ...erased }, `erased the data of ${user}`);
     const unreachable = status().peers.flatMap(({ name, up }) => (up ? [] : name));
-    return jsonReply({ user, ...erased, unreachable });
+    return jsonReply({ user, ...erased, unreachable, spaces, dryRun });
   },
 });

@@ -1,0 +1,75 @@
+/**
+ * Reads the membership of spaces from the data directories that a restore replaces.
+ *
+ * @see SPEC.md A-11
+ */
+import { existsSync } from "node:fs";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { membershipOf, type Replaced, type StoredMembership } from "@vclock/replica/internal";
+import { openLmdbStore, StoreDirectoryError } from "@vclock/store-lmdb";
+import { DataDirectoryError, messageOf } from "../errors/errors.js";
+import { listSetAside } from "../incarnation/data-dir.js";
+import { giveTo, ownerOf } from "./owner.js";
+
+const NO_DATA = "it has no data";
+
+/** Never rejects. Opening a store replays its journal, and changes no key. */
+export async function readReplaced(path: string): Promise<Replaced> {
+  if (!existsSync(join(path, "data.mdb"))) return { path, problem: NO_DATA };
+  try {
+    const membership = await readStore(path);
+    return membership === undefined ? { path, problem: NO_DATA } : { path, membership };
+  } catch (error) {
+    const problem = error instanceof StoreDirectoryError ? error.problem : messageOf(error);
+    return { path, problem };
+  }
+}
+
+/**
+ * Reads directories that the operator has named.
+ * @throws DataDirectoryError if one cannot be read
+ */
+export async function readRequired(paths: readonly string[]): Promise<Replaced[]> {
+  const all: Replaced[] = [];
+  for (const path of paths) {
+    const replaced = await readReplaced(path);
+    if ("problem" in replaced) {
+      throw new DataDirectoryError(`cannot take members from ${path}: ${replaced.problem}`, {
+        hint: "name the folder of a stopped server or worker: the one that has data.mdb",
+      });
+    }
+    all.push(replaced);
+  }
+  return all;
+}
+
+/** Reads a directory or, if that has no data, what an interrupted restore has set aside. */
+export async function readLatest(path: string): Promise<Replaced> {
+  const present = await readReplaced(path);
+  if (!hasNoData(present)) return present;
+  // Each attempt can have set aside an empty directory of the attempt before.
+  for (const aside of (await listSetAside(path)).toReversed()) {
+    const earlier = await readReplaced(aside);
+    if (!hasNoData(earlier)) return earlier;
+  }
+  return present;
+}
+
+function hasNoData(replaced: Replaced): boolean {
+  return "problem" in replaced && replaced.problem === NO_DATA;
+}
+
+async function readStore(directory: string): Promise<StoredMembership | undefined> {
+  const owner = ownerOf(directory);
+  const before = new Set(await readdir(directory));
+  const store = await openLmdbStore({ directory, keepsFormat1: true });
+  try {
+    return membershipOf(store);
+  } finally {
+    await store.close();
+    // The server must be able to start here again, even if root has added a file.
+    for (const name of await readdir(directory))
+      if (!before.has(name)) await giveTo(owner, join(directory, name));
+  }
+}

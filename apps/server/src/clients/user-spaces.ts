@@ -1,0 +1,109 @@
+/**
+ * Finds the spaces of an end user with ordinary requests. Servers keep no index of members, so this
+ * takes time in proportion to the number of all spaces.
+ */
+import type { Version } from "@vclock/protocol";
+import {
+  DELETED,
+  INVITATIONS,
+  memberOf,
+  MEMBERS,
+  type Role,
+  type SpaceKey,
+  spaceKeyOf,
+  type Standing,
+  standingOf,
+} from "@vclock/protocol/internal";
+import type { Ask } from "./operations.js";
+
+export const PAGE_KEYS = 200;
+export const TERMS = { consistency: "quorum", timeoutMs: 30_000, session: undefined } as const;
+
+/** A space that a user has created, or in which they have or had a role. */
+export interface UserSpace extends Pick<SpaceKey, "space" | "owner"> {
+  /** The user's. A lock is left out of account, because an operator can lift it. */
+  readonly standing: Standing;
+  readonly isLocked: boolean;
+  /** All other users with a role, `none` included, and the creator. */
+  readonly others: ReadonlyMap<string, Role>;
+  /** The keys of the invitations that the user has made. */
+  readonly links: readonly string[];
+}
+
+export interface Entry {
+  readonly key: string;
+  readonly versions: readonly Version[];
+}
+
+/** @param stem the setting `spaces` of the user's issuer */
+export async function spacesOf(ask: Ask, stem: string, user: string): Promise<UserSpace[]> {
+  const found: UserSpace[] = [];
+  for await (const spaces of allSpaces(ask, stem)) {
+    const [key = "", ...others] = spaces.map(({ space }) => space + MEMBERS + user);
+    const reply = await ask({ type: "read", key, others, unmerged: true, ...TERMS });
+    const entries = [{ key, versions: reply.versions }, ...(reply.others ?? [])];
+    const present = new Set(entries.flatMap((each) => (each.versions.length > 0 ? each.key : [])));
+    for (const each of spaces) {
+      if (each.owner === user || present.has(each.space + MEMBERS + user))
+        found.push(await readSpace(ask, each, user));
+    }
+  }
+  return found;
+}
+
+/** The other users who have a role now. */
+export function membersOf({ others }: UserSpace): [user: string, role: Role][] {
+  return [...others].filter(([, role]) => role !== "none");
+}
+
+/** Where a listing continues after a space, its files and its presence. */
+export function pastSpace(space: string): string {
+  return `${space.slice(0, -1)}0`;
+}
+
+/** Reads with pages, because a listing has no consistency level. */
+export async function entriesOf(ask: Ask, prefix: string): Promise<Entry[]> {
+  const entries: Entry[] = [];
+  let after: string | undefined;
+  do {
+    const page = { after, limit: PAGE_KEYS };
+    const reply = await ask({ type: "read", key: prefix, others: [], page, ...TERMS });
+    entries.push(...(reply.others ?? []));
+    after = reply.after;
+  } while (after !== undefined);
+  return entries;
+}
+
+/** Yields some spaces at a time. It reads at most a page of each space's keys, without values. */
+async function* allSpaces(ask: Ask, stem: string): AsyncGenerator<SpaceKey[]> {
+  const prefix = `${stem}{`;
+  // A listing has no consistency level, so this read makes the server catch up first.
+  const page = { after: undefined, limit: 1 };
+  await ask({ type: "read", key: prefix, others: [], page, ...TERMS });
+  const listing = { prefix, limit: PAGE_KEYS, conflictsOnly: false, timeoutMs: TERMS.timeoutMs };
+  let after: string | undefined;
+  do {
+    const reply = await ask({ type: "keys", ...listing, after });
+    const keys = reply.keys.flatMap(({ key }) => spaceKeyOf(key) ?? []);
+    if (keys.length > 0) yield [...new Map(keys.map((key) => [key.space, key])).values()];
+    const last = spaceKeyOf(reply.after ?? "");
+    const isYielded = last !== undefined && last.space === keys.at(-1)?.space;
+    after = isYielded ? pastSpace(last.space) : reply.after;
+  } while (after !== undefined);
+}
+
+async function readSpace(ask: Ask, key: SpaceKey, user: string): Promise<UserSpace> {
+  const { space, owner } = key;
+  const entries = await entriesOf(ask, space + MEMBERS);
+  const stored = new Map(entries.map((each) => [each.key, each.versions]));
+  const isLocked = stored.delete(space + DELETED);
+  const standing = (name: string): Standing => standingOf(key, name, (of) => stored.get(of) ?? []);
+  const names = new Set([owner, ...entries.flatMap((each) => memberOf(each.key) ?? [])]);
+  names.delete(user);
+  const others = new Map([...names].map((name) => [name, standing(name).role ?? "none"]));
+  // An invitation from before stamps names no user. It may be the creator's.
+  const isTheirs = (version: Version): boolean => (version.user ?? owner) === user;
+  const invitations = await entriesOf(ask, space + INVITATIONS);
+  const links = invitations.flatMap((each) => (each.versions.some(isTheirs) ? each.key : []));
+  return { space, owner, standing: standing(user), isLocked, others, links };
+}

@@ -1,0 +1,134 @@
+/** The routes that list the spaces of an end user, and remove the user from them. */
+import type { ClientReply, ClientRequest } from "@vclock/protocol";
+import { isMemberName, isWrite, ROLES } from "@vclock/protocol/internal";
+import type { Access } from "../../access/access.js";
+import { SERVER_ITSELF } from "../../access/session.js";
+import { logMembership } from "../../clients/membership-log.js";
+import type { Ask } from "../../clients/operations.js";
+import { removeMember } from "../../clients/remove-member.js";
+import { membersOf, spacesOf, type UserSpace } from "../../clients/user-spaces.js";
+import { described, type Field, OPTIONAL_STRING, type Schema } from "../fields.js";
+import { HttpClient } from "../http-client.js";
+import { HttpError } from "../http-error.js";
+import type { Call } from "../router.js";
+import { jsonReply, type PublicRoute, publicRoute } from "./route.js";
+import { about, asJson, count, listOf, object, string } from "./schemas.js";
+
+export const USER: Field<string> = {
+  schema: about(string, "An issuer's name and a subject, as in app:ann."),
+  parse: (given, name) => OPTIONAL_STRING.parse(given, name) ?? "",
+};
+
+export const MEMBERS: Schema = about(
+  listOf(object({ user: string, role: { enum: [...ROLES.slice(1), "owner"] } })),
+  "The other members.",
+);
+
+const SPACES = object({
+  user: string,
+  spaces: listOf(
+    object({
+      prefix: string,
+      role: { enum: [...ROLES, "owner"] },
+      isLocked: { type: "boolean" },
+      members: MEMBERS,
+      links: about(count, "Open invitations that the user has made."),
+    }),
+  ),
+});
+
+export const listSpaces: PublicRoute = publicRoute("GET /v1/spaces", {
+  id: "listSpaces",
+  summary: "The spaces of an end user",
+  description: "It looks at every space, so it is too slow for an app's own list.",
+  need: "administer",
+  input: { user: USER },
+  reply: asJson(SPACES),
+  async run(call, { user }) {
+    const stem = requiredStem(call.services.access, user);
+    return jsonReply(spacesDocument(user, await spacesOf(askingAsServer(call), stem, user)));
+  },
+});
+
+export const removeFromSpaces: PublicRoute = publicRoute("POST /v1/spaces/remove", {
+  id: "removeFromSpaces",
+  summary: "Remove an end user from their spaces",
+  description:
+    "An owner steps down first, and keeps only the spaces without other members. The user's links are withdrawn. It is safe to repeat.",
+  need: "administer",
+  input: {
+    user: USER,
+    heir: described(OPTIONAL_STRING, "Becomes an admin of the spaces that would have none."),
+  },
+  reply: asJson(SPACES),
+  async run(call, { user, heir }) {
+    const { access } = call.services;
+    const stem = requiredStem(access, user);
+    if (heir !== undefined && (heir === user || requiredStem(access, heir) !== stem))
+      throw HttpError.badRequest(`the heir must be another user with spaces under ${stem}`);
+    if (heir !== undefined && access.isBanned(heir))
+      throw HttpError.badRequest(`${heir} is banned, and cannot be the heir`);
+    const ask = askingAsServer(call);
+    for (const found of await spacesOf(ask, stem, user)) await removeMember(ask, found, user, heir);
+    return jsonReply(spacesDocument(user, await spacesOf(ask, stem, user)));
+  },
+});
+
+/** Sends requests with the server's own permissions, for as long as the response is open. */
+export function askingAsServer({ services, response, asker }: Call): Ask {
+  // No timeout: nothing is sent until the work is done.
+  response.setTimeout(0);
+  const client = new HttpClient(services.admission, SERVER_ITSELF, response, "part");
+  return async (request) => {
+    const log = (reply?: ClientReply): void => {
+      const asked = { ...request, id: 0 } as ClientRequest;
+      if (isWrite(asked)) logMembership(services.log, asker.user.name, asked, reply);
+    };
+    const reply = await client.ask(request).catch((error: unknown) => {
+      if (!(error instanceof HttpError && error.details["applied"] === "no")) log();
+      throw error;
+    });
+    log(reply);
+    // The replies never leave the process, and there can be many.
+    client.release(reply);
+    return reply;
+  };
+}
+
+export function notAnEndUser(name: string): HttpError {
+  return HttpError.badRequest(
+    `${JSON.stringify(name)} is not an end user: give the name of an issuer in the access file, a colon and a subject`,
+  );
+}
+
+/** The setting `spaces` of a user's issuer. */
+export function stemOf({ list }: Access, user: string): string | undefined {
+  return list?.issuers.get(user.slice(0, user.indexOf(":")))?.spaces;
+}
+
+export function membersDocument(found: UserSpace): readonly object[] {
+  return membersOf(found).map(([user, role]) => ({
+    user,
+    role: isOwner(found, user) ? "owner" : role,
+  }));
+}
+
+function isOwner({ owner, standing }: UserSpace, user: string): boolean {
+  return owner === user && !standing.hasSteppedDown;
+}
+
+function requiredStem(access: Access, user: string): string {
+  if (!isMemberName(user) || access.prefixesOwnedBy(user) === undefined) throw notAnEndUser(user);
+  const stem = stemOf(access, user);
+  if (stem === undefined) throw HttpError.badRequest(`the issuer of ${user} has no spaces`);
+  return stem;
+}
+
+function spacesDocument(user: string, spaces: readonly UserSpace[]): object {
+  const documentOf = (found: UserSpace): object => {
+    const { space, standing, isLocked, links } = found;
+    const role = isOwner(found, user) ? "owner" : standing.role;
+    return { prefix: space, role, isLocked, members: membersDocument(found), links: links.length };
+  };
+  return { user, spaces: spaces.map(documentOf) };
+}

@@ -1,0 +1,117 @@
+/**
+ * Appends the membership of the replaced data to a restored log, before any worker accepts that.
+ *
+ * @see SPEC.md A-11
+ */
+import { CausalContext, VersionVector } from "@vclock/clock";
+import { decodeLogEntry, encodeLogEntry } from "@vclock/protocol";
+import { hasPart } from "@vclock/protocol/internal";
+import type { Batch } from "@vclock/replica";
+import {
+  type CarriedSummary,
+  type Membership,
+  planCarry,
+  type Replaced,
+  SiteMembership,
+  type Sources,
+  sourcesAmong,
+  summarise,
+} from "@vclock/replica/internal";
+import { counterAfter, dotOfChange, partOf } from "@vclock/replica/site";
+import { attemptsWithin } from "../attempts.js";
+import type { Nats } from "../connection.js";
+import { NatsUnavailableError } from "../errors.js";
+import { entrySubject, parseDescription } from "../names.js";
+import { reaches, Reader } from "../reader.js";
+import type { Contents, Folder, SavedLog } from "./folder.js";
+
+/** Reads what only the server's package can. */
+export interface Carrier {
+  /** The data directories of the workers of a site. */
+  readonly replaced: (site: string) => Promise<readonly Replaced[]>;
+  readonly readCopy: (bytes: AsyncIterable<Uint8Array>) => AsyncIterable<Batch>;
+}
+
+export interface CarriedToSite extends CarriedSummary, Omit<Sources, "memberships"> {
+  /** The parts that none of the directories has. Their spaces are as in the backup. */
+  readonly missingParts: readonly number[];
+}
+
+const STALL_MS = 30_000;
+
+/**
+ * A repeat after an interruption appends all changes again, which does no harm.
+ *
+ * @returns `undefined` if neither side has a space with members or invitations
+ */
+export async function carryMembership(
+  nats: Nats,
+  folder: Folder,
+  contents: Contents,
+  { replaced, readCopy }: { readonly replaced: readonly Replaced[] } & Pick<Carrier, "readCopy">,
+): Promise<CarriedToSite | undefined> {
+  const [own] = contents.logs;
+  const backup = await membershipIn(nats, folder, contents, readCopy);
+  const isOurs = ({ node }: { readonly node: string }): boolean => node === own.site;
+  const { memberships, ...paths } = sourcesAmong(replaced, backup.clock, isOurs);
+  if ([backup, ...memberships].every(({ containers }) => containers.size === 0)) return undefined;
+  const { state } = await attemptsWithin()(() => nats.manager.streams.info(own.stream));
+  const last = state.last_seq;
+  const changes = planCarry(backup, memberships, (at) => dotOfChange(own.site, last + 1 + at, 0));
+  const parts = parseDescription(own.config.description)?.parts ?? 1;
+  for (const [at, { key, value, isSibling }] of changes.entries()) {
+    const context = isSibling ? CausalContext.empty : undefined;
+    const data = encodeLogEntry({ deps: backup.clock, changes: [{ key, value, context }] });
+    const subject = entrySubject(own.name, partOf(key, parts), parts, "k");
+    // Choices name the dots of entries, so each entry must get exactly its number.
+    const options = { msgID: `restore ${last + 1 + at}`, expect: { lastSequence: last + at } };
+    await attemptsWithin()(() => nats.client.publish(subject, data, options));
+  }
+  const missingParts = Array.from({ length: parts }, (_, part) => part).filter(
+    (part) => !memberships.some((each) => each.parts && hasPart(each.parts, part)),
+  );
+  return { ...paths, ...summarise(changes), missingParts };
+}
+
+async function membershipIn(
+  nats: Nats,
+  folder: Folder,
+  { logs, snapshots }: Contents,
+  readCopy: Carrier["readCopy"],
+): Promise<Membership> {
+  const found = new SiteMembership();
+  for (const { file } of snapshots) await found.addSnapshot(readCopy(folder.read(file)));
+  for (const log of logs) await readLog(nats, log, found);
+  const used = logs.filter(({ state }) => state.last_seq > 0);
+  const ends = used.map(({ site, state }) => [site, counterAfter(state.last_seq)] as const);
+  return found.finish(VersionVector.of(ends));
+}
+
+/** Reads a log as far as the backup has it. */
+async function readLog(
+  nats: Nats,
+  { site, stream, state }: SavedLog,
+  found: SiteMembership,
+): Promise<void> {
+  if (state.messages === 0) return;
+  let failure: unknown;
+  const reader = await Reader.open({
+    nats,
+    stream,
+    filters: [],
+    take: ({ subject, sequence, data }) => {
+      if (subject.endsWith(".m") || sequence > state.last_seq) return;
+      try {
+        found.addEntry(site, sequence, decodeLogEntry(data));
+      } catch (error) {
+        failure ??= error;
+      }
+    },
+    failed: (error) => (failure ??= error),
+  });
+  const isComplete = await reaches(reader, state.last_seq, STALL_MS);
+  reader.close();
+  if (isComplete && failure === undefined) return;
+  const message = `the restored log ${stream} cannot be read`;
+  throw new NatsUnavailableError(message, { cause: failure, hint: "run the command again" });
+}

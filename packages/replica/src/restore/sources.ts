@@ -1,0 +1,43 @@
+/** Chooses the data directories whose membership a restore can carry over. */
+import type { VersionVector } from "@vclock/clock";
+import type { StoredMembership } from "./membership.js";
+
+interface Skipped {
+  readonly path: string;
+  readonly problem: string;
+}
+
+/** A data directory with its membership, or the reason why it has none to give. */
+export type Replaced = { readonly path: string; readonly membership: StoredMembership } | Skipped;
+
+export interface Sources {
+  readonly memberships: readonly StoredMembership[];
+  /** The paths of `memberships`. */
+  readonly from: readonly string[];
+  readonly skipped: readonly Skipped[];
+}
+
+/** @param isOurs whether a store belongs to the backup's cluster or site */
+export function sourcesAmong(
+  replaced: readonly Replaced[],
+  backup: VersionVector,
+  isOurs: (membership: StoredMembership) => boolean,
+): Sources {
+  const memberships: StoredMembership[] = [];
+  const from: string[] = [];
+  const skipped: Skipped[] = [];
+  for (const each of replaced) {
+    const { path } = each;
+    if ("problem" in each) {
+      skipped.push(each);
+    } else if (!isOurs(each.membership)) {
+      skipped.push({ path, problem: "its data is from another cluster or site" });
+    } else if (each.membership.clock.compare(backup) === "before") {
+      skipped.push({ path, problem: "its data is older than the backup" });
+    } else {
+      memberships.push(each.membership);
+      from.push(path);
+    }
+  }
+  return { memberships, from, skipped };
+}
