@@ -1,5 +1,7 @@
 /** One space: changes the keys of its members and invitations. */
 import {
+  CONTENTS,
+  DELETED,
   filesPrefix,
   INVITATIONS,
   MEMBERS,
@@ -125,14 +127,25 @@ export class SpaceNow implements Space {
   }
 
   async delete(): Promise<void> {
-    const { isOwner, hasSteppedDown } = this.#roster.standingOf(this.#roster.user);
+    const { user } = this.#roster;
+    const { isOwner, hasSteppedDown } = this.#roster.standingOf(user);
     if (!isOwner || !this.#role) throw this.#denial(hasSteppedDown ? "the admins" : "the owner");
+    await this.#parts.unlist(this.prefix, [
+      [this.prefix + DELETED, user],
+      [this.prefix + CONTENTS, remove],
+      // Servers that know step-downs also know locks.
+      ...(hasSteppedDown ? [] : await this.#deleteKeyByKey()),
+    ]);
+    this.#parts.foundation.retry();
+  }
+
+  /** For servers that cannot lock a space. The outbox drops these once the lock is confirmed. */
+  async #deleteKeyByKey(): Promise<Write[]> {
     const members = this.prefix + MEMBERS;
     const writes = this.#others().map(([user]): Write => [members + user, "none"]);
     for await (const { key } of this.#parts.local.entries(this.prefix))
       if (!key.startsWith(members)) writes.push([key, remove]);
-    await write(this.#parts, writes, { usesReserve: true });
-    await this.#parts.unlist(this.prefix, []);
+    return writes;
   }
 
   async #change(user: string, role: Role): Promise<void> {

@@ -55,6 +55,9 @@ describe.each(SETUPS)("in $name", ({ start }) => {
     await add({ "app:ann": "owner", "app:bob": "admin" });
     await ann.until(space, { role: "owner", state: "current" });
     await bob.until(space, { role: "admin", state: "current" });
+    await ann.now(space).delete();
+    await ann.sync();
+    await expect(add({ "app:eve": "reader" })).rejects.toThrow("was deleted");
   });
 });
 
@@ -70,6 +73,42 @@ it("a device that was denied asks again at once when the user joins on another",
   await (await personOf("bob", issuer, ports)).spaces.join(link);
   await bob.until(space, { state: "current" });
   await eventually(() => expect(retry).toHaveBeenCalled());
+});
+
+describe("with an edit that waits for room in the quota", () => {
+  async function waiting(storedBytes: number) {
+    const issuer = await startIssuer({ storageBytes: 30_000 });
+    const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+    const ann = await personOf("ann", issuer, ports);
+    const bob = await personOf("bob", issuer, ports);
+    const space = await ann.spaces.create();
+    const link = await space.invite({ role: "writer" });
+    await ann.sync();
+    const client = await clientOf(ports, issuer.token("bob"));
+    // This stores as much as fits.
+    for (let bytes = storedBytes; ; bytes -= 20)
+      if (await client.update("users/bob/old", "x".repeat(bytes)).catch(() => false)) break;
+    await bob.local.update("users/bob/new", "y".repeat(20_000));
+    await eventually(() => expect(bob.local.status.error?.detail).toBe("quota"));
+    return { bob, space, link };
+  }
+
+  it("join() passes it", async () => {
+    const { bob, space, link } = await waiting(20_000);
+    await bob.spaces.join(link, { signal: AbortSignal.timeout(20_000) });
+    await bob.until(space, { role: "writer", state: "current" });
+    expect(await bob.local.pending()).toContainEqual(
+      expect.objectContaining({ key: "users/bob/new" }),
+    );
+  });
+
+  it("join() says so if the membership does not fit either, and leaves nothing behind", async () => {
+    const { bob, link } = await waiting(30_000);
+    const joining = bob.spaces.join(link, { signal: AbortSignal.timeout(20_000) });
+    await expect(joining).rejects.toMatchObject({ code: "VC_STORE_FULL", detail: "quota" });
+    expect(await bob.local.pending()).toMatchObject([{ key: "users/bob/new" }]);
+    expect([bob.spaces.all, await bob.local.rejected()]).toEqual([[], []]);
+  });
 });
 
 it.each([
