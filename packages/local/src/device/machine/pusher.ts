@@ -12,6 +12,7 @@ import { afterRefusal } from "../outbox/endings.js";
 import { inFlight, nextPush, type PushOptions } from "../outbox/push.js";
 import { nextAttempt, type Round } from "../outbox/quota.js";
 import { refused } from "../outbox/refusal.js";
+import { unsentMembership } from "../outbox/removals.js";
 import { mayActFor } from "../owner.js";
 import type { Draft, Failure } from "../state.js";
 import type { Connection } from "./connection.js";
@@ -235,7 +236,7 @@ export class Pusher {
       this.#connector.askToken();
     } else if (isDenied || isFinal(failure)) {
       core.store((draft) => {
-        const changes = inFlight(draft);
+        const changes = [...inFlight(draft), ...unsentMembership(draft)];
         refused(draft, meta, failure, atMs);
         afterRefusal(draft, changes);
       });

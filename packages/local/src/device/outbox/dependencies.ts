@@ -7,6 +7,7 @@
 import {
   DELETED,
   isMembership,
+  JOIN,
   lowersRole,
   memberOf,
   MEMBERS,
@@ -16,7 +17,7 @@ import {
 } from "@vclock/protocol/internal";
 import { localDot, type Meta } from "../meta.js";
 import { type Change, type Draft, groupsOf } from "../state.js";
-import { goesFirst, isEmptying, isRemoval } from "./removals.js";
+import { goesFirst, isEmptying, isJoin, isRemoval } from "./removals.js";
 import { isRescue } from "./write-back.js";
 
 export interface Group {
@@ -173,7 +174,7 @@ function linkRemovals(draft: Draft, groups: readonly Group[]): void {
 
 /**
  * A step-down builds on the promotion of the successor, and the creator's own role on the
- * step-down. The emptying of a space builds on its lock.
+ * step-down. The emptying of a space builds on its lock, and a join on leaving.
  */
 function linkSpaceStates({ owner }: Meta, groups: readonly Group[]): void {
   const lastOfKey = new Map<string, Group>();
@@ -182,10 +183,11 @@ function linkSpaceStates({ owner }: Meta, groups: readonly Group[]): void {
     const { space, path } = spaceKeyOf(key) ?? {};
     if (path === STEPPED_DOWN) return value && space + MEMBERS + textIn(value);
     if (isEmptying(change)) return space + DELETED;
+    if (path === JOIN) return space + MEMBERS + owner.user;
     return memberOf(key) === owner.user ? space + STEPPED_DOWN : undefined;
   };
   for (const group of groups) {
-    const changes = group.changes.filter(({ key }) => isMembership(key));
+    const changes = group.changes.filter((each) => isMembership(each.key) || isJoin(each));
     for (const change of changes) {
       const base = lastOfKey.get(baseKey(change) ?? "");
       if (base !== undefined) group.buildsOn.add(base);

@@ -8,16 +8,11 @@
  *
  * @see SPEC.md A-7
  */
-import { CONTENTS, DELETED, isMembership, spaceKeyOf } from "@vclock/protocol/internal";
+import { isMembership, spaceKeyOf } from "@vclock/protocol/internal";
 import type { FileJob } from "../meta.js";
-import { type Change, type Draft, type Edit, type Failure, groupsOf } from "../state.js";
+import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
 import { separateUnsent } from "./merged.js";
-
-/** Whether it is the lock or the emptying of the user's own deletion. They wait for nothing. */
-export function isDeletion({ key, series }: Edit): boolean {
-  const { space, path } = (series === undefined ? undefined : spaceKeyOf(key)) ?? {};
-  return series === space + DELETED && (path === DELETED || path === CONTENTS);
-}
+import { isDeletion } from "./removals.js";
 
 /** Once a space is locked, the servers would refuse all other changes and files of it. */
 export function afterConfirmation(draft: Draft, changes: readonly Change[]): void {
@@ -35,9 +30,9 @@ export function afterConfirmation(draft: Draft, changes: readonly Change[]): voi
   }
 }
 
-/** @param sent the changes of a push that was refused. They may have been rejected for it */
-export function afterRefusal(draft: Draft, sent: readonly Change[]): void {
-  for (const change of sent.filter((each) => isFirst(each) && isMembership(each.key))) {
+/** @param before changes that were pending when a push was refused, and may be rejected now */
+export function afterRefusal(draft: Draft, before: readonly Change[]): void {
+  for (const change of before.filter((each) => isFirst(each) && isMembership(each.key))) {
     const { key, serial } = change;
     const { rejected } = draft.row(key);
     const own = rejected.find((each) => each.serial === serial);

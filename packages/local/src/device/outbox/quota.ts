@@ -14,7 +14,7 @@ import { PUSH_CHANGES_MAX } from "./check.js";
 import { type Group, relatedSets, takesAway, unsentGroups } from "./dependencies.js";
 import { merge, separateUnsent } from "./merged.js";
 import { NetEffect, type RequestLimits, type Trial } from "./net-effect.js";
-import { goesAlone, goesFirst } from "./removals.js";
+import { goesAlone, goesFirst, isJoin } from "./removals.js";
 
 export interface Round {
   /** The serial of a change in the group that was refused. */
@@ -109,7 +109,8 @@ function* candidates(
   // Alone, a group that is not allowed gets rejected.
   for (const group of independent) {
     const isFree = group.changes.every((change) => takesAway(draft, change));
-    yield isFree ? [group] : best(search, [group], ALL);
+    // The user waits for a join, and it needs little room.
+    yield isFree || isJoin(group.changes[0]) ? [group] : best(search, [group], ALL);
   }
   // The set with the blocked group comes last, when the others have made room.
   for (const related of relatedSets(groups).reverse()) {

@@ -1,5 +1,5 @@
 /** The changes of membership in the outbox whose order matters. @see SPEC.md A-6 */
-import { CONTENTS, isSpaceState, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/internal";
+import { CONTENTS, DELETED, isSpaceState, JOIN, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/internal";
 import type { Meta } from "../meta.js";
 import { bySerial, type Change, type Draft, type Edit } from "../state.js";
 
@@ -22,9 +22,19 @@ export function isEmptying({ key }: Pick<Edit, "key">): boolean {
   return key.endsWith(CONTENTS) && spaceKeyOf(key)?.path === CONTENTS;
 }
 
+/** Whether it is the lock or the emptying of the user's own deletion. */
+export function isDeletion({ key, series }: Edit): boolean {
+  const { space, path } = (series === undefined ? undefined : spaceKeyOf(key)) ?? {};
+  return series === space + DELETED && (path === DELETED || path === CONTENTS);
+}
+
+export function isJoin({ key }: Pick<Edit, "key">): boolean {
+  return key.endsWith(JOIN) && spaceKeyOf(key)?.path === JOIN;
+}
+
 /** Whether its group needs a request of its own, because the servers check what came before. */
 export function goesAlone(change: Edit): boolean {
-  return isSpaceState(change.key) || isEmptying(change);
+  return isSpaceState(change.key) || isEmptying(change) || isJoin(change);
 }
 
 /**
@@ -33,7 +43,7 @@ export function goesAlone(change: Edit): boolean {
  */
 export function goesFirst(meta: Meta, change: Change): boolean {
   if (isRestriction(change)) return memberOf(change.key) !== meta.owner.user;
-  return change.group[1] === 1 && isRemoval(meta, change);
+  return change.group[1] === 1 && (isRemoval(meta, change) || isDeletion(change));
 }
 
 /** The unsent changes of membership, oldest first. */
