@@ -6,6 +6,7 @@ import { browser } from "./benchmarks/browser.js";
 import { catchUp } from "./benchmarks/catch-up.js";
 import { devices } from "./benchmarks/devices.js";
 import { largeStore } from "./benchmarks/large-store.js";
+import { presence } from "./benchmarks/presence.js";
 import { records } from "./benchmarks/records.js";
 import { removals } from "./benchmarks/removals.js";
 import { restart } from "./benchmarks/restart.js";
@@ -25,6 +26,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   sites,
   spaces,
   removals,
+  presence,
   devices,
   browser,
   records,
