@@ -6,6 +6,8 @@ import { TIMEOUT_MS } from "../systems/system.js";
 
 export const SPACE = "spaces/{app:owner/team}/";
 export const MOVES_PER_SECOND = 30;
+/** About the time between two writes of a member. */
+const SPREAD_MS = 400;
 
 export type Activity = "absent" | "resting" | "moving";
 
@@ -43,7 +45,7 @@ export class Members {
       this.#mover = setInterval(() => this.#move(), 1_000 / MOVES_PER_SECOND);
     for (const device of this.devices) {
       this.presences.push(openPresence(device, SPACE));
-      await delay(250 / this.devices.length);
+      await delay(SPREAD_MS / this.devices.length);
     }
     this.#move();
   }

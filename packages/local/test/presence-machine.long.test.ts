@@ -135,6 +135,19 @@ describe("the presence machine", () => {
     expect(bob.seen).toEqual(["10000"]);
   });
 
+  it("slows down while many tabs are active, but not for many at rest", () => {
+    const world = new World();
+    const tabs = Array.from({ length: 25 }, (_, at) => world.open(`user${at}`, "here"));
+    const writesOfFirst = (moving: readonly Tab[]): number => {
+      const move = (): void => moving.forEach((tab) => tab.set(`${world.nowMs}`));
+      world.run(4_000, move);
+      const { writes } = tabs[0];
+      world.run(2_000, move);
+      return tabs[0].writes - writes;
+    };
+    expect([writesOfFirst(tabs), writesOfFirst(tabs.slice(0, 2))]).toEqual([4, 8]);
+  });
+
   it.each([0, undefined, 3_600_000, -3_600_000])(
     "keeps a quiet tab, and drops a silent one, with stamps ahead by %s",
     (stampLeadMs) => {

@@ -3,7 +3,7 @@ import { PRESENCE_SLOTS } from "@vclock/protocol/internal";
 import type { Failure } from "../foundation/index.js";
 import type { Announcement, SharedState } from "./announcement.js";
 import type { Online, Slot } from "./roster.js";
-import { HEARTBEAT_MS, INTERVAL_MS, type Now, pauseMs, type Timer } from "./timing.js";
+import { HEARTBEAT_MS, type Now, pauseMs, type Timer } from "./timing.js";
 
 const NO_SLOT: Failure = {
   code: "VC_OVERLOADED",
@@ -70,7 +70,7 @@ export class Announcer {
    * @param online `undefined` until the slots have been listed
    * @returns the write to make now, if any
    */
-  advance(timer: Timer, online: readonly Online[] | undefined): Write | undefined {
+  advance(timer: Timer, intervalMs: number, online: readonly Online[] | undefined): Write | undefined {
     if (this.#inFlight !== undefined) return undefined;
     if (this.#states.length === 0) return this.#leave();
     const user = this.#user;
@@ -78,7 +78,7 @@ export class Announcer {
     const slot = this.#keepSlot(online.filter((each) => each.user === user));
     if (slot === undefined || !timer.isDue(Math.max(this.#allowedAtMs, this.#dueAtMs)))
       return undefined;
-    this.#allowedAtMs = timer.now.nowMs + INTERVAL_MS;
+    this.#allowedAtMs = timer.now.nowMs + intervalMs;
     this.#dueAtMs = timer.now.nowMs + HEARTBEAT_MS;
     this.#shown = this.#begin(user, slot);
     return this.#shown;

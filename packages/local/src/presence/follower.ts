@@ -8,7 +8,7 @@
 import { VersionVector } from "@vclock/clock";
 import type { ChangesReply } from "@vclock/protocol";
 import type { Failure } from "../foundation/index.js";
-import { INTERVAL_MS, type Now, pauseMs, type Timer, WAIT_MS } from "./timing.js";
+import { type Now, pauseMs, type Timer, WAIT_MS } from "./timing.js";
 
 /** A reply that comes this long after the one before it may have old changes. */
 const GAP_MS = WAIT_MS + 5_000;
@@ -44,11 +44,11 @@ export class Follower {
   }
 
   /** @returns the request to make now, if any */
-  advance(timer: Timer): Read | undefined {
+  advance(timer: Timer, intervalMs: number): Read | undefined {
     if (this.#isBusy || !timer.isDue(this.#readAtMs)) return undefined;
     this.#isBusy = true;
     this.#isOutdated = false;
-    this.#readAtMs = timer.now.nowMs + INTERVAL_MS;
+    this.#readAtMs = timer.now.nowMs + intervalMs;
     return this.#next;
   }
 

@@ -10,7 +10,7 @@ import { announcementIn, type SharedState } from "./announcement.js";
 import { Announcer, type Write } from "./announcer.js";
 import { Follower, type Read } from "./follower.js";
 import { type Online, Roster, type Slot } from "./roster.js";
-import { type Now, Timer } from "./timing.js";
+import { ACTIVE_MS, intervalMs, type Now, Timer } from "./timing.js";
 
 export type Changes = Pick<ChangesReply, "changes" | "next" | "clock" | "timeMs">;
 
@@ -72,8 +72,11 @@ export class PresenceMachine {
     const timer = new Timer(now);
     const online = this.#roster.online(timer).filter(({ tab }) => tab !== this.#tab);
     this.#known = online;
-    const read = this.#follower.advance(timer);
-    const write = this.#announcer.advance(timer, this.#follower.isFollowing ? online : undefined);
+    const active = online.filter(({ atMs }) => atMs > now.nowMs - ACTIVE_MS);
+    const everyMs = intervalMs(1 + active.length);
+    const listed = this.#follower.isFollowing ? online : undefined;
+    const read = this.#follower.advance(timer, everyMs);
+    const write = this.#announcer.advance(timer, everyMs, listed);
     const error = this.#follower.error ?? this.#announcer.error;
     const { hasLeft } = this.#announcer;
     return {
