@@ -192,6 +192,7 @@ describe.skipIf(chromiumPath === undefined)(`Offline apps${skipped}`, () => {
     await expect.poll(keys, patience).toContain("/invitations/");
     await answer(bob, "Join", link);
     await expectTitles(bobList, ["tent"]);
+    await annList.getByText("demo:bob is online").waitFor();
 
     await stopServer();
     await answer(annList, "Rename", "red tent");

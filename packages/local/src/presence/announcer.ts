@@ -70,7 +70,11 @@ export class Announcer {
    * @param online `undefined` until the slots have been listed
    * @returns the write to make now, if any
    */
-  advance(timer: Timer, intervalMs: number, online: readonly Online[] | undefined): Write | undefined {
+  advance(
+    timer: Timer,
+    intervalMs: number,
+    online: readonly Online[] | undefined,
+  ): Write | undefined {
     if (this.#inFlight !== undefined) return undefined;
     if (this.#states.length === 0) return this.#leave();
     const user = this.#user;
