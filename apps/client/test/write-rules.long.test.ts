@@ -68,6 +68,15 @@ it("sets rules, keeps them through other changes, and removes them", async () =>
   expect(entry()).not.toHaveProperty("rules");
 });
 
+it("runs the command of the guide", async () => {
+  const { issuer } = await prepare();
+  const guide = join(import.meta.dirname, "../../../docs/guides/protecting.md");
+  const [, rules = ""] =
+    /^vc access issuer app --rules '([^']+)'/m.exec(readFileSync(guide, "utf8")) ?? [];
+  const stdout = expect.stringContaining("rule of app for reactions/");
+  expect(await issuer("--rules", rules)).toMatchObject({ code: 0, stdout });
+});
+
 it("answers as the servers do", async () => {
   const { env, tokenOf } = await start();
   const answered: string[] = [];

@@ -20,6 +20,7 @@ const rules = {
   "settings/": { role: "admin" },
   "settings/theme/": { role: "writer" },
   "numbers/": { role: "backend" },
+  "(a+.ü/": { role: "backend" },
 } as const;
 const SPACE = "spaces/{app:bob/a}/";
 
@@ -38,6 +39,7 @@ const UPDATES: Readonly<Record<string, string>> = {
   "shared/settings/k": "not-allowed",
   "shared/settings/theme/k": "ok",
   "shared/numbers/k": "not-allowed",
+  "shared/(a+.ü/k": "not-allowed",
   "users/ann/settings/k": "ok",
   "users/ann/numbers/k": "not-allowed",
   "users/bob/comments/{1~app:ann}": "not-allowed",

@@ -19,6 +19,8 @@ const runbooks = new Map(runbooksOf(readGuide("protecting.md")));
 const list = /^VC_SERVERS=.*$/m.exec(readGuide("operating.md"))?.[0] ?? "";
 // This one needs an identity provider. The sign-in test of `vc` runs it with one.
 runbooks.delete("End users");
+// This one needs that issuer. The test of write rules in `vc` runs it.
+runbooks.delete("Write rules");
 const RUNNING = "A running cluster";
 /** An operator must be able to secure a new cluster in this time. */
 const NEW_CLUSTER_MS = 300_000;

@@ -9,6 +9,7 @@ import { scopeOf, TENANT, tenantIn } from "./sign-in/tenants.js";
 import { withOwnSpaces } from "./spaces.js";
 import { claimIn, claimOf, type Claims, isSubject, prefixesOf, withSubject } from "./subject.js";
 import { KEY_PERMISSIONS, type User } from "./user.js";
+import { userRules } from "./write-rules.js";
 
 /** Only asymmetric algorithms: a server must not be able to sign tokens. */
 const ALGORITHMS = "RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA Ed25519".split(" ");
@@ -168,10 +169,9 @@ export function endUser(
   };
   const user = { ...userOf(`${issuer}:${subject}`, entry) };
   for (const one of KEY_PERMISSIONS) user[one] = user[one].flatMap(fill);
-  const byPath = Object.entries(entry.rules ?? {});
-  if (byPath.length > 0) {
+  if (entry.rules !== undefined) {
     const privatePrefixes = (entry.write ?? []).filter((prefix) => claimIn(prefix) === "sub");
-    user.rules = { byPath, privatePrefixes: privatePrefixes.flatMap(fill) };
+    user.rules = userRules(entry.rules, privatePrefixes.flatMap(fill));
   }
   return list.effective(withOwnSpaces(user));
 }

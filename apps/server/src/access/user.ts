@@ -14,7 +14,9 @@ export interface WriteRule {
 
 /** @internal */
 export interface UserRules {
-  readonly byPath: readonly (readonly [path: string, rule: WriteRule])[];
+  readonly byPath: ReadonlyMap<string, WriteRule>;
+  /** Matches a key that contains one of the paths. */
+  readonly anyPath: RegExp;
   /** The prefixes that the user may write, and that have their subject in them. */
   readonly privatePrefixes: readonly string[];
 }

@@ -2,9 +2,10 @@
 import { INVITATIONS, isFields, MEMBERS } from "@vclock/protocol/internal";
 
 const RULES_MAX = 100;
+export const RULE_PATH_LENGTH_MAX = 200;
 const ROLES: ReadonlySet<unknown> = new Set(["reader", "writer", "admin", "backend"]);
 /** A path has no braces, so it never ends within a record. */
-const PATH = /^(?![/+])[^{}*\s]{1,199}\/$/;
+const PATH = /^(?![/+])[^{}*\s]+\/$/;
 
 interface Ruled {
   readonly rules?: Readonly<Record<string, unknown>>;
@@ -27,8 +28,8 @@ export function faultOfRules({ rules = {}, write = [], spaces }: Ruled): string 
 }
 
 function faultOfPath(path: string, bases: readonly string[]): string | undefined {
-  if (!PATH.test(path))
-    return 'must have a path such as "comments/": up to 200 characters with a slash at the end, no / or + at the start, and no braces, * or spaces';
+  if (path.length > RULE_PATH_LENGTH_MAX || !PATH.test(path))
+    return `must have a path such as "comments/": up to ${RULE_PATH_LENGTH_MAX} characters with a slash at the end, no / or + at the start, and no braces, * or spaces`;
   if (path.startsWith(MEMBERS) || path.startsWith(INVITATIONS))
     return `must have another path: roles alone decide who writes ${MEMBERS} and ${INVITATIONS}`;
   const repeated = bases.find((base) => base !== "" && path.startsWith(base));

@@ -13,7 +13,8 @@ import {
   type RuleDemand,
 } from "@vclock/protocol/internal";
 import { spaceFor } from "./spaces.js";
-import { may, type User, type WriteRule } from "./user.js";
+import { may, type User, type UserRules, type WriteRule } from "./user.js";
+import { RULE_PATH_LENGTH_MAX } from "./write-rules-file.js";
 
 /** What a rule asks of one change. */
 export interface Ruling {
@@ -33,6 +34,15 @@ export interface Ruling {
 interface Match extends Pick<Ruling, "path" | "rule"> {
   /** The space or prefix that the path is relative to. */
   readonly base: string;
+}
+
+export function userRules(
+  rules: Readonly<Record<string, WriteRule>>,
+  privatePrefixes: readonly string[],
+): UserRules {
+  const escaped = Object.keys(rules).map((path) => path.replaceAll(/\W/g, String.raw`\$&`));
+  const anyPath = new RegExp(escaped.join("|"));
+  return { byPath: new Map(Object.entries(rules)), anyPath, privatePrefixes };
 }
 
 /**
@@ -87,16 +97,20 @@ function rulingsOf(user: User, request: ClientRequest): Map<string, Ruling> | un
 }
 
 function matchOf(user: User, key: string): Match | undefined {
-  let best: Match | undefined;
-  for (const [path, rule] of user.rules?.byPath ?? []) {
-    // This spares most keys the search for their space.
-    if (!key.includes(path)) continue;
-    for (const base of basesOf(user, key)) {
-      const isLonger = !best || base.length + path.length > best.base.length + best.path.length;
-      if (isLonger && key.startsWith(path, base.length)) best = { base, path, rule };
+  const { rules } = user;
+  // This is all that a write without a rule pays.
+  if (rules === undefined || !rules.anyPath.test(key)) return undefined;
+  const bases = basesOf(user, key);
+  for (let slash = key.lastIndexOf("/"); slash > 0; slash = key.lastIndexOf("/", slash - 1)) {
+    for (const base of bases) {
+      const length = slash + 1 - base.length;
+      if (length <= 0 || length > RULE_PATH_LENGTH_MAX) continue;
+      const path = key.slice(base.length, slash + 1);
+      const rule = rules.byPath.get(path);
+      if (rule !== undefined) return { base, path, rule };
     }
   }
-  return best;
+  return undefined;
 }
 
 function basesOf(user: User, key: string): string[] {

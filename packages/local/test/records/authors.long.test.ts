@@ -4,6 +4,7 @@ import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { z } from "zod";
+import { openFiles } from "../../src/files.js";
 import type { Local, LocalEvent } from "../../src/index.js";
 import { collection, transact } from "../../src/records.js";
 import { BACKEND, startIssuer } from "../support/issuer.js";
@@ -21,7 +22,7 @@ const commentsOf = (store: Local, prefix = PREFIX) =>
 async function startTeam(
   start: (typeof SETUPS)[number]["start"] = (more) => startCluster(1, more),
 ) {
-  const issuer = await startIssuer({ rules: RULES });
+  const issuer = await startIssuer({ rules: RULES, write: ["shared/"] });
   const { ports } = await start({ accessFile: issuer.accessFile });
   const backend = await clientOf(ports, BACKEND);
   for (const [sub, role] of Object.entries({ bob: "writer", cy: "writer", dee: "reader" }))
@@ -176,6 +177,43 @@ it("purges only the user's own records, and gives a reader one record for a name
   await dee.sync();
   expect(await all(likes.list())).toMatchObject([{ text: "+2", $author: "app:dee" }]);
   expect([...(await cy.troubles()), ...(await dee.troubles())]).toEqual([]);
+});
+
+it("after a restore, each author sends their own records again", async () => {
+  let cluster!: Awaited<ReturnType<typeof startCluster>>;
+  const { device } = await startTeam(async (more) => (cluster = await startCluster(1, more)));
+  const [ann, bob] = [await device("ann"), await device("bob")];
+  const early = await bob.comments.insert({ text: "early" });
+  await bob.sync();
+  await cluster.backUp();
+  await bob.comments.update(early, { text: "edited" });
+  await bob.comments.insert({ text: "Bob's" });
+  await ann.comments.insert({ text: "Ann's" });
+  for (const each of [bob, ann, bob]) await each.sync();
+  await Promise.all([ann.goOffline(), bob.goOffline()]);
+  await ann.comments.delete(early.id, { forever: true });
+  await cluster.restore();
+  for (const each of [ann, bob]) {
+    await each.sync();
+    await each.local.resend();
+    await each.sync();
+  }
+  for (const each of [ann, bob, ann]) await each.sync();
+  for (const { comments, local } of [ann, bob]) {
+    const texts = (await all(comments.list())).map(({ text }) => text);
+    expect(texts).toEqual(["edited", "Bob's", "Ann's"]);
+    expect([...(await local.rejected()), ...(await local.lost())]).toEqual([]);
+  }
+});
+
+it("an upload that a rule denies fails, and holds up no other", async () => {
+  const { device } = await startTeam();
+  const files = openFiles((await device("bob")).local);
+  await files.save("shared/comments/", new Blob(["denied"]));
+  await files.save("shared/files/", new Blob(["allowed"]));
+  await files.synced();
+  const error = { message: expect.stringContaining('the rule "comments/"') };
+  expect(files.pending).toMatchObject([{ isFailed: true, error }]);
 });
 
 it("a client knows its user, and a backend writes for any", async () => {

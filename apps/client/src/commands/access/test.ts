@@ -44,7 +44,7 @@ export default class AccessTest extends VcCommand {
   static override exits = [{ code: 6, when: "vc access test: the user lacks the permission" }];
   static override documents = {
     "--json":
-      '{"user", "permission", "key", "allowed", "role", "rule": {"path", "write"?, "role"?}}; role is null unless the servers were asked, and rule if there is none',
+      '{"user", "permission", "key", "allowed", "role", "rule": {"path", "write"?, "role"?}}; role is null if none was read, and rule if none applies',
   };
   static override related = ["access list", "access add"];
   static override args = {
