@@ -16,8 +16,8 @@ import { waitFor } from "./support/wait-for.js";
 const RULES = { write: ["users/{sub}/", "open/"], read: ["inbox/{sub}/"], spaces: "spaces/" };
 const ADMINISTRATOR = { anonymous: { administer: true } };
 
-async function erase({ adminPort }: RunningServer, user: string): Promise<unknown> {
-  const url = `http://127.0.0.1:${adminPort}/v1/erase?user=${encodeURIComponent(user)}`;
+async function erase({ adminPort }: RunningServer, user: string, more = ""): Promise<unknown> {
+  const url = `http://127.0.0.1:${adminPort}/v1/erase?user=${encodeURIComponent(user)}${more}`;
   return (await fetch(url, { method: "POST" })).json();
 }
 
@@ -102,6 +102,24 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
       `${other}/members/app:ann`,
     ]);
   });
+});
+
+it("at an older format, it deletes nothing unless it may delete shared spaces", async () => {
+  const issuer = await TestIssuer.start();
+  const issuers = { app: issuer.entry(RULES) };
+  const { server, root } = await Host.start("server", ADMINISTRATOR, { holdFormat: 5 }, issuers);
+  const key = "spaces/{app:ann/s}/members/app:bob";
+  const value = { tag: ValueTag.msgpack, bytes: packValue("admin") };
+  await root.reply(
+    root.post({ ...defaults({}), type: "update", key, value, returnVersions: false }),
+  );
+  await put(server, issuer.token("ann"), "users/ann/a");
+  expect(await erase(server, "app:ann")).toMatchObject({
+    detail: expect.stringContaining("format 6"),
+  });
+  expect((await root.keys()).keys).toHaveLength(2);
+  expect(await erase(server, "app:ann", "&shared=delete")).toMatchObject({ isComplete: true });
+  expect((await root.keys()).keys).toEqual([]);
 });
 
 it("takes only the name of an end user, and clients cannot list receipts", async () => {
