@@ -1,5 +1,13 @@
 /** The changes of membership in the outbox whose order matters. @see SPEC.md A-6 */
-import { CONTENTS, DELETED, isSpaceState, JOIN, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/internal";
+import {
+  CONTENTS,
+  DELETED,
+  isSpaceState,
+  JOIN,
+  memberOf,
+  roleIn,
+  spaceKeyOf,
+} from "@vclock/protocol/internal";
 import type { Meta } from "../meta.js";
 import { bySerial, type Change, type Draft, type Edit } from "../state.js";
 
