@@ -7,6 +7,7 @@ export function issuerAt(port: number) {
     write: ["users/{sub}/"],
     watch: ["users/{sub}/"],
     spaces: "spaces/",
+    rules: { "comments/": { write: "author", role: "reader" } },
     storageBytes: 200_000_000,
   };
 }

@@ -22,10 +22,11 @@ function App(): ReactNode {
 
 function SignedIn({ user, onWiped }: { user: string; onWiped: () => void }): ReactNode {
   const session = useSession(user);
+  const local = session?.local;
   // Every tab gets this event when one of them signs out.
   useEffect(
-    () => session?.local.onEvent(({ type }) => type === "destroyed" && onWiped()),
-    [session, onWiped],
+    () => local?.onEvent(({ type }) => type === "destroyed" && onWiped()),
+    [local, onWiped],
   );
   if (session === undefined) return <progress aria-label="Opening" />;
   return (

@@ -19,6 +19,11 @@ const Item = z.object({
 /** Each member of a set syncs by itself too, so two users can vote at the same time. */
 export const ITEMS = { schema: Item, merge: { labels: "set", votes: "set" } } as const;
 
+const Comment = z.object({ item: z.string(), text: z.string() });
+
+/** The id of a comment names its author. The rule in `demo/access.ts` relies on that. */
+export const COMMENTS = { schema: Comment, authors: true } as const;
+
 /** The set with this member added, or removed if it was there. */
 export function toggled(set: readonly string[], member: string): string[] {
   return set.includes(member) ? set.filter((each) => each !== member) : [...set, member];
@@ -26,3 +31,4 @@ export function toggled(set: readonly string[], member: string): string[] {
 
 export type ItemFields = z.output<typeof Item>;
 export type ItemRecord = StoredRecord<ItemFields>;
+export type CommentRecord = StoredRecord<z.output<typeof Comment>>;

@@ -1,24 +1,23 @@
 /** The app in Chromium, on a link of 400 kbit/s that breaks every 10 seconds. */
-import { createHash, randomBytes } from "node:crypto";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { randomBytes } from "node:crypto";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { startTestServer } from "@vclock/server";
-import { loadAnyCopy, restoreData } from "@vclock/server/backup";
+import { restoreData } from "@vclock/server/backup";
 import { axe, chromiumPath, launch, skipped } from "@vclock/toolkit/browser";
 import { freePorts, LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
 import type { Page } from "playwright-core";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { issuerAt } from "../demo/access.js";
 import { serveSite } from "../demo/site.js";
+import { backUp, writeAccessFile } from "./support/cluster.js";
 import { openDevice } from "./support/device.js";
 import { add, button, edit, enter, expectStatus, rowOf } from "./support/steps.js";
 
 const ITEMS = 500;
 const ITEM_BYTES = 6_000;
-const ADMIN_TOKEN = "admin";
 /** The download alone takes a minute. */
 const PATIENT = { timeout: 300_000, interval: 200 };
 
@@ -26,11 +25,7 @@ type Device = Awaited<ReturnType<typeof openDevice>>;
 
 /** The server of the demo, with an operator who can back it up and restore it. */
 async function startServer(folder: string, sitePort: number, httpPort: number) {
-  const hash = createHash("sha256").update(ADMIN_TOKEN).digest("base64url");
-  const admin = { tokens: [`sha256:${hash}`], administer: true };
-  const accessFile = join(folder, "access.json");
-  const access = { users: { admin }, issuers: { demo: issuerAt(sitePort) } };
-  await writeFile(accessFile, JSON.stringify(access));
+  const accessFile = await writeAccessFile(folder, sitePort);
   const [dataDir, backup] = [join(folder, "s1"), join(folder, "backup/s1")];
   const allowedOrigins = [`http://localhost:${sitePort}`];
   const options = { admin: { host: LOOPBACK, port: httpPort }, allowedOrigins };
@@ -38,15 +33,7 @@ async function startServer(folder: string, sitePort: number, httpPort: number) {
   let server = await start();
   onTestFinished(() => server.stop());
   return {
-    /** What `vc backup` does. */
-    async backUp() {
-      const headers = { authorization: `Bearer ${ADMIN_TOKEN}` };
-      // Node cancels an unread body when it collects its response, so the response is kept.
-      const response = await fetch(`http://${LOOPBACK}:${httpPort}/v1/backup`, { headers });
-      expect(response.status).toBe(200);
-      await mkdir(join(backup, ".."));
-      await loadAnyCopy(backup, response.body as AsyncIterable<Uint8Array>);
-    },
+    backUp: () => backUp(httpPort, backup),
     /** What `vc restore` does, between a stop and a start. */
     async restore() {
       await server.stop();

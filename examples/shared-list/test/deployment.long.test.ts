@@ -12,6 +12,7 @@ import {
   add,
   createProject,
   edit,
+  expectNote,
   expectStatus,
   expectTitles,
   noteOf,
@@ -81,7 +82,7 @@ async function write(page: Page, word: string): Promise<void> {
 async function expectWords(page: Page, words: readonly string[]): Promise<void> {
   await page.bringToFront();
   await expectTitles(page, words.toReversed());
-  await expect.poll(() => noteOf(page).innerText(), PATIENT).toBe(`${words.join(".")}.`);
+  await expectNote(page, `${words.join(".")}.`);
   for (const word of words) {
     const image = rowOf(page, word).locator("img");
     const width = () => image.evaluate((each: HTMLImageElement) => each.naturalWidth);

@@ -12,6 +12,7 @@ import {
   createProject,
   edit,
   enter,
+  expectNote,
   expectStatus,
   expectTitles,
   goOffline,
@@ -187,8 +188,7 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
 
     await bob.context().setOffline(false);
     await expectTitles(ann, ["Tea", "Milk"]);
-    for (const page of [ann, bob])
-      await noteOf(page).getByText("Friday: Shop at six. Bring bags.").waitFor();
+    for (const page of [ann, bob]) await expectNote(page, "Friday: Shop at six. Bring bags.");
   });
 
   it("sorts and filters, on plain http", async () => {
@@ -234,7 +234,7 @@ describe.skipIf(chromiumPath === undefined)(`the app${skipped}`, { timeout: 300_
     await ann.getByLabel("Role of bob").waitFor({ state: "detached" });
     await expectStatus(ann, "Online");
     await bob.context().setOffline(false);
-    await bob.getByText(`You were removed from ann${round}’s project`).waitFor();
+    await bob.getByText(`You no longer have access to ann${round}’s project`).waitFor();
     await button(bob, "Discard them").click();
     await button(bob, "Take it off my list").click();
     await bob.getByText("No projects yet").waitFor();

@@ -52,6 +52,11 @@ export function Notices({ session: { local, files } }: { session: Session }): Re
           Your storage is full. Your changes wait on this device until you remove some photos.
         </p>
       )}
+      {(error?.detail === "lost-role" || error?.detail === "lost-removal") && (
+        <p className="notice" role="alert">
+          The server was restored. Some of your changes wait until an admin has checked the members.
+        </p>
+      )}
       {rejected + failed.length > 0 && (
         <p className="notice" role="alert">
           The server did not accept some of your changes.

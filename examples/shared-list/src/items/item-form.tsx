@@ -6,6 +6,7 @@ import type { Project } from "../sync.js";
 import { Dialog } from "../ui/dialog.js";
 import { nameOf } from "../ui/format.js";
 import { toast } from "../ui/toast.js";
+import { Comments } from "./comments.js";
 import { Photo } from "./photo.js";
 
 const LABELS = ["Idea", "Urgent", "Waiting"];
@@ -103,6 +104,7 @@ export function ItemForm({ project, id, onClose }: Props): ReactNode {
           </div>
         </fieldset>
       </form>
+      <Comments project={project} item={id} />
     </Dialog>
   );
 }

@@ -4,6 +4,8 @@ import { Conflicts } from "../items/conflicts.js";
 import { ItemList } from "../items/item-list.js";
 import type { Project } from "../sync.js";
 import { nameOf } from "../ui/format.js";
+import { Here } from "./here.js";
+import { LostMembers } from "./lost-members.js";
 import { Members } from "./members.js";
 import { useName } from "./name.js";
 import { Note } from "./note.js";
@@ -21,8 +23,10 @@ export function ProjectPage({ project }: { project: Project }): ReactNode {
       <div className="title">
         <h1>{name}</h1>
         {project.space.role === "reader" && <small>View only</small>}
+        <Here project={project} />
         <Members project={project} />
       </div>
+      {project.canManage && <LostMembers project={project} />}
       <div className="views segments">
         {VIEWS.map((each) => (
           <button key={each} aria-pressed={each === view} onClick={() => setView(each)}>
@@ -44,8 +48,11 @@ export function ProjectPage({ project }: { project: Project }): ReactNode {
 function Removed({ project: { space } }: { project: Project }): ReactNode {
   return (
     <div className="welcome" role="alert">
-      <h1>You were removed from {nameOf(space.owner)}’s project</h1>
-      <p>Its items, note and photos are no longer on this device.</p>
+      <h1>You no longer have access to {nameOf(space.owner)}’s project</h1>
+      <p>
+        You were removed, or the project was deleted. Its items, note and photos are no longer on
+        this device.
+      </p>
       <button onClick={() => space.leave()}>Take it off my list</button>
     </div>
   );

@@ -1,5 +1,5 @@
 import { useStatus } from "@vclock/local/react";
-import { type ReactNode, useSyncExternalStore } from "react";
+import type { ReactNode } from "react";
 import { Notices } from "../account/status.js";
 import { projectOf, type Session } from "../sync.js";
 import { Join } from "./join.js";
@@ -8,8 +8,7 @@ import { hashOf, useHash } from "./route.js";
 import { Sidebar } from "./sidebar.js";
 
 export function Workspace({ session }: { session: Session }): ReactNode {
-  const spaces = useSyncExternalStore(session.spaces.subscribe, () => session.spaces.all);
-  const projects = spaces.map((space) => projectOf(session, space));
+  const projects = session.all.map((space) => projectOf(session, space));
   const { syncedAt } = useStatus(session.local);
   const hash = useHash();
   const isJoining = hash.startsWith("#join=");

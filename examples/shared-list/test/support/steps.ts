@@ -12,6 +12,17 @@ export const titlesOf = (page: Page): Promise<string[]> =>
   page.locator(".items li button span").allInnerTexts();
 export const noteOf = (page: Page): Locator => page.getByRole("textbox", { name: "Note" });
 
+/** The note's lines, without the cursors of other users and their labels. */
+export async function expectNote(page: Page, text: string): Promise<void> {
+  const read = () =>
+    noteOf(page).evaluate((note) => {
+      const copy = note.cloneNode(true) as Element;
+      for (const cursor of copy.querySelectorAll(".cm-ySelectionCaret")) cursor.remove();
+      return [...copy.children].map((line) => line.textContent).join("\n");
+    });
+  await expect.poll(read, PATIENT).toBe(text);
+}
+
 export async function expectStatus(page: Page, status: string | RegExp): Promise<void> {
   const whole = typeof status === "string" ? new RegExp(`^${status}$`) : status;
   await expect.poll(() => page.locator("output").innerText(), PATIENT).toMatch(whole);
