@@ -119,12 +119,11 @@ it.skipIf(chromiumPath === undefined)(
     const space = decodeURI(new URL(ann.url()).hash.slice(1));
     const { local } = await newDevice("bob");
     await expect.poll(() => local.prefixes.get(space), PATIENT).toBe("current");
-    const { value: annsComment } = await local
-      .entries(`${space}comments/`)
-      [Symbol.asyncIterator]()
-      .next();
+    const keys: string[] = [];
+    for await (const { key } of local.entries(`${space}comments/`)) keys.push(key);
+    const annsText = keys.find((key) => key.endsWith("~demo:ann}/text")) ?? "";
     await local.close();
-    const forged = await request("bob", `${annsComment.key}/text`, {
+    const forged = await request("bob", annsText, {
       method: "PUT",
       body: "Never",
     });

@@ -5,7 +5,6 @@
  * @see SPEC.md A-5, A-10
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import type { ClientReply } from "@vclock/protocol";
 import {
   CONTENTS,
   DELETED,
@@ -155,9 +154,9 @@ class Life {
   }
 
   async #insist(client: Client, request: object): Promise<void> {
-    let reply: ClientReply | undefined;
-    while (reply?.type !== "writeReply") {
-      client.ask(request, (next) => (reply = next));
+    const replies = new Set<string>();
+    while (!replies.has("writeReply")) {
+      client.ask(request, ({ type }) => replies.add(type));
       await this.#world.run(1_000);
     }
   }
