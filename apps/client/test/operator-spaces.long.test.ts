@@ -66,25 +66,32 @@ it("lists an owner's spaces, and lets them go on without the owner", async () =>
   expect(await team.join("eve", WITH_ADMIN, "bob")).toBe("joined");
 }, 120_000);
 
-it("erases an owner, and deletes a team's work only if told to", async () => {
+it("erases an owner, and names a team's work before it deletes it", async () => {
   const { team, cluster, vc } = await start();
   await team.set("ann", { [`${WITH_ADMIN}members/.stepped-down`]: "app:bob" });
   const erase = (...flags: string[]) => vc("access erase", "app:ann", ...flags);
   const keys = async () => (await cluster.vc("keys", "spaces/")).stdout;
   const before = await keys();
-  expect((await erase("--dry-run")).stdout).toMatchInlineSnapshot(`
+  expect((await erase("--dry-run", "--shared", "keep")).stdout).toMatchInlineSnapshot(`
     "would erase 2 keys in 'spaces/{app:ann/'
     would erase 0 receipts
     would keep 'spaces/{app:ann/admin}/', shared with app:bob (admin)
     would keep 'spaces/{app:ann/writer}/', shared with app:cy (writer)
     "
   `);
+  const undecided = await erase();
+  expect(undecided.stderr).toContain(`would DELETE '${WITH_WRITER}', shared with app:cy`);
+  expect(undecided.stderr).toContain("app:ann --shared keep");
   const unconfirmed = await erase("--shared", "delete");
   expect(unconfirmed.stderr).toContain(`would DELETE '${WITH_WRITER}', shared with app:cy`);
   expect(unconfirmed.stderr).toContain("--shared delete --yes");
   expect(await keys()).toBe(before);
 
-  expect(await erase("--shared", "delete", "--yes")).toMatchObject({ code: 0 });
+  // A script of an earlier release gets the same result, and a warning.
+  expect(await erase("--yes")).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining("DELETE"),
+  });
   expect(await team.read("cy", `${WITH_WRITER}doc`)).toBe("removed");
   expect(await team.read("operator", `${WITH_WRITER}doc`)).toEqual([]);
   expect(await team.read("bob", `${WITH_ADMIN}doc`)).toEqual(["text"]);

@@ -90,7 +90,10 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
 
     const members = [{ user: "app:bob", role: "admin" }];
     const spaces = [{ prefix: `${own}/`, outcome: "kept", members }];
-    expect(await erase(server, "app:ann")).toMatchObject({ spaces, isComplete: true });
+    expect(await erase(server, "app:ann", "&shared=keep")).toMatchObject({
+      spaces,
+      isComplete: true,
+    });
     const listing = { type: "keys", prefix: "", limit: 1_000, conflictsOnly: false } as const;
     const { keys } = (await root.reply(root.post({ ...defaults({}), ...listing }))) as KeysReply;
     expect(keys.slice(250).map(({ key }) => key)).toEqual([
@@ -114,11 +117,11 @@ it("at an older format, it deletes nothing unless it may delete shared spaces", 
     root.post({ ...defaults({}), type: "update", key, value, returnVersions: false }),
   );
   await put(server, issuer.token("ann"), "users/ann/a");
-  expect(await erase(server, "app:ann")).toMatchObject({
+  expect(await erase(server, "app:ann", "&shared=keep")).toMatchObject({
     detail: expect.stringContaining("format 6"),
   });
   expect((await root.keys()).keys).toHaveLength(2);
-  expect(await erase(server, "app:ann", "&shared=delete")).toMatchObject({ isComplete: true });
+  expect(await erase(server, "app:ann")).toMatchObject({ isComplete: true });
   expect((await root.keys()).keys).toEqual([]);
 });
 

@@ -42,6 +42,10 @@ export function askToErase(asking: Asking, query: EraseQuery): Promise<Erased> {
   });
 }
 
+export function deletesShared({ spaces = [] }: Erased): boolean {
+  return spaces.some(({ outcome, members }) => outcome === "deleted" && members.length > 0);
+}
+
 /** A line for each space that is kept, or that other members lose. */
 export function sharedLines({ spaces = [], dryRun }: Erased): string[] {
   const verbs = dryRun
@@ -65,10 +69,12 @@ export function erasedReport(erased: Erased, call: Call): Report {
   if (unreachable.length > 0 && !dryRun)
     problems.push(`No answer from ${list(unreachable)}. Erase again when all servers are up.`);
   const kept = spaces.filter(({ outcome }) => outcome === "kept");
+  const hints =
+    dryRun && deletesShared(erased) ? ["To keep shared spaces, add --shared keep."] : [];
   return {
     document: erased,
     text: [...erasures, ...sharedLines(erased)].join("\n"),
-    notes: [...problems, ...noAdminNotes(user, kept, call)],
+    notes: [...problems, ...hints, ...noAdminNotes(user, kept, call)],
     exitCode: problems.length === 0 ? ExitCode.done : ExitCode.unavailable,
   };
 }

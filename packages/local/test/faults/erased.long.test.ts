@@ -61,7 +61,7 @@ it("a member's device removes the erased owner's space, even if it was offline",
   await sync();
   expect(await contentOf(local, space)).toHaveProperty([`${space}doc`]);
   await goOffline();
-  await fetch(`http://127.0.0.1:${port}/v1/erase?user=app:ann&shared=delete`, { method: "POST" });
+  await fetch(`http://127.0.0.1:${port}/v1/erase?user=app:ann`, { method: "POST" });
   await restart();
   await expect(sync()).rejects.toThrow(space);
   await expect.poll(() => local.prefixes.get(space), { timeout: 30_000 }).toBe("denied");

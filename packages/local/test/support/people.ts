@@ -6,7 +6,6 @@ import type { startIssuer } from "./issuer.js";
 import { eventually, openLinked } from "./world.js";
 
 type Issuer = Awaited<ReturnType<typeof startIssuer>>;
-export type Person = Awaited<ReturnType<typeof personOf>>;
 
 export async function personOf(
   sub: string,

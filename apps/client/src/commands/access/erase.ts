@@ -1,7 +1,13 @@
 import * as Flags from "@oclif/core/flags";
 
 import { SILENCE_MS, TooOldError } from "../../access/ask-server.js";
-import { askToErase, type Erased, erasedReport, sharedLines } from "../../access/erase.js";
+import {
+  askToErase,
+  deletesShared,
+  type Erased,
+  erasedReport,
+  sharedLines,
+} from "../../access/erase.js";
 import { examples, REQUEST_EXITS } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
 import { UsageError } from "../../cli/errors.js";
@@ -25,9 +31,10 @@ const OLD_SERVERS =
 export default class AccessErase extends VcCommand {
   static override summary = "Erase the data of an end user.";
   static override description =
-    "It deletes all keys under the prefixes with {sub} of the user's issuer, their profiles, and the spaces that only they use. Spaces with other members go on without the user, unless you add --shared delete. Receipts lose the user's name. Ban the user first, or their devices can go on writing. It needs the permission administer, and is safe to repeat.";
+    "It deletes all keys under the prefixes with {sub} of the user's issuer, their profiles, and their spaces. It names those with other members first, and --shared keep lets them go on without the user. Receipts lose the user's name. Ban the user first, or their devices can go on writing. It needs the permission administer, and is safe to repeat.";
   static override examples = examples({
     "Erase ann, who signs in with the issuer app": "vc access erase app:ann",
+    "Keep the spaces that have other members": "vc access erase app:ann --shared keep",
     "See what would go, and which spaces have other members": "vc access erase app:ann --dry-run",
   });
   static override exits = REQUEST_EXITS;
@@ -43,7 +50,8 @@ export default class AccessErase extends VcCommand {
     "dry-run": toggle("change nothing, and show what would be erased"),
     shared: Flags.string({
       options: ["keep", "delete"],
-      description: "what becomes of the user's own spaces that have other members [default: keep]",
+      description:
+        "what becomes of the user's own spaces that have other members. With --yes, the default is delete",
     }),
     yes: toggle("do not ask for confirmation"),
     ...clusterFlags,
@@ -61,7 +69,7 @@ export default class AccessErase extends VcCommand {
     if (servers.length === 0) throw new UsageError("--http-ports has no port to ask");
     const credentials = readCredentials(settings.security);
     const asking = { servers, credentials, silenceMs: SILENCE_MS };
-    const query = { user: args.name, shared: flags.shared ?? "keep" };
+    const query = { user: args.name, shared: flags.shared ?? "delete" };
     const { call } = this.ui.view;
     let plan: Erased;
     try {
@@ -73,8 +81,20 @@ export default class AccessErase extends VcCommand {
       return this.print(erasedReport(await askToErase(asking, { user: args.name }), call));
     }
     if (flags["dry-run"]) return this.print(erasedReport(plan, call));
-    if (!flags.yes) await this.confirm(args.name, sharedLines(plan), flags);
+    const warnings = sharedLines(plan);
+    if (!flags.yes && flags.shared === undefined && deletesShared(plan))
+      throw this.mustChoose(args.name, warnings);
+    await this.confirm(args.name, flags.yes && flags.shared ? [] : warnings, flags);
     this.print(erasedReport(await askToErase(asking, query), call));
+  }
+
+  private mustChoose(name: string, lines: readonly string[]): UsageError {
+    for (const line of lines) process.stderr.write(`${line}\n`);
+    const keep = commandLine(this.ui.view.call, "access erase", [name], ["--shared", "keep"]);
+    return new UsageError(
+      `${name} owns spaces with other members. Nothing was deleted.`,
+      `Add --shared delete to delete them too. To keep them:  ${keep}`,
+    );
   }
 
   /** @throws CliError unless the user agrees */

@@ -12,11 +12,11 @@ import { askingAsServer, MEMBERS, membersDocument, notAnEndUser, stemOf, USER } 
 const SHARED: Field<SharedSpaces> = {
   schema: {
     enum: ["keep", "delete"],
-    default: "keep",
+    default: "delete",
     description: "What becomes of the user's own spaces that have other members.",
   },
   parse(given, name) {
-    const choice = OPTIONAL_STRING.parse(given, name) ?? "keep";
+    const choice = OPTIONAL_STRING.parse(given, name) ?? "delete";
     if (choice === "keep" || choice === "delete") return choice;
     throw HttpError.badRequest(`${name} must be keep or delete`);
   },
@@ -39,7 +39,7 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
   id: "eraseUser",
   summary: "Erase an end user",
   description:
-    "Removes the user's own keys, spaces, profiles and receipts. Spaces with other members go on without the user. It is safe to repeat.",
+    "Removes the user's own keys, spaces, profiles and receipts. With shared=keep, spaces with other members go on without the user. It is safe to repeat.",
   need: "administer",
   input: {
     user: USER,
