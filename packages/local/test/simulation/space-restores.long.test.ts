@@ -1,12 +1,20 @@
 /** Many seeds of a restored space, and the canaries. `VC_RESTORE_SEEDS=1000-1999` runs others. */
-import { it } from "vitest";
-import { expectCanary, testSeeds } from "./seeds.js";
+import { expect, it } from "vitest";
+import { expectCanary, runSeeds, testSeeds } from "./seeds.js";
 import { RESTORE_CANARIES } from "./spaces/restores/canaries.js";
 import { simulateRestores } from "./spaces/restores/run.js";
 
 const SEEDS = { variable: "VC_RESTORE_SEEDS", long: "1-3", full: "1-150" };
 
 testSeeds("devices keep the membership and their edits", SEEDS, simulateRestores);
+
+it.each([
+  [101, "a link stays withdrawn after a rollback, although the servers' clocks differ"],
+  [117, "a pull that began before a rollback does not trust its receipts"],
+  [150, "a confirmed change is kept if its space is denied before the cut has it"],
+])("seed %i: %s", async (seed) => {
+  expect((await runSeeds(seed, 1, simulateRestores)).failures).toEqual([]);
+});
 
 it.each(RESTORE_CANARIES)(
   "finds the canary: %s",

@@ -136,6 +136,8 @@ export class Pull {
     this.confirmed = confirmed;
     this.#listing?.move(clock);
     this.overlay.remove(this.prefixes, (each) => !dotsOf(each).every((dot) => clock.covers(dot)));
+    // After a rollback, a receipt from before it would pass for one that has survived.
+    if (this.reusing.size > 0) this.receipts.clear();
     for (const [name, { dot }] of this.receipts) if (!clock.covers(dot)) this.receipts.delete(name);
   }
 

@@ -9,6 +9,7 @@ import { DELETED, STEPPED_DOWN } from "@vclock/protocol/internal";
 import { Random } from "@vclock/simulation";
 import { Cluster } from "../../cluster.js";
 import { fail } from "../../history.js";
+import { Sites } from "../../sites.js";
 import { World } from "../../world.js";
 import { ANN, BOB, CARL, LINK_HASH, SPACE, SpaceEdge } from "../edge.js";
 import { OTHER_SPACE, textOf } from "../people.js";
@@ -24,7 +25,9 @@ export async function simulateRestores(
   canary: SpaceCanary = {},
 ): Promise<ReadonlyMap<string, number>> {
   const random = new Random(BigInt(seed));
-  const world = new World(random, new Cluster(random, false), {});
+  const servers = seed % 4 === 0 ? new Sites(random) : new Cluster(random, false);
+  const world = new World(random, servers, {});
+  world.history.count(servers instanceof Sites ? "sites" : "cluster");
   const team = new Team(world, new SpaceEdge(world, canary));
   const undo = canary.patch?.();
   try {
