@@ -1,8 +1,10 @@
-/** The members of a space, after a restore that has not carried them over. @see SPEC.md A-11 */
+/** The members of a space, after a restore. Most tests do not carry them over. @see SPEC.md A-11 */
+import { presencePrefix } from "@vclock/protocol/internal";
 import { describe, expect, it } from "vitest";
 import { openFiles } from "../../src/files.js";
+import { openPresence } from "../../src/presence.js";
 import { openSpaces, type MemberRole } from "../../src/spaces.js";
-import { startIssuer } from "../support/issuer.js";
+import { BACKEND, startIssuer } from "../support/issuer.js";
 import { clientOf, startCluster } from "../support/servers.js";
 import { all, eventually, openLinked } from "../support/world.js";
 
@@ -36,6 +38,7 @@ async function startTeam(size = 1) {
     cluster,
     deviceOf,
     sdkOf,
+    backend: () => clientOf(cluster.ports, BACKEND),
     /** What the servers have at a path of the space. */
     stored: async (path: string) => (await sdkOf("ann")).get(prefix + path),
     count: async (path: string) => (await all((await sdkOf("ann")).entries(prefix + path))).length,
@@ -195,17 +198,22 @@ describe("a writer who may not send a lost removal", () => {
     expect([await stored("members/app:carl"), await stored("secret")]).toEqual(["none", undefined]);
   });
 
-  it("holds an upload too", async () => {
-    const { ann, carl, sdkOf } = await startWait();
+  it("holds uploads and presence too", async () => {
+    const { ann, carl, prefix, sdkOf } = await startWait();
+    const ofPresence = presencePrefix(prefix);
+    openPresence(carl.local, prefix).set({ page: "secret" });
     const { filesPrefix } = carl.space();
     const files = openFiles(carl.local);
     await files.save(filesPrefix, new Blob(["secret"]));
     await carl.local.update("users/carl/own", 2);
     await eventually(() => expect(carl.local.status.pending).toBe(1));
-    expect(await all((await sdkOf("bob")).entries(filesPrefix))).toEqual([]);
+    for (const area of [filesPrefix, ofPresence])
+      expect(await all((await sdkOf("bob")).entries(area))).toEqual([]);
     await ann.sync();
     await files.synced();
-    expect(await all((await sdkOf("ann")).entries(filesPrefix))).not.toEqual([]);
+    const sdk = await sdkOf("ann");
+    for (const area of [filesPrefix, ofPresence])
+      await eventually(async () => expect(await all(sdk.entries(area))).not.toEqual([]));
   });
 });
 
@@ -239,4 +247,60 @@ it("a lost member can open his link again, and his app then sends his work and h
   await bob.sync();
   expect([await team.stored("work"), await team.stored(profile)]).toEqual([1, 1]);
   expect([await bob.local.lost(), await bob.local.rejected()]).toEqual([[], []]);
+});
+
+describe.each([false, true])("when the restore keeps the members: %s", (keepsMembers) => {
+  it("a space stays handed over, although its creator's device has dropped it", async () => {
+    const team = await startTeam();
+    const bob = await team.join("bob", "admin");
+    await team.ann.sync();
+    await team.cluster.backUp();
+    await team.ann.space().stepDown();
+    await team.ann.space().leave();
+    await team.disconnect();
+    await team.cluster.restore({ keepsMembers });
+    await team.ann.sync();
+    await bob.sync();
+    expect(bob.space().hasSteppedDown).toBe(true);
+    expect([...bob.space().members.keys()]).toEqual(["app:bob"]);
+    await team.ann.local.destroy();
+  });
+
+  it("a deleted space is locked again, and not emptied", async () => {
+    const team = await startTeam();
+    await team.ann.local.update(`${team.prefix}k`, 1);
+    await team.ann.sync();
+    await team.cluster.backUp();
+    await team.ann.space().delete();
+    await team.disconnect();
+    await team.cluster.restore({ keepsMembers });
+    await team.ann.sync();
+    const backend = await team.backend();
+    expect(await backend.get(`${team.prefix}members/.deleted`)).toBe("app:ann");
+    expect(await backend.get(`${team.prefix}k`)).toBe(1);
+    expect(await team.ann.local.lost()).toEqual([]);
+    await team.ann.local.destroy();
+  });
+});
+
+it("if the restore keeps the members, nothing waits, and a stale removal is not sent", async () => {
+  const team = await startTeam();
+  const { ann, prefix } = team;
+  await team.join("bob", "writer");
+  await team.join("dora", "writer");
+  await team.cluster.backUp();
+  const carl = await team.join("carl", "writer");
+  await carl.local.update(`${prefix}confirmed`, 1);
+  await ann.sync();
+  for (const user of ["app:bob", "app:dora"]) await ann.space().remove(user);
+  await team.disconnect();
+  await (await team.backend()).update(`${prefix}members/app:dora`, "reader");
+  await carl.local.update(`${prefix}pending`, 1);
+  await team.cluster.restore({ keepsMembers: true });
+  for (const device of [carl, ann]) {
+    await device.sync();
+    expect(await device.space().lostMembers()).toEqual([]);
+  }
+  const paths = ["confirmed", "pending", "members/app:bob", "members/app:dora"];
+  expect(await Promise.all(paths.map(team.stored))).toEqual([1, 1, "none", "reader"]);
 });

@@ -238,7 +238,7 @@ export const CANARIES: readonly (readonly [
     "D-5",
     "a pull starts over after an error",
     "stuck",
-    2,
+    4,
     needing(
       "slow",
       patch(

@@ -48,11 +48,12 @@ export async function startCluster(size = 1, more: Partial<ServerOptions> = {}) 
     stop,
     restart: () => whileStopped(async () => {}),
     backUp: () => whileStopped(() => cp(data, backup, { recursive: true })),
-    /** As `vc restore` does it. The servers get new node ids. */
-    restore: () =>
+    /** As `vc restore` does it, by default without the old data. The servers get new node ids. */
+    restore: ({ keepsMembers = false } = {}) =>
       whileStopped(() => {
         const [dataDir = "", ...others] = everyName.map((name) => join(data, name));
-        return restoreData({ source: join(backup, "s1"), dataDir, others }, () => {});
+        const membersFrom = keepsMembers ? undefined : [];
+        return restoreData({ source: join(backup, "s1"), dataDir, others, membersFrom }, () => {});
       }),
     /** As with the snapshot of a machine. The servers issue the same dots again. */
     rollBack: () =>

@@ -38,7 +38,7 @@ export const SPACE_CANARIES: readonly (readonly [string, number, SpaceCanary])[]
   ],
   [
     "the writer has no session",
-    21,
+    106,
     {
       asked: (request) =>
         isWrite(request) && !changesBob(request)
