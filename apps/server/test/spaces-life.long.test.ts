@@ -1,11 +1,11 @@
 /** SPEC.md A-5, A-9 and A-10: links, a member's own keys, stepping down, and deleting a space. */
 import { readFileSync } from "node:fs";
 import { join as joinPath } from "node:path";
-import { VersionVector } from "@vclock/clock";
-import type { ClientReply, KeysReply } from "@vclock/protocol";
+import { formatDot, VersionVector } from "@vclock/clock";
+import type { ClientReply, KeysReply, ReadReply } from "@vclock/protocol";
 import { describe, expect, it, vi } from "vitest";
 import { TestAccess } from "./support/access.js";
-import { TestClient } from "./support/client.js";
+import { defaults, TestClient } from "./support/client.js";
 import { TestCluster } from "./support/cluster.js";
 import { TestIssuer } from "./support/issuer.js";
 import {
@@ -39,6 +39,11 @@ async function keysUnder(client: TestClient, prefix: string): Promise<string[]> 
   return (reply as KeysReply).keys.map(({ key }) => key);
 }
 
+async function dotOf(client: TestClient, key: string): Promise<string> {
+  const { versions } = (await client.read(key)) as ReadReply;
+  return versions.map(({ dot }) => formatDot(dot)).join();
+}
+
 describe.each(HOSTS)("at a %s", (kind) => {
   it("a link raises a role that came from a link, but never one that an admin set", async () => {
     const { host, socket } = await start(kind);
@@ -66,7 +71,9 @@ describe.each(HOSTS)("at a %s", (kind) => {
     const writer = { id: "w", number: 1, isRepeat: true };
     expect(await says(set(bob, member("bob"), "none", { writer }))).toBe("ok");
     expect(await after("reader")).toBe(`app:bob was removed from ${SPACE}`);
-    expect(await says(set(ann, `${member("bob")}/choice`, "admin s1:1"))).toContain("not the name");
+    expect(await says(set(ann, `${member("bob")}/choice`, "admin s1:1"))).toContain(
+      "only the servers",
+    );
   });
 
   it("each member has a profile and presence of a limited size, and cannot write another's", async () => {
@@ -150,7 +157,8 @@ describe.each(HOSTS)("at a %s", (kind) => {
     await set(ann, DELETED, "app:owner");
     const deleted = `${SPACE} was deleted`;
     expect(await admin.read(`${SPACE}k`)).toMatchObject({ message: deleted });
-    expect(await says(set(ann, `${SPACE}k`, "again"))).toBe(deleted);
+    for (const key of [`${SPACE}k`, `${PRESENCE}app:owner/0`, `${member("owner")}/profile`])
+      expect(await says(set(ann, key, "again"))).toBe(deleted);
     expect(await join(await socket("bob"), "s")).toBe(deleted);
     expect(await says(ask(admin, EMPTY))).toBe(deleted);
     const retry = { writer: { id: "w", number: 1, isRepeat: true } };
@@ -164,6 +172,40 @@ describe.each(HOSTS)("at a %s", (kind) => {
       expect(await ask(ann, { ...EMPTY, writer })).toMatchObject({ receipt: { number: 1 } });
     }
     expect(await keysUnder(host.root, "spaces/")).toEqual([`${spaceOf("aa")}k`, DELETED]);
+  });
+
+  it("a link ends when its author is demoted or removed, but not when they leave", async () => {
+    const { socket } = await start(kind);
+    const [ann, admin] = [await socket("owner"), await socket("admin")];
+    await set(admin, invitation("his"), "reader");
+    await set(admin, invitation("back"), "admin");
+    await join(admin, "back");
+    await set(admin, member("admin"), "none");
+    expect(await join(await socket("bob"), "his")).toBe("ok");
+    for (const role of ["writer", "none"]) {
+      await set(ann, member("admin"), role);
+      expect(await join(await socket("cy"), "his")).toContain("the invitation is unknown");
+    }
+  });
+
+  it("a late repeat of a join does not turn a later leaving into a removal", async () => {
+    const { socket } = await start(kind);
+    const bob = await socket("bob");
+    await set(await socket("owner"), invitation("s"), "writer");
+    const writer = { id: "phone", number: 1, isRepeat: false };
+    await set(bob, `${SPACE}join`, "s", { writer });
+    await set(bob, member("bob"), "none");
+    await set(bob, `${SPACE}join`, "s", { writer: { ...writer, isRepeat: true } });
+    expect(await join(bob, "s")).toBe("ok");
+  });
+
+  it("a backend that removes the owner makes them step down", async () => {
+    const { host, socket } = await start(kind);
+    const ann = await socket("owner");
+    await set(host.root, member("owner"), "writer");
+    expect(await texts(host.root, STEPPED_DOWN)).toEqual([]);
+    expect(await says(set(host.root, member("owner"), "none"))).toBe("ok");
+    expect(outcome(await ann.read(`${SPACE}k`))).toBe(`app:owner was removed from ${SPACE}`);
   });
 
   it("refuses a backend's typo in a role, but lets it delete any key", async () => {
@@ -218,4 +260,66 @@ it("a step-down waits for format 6, and raises the store to it", async () => {
   expect(await stepDown()).toBe("ok");
   const stored = readFileSync(joinPath(cluster.dataDir("s1") ?? "", "vclock-store.json"), "utf8");
   expect(JSON.parse(stored).version).toBe(6);
+});
+
+it("a backend empties only a space that it may write whole", async () => {
+  const issuer = await TestIssuer.start();
+  const users = { roster: { write: [SPACE] } };
+  const host = await Host.start("server", users, {}, { app: issuer.entry(OWN) });
+  const roster = await host.as("roster", "socket");
+  await set(host.root, `${FILES}photo`, "bytes");
+  await set(host.root, DELETED, "root");
+  expect(await roster.ask(EMPTY)).toBe("not-allowed");
+  expect(await says(ask(host.root, EMPTY))).toBe("ok");
+  expect(await keysUnder(host.root, "spaces/")).toEqual([DELETED]);
+});
+
+describe("in a cluster", () => {
+  async function startThree() {
+    const issuer = await TestIssuer.start();
+    const access = await TestAccess.of({ root: ALL }, { app: issuer.entry(OWN) });
+    const cluster = await TestCluster.start(3, { accessFile: access.path });
+    const socket = (sub: string) =>
+      TestClient.withToken(cluster.server("s1").port, issuer.token(sub));
+    return { cluster, socket, ann: await socket("owner") };
+  }
+
+  it("a user who disconnects while leaving can return", async () => {
+    const { socket, ann } = await startThree();
+    await set(ann, invitation("s"), "writer");
+    const bob = await socket("bob");
+    await join(bob, "s");
+    // The socket closes behind the request, which needs no round before it is applied.
+    const leaving = { type: "update", key: member("bob"), value: textOf("none") } as const;
+    bob.post({ ...defaults({}), ...leaving, consistency: "one", returnVersions: false });
+    bob.close();
+    await vi.waitFor(
+      async () => expect(await texts(ann, member("bob"))).toEqual(["none"]),
+      PATIENT,
+    );
+    const again = await socket("bob");
+    await vi.waitFor(
+      async () =>
+        expect(await texts(ann, `${member("bob")}/choice`)).toEqual([
+          `admin ${await dotOf(ann, member("bob"))}`,
+        ]),
+      PATIENT,
+    );
+    expect(await join(again, "s")).toBe("ok");
+  });
+
+  it("no level lets an end user hand over, lock or empty a space without a majority", async () => {
+    const { cluster, ann } = await startThree();
+    await set(ann, member("bob"), "admin");
+    for (const name of ["s2", "s3"]) await cluster.stopOne(name);
+    const alone = { consistency: "one", timeoutMs: 300 } as const;
+    expect(await says(set(ann, `${SPACE}k`, "v", alone))).toBe("ok");
+    const replies = [
+      await set(ann, STEPPED_DOWN, "app:bob", alone),
+      await set(ann, DELETED, "app:owner", alone),
+      await ask(ann, { ...EMPTY, ...alone }),
+    ];
+    for (const reply of replies)
+      expect(reply).toMatchObject({ code: "unavailable", applied: "no" });
+  });
 });

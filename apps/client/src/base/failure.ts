@@ -250,8 +250,9 @@ function hintOf(
   if (applied === "unknown") return ifUnknown;
   const meaning = meaningOf(error);
   if ("hint" in meaning) return meaning.hint;
-  if (code === "VC_UNAVAILABLE")
-    return consistency === "one" ? WHICH_ARE_UP : [WHICH_ARE_UP, USE_ONE];
+  // The SDK does not suggest level `one` for a write to a space, nor does this.
+  const mayUseOne = consistency !== "one" && hint?.includes('"one"') !== false;
+  if (code === "VC_UNAVAILABLE") return mayUseOne ? [WHICH_ARE_UP, USE_ONE] : WHICH_ARE_UP;
   return (security && securityHint(error, security)) ?? CODES[code]?.hint ?? hint;
 }
 

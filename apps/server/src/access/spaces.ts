@@ -18,7 +18,7 @@ import {
 } from "@vclock/protocol/internal";
 import type { AccessList } from "./access-list.js";
 import { REQUEST_NEEDS } from "./rules.js";
-import type { KeyPermission, User } from "./user.js";
+import { type KeyPermission, may, type User } from "./user.js";
 import { keysOf } from "./visible.js";
 
 /** The prefix of all spaces that a user owns. */
@@ -111,6 +111,7 @@ export function spaceSteps(
     spanned,
     ruled,
     hash,
+    mayWrite: (prefix) => may(user, "write", prefix),
     isBanned: (name) => banned.has(name),
   });
 }

@@ -17,6 +17,7 @@ import {
 import {
   CLIENT_REQUESTS,
   isWrite,
+  memberOf,
   replyTooLarge,
   type SpaceStep,
   withTimeLeft,
@@ -224,6 +225,7 @@ export class Admission {
       if (KINDS[client.transport.kind].isInternal) continue;
       this.fail(client, message, ({ id }) => !ids.has(`${client.handle}/${id}`));
     }
+    this.#checks.abortOrphans();
   }
 
   /** Fails all requests, including those that come later. */
@@ -344,7 +346,10 @@ export class Admission {
       const ask = (step: SpaceStep, check: ClientHandle) =>
         this.#step(client, waiting, step, check);
       const logged = loggingMembership(steps, request, session.user.name, this.#parts.log);
-      this.#checks.start(waiting.check, { steps: logged, ask, done });
+      // If a user's leaving were cut off before its note, it would count as a removal (A-5).
+      const mustFinish = (step: SpaceStep): boolean =>
+        step.type === "update" && memberOf(step.key) === session.user.name;
+      this.#checks.start(waiting.check, { steps: logged, ask, done, mustFinish });
     }
   }
 

@@ -14,7 +14,7 @@ testSeeds("a former owner gets no more than the admins allow", SEEDS, simulateLi
 const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   [
     "leaving replaces what its check has not seen",
-    112,
+    123,
     "raised|removed",
     {
       step: (request, { asked }) =>
@@ -25,7 +25,7 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "leaving forgets the role that an admin set",
-    59,
+    101,
     "raised",
     {
       step: (request) => {
@@ -37,7 +37,7 @@ const CANARIES: readonly (readonly [string, number, string, SpaceHooks])[] = [
   ],
   [
     "the creator's reads do not depend on the step-down",
-    1,
+    3,
     "removed",
     {
       step: (request, { asked }) =>

@@ -25,3 +25,15 @@ it("asks another server if a disk is full, but not if the user's quota is", () =
   expect(maySucceedElsewhere(quota)).toBe(false);
   expect(quota.hint).toContain("storageBytes");
 });
+
+it("does not suggest level one for a write to a space", () => {
+  const reply = {
+    type: "errorReply",
+    code: "unavailable",
+    message: "",
+    applied: "no",
+  } as ErrorReply;
+  const key = "spaces/{app:ann/a}/k";
+  expect(errorOfReply(reply, true, key).hint).toBe("Try again when more servers are up.");
+  expect(errorOfReply(reply, false, key).hint).toContain('consistency "one"');
+});

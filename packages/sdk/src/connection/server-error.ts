@@ -1,6 +1,6 @@
 /** Converts servers' errors, and decides whether another server may do better. */
 import type { ErrorCode, ErrorReply, Refusal } from "@vclock/protocol";
-import { isJwt, withDetail } from "@vclock/protocol/internal";
+import { isJwt, spaceKeyOf, withDetail } from "@vclock/protocol/internal";
 import * as errors from "../api/errors.js";
 import type { ErrorDetailCode, ErrorDetails, VclockError } from "../api/errors.js";
 import { outdatedWithout } from "./outdated.js";
@@ -78,7 +78,10 @@ export function errorOfReply(reply: ErrorReply, writes: boolean, key?: string): 
   const spread =
     "The update may have been applied, and may still spread. Read the key before you write again.";
   const usual = isDenial && reply.detail ? SPACE_HINT : (DETAIL_HINTS[detail ?? ""] ?? hint);
-  const advice = applied === "unknown" ? spread : usual;
+  // At level `one`, a removed member could read the write.
+  const needsMajority = usual === meanings.unavailable.hint && writes && spaceKeyOf(key ?? "");
+  const safe = needsMajority ? "Try again when more servers are up." : usual;
+  const advice = applied === "unknown" ? spread : safe;
   const message =
     key === undefined
       ? reply.message

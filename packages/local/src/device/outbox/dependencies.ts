@@ -8,6 +8,7 @@ import {
   DELETED,
   isMembership,
   JOIN,
+  endsAccess,
   lowersRole,
   memberOf,
   MEMBERS,
@@ -82,11 +83,13 @@ function link(
   return groups;
 }
 
-/** Whether a change deletes, lowers a role or locks. It needs no room, and reveals nothing. */
+/**
+ * Whether a change deletes, lowers a role, steps down or locks. It needs no room, and reveals
+ * nothing.
+ */
 export function takesAway(draft: Draft, { key, value, amount }: Change): boolean {
   if (value === undefined) return amount === undefined;
-  if (key.endsWith(DELETED) && spaceKeyOf(key)?.path === DELETED) return true;
-  return lowersRole(key, value, () => draft.row(key).versions);
+  return endsAccess(key, value) || lowersRole(key, value, () => draft.row(key).versions);
 }
 
 /** Divides groups into sets that do not build on each other. Each set keeps their order. */

@@ -93,7 +93,14 @@ export class SpaceEdge {
     // Any other prefix is that of the spaces which the user created.
     const spanned = names.length === 0 ? spaceKeyOf : undefined;
     const allowed = user === BACKEND ? { keys: new Map(), granted: keys } : { keys, spanned };
-    const applicant = { user, server, ...allowed, hash: () => LINK_HASH, isBanned: () => false };
+    const applicant = {
+      user,
+      server,
+      ...allowed,
+      hash: () => LINK_HASH,
+      mayWrite: () => true,
+      isBanned: () => false,
+    };
     const steps = checkSpaces(asked as SpaceRequest, applicant);
     const checking = { asked, replies: [] as ClientReply[] };
     const run = servers.identity(server)?.run;

@@ -15,15 +15,19 @@ const KEYS_AT_ONCE = 100;
 export function* empty(guard: Guard, asked: DeleteRequest, key: SpaceKey): SpaceSteps {
   const { space } = key;
   const demands = guard.applicant.keys.has(asked.key) ? [{ key, role: "owner" } as const] : [];
+  const prefixes = [filesPrefix(space), presencePrefix(space), space];
+  const { user, mayWrite } = guard.applicant;
+  const forbidden = demands.length === 0 && prefixes.find((prefix) => !mayWrite(prefix));
+  if (forbidden) return guard.deny({ message: `${user} has no permission to write ${forbidden}` });
   const faultIn = ({ versionsOf }: View): string | undefined =>
     versionsOf(space + DELETED).length === 0
       ? `only a deleted space can be emptied: write ${DELETED} first`
       : undefined;
-  const admitting = { level: levelBefore(asked), more: [space + DELETED], faultIn };
+  const admitting = { level: levelBefore(asked, demands), more: [space + DELETED], faultIn };
   const view = yield* guard.admit(demands, asked.session, admitting);
   if ("type" in view) return view;
   let session = view.clock;
-  for (const prefix of [filesPrefix(space), presencePrefix(space), space]) {
+  for (const prefix of prefixes) {
     const outcome = yield* deleteAll(asked, prefix, session);
     if ("type" in outcome) return outcome;
     session = outcome;

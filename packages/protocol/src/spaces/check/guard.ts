@@ -4,6 +4,7 @@
  * @see SPEC.md A-4
  */
 import { VersionVector } from "@vclock/clock";
+import type { WriteRequest } from "../../messages/client-requests.js";
 import type { Consistency, ErrorReply, ReadReply } from "../../messages/client-messages.js";
 import type { Version } from "../../messages/value.js";
 import { DELETED, type SpaceKey, STEPPED_DOWN } from "../keys.js";
@@ -25,6 +26,7 @@ export interface View {
 export interface Demand {
   readonly key: SpaceKey;
   readonly role: Need;
+  readonly isWrite?: boolean;
   /** Explains a denial of a weaker role, if a write rule makes the demand. */
   readonly message?: string;
 }
@@ -134,8 +136,9 @@ function denialOf(user: string, demand: Demand, view: View): Denial | undefined 
   const hasDeleted = (): boolean =>
     view.versionsOf(space + DELETED).some(({ value }) => textIn(value) === user);
   const isEnough = needed === "owner" ? isOwner || hasDeleted() : !isWeaker(role, needed);
-  // Even a member who retries leaving must put no key into a deleted space.
-  if (isDeleted && (!isEnough || needed === "none")) return deletion(space);
+  // Not even its owner, or a member who retries leaving, may put a key into a deleted space.
+  const addsKey = demand.isWrite === true && needed !== "owner";
+  if (isDeleted && (!isEnough || addsKey)) return deletion(space);
   if (isEnough) return undefined;
   if (role === "none") return removal(user, space);
   const what = needed === "owner" ? "the owner's rights" : needed;
@@ -154,9 +157,12 @@ export function deletion(space: string): Denial {
 /**
  * The level at which a write reads the roles. At `quorum`, the server then has every confirmed
  * removal, so the write depends on it (P-16).
+ *
+ * The writer chooses the level. So what no admin can undo is always checked at `quorum`.
  */
-export function levelBefore({ consistency }: { readonly consistency: Consistency }): Consistency {
-  return consistency === "one" ? "one" : "quorum";
+export function levelBefore(request: WriteRequest, demands: readonly Demand[]): Consistency {
+  const isFinal = demands.some(({ key, role }) => role === "owner" || key.path === STEPPED_DOWN);
+  return request.consistency === "one" && !isFinal ? "one" : "quorum";
 }
 
 export function joined(

@@ -5,13 +5,21 @@
  */
 import { CausalContext } from "@vclock/clock";
 import type { WriteRequest } from "../../messages/client-requests.js";
-import type { UpdateRequest } from "../../messages/client-messages.js";
-import { choiceKey, INVITATIONS, MEMBERS, type SpaceKey } from "../keys.js";
+import type { ErrorReply, UpdateRequest } from "../../messages/client-messages.js";
+import type { Version } from "../../messages/value.js";
+import {
+  choiceKey,
+  INVITATIONS,
+  isMemberName,
+  MEMBERS,
+  type SpaceKey,
+  STEPPED_DOWN,
+} from "../keys.js";
 import { isWeaker, type Role, weakestRole } from "../roles.js";
 import { standingKeys, standingOf } from "../standing.js";
 import { textIn, textValue } from "../text.js";
 import { changesOf } from "./changes.js";
-import { deletion, type Guard, removal } from "./guard.js";
+import { deletion, type Guard, removal, type View } from "./guard.js";
 import type { SpaceSteps } from "./steps.js";
 import { apply, ceilingIn, dotAt, noteChoice } from "./write.js";
 
@@ -28,7 +36,7 @@ export function* join(
   key: SpaceKey,
   secret: string,
 ): SpaceSteps {
-  const { user, hash, isBanned } = guard.applicant;
+  const { user, hash } = guard.applicant;
   const { space } = key;
   const invitation = space + INVITATIONS + hash(secret);
   const keys = [...standingKeys(key, user), choiceKey(space, user), invitation];
@@ -40,7 +48,9 @@ export function* join(
   if (isDeleted) return guard.deny(deletion(space));
   const offers = view.versionsOf(invitation);
   const offered = weakestRole(offers) ?? "none";
-  if (offered === "none" || offers.some((each) => isBanned(each.user ?? ""))) {
+  const isInForce = offered !== "none" && (yield* areAdmins(guard, key, offers, view));
+  if (typeof isInForce === "object") return isInForce;
+  if (!isInForce) {
     const message = "the invitation is unknown, has expired, or was withdrawn";
     return guard.deny({ message, detail: "not-a-member" });
   }
@@ -51,6 +61,26 @@ export function* join(
   const reply = yield* apply(guard, { ...asked, ...own }, view);
   yield* noteChoice(guard, asked, key, view, dotAt(reply, 0));
   return reply;
+}
+
+/**
+ * A link ends when the end user who made it is banned, removed or demoted, but not if they leave.
+ */
+function* areAdmins(
+  guard: Guard,
+  key: SpaceKey,
+  offers: readonly Version[],
+  { clock, versionsOf }: View,
+): SpaceSteps<boolean | ErrorReply> {
+  const { space, owner } = key;
+  const authors = offers.flatMap(({ user = "" }) => (isMemberName(user) ? user : []));
+  if (authors.some(guard.applicant.isBanned)) return false;
+  const hasSteppedDown = versionsOf(space + STEPPED_DOWN).length > 0;
+  const members = authors.filter((author) => author !== owner || hasSteppedDown);
+  const keys = members.flatMap((author) => [space + MEMBERS + author, choiceKey(space, author)]);
+  const view = yield* guard.look(keys, clock, "one");
+  if ("type" in view) return view;
+  return members.every((author) => ceilingIn(view, space, author) === "admin");
 }
 
 function weakerOf(role: Role, other: Role): Role {

@@ -37,6 +37,8 @@ export interface Applicant {
   readonly ruled?: ReadonlyMap<string, RuleDemand> | undefined;
   /** SHA-256, in hexadecimal. */
   readonly hash: (secret: string) => string;
+  /** Whether the access file lets the user write all keys with a prefix. */
+  readonly mayWrite: (prefix: string) => boolean;
   readonly isBanned: (user: string) => boolean;
 }
 

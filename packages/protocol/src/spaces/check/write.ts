@@ -3,7 +3,7 @@
  *
  * @see SPEC.md A-3, A-4, A-10
  */
-import { CausalContext, type Dot } from "@vclock/clock";
+import { CausalContext, type Dot, type VersionVector } from "@vclock/clock";
 import type { WriteRequest } from "../../messages/client-requests.js";
 import type {
   ClientReply,
@@ -39,12 +39,13 @@ export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
     if (key === undefined) continue;
     guarded.push({ change, key });
     const need = ruled?.get(change.key) ?? { role: roleNeeded(change, key, user, isRepeat) };
-    demands.push({ key, ...need });
+    demands.push({ key, ...need, isWrite: true });
   }
-  const level = levelBefore(asked);
+  const level = levelBefore(asked, demands);
   // A backend needs no role, but waits for the round too. Any short key of the space will do.
   const anchors = level === "one" ? [] : [...granted.values()].map(({ space }) => space + DELETED);
-  const more = [...guarded.flatMap((each) => keysToRead(each, user)), ...anchors];
+  const stepDowns = stepDownsFor(changes, granted);
+  const more = [...guarded.flatMap((each) => keysToRead(each, user)), ...anchors, ...stepDowns];
   const contexts = guarded.length === 0 ? [] : changes.map(({ context }) => context?.ceiling());
   const faultIn = (view: View): string | undefined => faultOfOwnership(guarded, view);
   const view = yield* guard.admit(demands, joined(asked.session, ...contexts), {
@@ -53,16 +54,49 @@ export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
     faultIn,
   });
   if ("type" in view) return view;
+  const session = yield* stepDown(guard, asked, stepDowns, view);
+  if (session !== undefined && "type" in session) return session;
   const contextOf = (change: KeyChange): CausalContext | undefined => {
     const key = keys.get(change.key);
     return key === undefined ? change.context : contextFor({ change, key }, user, view);
   };
   const others = asked.others?.map((other) => ({ ...other, context: contextOf(other) }));
-  const request = { ...asked, context: contextOf(changes[0] as KeyChange), others };
+  const request = { ...asked, session, context: contextOf(changes[0] as KeyChange), others };
   const reply = yield* apply(guard, request, view);
   for (const { change, key } of guarded.filter((each) => isLeaving(each.change, user)))
     yield* noteChoice(guard, asked, key, view, dotAt(reply, changes.indexOf(change)));
   return reply;
+}
+
+/** A backend that removes an owner makes them step down. The removal alone would have no effect. */
+function stepDownsFor(
+  changes: readonly KeyChange[],
+  granted: ReadonlyMap<string, SpaceKey>,
+): string[] {
+  return changes.flatMap((change) => {
+    const key = granted.get(change.key);
+    if (key === undefined || !isLeaving(change, key.owner)) return [];
+    return granted.has(key.space + STEPPED_DOWN) ? [] : key.space + STEPPED_DOWN;
+  });
+}
+
+/** Writes those of these keys that are absent. @returns the session for the request itself */
+function* stepDown(
+  guard: Guard,
+  { id, consistency, session, timeoutMs }: WriteRequest,
+  keys: readonly string[],
+  view: View,
+): SpaceSteps<VersionVector | ErrorReply | undefined> {
+  const value = textValue(guard.applicant.user);
+  const terms = { id, consistency, session, timeoutMs, returnVersions: false };
+  let seen = session;
+  for (const key of keys.filter((each) => view.versionsOf(each).length === 0)) {
+    const step = { type: "update", key, value, context: undefined, ...terms } as const;
+    const reply = (yield step) as WriteReply | ErrorReply;
+    if (reply.type === "errorReply") return { ...reply, applied: "no", dot: undefined };
+    seen = joined(seen, reply.clock);
+  }
+  return seen;
 }
 
 /**
@@ -91,7 +125,8 @@ export function* noteChoice(
 ): SpaceSteps<void> {
   const { user } = guard.applicant;
   const ceiling = ceilingIn(checked, space, user);
-  if (dot === undefined || ceiling === "none") return;
+  // A repeat gets the dot of its first attempt, and must not replace the note of a later choice.
+  if (dot === undefined || checked.clock.covers(dot) || ceiling === "none") return;
   const note = { key: choiceKey(space, user), value: choiceValue(ceiling, dot) };
   const terms = { id, consistency, session: checked.clock, timeoutMs, returnVersions: false };
   yield { type: "update", ...note, context: CausalContext.of(checked.clock), ...terms };

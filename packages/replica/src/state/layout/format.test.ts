@@ -61,6 +61,14 @@ it.each([Table.containers, Table.stage])("a receipt has format 5", (table) => {
   expect(formatOf(textKey(table, receiptPrefix("w")), record)).toBe(5);
 });
 
+it.each([
+  ["spaces/{app:ann/a}/members/.deleted", 6],
+  ["spaces/{app:ann/a}/members/.stepped-down", 6],
+  ["teams/{1}/members/.deleted", 1],
+])("the key %s has format %i", (key, format) => {
+  expect(formatOf(textKey(Table.containers, key), containerOf(plain))).toBe(format);
+});
+
 it("clients' values, and bytes that are no container, have format 1", () => {
   const key = textKey(Table.containers, "key");
   expect(formatOf(key, containerOf(large))).toBe(1);

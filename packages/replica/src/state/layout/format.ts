@@ -6,10 +6,16 @@
  * A new kind of data gets the next number in {@link FORMATS}, and so does a new encoding that a
  * release would misread.
  */
-import { DELETED, RECEIPTS_PREFIX, STAMPED, STEPPED_DOWN } from "@vclock/protocol/internal";
+import {
+  DELETED,
+  isSpaceState,
+  RECEIPTS_PREFIX,
+  STAMPED,
+  STEPPED_DOWN,
+} from "@vclock/protocol/internal";
 import { compareBytes } from "../../bytes/compare-bytes.js";
 import { interpret, type Interpreted } from "../../values/stored-value.js";
-import { Table, textKey } from "./keyspace.js";
+import { Table, textKey, textOfKey } from "./keyspace.js";
 import { viewCarried } from "./records.js";
 import { plainTag } from "./single-version.js";
 
@@ -81,7 +87,7 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
   let format = formatOfTable.get(table) ?? 1;
   if (table !== Table.containers && table !== Table.stage) return format;
   if (RECEIPTS.every((byte, at) => byte === key[at + 1])) return FORMATS.receipts;
-  if (SPACE_STATES.some((end) => endsWith(key, end))) return FORMATS.spaceStates;
+  if (isKeyOfSpaceState(key)) return FORMATS.spaceStates;
   const tag = plainTag(record);
   if (tag !== undefined) return tag >= STAMPED ? FORMATS.stamps : format;
   try {
@@ -94,6 +100,16 @@ export function formatOf(key: Uint8Array, record: Uint8Array): number {
     // Not a container, in any format.
   }
   return format;
+}
+
+/** Decodes only the few keys that end like one. */
+function isKeyOfSpaceState(key: Uint8Array): boolean {
+  try {
+    return SPACE_STATES.some((end) => endsWith(key, end)) && isSpaceState(textOfKey(key));
+  } catch {
+    // Not UTF-8.
+    return false;
+  }
 }
 
 function endsWith(key: Uint8Array, end: Uint8Array): boolean {
