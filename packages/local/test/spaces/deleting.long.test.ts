@@ -60,6 +60,20 @@ describe.each(SETUPS)("in $name", ({ start }) => {
   });
 });
 
+it("a step-down and leaving pass an edit that waits at the quota", async () => {
+  const issuer = await startIssuer({ storageBytes: 30_000 });
+  const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+  const { ann, bob, space } = await share(issuer, ports, "admin");
+  const client = await clientOf(ports, issuer.token("ann"));
+  for (let bytes = 29_000; ; bytes -= 50)
+    if (await client.update("users/ann/full", "x".repeat(bytes)).catch(() => false)) break;
+  await ann.local.update("users/ann/k", "x".repeat(50));
+  await eventually(() => expect(ann.local.status.error?.detail).toBe("quota"));
+  await ann.now(space).stepDown();
+  await ann.now(space).leave();
+  await eventually(() => expect([...bob.now(space).members.keys()]).toEqual(["app:bob"]));
+});
+
 async function shared(role: "writer" | "admin", more = {}) {
   const issuer = await startIssuer();
   const { ports } = await startCluster(1, { accessFile: issuer.accessFile, ...more });
