@@ -65,9 +65,9 @@ it("a step-down and leaving pass an edit that waits at the quota", async () => {
   const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
   const { ann, bob, space } = await share(issuer, ports, "admin");
   const client = await clientOf(ports, issuer.token("ann"));
-  for (let bytes = 29_000; ; bytes -= 50)
+  for (let bytes = 30_000; ; bytes -= 50)
     if (await client.update("users/ann/full", "x".repeat(bytes)).catch(() => false)) break;
-  await ann.local.update("users/ann/k", "x".repeat(50));
+  await ann.local.update("users/ann/k", "x".repeat(100));
   await eventually(() => expect(ann.local.status.error?.detail).toBe("quota"));
   await ann.now(space).stepDown();
   await ann.now(space).leave();
