@@ -1,7 +1,8 @@
 /** A plain client of the SDK orders its writes to a space after its own removals. */
+import { setImmediate } from "node:timers/promises";
 import { LOOPBACK } from "@vclock/toolkit/ports";
 import { TcpLink } from "@vclock/toolkit/tcp-link";
-import { connect } from "@vclock/sdk";
+import { connect, type VclockError } from "@vclock/sdk";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startDivisible } from "../support/divisible.js";
 import { BACKEND, startIssuer } from "../support/issuer.js";
@@ -79,7 +80,7 @@ it.each([
   await expect(client.at(2).update(SECRET, 1, ONE)).rejects.toMatchObject(BEHIND);
 });
 
-it("a removal whose reply is lost holds later writes back, until a majority answers", async () => {
+it("after a removal whose reply is lost, a minority takes no write at quorum", async () => {
   const { cluster, client: other, bob, own } = await divided();
   const link = await TcpLink.open({ host: LOOPBACK, port: cluster.ports[0] ?? 0 });
   onTestFinished(() => link.close());
@@ -91,10 +92,35 @@ it("a removal whose reply is lost holds later writes back, until a majority answ
   await eventually(async () => expect(await other.get(BOB)).toBe("none"));
   link.disconnect();
   expect(await removing).toMatchObject({ applied: "unknown" });
-  await expect(client.at(1).update(SECRET, 1, ONE)).rejects.toMatchObject({ applied: "no" });
+  await expect(client.at(1).update(SECRET, 1, { timeoutMs: 500 })).rejects.toThrow();
+  expect(await bob.get(SECRET, ONE)).toBeUndefined();
   await cluster.heal();
-  await client.at(1).update(SECRET, 1, { consistency: "one" });
+  await client.at(1).update(SECRET, 1);
   await expect(bob.get(SECRET, { consistency: "one" })).rejects.toThrow("was removed");
+});
+
+it("a change of a role with an unknown outcome holds up no write at the majority", async () => {
+  const { cluster, client } = await divided("backend");
+  // The partition must start after s3 has asked the majority, and before the write reaches it.
+  for (let turns = 0; turns < 20; turns++) {
+    await cluster.heal();
+    await client.at(2).update(SECRET, 0, { consistency: "all" });
+    const changing = client.at(2).update(BOB, "writer", { timeoutMs: 300 });
+    const failure = changing.then(() => undefined).catch((error: VclockError) => error);
+    for (let turn = 0; turn < turns; turn++) await setImmediate();
+    await cluster.cutOff();
+    const error = await failure;
+    await client.at(0).update(BOB, "writer", { timeoutMs: 5_000 });
+    await client.at(0).update(SECRET, 1, { timeoutMs: 5_000 });
+    if (error?.dot !== undefined) break;
+  }
+}, 120_000);
+
+it("a removal that only a minority has holds up no write at the majority", async () => {
+  const { client } = await divided("backend");
+  await client.at(2).update(BOB, "none", { consistency: "one" });
+  await client.at(0).update(SECRET, 1, { timeoutMs: 5_000 });
+  await client.at(0).update(SECRET, 2, { consistency: "one" });
 });
 
 it("after a restore has lost the removal, one write fails and says so", async () => {

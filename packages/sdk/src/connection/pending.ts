@@ -1,5 +1,12 @@
 /** One request, queued or in flight. */
-import type { ClientReply, ClientRequest, KeyChange, ServerHello, Value } from "@vclock/protocol";
+import type {
+  ClientReply,
+  ClientRequest,
+  Consistency,
+  KeyChange,
+  ServerHello,
+  Value,
+} from "@vclock/protocol";
 import { aborted, timedOut, type Budget } from "../time/deadline.js";
 import type { ErrorDetails, VclockError } from "../api/errors.js";
 import { onAbort } from "../time/on-abort.js";
@@ -11,9 +18,10 @@ export interface Plan<R extends ClientReply = ClientReply> {
   readonly reply: R["type"];
   /** The key that it is about; `undefined` if it may concern keys of several workers of a site. */
   readonly key?: string;
-  /** For an update or a delete: what it writes to `key`, and its other changes. */
+  /** For an update or a delete: what it writes to `key`, its other changes, and its level. */
   readonly value?: Value | undefined;
   readonly others?: readonly KeyChange[] | undefined;
+  readonly consistency?: Consistency;
   /** Whether sending it twice could apply it twice. */
   readonly writes: boolean;
   /** Whether every server must take part, so that another one cannot help if one is down. */

@@ -1,11 +1,11 @@
 /**
- * Orders a client's writes to a space after its own removals from that space, at any server and at
- * any level. It adds their clock to the session of each such write.
+ * Orders a client's writes to a space after its own confirmed removals from that space, at any
+ * server and even at level `one`. It adds their clock to the session of each such write.
  *
  * @see SPEC.md A-6
  */
 import { CausalContext, VersionVector } from "@vclock/clock";
-import type { ClientReply, Consistency, KeyChange, WriteReply } from "@vclock/protocol";
+import type { ClientReply, KeyChange, WriteReply } from "@vclock/protocol";
 import {
   DELETED,
   isSpaceState,
@@ -15,7 +15,7 @@ import {
   spaceKeyOf,
   type WriteRequest,
 } from "@vclock/protocol/internal";
-import { LostError, NotAllowedError, VclockError } from "../api/errors.js";
+import { LostError } from "../api/errors.js";
 import type { Plan } from "../connection/pending.js";
 import type { Route } from "../routing/route.js";
 import type { Budget } from "../time/deadline.js";
@@ -48,35 +48,17 @@ export class AfterRemovals implements Route {
   ): Promise<WriteReply> {
     const removals = this.#removals;
     const spaces = new Set(changes.filter(mustWait).map(({ space }) => space));
-    const lowering = changes.filter(mayLower);
+    let clock = VersionVector.empty;
+    for (const space of spaces) clock = clock.merge(removals.clockOf(space));
     try {
-      let clock = VersionVector.empty;
-      for (const space of spaces) {
-        if (removals.doubtOf(space) !== undefined) await this.#settle(space, budget);
-        clock = clock.merge(removals.clockOf(space));
-      }
       const reply = await this.#route.call(withSession(plan, clock), budget);
-      for (const { space, key } of lowering) removals.applied(space, key, reply.clock);
+      const confirmed = plan.consistency === "one" ? NO_CHANGES : changes.filter(mayLower);
+      const written = confirmed.length > 0 ? writtenBy(reply) : VersionVector.empty;
+      for (const { space } of confirmed) removals.confirmed(space, written);
       return reply;
     } catch (error) {
-      if (error instanceof VclockError && error.applied === "unknown") {
-        const named = CausalContext.of(VersionVector.empty, error.dot ? [error.dot] : []).ceiling();
-        for (const { space, key } of lowering) removals.mayBeApplied(space, key, named);
-      }
       if (error instanceof LostError) await this.#reportLoss(spaces, budget);
       throw error;
-    }
-  }
-
-  /** A majority has the removal if it was confirmed, and only its reply was lost. */
-  async #settle(space: string, budget: Budget): Promise<void> {
-    const doubt = this.#removals.doubtOf(space);
-    if (doubt === undefined) return;
-    try {
-      this.#removals.settled(space, doubt, await this.#read(space, "quorum", doubt.clock, budget));
-    } catch (error) {
-      // A user who has left may still join again.
-      if (!(error instanceof NotAllowedError)) throw error;
     }
   }
 
@@ -86,9 +68,9 @@ export class AfterRemovals implements Route {
    */
   async #reportLoss(spaces: Iterable<string>, budget: Budget): Promise<void> {
     for (const space of spaces) {
-      const doubted = this.#removals.doubtOf(space)?.clock ?? VersionVector.empty;
-      const clock = this.#removals.clockOf(space).merge(doubted);
-      const cause = await this.#read(space, "one", clock, budget).catch((error: unknown) => error);
+      const clock = this.#removals.clockOf(space);
+      const read = readPlan(space + DELETED, "one", clock);
+      const cause = await this.#route.call(read, budget).catch((error: unknown) => error);
       if (!(cause instanceof LostError)) continue;
       this.#removals.lost(space, clock);
       const hint = "Check its members, and repeat the removals. Then write again.";
@@ -96,16 +78,12 @@ export class AfterRemovals implements Route {
       throw new LostError(message, { server: cause.server, hint, cause });
     }
   }
+}
 
-  /** Reads a short key. @returns the clock of the reply */
-  async #read(
-    space: string,
-    level: Consistency,
-    session: VersionVector,
-    budget: Budget,
-  ): Promise<VersionVector> {
-    return (await this.#route.call(readPlan(space + DELETED, level, session), budget)).clock;
-  }
+/** The clock of the reply may also cover updates that only its server has. */
+function writtenBy(reply: WriteReply): VersionVector {
+  const dots = [reply, ...(reply.others ?? [])].flatMap(({ dot }) => dot ?? []);
+  return CausalContext.of(VersionVector.empty, dots).ceiling();
 }
 
 /** Most keys have no brace, and cost neither a match nor an allocation. */

@@ -80,6 +80,7 @@ export function writePlan(
     key,
     value,
     others,
+    consistency,
     writes: true,
     needsAll: consistency === "all",
     request: (id, timeoutMs) =>
