@@ -23,11 +23,15 @@ const SUBJECT = "{sub}";
  * @throws {BadRequestError} if the space was deleted
  */
 export async function addMembers(client: Client, options: AddMembersOptions): Promise<void> {
-  checkOptions(options, "space", "members", "list");
-  const { space, members, list } = options ?? {};
+  checkOptions(options, "space", "members", "list", "prefix");
+  const { space, members, list, prefix = "spaces/" } = options ?? {};
   const key = typeof space === "string" ? spaceKeyOf(space) : undefined;
   if (key?.path !== "")
     throw new InvalidOptionError('space must be a prefix such as "spaces/{app:ann/acme}/"');
+  if (key.stem !== prefix) {
+    const hint = "If the issuer's setting spaces is another, pass it as the option prefix.";
+    throw new InvalidOptionError(`${space} is not directly under ${prefix}`, { hint });
+  }
   if (typeof list !== "string" || !list.includes(SUBJECT))
     throw new InvalidOptionError(`list must have ${SUBJECT}, as in "users/${SUBJECT}/spaces/"`);
   if (!isPlainObject(members))
@@ -37,6 +41,7 @@ export async function addMembers(client: Client, options: AddMembersOptions): Pr
     checkUser(user);
     if (role !== "owner" || user !== key.owner) checkRole(role);
   }
+  checkOneIssuer(entries.map(([user]) => user));
   // With a session, a device that finds the space in its list also finds its role.
   const session = client.session();
   await checkStanding(session, key, members[key.owner]);
@@ -50,6 +55,15 @@ export async function addMembers(client: Client, options: AddMembersOptions): Pr
     entries.map(([user]) => [listOf(list, user) + space, true]),
     level,
   );
+}
+
+/** Two issuers never share their users' prefixes, so one `list` cannot fit both. */
+function checkOneIssuer(users: readonly string[]): void {
+  const issuers = new Set(users.map((user) => user.slice(0, user.indexOf(":"))));
+  if (issuers.size <= 1) return;
+  const hint = "Check the names, or call addMembers once for each issuer, with its list.";
+  const message = `The members have different issuers: ${[...issuers].join(", ")}`;
+  throw new InvalidOptionError(message, { hint });
 }
 
 /** @param role what the caller gives the creator */

@@ -30,6 +30,8 @@ export interface Invitation {
   /** For `withdraw`. It is the hash of the secret, so no link can be made from it. */
   readonly id: string;
   readonly role: MemberRole;
+  /** The user who made the link, such as `app:bob`. `undefined` if the servers do not say. */
+  readonly createdBy: string | undefined;
   readonly expiresAt: Date | undefined;
 }
 
@@ -38,10 +40,15 @@ export type { Profile };
 export interface AddMembersOptions {
   /** A prefix with the owner and an id of your choice, such as `spaces/{app:ann/acme}/`. */
   readonly space: string;
-  /** Up to 1,000 users, such as `app:bob`. List the owner too, if their devices should show it. */
+  /**
+   * Up to 1,000 users of one issuer, such as `app:bob`. List the owner too, if their devices should
+   * show it.
+   */
   readonly members: Readonly<Record<string, MemberRole | "owner">>;
   /** The option `list` of `openSpaces`, with `{sub}` for the user, as in `users/{sub}/spaces/`. */
   readonly list: string;
+  /** The option `prefix` of `openSpaces`; default `"spaces/"`. */
+  readonly prefix?: string | undefined;
 }
 
 /**
@@ -89,8 +96,8 @@ export interface Space {
   invitations(): Promise<readonly Invitation[]>;
   withdraw(id: string): Promise<void>;
   /**
-   * Also readmits a member who was removed. That member must then open a link again. No link raises
-   * a role that was set here.
+   * Also admits a user who is no member, or was removed. If their devices lack the space, they must
+   * still open a link. No link raises a role that was set here.
    *
    * @throws {BadRequestError} for the owner, and if the other members would have no admin
    */
@@ -112,7 +119,7 @@ export interface Space {
   stepDown(): Promise<void>;
   /**
    * Gives up the membership, and removes the space from the user's devices. A valid link brings the
-   * user back.
+   * user back. The servers get the user's earlier edits and files of the space first.
    *
    * @throws {BadRequestError} for the owner, and for the last admin while there are other members
    */
@@ -145,6 +152,8 @@ export interface Spaces {
    * Waits for a server, like `synced`. The space's data arrives afterwards. A link never lowers a
    * role, and raises only one that came from a link.
    *
+   * @param link the whole link, its route with the parameters, or the value of `join`
+   * @param options `signal` ends the wait, which lasts while the user is offline or signed out
    * @throws {InvalidOptionError} if the text is no link of `invite`
    * @throws {NotAllowedError} if the invitation is no longer valid, or the user was removed
    * @throws {StoreFullError} if the user's quota has no room for the membership

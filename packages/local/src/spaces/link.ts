@@ -31,10 +31,13 @@ export function formatLink(url: string, { space, secret }: Link): string {
   return `${page}#${route}?${[...others, `join=${code}`].join("&")}`;
 }
 
-/** @param stem what the names of the app's spaces start with */
-export function parseLink(link: string, stem: string): Link {
-  const [, code = ""] =
-    /#join=([\w-]+)/.exec(link) ?? /#[^?]*\?(?:.*&)?join=([\w-]+)/.exec(link) ?? [];
+/**
+ * @param link or what a router makes of it: its route, its parameters, or the value of `join`
+ * @param stem what the names of the app's spaces start with
+ */
+export function parseLink(link: unknown, stem: string): Link {
+  const fragment = String(link).replace(/^[^#]*#/, "");
+  const [, code = fragment] = /(?:^|[#?&])join=([\w-]+)/.exec(fragment) ?? [];
   const found = spaceKeyOf(decode(code));
   if (found?.stem === stem && found.path?.length === 32)
     return { space: found.space, secret: found.path };

@@ -81,7 +81,9 @@ export class SpaceNow implements Space {
       const role = weakestRole(this.#parts.foundation.peek(key)) ?? "none";
       const ttlMs = versions[0]?.ttlMs;
       const expiresAt = ttlMs === undefined ? undefined : new Date(Date.now() + ttlMs);
-      if (role !== "none") found.push({ id: key.slice(prefix.length), role, expiresAt });
+      const isPending = this.#parts.foundation.unconfirmed(key).length > 0;
+      const createdBy = versions[0]?.user ?? (isPending ? this.#roster.user : undefined);
+      if (role !== "none") found.push({ id: key.slice(prefix.length), role, createdBy, expiresAt });
     }
     return found;
   }

@@ -47,6 +47,9 @@ describe.each(SETUPS)("in $name", ({ start }) => {
       () => add({ "app:bob": "admin" }, { space: "spaces/acme/" }),
       () => add({ "app:bob": "admin" }, { owner: "app:ann" }),
       () => add(["app:bob"]),
+      () => add({ "app:bob": "admin" }, { space: "space/{app:ann/acme}/" }),
+      () => add({ "app:bob": "admin" }, { prefix: "teams/" }),
+      () => add({ "app:ann": "owner", "ap:bob": "admin" }),
     ];
     for (const call of wrong)
       await expect(call()).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
@@ -125,4 +128,25 @@ it.each([
   expect(link.slice(start.length)).toMatch(/^[\w-]+$/);
   await ann.sync();
   await (await personOf("bob", issuer, ports)).spaces.join(link);
+});
+
+it("join takes what a hash router hands over, and invitations name their maker", async () => {
+  const issuer = await startIssuer();
+  const { ports } = await startCluster(1, { accessFile: issuer.accessFile });
+  const { ann, bob, space } = await share(issuer, ports, "admin");
+  const makers = async ({ now }: typeof ann) =>
+    new Set((await now(space).invitations()).map(({ createdBy }) => createdBy));
+  const url = "https://app.example/?join=other#/invite?from=mail";
+  const link = await bob.now(space).invite({ role: "writer", url });
+  expect(await makers(bob)).toEqual(new Set(["app:ann", "app:bob"]));
+  await bob.sync();
+  await ann.sync();
+  expect(await makers(ann)).toEqual(new Set(["app:ann", "app:bob"]));
+
+  const cy = await personOf("cy", issuer, ports);
+  const code = link.slice(link.lastIndexOf("=") + 1);
+  for (const given of [link, `/invite?join=${code}`, `?a=1&join=${code}&b=2`, `join=${code}`, code])
+    expect(await cy.spaces.join(given)).toMatchObject({ prefix: space.prefix });
+  for (const given of ["/invite", "invite", code.slice(0, -2), null as never])
+    await expect(cy.spaces.join(given)).rejects.toMatchObject({ code: "VC_INVALID_OPTION" });
 });

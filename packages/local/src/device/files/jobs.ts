@@ -9,6 +9,7 @@ import { StoreFullError } from "@vclock/sdk";
 import { holdOn, holdsOf } from "../membership/holds.js";
 import type { FileJob, Meta, Owner, UploadedFile } from "../meta.js";
 import type { Change, Draft, Failure } from "../state.js";
+import { barredUploads, liveJobs } from "./failed.js";
 import { startSweeps } from "./sweeps.js";
 import { forgetUpload } from "./uploaded.js";
 
@@ -136,9 +137,10 @@ export function learnOwner(draft: Draft): void {
 
 export function pendingOf(draft: Draft): PendingJob[] {
   if (draft.meta.files.length === 0) return [];
-  const rejected = new Set(draft.list("rejected").map(({ serial }) => serial));
-  return draft.meta.files.map(({ type, file, sent = 0, after, error, ...job }) => {
-    const isBarred = type === "upload" && (job.isBarred || after.some((at) => rejected.has(at)));
+  const barred = barredUploads(draft);
+  return draft.meta.files.map((job) => {
+    const { type, file, sent = 0, error } = job;
+    const isBarred = barred.has(job);
     const isFailed = isBarred || job.isFailed === true;
     return { type, file, sentBytes: sent, error: isBarred ? BARRED : error, isFailed };
   });
@@ -146,7 +148,7 @@ export function pendingOf(draft: Draft): PendingJob[] {
 
 /**
  * The uploads that may send now. An upload waits for the earlier changes with its tag, and for
- * every change of that tag's members. It also waits while its space is held (A-11).
+ * every change of that tag's other members. It also waits while its space is held (A-11).
  */
 export function freeUploads(draft: Draft): Set<FileJob> {
   if (draft.meta.files.length === 0) return new Set();
@@ -155,17 +157,16 @@ export function freeUploads(draft: Draft): Set<FileJob> {
     const [change] = draft.row(key).changes;
     if (change === undefined) continue;
     const tag = tagOf(key);
-    const serial = isOfMember(change) ? 0 : change.serial;
+    const isOfOther = isOfMember(change) && memberOf(key) !== draft.meta.owner.user;
+    const serial = isOfOther ? 0 : change.serial;
     firstSerials.set(tag, Math.min(serial, firstSerials.get(tag) ?? Infinity));
   }
-  const pending = pendingOf(draft);
-  const live = draft.meta.files.filter((_, at) => pending[at]?.isFailed === false);
   const holds = holdsOf(draft);
   const isFree = ({ type, file, serial }: FileJob): boolean =>
     type === "upload" &&
     !holdOn(holds, file.key) &&
     serial < (firstSerials.get(tagOf(file.key)) ?? Infinity);
-  return new Set(live.filter(isFree));
+  return new Set(liveJobs(draft).filter(isFree));
 }
 
 function isOfMember({ key }: Change): boolean {

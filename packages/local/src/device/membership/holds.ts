@@ -1,6 +1,6 @@
 /**
  * After a restore, the changes of a space are _held_ while an admin has to act: they stay pending,
- * and all others pass them.
+ * and all others pass them. The user's leaving is held too, while it waits for their files.
  *
  * @see SPEC.md A-11
  */
@@ -16,9 +16,14 @@ import {
 import { stemOf } from "../outbox/dependencies.js";
 import { goesFirst, isRemoval } from "../outbox/removals.js";
 import { type Change, Draft, type Failure, groupsOf, type State } from "../state.js";
+import { awaitedJobs } from "./leaving.js";
 import { lostRole } from "./losses.js";
 
 type Group = [Change, ...Change[]];
+
+/** The reason for a hold that ends by itself. It is no error to report. */
+const FOR_FILES = "files";
+type Hold = Failure | typeof FOR_FILES;
 
 /** The reason for each held space. */
 export type Holds = ReadonlyMap<string, Failure>;
@@ -56,12 +61,12 @@ export function* freeGroups(draft: Draft): Generator<Group> {
   for (const [group, hold] of withHolds(draft)) if (hold === undefined) yield group;
 }
 
-/** The reason for each held change, by its serial. */
-export function heldChanges(draft: Draft): Map<number, Failure> {
-  const held = new Map<number, Failure>();
-  if (holdsOf(draft).size === 0) return held;
+/** The serials of the held changes, each with its error if it has one. */
+export function heldChanges(draft: Draft): Map<number, Failure | undefined> {
+  const held = new Map<number, Failure | undefined>();
+  if (holdsOf(draft).size + awaitedJobs(draft).size === 0) return held;
   for (const [group, hold] of withHolds(draft))
-    for (const { serial } of group) if (hold !== undefined) held.set(serial, hold);
+    for (const { serial } of group) if (hold !== undefined) held.set(serial, errorOf(hold));
   return held;
 }
 
@@ -77,22 +82,41 @@ export function firstHold(state: State): Failure | undefined {
   if (editedMembers.size === 0 || unsent.size + meta.files.length === 0) return undefined;
   const draft = new Draft(state);
   const holds = holdsOf(draft);
-  if (holds.size === 0) return undefined;
-  for (const [, hold] of withHolds(draft)) if (hold !== undefined) return hold;
+  if (holds.size + awaitedJobs(draft).size === 0) return undefined;
+  for (const [, hold] of withHolds(draft)) if (errorOf(hold)) return errorOf(hold);
   const uploads = meta.files.filter(({ type }) => type === "upload");
   return uploads.map(({ file }) => holdOn(holds, file.key)).find(Boolean);
 }
 
-function* withHolds(draft: Draft): Generator<[Group, Failure | undefined]> {
+function errorOf(hold: Hold | undefined): Failure | undefined {
+  return hold === FOR_FILES ? undefined : hold;
+}
+
+function* withHolds(draft: Draft): Generator<[Group, Hold | undefined]> {
   const holds = holdsOf(draft);
+  const awaited = awaitedJobs(draft);
   // A held group can have keys outside its space. Later changes of those may build on it.
-  const byStem = new Map<string, Failure>();
-  const holdOf = ({ key }: Change): Failure | undefined =>
-    holdOn(holds, key) ?? byStem.get(stemOf(key));
+  const byStem = new Map<string, Hold>();
+  const forFiles = ({ serial }: Change): Hold | undefined => {
+    // Held uploads could wait for ever, because the copy no longer follows their space.
+    const jobs = awaited.get(serial)?.filter(({ file }) => !holdOn(holds, file.key)) ?? [];
+    if (jobs.length === 0) return undefined;
+    return jobs.find(({ error }) => error?.detail === "quota")?.error ?? FOR_FILES;
+  };
+  const bySeries = new Map<string | undefined, Hold>();
+  const holdOf = (change: Change): Hold | undefined =>
+    holdOn(holds, change.key) ??
+    byStem.get(stemOf(change.key)) ??
+    bySeries.get(change.series) ??
+    forFiles(change);
   for (const group of groupsOf(draft.unsent())) {
-    const hold = holds.size === 0 ? undefined : group.map(holdOf).find(Boolean);
-    for (const { key } of group)
-      if (hold !== undefined && holdOn(holds, key) === undefined) byStem.set(stemOf(key), hold);
+    const hold = holds.size + awaited.size === 0 ? undefined : group.map(holdOf).find(Boolean);
+    for (const { key, series, serial } of group) {
+      if (hold === undefined || holdOn(holds, key) !== undefined) continue;
+      byStem.set(stemOf(key), hold);
+      // The space must stay in the user's list until the servers have accepted the leaving.
+      if (key === series && awaited.has(serial)) bySeries.set(series, hold);
+    }
     yield [group, hold];
   }
 }

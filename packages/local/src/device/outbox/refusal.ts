@@ -1,5 +1,5 @@
 /** What becomes of a push that a server refuses. @see SPEC.md D-2, D-7 */
-import { spaceKeyOf } from "@vclock/protocol/internal";
+import { memberOf, spaceKeyOf } from "@vclock/protocol/internal";
 import { forgetSpares } from "../cut/spares.js";
 import { localDot } from "../meta.js";
 import { type Change, type Draft, type Failure, groupsOf } from "../state.js";
@@ -59,7 +59,8 @@ function rejectGroup(draft: Draft, group: readonly Change[], error: Failure): vo
     // A removal that is still listed as lost holds the later changes, if it has to (A-11).
     if (isRestriction(removal) && draft.row(removal.key).lost.length > 0) continue;
     // The removal failed, so the member could read the later changes of the space (A-6).
-    rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, error);
+    const message = `This change was not sent, because the earlier removal of ${memberOf(removal.key)} was rejected, and that user could read it. The removal failed with: ${error.message}`;
+    rejectUnsent(draft, (other) => spaceKeyOf(other)?.space === space, { ...error, message });
   }
   forgetSpares(draft);
 }

@@ -1,0 +1,36 @@
+/**
+ * A change that ends the user's right to write a space waits for their earlier uploads and deletes
+ * of files there. The servers would refuse these afterwards.
+ *
+ * @see SPEC.md A-6
+ */
+import { isWeaker, memberOf, roleIn, spaceKeyOf } from "@vclock/protocol/internal";
+import { liveJobs } from "../files/failed.js";
+import type { FileJob } from "../meta.js";
+import { isRestriction, unsentMembership } from "../outbox/removals.js";
+import type { Change, Draft } from "../state.js";
+
+/** The jobs that each such change waits for, by its serial. */
+export function awaitedJobs(draft: Draft): Map<number, FileJob[]> {
+  const awaited = new Map<number, FileJob[]>();
+  if (draft.meta.files.length === 0) return awaited;
+  const { user } = draft.meta.owner;
+  const changes = unsentMembership(draft).filter(({ key }) => memberOf(key) !== undefined);
+  for (const change of changes.filter((each) => memberOf(each.key) === user && endsWriting(each))) {
+    const space = spaceKeyOf(change.key)?.space;
+    const isInSpace = ({ key }: { readonly key: string }): boolean =>
+      spaceKeyOf(key)?.space === space;
+    const later = changes.filter((each) => each.serial >= change.serial && isInSpace(each));
+    // The uploads wait for these in turn (D-16).
+    if (later.some(({ key }) => key !== change.key)) continue;
+    const jobs = liveJobs(draft).filter((job) => job.serial < change.serial && isInSpace(job.file));
+    if (jobs.length > 0) awaited.set(change.serial, jobs);
+  }
+  return awaited;
+}
+
+function endsWriting(change: Change): boolean {
+  const { value, group } = change;
+  if (value === undefined || group[1] > 1 || isRestriction(change)) return false;
+  return isWeaker(roleIn(value) ?? "none", "writer");
+}
