@@ -1,10 +1,11 @@
 /** What `vc restore` and `vc site restore` do to the members of spaces. @see SPEC.md A-11 */
-import { readdirSync, renameSync, writeFileSync } from "node:fs";
+import { readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { startTestServer } from "@vclock/server";
+import { restoreData } from "@vclock/server/backup";
 import { NatsCluster, natsVersion, skipped } from "@vclock/toolkit/nats";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 
 import { envOf, OwnCluster } from "./support/cluster.js";
 import { runCommand, runJson } from "./support/in-process.js";
@@ -90,12 +91,14 @@ it("a cluster keeps its members when one server is restored and the others are e
   const restored = await cluster.vc("restore", backup, "--data", cluster.dir);
   expect(restored.stdout).toMatch(/kept the members of spaces from \S+s2.set-aside\S+: 10 changes/);
   expect(restored.stderr).toContain(GONE);
+  expect(restored.stderr).toContain("only 1 of 3 servers");
   expect(restored.stderr).not.toMatch(/Warning|Cannot/);
   await cluster.serve();
   await expectCarried(team);
 }, 180_000);
 
-it("says when it cannot keep them, and can be repeated or told not to", async () => {
+/** A single server, which runs only during `serving`. */
+function alone() {
   const team = new Team();
   const data = join(team.dir, "data");
   const dataDir = join(data, "s1");
@@ -110,11 +113,20 @@ it("says when it cannot keep them, and can be repeated or told not to", async ()
   };
   const restore = (...flags: string[]) =>
     runCommand(["restore", backup, "--data", data, ...flags], env);
+  const backUp = async (httpPort: string): Promise<void> => {
+    rmSync(backup, { recursive: true, force: true });
+    await runCommand(["backup", backup, "--http-ports", httpPort], env);
+  };
+  return { team, data, dataDir, backup, serving, restore, backUp };
+}
+
+it("says when it cannot keep them, and can be repeated or told not to", async () => {
+  const { team, data, dataDir, backup, serving, restore, backUp } = alone();
   const whatRemovedReads = () => serving(() => team.read("removed", `${SPACE}doc`));
   await serving(async (httpPort) => {
     await beforeBackup(team);
     await justBeforeBackup(team);
-    await runCommand(["backup", backup, "--http-ports", httpPort], env);
+    await backUp(httpPort);
     await afterBackup(team);
   });
 
@@ -122,14 +134,20 @@ it("says when it cannot keep them, and can be repeated or told not to", async ()
   expect(misspelt).toMatchObject({ code: 1, stderr: expect.stringContaining("has no data") });
   expect(readdirSync(data)).toEqual(["s1"]);
 
+  // A restored server keeps this file for as long as only the others take writes.
+  writeFileSync(join(dataDir, "restored"), "");
   // A restore that was killed after it had set the data aside.
-  const latest = `${dataDir}.set-aside-2000`;
-  renameSync(dataDir, latest);
+  let latest = "";
+  const killed = restoreData({ source: join(backup, "s1"), dataDir, others: [] }, ({ to }) => {
+    latest = to;
+    throw new Error("killed");
+  });
+  await expect(killed).rejects.toThrow("killed");
   expect((await restore()).stdout).toContain(`from ${latest}: 10 changes`);
   expect((await restore()).stdout).toContain("10 changes");
   expect(await whatRemovedReads()).toBe("removed");
 
-  expect((await restore("--reset-members")).stderr).toContain("removals are undone");
+  expect((await restore("--reset-members")).stderr).toContain("send their removals again");
   expect(await whatRemovedReads()).toEqual(["old"]);
 
   writeFileSync(join(dataDir, "data.mdb"), "damaged");
@@ -139,6 +157,48 @@ it("says when it cannot keep them, and can be repeated or told not to", async ()
 
   await restore("--members-from", latest);
   await serving(() => expectCarried(team));
+}, 180_000);
+
+it("takes no members from a folder that a finished restore has set aside", async () => {
+  const { team, dataDir, serving, restore, backUp } = alone();
+  await serving(async (httpPort) => {
+    await beforeBackup(team);
+    await backUp(httpPort);
+    await team.set("ann", { [linkKey(SPACE, "leaked")]: "admin" });
+  });
+  await restore();
+  await serving(async (httpPort) => {
+    // The first write makes a restored server take a new id, and fails.
+    await vi.waitFor(() => team.as("ann", (ann) => ann.delete(linkKey(SPACE, "leaked"))), 30_000);
+    await backUp(httpPort);
+  });
+  rmSync(dataDir, { recursive: true });
+  const first = await restore();
+  // This one finds only the copy that the first has made.
+  const second = await restore();
+  await serving(async () => {
+    await vi.waitFor(() => team.set("ann", { [`${SPACE}doc`]: "secret" }), 30_000);
+    expect(await team.join("eve", SPACE, "leaked")).toBe("not-a-member");
+  });
+  for (const { stdout, stderr } of [first, second]) {
+    expect(stdout).not.toContain("kept the members");
+    expect(stderr).toContain("Warning: the members of spaces");
+  }
+}, 180_000);
+
+it("changes nothing if --members-from names another cluster's folder, or the backup", async () => {
+  const { team, data, backup, serving, restore, backUp } = alone();
+  await serving(async (httpPort) => {
+    await beforeBackup(team);
+    await backUp(httpPort);
+  });
+  const other = alone();
+  await other.serving(() => beforeBackup(other.team));
+  for (const folder of [other.dataDir, join(backup, "s1")]) {
+    const refused = await restore("--members-from", folder);
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining(`from ${folder}`) });
+    expect(readdirSync(data)).toEqual(["s1"]);
+  }
 }, 180_000);
 
 it.skipIf(natsVersion === undefined)(
@@ -183,6 +243,10 @@ it.skipIf(natsVersion === undefined)(
     const without = await runCommand(restore(await startNats(), "missing"), envOf([port]));
     expect(without).toMatchObject({ code: 0, stderr: expect.stringContaining("Warning") });
     const fresh = await startNats();
+    const other = alone();
+    await other.serving(() => beforeBackup(other.team));
+    const foreign = await runCommand([...restore(fresh, "old"), "--members-from", other.dataDir]);
+    expect(foreign).toMatchObject({ code: 2, stderr: expect.stringContaining("another cluster") });
     const { document } = await runJson(restore(fresh, "old"));
     expect(document.membership).toMatchObject({ changes: 10, locked: [GONE], missingParts: [] });
     await serve(fresh, "new");

@@ -5,7 +5,7 @@ export { carryBatches } from "./restore/carry.js";
 export { type Membership, membershipOf, type StoredMembership } from "./restore/membership.js";
 export { type CarriedSummary, planCarry, summarise } from "./restore/plan.js";
 export { SiteMembership } from "./restore/site-membership.js";
-export { type Replaced, type Sources, sourcesAmong } from "./restore/sources.js";
+export { refusalOf, type Replaced, type Sources, sourcesAmong } from "./restore/sources.js";
 export { StoreFiller, storeRecords } from "./site/fill.js";
 export { readParts } from "./site/parts-record.js";
 export { isLost } from "./site/bookmarks.js";

@@ -7,11 +7,13 @@ import { count, list } from "@vclock/toolkit/text";
 import { listOption, toggle } from "../base/flags.js";
 
 export const membersFlags = {
-  "members-from": listOption("DIR", "take the members of spaces from this server folder", {
+  "members-from": listOption("DIR", "take the members of spaces only from these server folders", {
     multipleNonGreedy: true,
     exclusive: ["reset-members"],
   }),
-  "reset-members": toggle("reset the members of spaces to the backup too, which undoes removals"),
+  "reset-members": toggle(
+    "reset the members of spaces to the backup too, until devices repeat their removals",
+  ),
 };
 
 interface MembersFlags {
@@ -24,6 +26,8 @@ type Carried = CarriedMembership & { readonly missingParts?: readonly number[] }
 const GUIDE =
   "https://github.com/vclock/vclock/blob/main/docs/guides/operating.md#spaces-after-a-restore";
 const LOCKED_SHOWN = 10;
+const RESET =
+  "The members of spaces are as in the backup, but the devices of admins will send their removals again. To undo a removal for good, set that member's role once the servers run.";
 
 /** `undefined` for the default: the folders that the restore replaces. */
 export function membersFrom(flags: MembersFlags): readonly string[] | undefined {
@@ -36,9 +40,13 @@ export function membershipText(carried: Carried | undefined): string {
   return `kept the members of spaces from ${list(from)}: ${count(changes, "change")} since the backup`;
 }
 
-export function membershipNotes(carried: Carried | undefined, flags: MembersFlags): string[] {
-  if (flags["reset-members"])
-    return ["The members of spaces are as in the backup. Later removals are undone."];
+/** @param servers how many the cluster has. Only a majority is sure to have each confirmed change */
+export function membershipNotes(
+  carried: Carried | undefined,
+  flags: MembersFlags,
+  servers = 1,
+): string[] {
+  if (flags["reset-members"]) return [RESET];
   if (carried === undefined) return [];
   const { from, skipped, locked, missingParts = [] } = carried;
   const isIncomplete = from.length === 0 || missingParts.length > 0;
@@ -51,10 +59,14 @@ export function membershipNotes(carried: Carried | undefined, flags: MembersFlag
     notes.push(
       `Warning: the members of ${which} are as in the backup. Removed members and withdrawn links work again. To prevent this, restore again with --members-from and a folder that has the latest data: ${GUIDE}`,
     );
+  } else if (from.length <= servers / 2) {
+    notes.push(
+      `The members are from only ${from.length} of ${servers} servers. A removal that only the others had is undone. To prevent this, restore again with --members-from for the old folder of each server: ${GUIDE}`,
+    );
   }
   if (locked.length > 0) {
     const more = locked.length > LOCKED_SHOWN ? ["… (--json lists all)"] : [];
-    const heading = `Deleted since the backup, and restored with a lock. To lift one, see ${GUIDE}`;
+    const heading = `Deleted since the backup, and restored with a lock. Members who were removed since may be back, so check them before you lift a lock: ${GUIDE}`;
     notes.push([heading, ...locked.slice(0, LOCKED_SHOWN), ...more].join("\n  "));
   }
   return notes;

@@ -98,7 +98,7 @@ export default class Restore extends VcCommand {
       },
       text: membershipText(membership),
       notes: [
-        ...membershipNotes(membership, flags),
+        ...membershipNotes(membership, flags, settings.servers.length),
         ...dataElsewhereNote(restored, moved),
         ...otherMachinesNotes(restored),
         nextText(next, restored),

@@ -10,12 +10,14 @@ import {
   carryBatches,
   membershipOf,
   planCarry,
+  refusalOf,
   type Replaced,
   sourcesAmong,
   type StoredMembership,
   summarise,
 } from "@vclock/replica/internal";
 import { freshNode, randomName } from "../config/identity.js";
+import { DataDirectoryError } from "../errors/errors.js";
 
 /** What a restore has kept of the members, invitations, step-downs and locks of spaces. */
 export interface CarriedMembership {
@@ -42,6 +44,8 @@ export async function carryMembership(
     parts === undefined &&
     (backup.clock.size === 0 || backup.clock.meet(clock).size > 0);
   const { memberships, ...paths } = sourcesAmong(replaced, backup.clock, isOurs);
+  const refusal = refusalOf(replaced, paths);
+  if (refusal !== undefined) throw new DataDirectoryError(refusal);
   if ([backup, ...memberships].every(({ containers }) => containers.size === 0)) return undefined;
   const node = freshNode(nameOfNode(identity.node));
   const changes = planCarry(backup, memberships, (at) => ({ node, counter: at + 1 }));

@@ -34,7 +34,13 @@ import {
 import { DataDirectoryError, messageOf } from "../errors/errors.js";
 import { type CarriedMembership, carryMembership } from "./carry.js";
 import { giveTo, makeParents, type Owner, ownerOf } from "./owner.js";
-import { readLatest, readRequired } from "./replaced.js";
+import {
+  finishReplacing,
+  MEMBERS_KEPT,
+  readLatest,
+  readRequired,
+  startReplacing,
+} from "./replaced.js";
 
 export interface RestoreTask {
   /** The server's folder in the backup. */
@@ -87,6 +93,7 @@ export async function restoreData(
 ): Promise<void> {
   const all = [dataDir, ...others];
   for (const directory of all) checkUnused(directory, source);
+  for (const directory of membersFrom ?? []) checkNotBackup(directory, source);
   const isProtected = (await Promise.all([source, ...all].map(wasProtected))).includes(true);
   const markers = isProtected ? [PROTECTED] : [];
   const replaced = await (membersFrom
@@ -104,8 +111,10 @@ export async function restoreData(
     const old = await latestOf(dataDir);
     const owner = ownerOf(old);
     await copyChecked(source, copied, [RESTORED, ...markers], owner, carry);
+    if (membership?.from.length) await writeFile(join(copied, RESTORED), MEMBERS_KEPT);
     for (const name of KEPT) await keep(join(old, name), join(copied, name), owner);
     for (const from of all) {
+      if (existsSync(from)) await startReplacing(from);
       const to = existsSync(from) ? await setAside(followLink(from), new Date()) : undefined;
       if (to !== undefined) report({ type: "set-aside", from, to });
       if (to !== undefined) membership &&= afterMove(membership, from, to);
@@ -120,6 +129,7 @@ export async function restoreData(
     await rm(copied, { recursive: true, force: true });
   }
   await sync(dirname(place));
+  for (const directory of all) await finishReplacing(directory);
   report({ type: "restored", to: dataDir, ...(membership && { membership }) });
 }
 
@@ -146,6 +156,14 @@ function checkUnused(directory: string, source: string): void {
   if (existsSync(source) && place === realpathSync(source)) {
     throw new DataDirectoryError(`${directory} links to the backup`, { hint: "remove the link" });
   }
+}
+
+function checkNotBackup(directory: string, source: string): void {
+  if (![directory, source].every((path) => existsSync(path))) return;
+  if (realpathSync(directory) !== realpathSync(source)) return;
+  throw new DataDirectoryError(`cannot take members from ${directory}: it is the backup itself`, {
+    hint: "name a folder with newer data, or use --reset-members",
+  });
 }
 
 /** Where the old data is, if there is any. An interrupted restore may have set it aside already. */

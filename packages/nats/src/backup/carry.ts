@@ -11,6 +11,7 @@ import {
   type CarriedSummary,
   type Membership,
   planCarry,
+  refusalOf,
   type Replaced,
   SiteMembership,
   type Sources,
@@ -20,7 +21,7 @@ import {
 import { counterAfter, dotOfChange, partOf } from "@vclock/replica/site";
 import { attemptsWithin } from "../attempts.js";
 import type { Nats } from "../connection.js";
-import { NatsUnavailableError } from "../errors.js";
+import { NatsUnavailableError, SiteOptionError } from "../errors.js";
 import { entrySubject, parseDescription } from "../names.js";
 import { reaches, Reader } from "../reader.js";
 import type { Contents, Folder, SavedLog } from "./folder.js";
@@ -54,6 +55,9 @@ export async function carryMembership(
   const backup = await membershipIn(nats, folder, contents, readCopy);
   const isOurs = ({ node }: { readonly node: string }): boolean => node === own.site;
   const { memberships, ...paths } = sourcesAmong(replaced, backup.clock, isOurs);
+  const refusal = refusalOf(replaced, paths);
+  const hint = "no worker can start yet. Run the command again without that folder";
+  if (refusal !== undefined) throw new SiteOptionError(refusal, { hint });
   if ([backup, ...memberships].every(({ containers }) => containers.size === 0)) return undefined;
   const { state } = await attemptsWithin()(() => nats.manager.streams.info(own.stream));
   const last = state.last_seq;
