@@ -45,7 +45,7 @@ export interface Meta {
   readonly notTakenBack?: NotTakenBack | undefined;
   /** The prefixes of collections, whose records the device rescues; the newest last (C-6). */
   readonly collections?: readonly string[] | undefined;
-  /** The latest step-downs and locks that this device has sent. Earlier releases ignore them. */
+  /** The latest step-downs that this device has sent. Earlier releases ignore them. */
   readonly spaceStates?: readonly SpaceState[] | undefined;
 
   readonly writer: string;

@@ -1,6 +1,6 @@
 /** The members of a space, after a restore. Most tests do not carry them over. @see SPEC.md A-11 */
 import { presencePrefix } from "@vclock/protocol/internal";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { openFiles } from "../../src/files.js";
 import { openPresence } from "../../src/presence.js";
 import { openSpaces, type MemberRole } from "../../src/spaces.js";
@@ -266,7 +266,7 @@ describe.each([false, true])("when the restore keeps the members: %s", (keepsMem
     await team.ann.local.destroy();
   });
 
-  it("a deleted space is locked again, and not emptied", async () => {
+  it("a device does not lock a space again after an operator has lifted the lock", async () => {
     const team = await startTeam();
     await team.ann.local.update(`${team.prefix}k`, 1);
     await team.ann.sync();
@@ -274,9 +274,14 @@ describe.each([false, true])("when the restore keeps the members: %s", (keepsMem
     await team.ann.space().delete();
     await team.disconnect();
     await team.cluster.restore({ keepsMembers });
-    await team.ann.sync();
     const backend = await team.backend();
-    expect(await backend.get(`${team.prefix}members/.deleted`)).toBe("app:ann");
+    const lock = `${team.prefix}members/.deleted`;
+    expect(await backend.get(lock)).toBe(keepsMembers ? "app:ann" : undefined);
+    // The first write makes a restored server take a new id, and fails.
+    await vi.waitFor(() => backend.delete(lock), 30_000);
+    await team.ann.sync();
+    await team.ann.sync();
+    expect(await backend.get(lock)).toBeUndefined();
     expect(await backend.get(`${team.prefix}k`)).toBe(1);
     expect(await team.ann.local.lost()).toEqual([]);
     await team.ann.local.destroy();

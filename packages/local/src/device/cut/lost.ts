@@ -6,7 +6,7 @@ import { keepLostMembership, keepLostWithdrawals } from "../membership/losses.js
 import type { Meta } from "../meta.js";
 import { takeWriter, unsend, UNSENT } from "../outbox/outcome.js";
 import { inFlight } from "../outbox/push.js";
-import { isEmptying, isRemoval, unsentMembership } from "../outbox/removals.js";
+import { isDeletion, isEmptying, isRemoval, unsentMembership } from "../outbox/removals.js";
 import { queueWriteBack } from "../outbox/write-back.js";
 import { isOwnLoss } from "../owner.js";
 import { hasHead, headFinder, isDeletedRecord, keyFinder } from "../records.js";
@@ -76,7 +76,7 @@ export function reset(
     const isInFlight = flight !== undefined && change.push === push;
     if (isInFlight) draft.setChange(change, { ...UNSENT, push });
     // The restore may have been meant to undo the deletion of a space.
-    else if (isEmptying(change)) draft.setChange(change, undefined);
+    else if (isDeletion(change) || isEmptying(change)) draft.setChange(change, undefined);
     else unsend(draft, change);
   }
   // Cancels the push in flight: it may rely on lost membership, which comes first (A-11).

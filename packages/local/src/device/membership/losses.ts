@@ -10,20 +10,20 @@ import {
   DELETED,
   hasLeft,
   INVITATIONS,
-  isSpaceState,
   isWeaker,
   memberOf,
   type Role,
   roleIn,
   type SpaceKey,
   spaceKeyOf,
+  STEPPED_DOWN,
   weakestRole,
 } from "@vclock/protocol/internal";
 import { isIn, isSameVersion, returned } from "../cut/compare.js";
 import { hasKey, timeOf } from "../meta.js";
 import type { Change, Draft, Lost, StoredVersion } from "../state.js";
 
-/** Beyond this many, the device forgets its oldest step-down or lock. */
+/** Beyond this many, the device forgets its oldest step-down. */
 const SPACE_STATES_MAX = 100;
 /** By how much the clocks of two servers may differ. */
 const SKEW_MS = 30_000;
@@ -42,10 +42,16 @@ export function lostRole({ version }: Lost): Role {
 }
 
 /**
- * Remembers a confirmed step-down or lock. Its user usually drops the space next, so no cut has it.
+ * A lock is never sent again, because a device cannot tell a lost one from one that an operator has
+ * lifted.
  */
+export function isStepDown(key: string): boolean {
+  return key.endsWith(STEPPED_DOWN) && spaceKeyOf(key)?.path === STEPPED_DOWN;
+}
+
+/** Remembers a confirmed step-down. Its user usually drops the space next, so no cut has it. */
 export function rememberSpaceState(draft: Draft, { key, value, dot, atMs }: Change): void {
-  if (value === undefined || dot === undefined || !isSpaceState(key)) return;
+  if (value === undefined || dot === undefined || !isStepDown(key)) return;
   const { spaceStates = [], owner } = draft.meta;
   const others = spaceStates.filter((each) => each.key !== key);
   const own = { key, version: { dot, value, writtenAtMs: atMs, user: owner.user } };
@@ -59,7 +65,7 @@ export function keepLostMembership(draft: Draft, restored: Restored): void {
       !isIn(restored.safe, version) && !fresh.some((each) => isSameVersion(each, version));
     const member = memberOf(key);
     if (member !== undefined) keepRole(draft, key, member, isLost, restored);
-    else if (isSpaceState(key)) keepState(draft, key, draft.row(key).versions.find(isLost));
+    else if (isStepDown(key)) keepState(draft, key, draft.row(key).versions.find(isLost));
   }
   const { spaceStates = [] } = draft.meta;
   const kept = spaceStates.filter(({ version }) => isIn(restored.safe, version));

@@ -9,7 +9,6 @@ import { CausalContext, VersionVector } from "@vclock/clock";
 import {
   DELETED,
   isMembership,
-  isSpaceState,
   isWeaker,
   memberOf,
   MEMBERS,
@@ -19,13 +18,12 @@ import {
   standingOf,
   STEPPED_DOWN,
   textIn,
-  textValue,
   weakestRole,
 } from "@vclock/protocol/internal";
 import { hasKey } from "../meta.js";
 import { edit } from "../outbox/edit.js";
 import type { Draft, Lost, StoredVersion } from "../state.js";
-import { lostRole } from "./losses.js";
+import { isStepDown, lostRole } from "./losses.js";
 
 interface Loss {
   readonly key: string;
@@ -76,20 +74,19 @@ function lossesOf(draft: Draft): Loss[] {
     );
 }
 
-/** A step-down and a lock come last, because they take the sender's own rights away. */
+/** A step-down comes last, because it takes the sender's own rights away. */
 function rankOf({ at }: Loss): number {
-  return [STEPPED_DOWN, DELETED].indexOf(at.path ?? "");
+  return at.path === STEPPED_DOWN ? 1 : 0;
 }
 
 function isSettled(draft: Draft, loss: Loss): boolean {
   const { key, at, lost } = loss;
-  const { versions, changes } = draft.row(key);
-  // A lock gets one attempt. Otherwise it could hit a space that has long been in use again.
-  if (at.path === DELETED && (lost.isReplaced ? changes.length === 0 : !maySend(draft, loss)))
-    return true;
+  const { versions } = draft.row(key);
+  // An earlier release may have kept it.
+  if (at.path === DELETED) return true;
   if (!hasKey(draft.meta.copied, key)) return false;
   if (lost.isWithdrawn) return !versions.some(({ dot }) => lost.context.covers(dot));
-  if (isSpaceState(key)) return versions.length > 0;
+  if (isStepDown(key)) return versions.length > 0;
   if (memberOf(key) === undefined) return false;
   // A user who has joined and left since the backup can stay unknown.
   const role = roleNow(draft, loss) ?? (lost.isChoice ? "none" : undefined);
@@ -112,7 +109,7 @@ function roleNow(draft: Draft, { key, at }: Loss): Role | undefined {
 
 function lowersAccess(draft: Draft, loss: Loss): boolean {
   const { key, lost } = loss;
-  if (memberOf(key) === undefined) return lost.isWithdrawn === true || isSpaceState(key);
+  if (memberOf(key) === undefined) return lost.isWithdrawn === true || isStepDown(key);
   // Without a removal, a link would let an unknown user in.
   return lostRole(lost) === "none" || isWeaker(lostRole(lost), roleNow(draft, loss) ?? "none");
 }
@@ -121,10 +118,9 @@ function lowersAccess(draft: Draft, loss: Loss): boolean {
 function maySend(draft: Draft, { key, at, lost }: Loss): boolean {
   const { owner, copied } = draft.meta;
   const { user = "" } = owner;
-  if (isSpaceState(key) && !hasKey(copied, key)) return lost.version.user === user;
+  if (isStepDown(key) && !hasKey(copied, key)) return lost.version.user === user;
   const versionsOf = (each: string): readonly StoredVersion[] => draft.row(each).versions;
   const { role, isOwner, hasSteppedDown } = standingOf(at, user, versionsOf);
-  if (at.path === DELETED) return isOwner;
   if (at.path === STEPPED_DOWN) {
     const successor = at.space + MEMBERS + textIn(lost.version.value);
     return user === at.owner && isOwner && weakestRole(versionsOf(successor)) === "admin";
@@ -136,11 +132,9 @@ function maySend(draft: Draft, { key, at, lost }: Loss): boolean {
  * The version stays in the list until the change is confirmed. It keeps its time, or other devices
  * would take it for a new decision.
  */
-function send(draft: Draft, { key, at, lost }: Loss): void {
+function send(draft: Draft, { key, lost }: Loss): void {
   const { versions, lost: all } = draft.row(key);
-  const { value: own, writtenAtMs: atMs = 0 } = lost.version;
-  // A lock names the user who sends it.
-  const value = at.path === DELETED ? textValue(draft.meta.owner.user ?? "") : own;
+  const { value, writtenAtMs: atMs = 0 } = lost.version;
   const dots = versions.map(({ dot }) => dot);
   const context = CausalContext.of(VersionVector.empty, dots);
   const change = { key, context, atMs, wasSent: true, writeBack: { by: "restriction" } } as const;

@@ -1,5 +1,5 @@
 /** Each breaks one rule of A-11, by changing what a device keeps of the lost membership. */
-import { DELETED, memberOf, STEPPED_DOWN } from "@vclock/protocol/internal";
+import { memberOf, STEPPED_DOWN } from "@vclock/protocol/internal";
 import { edit } from "../../../../src/device/outbox/edit.js";
 import { Draft, type Lost } from "../../../../src/device/state.js";
 import { ANN, BOB } from "../edge.js";
@@ -82,5 +82,4 @@ export const RESTORE_CANARIES: readonly (readonly [string, string, number, Space
     7,
     forgetting(({ key }) => key.endsWith(STEPPED_DOWN)),
   ],
-  ["a lock is not sent again", "undone", 2, forgetting(({ key }) => key.endsWith(DELETED))],
 ];

@@ -1,5 +1,4 @@
 /** What must hold after a restore: while the admins are away, and when they have decided. */
-import { DELETED } from "@vclock/protocol/internal";
 import { resend } from "../../../../src/device/cut/lost.js";
 import { countUnsaved } from "../../../../src/device/lifecycle.js";
 import { lostRolesOf, type LostRole } from "../../../../src/device/membership/review.js";
@@ -41,12 +40,6 @@ export async function checkWithoutAdmins(team: Team): Promise<void> {
     team.world.history.count(detail);
   }
   await letBobRead(team);
-}
-
-export async function checkLock(team: Team): Promise<void> {
-  await heal(team, team.all);
-  if ((await team.clientOf(ANN).read(SPACE + DELETED)).versions.length === 0)
-    fail("undone", "the lock");
 }
 
 export async function checkEnd(team: Team): Promise<void> {

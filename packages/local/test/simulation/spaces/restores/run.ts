@@ -5,7 +5,7 @@
  *
  * @see SPEC.md A-11
  */
-import { DELETED, STEPPED_DOWN } from "@vclock/protocol/internal";
+import { STEPPED_DOWN } from "@vclock/protocol/internal";
 import { Random } from "@vclock/simulation";
 import { Cluster } from "../../cluster.js";
 import { fail } from "../../history.js";
@@ -14,7 +14,7 @@ import { World } from "../../world.js";
 import { ANN, BOB, CARL, LINK_HASH, SPACE, SpaceEdge } from "../edge.js";
 import { OTHER_SPACE, textOf } from "../people.js";
 import type { SpaceCanary } from "../run.js";
-import { checkEnd, checkLock, checkNotRejected, checkWithoutAdmins, heal } from "./checks.js";
+import { checkEnd, checkNotRejected, checkWithoutAdmins, heal } from "./checks.js";
 import { DORA, EVENTS, JON, LEA, type Member, RITA, SECOND_LINK, Team, WENDY } from "./team.js";
 
 const STEPS = 20;
@@ -33,12 +33,11 @@ export async function simulateRestores(
   try {
     await begin(team);
     await changeMembers(team);
-    const isLocked = await endOwnership(team);
+    await endOwnership(team);
     for (const { link } of team.all) link.state = "down";
     for (let step = 0; step < STEPS; step++) await random.pick(team.all).work();
     goBack(team);
-    if (isLocked) await checkLock(team);
-    else await recover(team);
+    await recover(team);
     return world.history.counts;
   } finally {
     undo?.();
@@ -85,11 +84,8 @@ async function changeMembers(team: Team): Promise<void> {
   }
 }
 
-/**
- * Ann may step down or lock the space, or Carl may lose his device.
- * @returns whether it is locked
- */
-async function endOwnership(team: Team): Promise<boolean> {
+/** Ann may step down, or Carl may lose his device. */
+async function endOwnership(team: Team): Promise<void> {
   const { ann, carl, world } = team;
   const end = world.random.pick([
     "none",
@@ -98,16 +94,15 @@ async function endOwnership(team: Team): Promise<boolean> {
     "lost device",
     "step-down",
     "hand-over",
-    "lock",
+    "none",
   ]);
   world.history.count(`ends with: ${end}`);
   carl.isGone = end === "lost device";
-  if (end === "none" || carl.isGone) return false;
-  const key = SPACE + (end === "lock" ? DELETED : STEPPED_DOWN);
-  await confirmed(team, ann, key, end === "lock" ? ANN : CARL);
+  if (end === "none" || carl.isGone) return;
+  const key = SPACE + STEPPED_DOWN;
+  await confirmed(team, ann, key, CARL);
   team.states.push(key);
   if (end !== "step-down") await ann.dropSpace();
-  return end === "lock";
 }
 
 async function confirmed(

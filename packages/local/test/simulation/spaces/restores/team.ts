@@ -98,7 +98,7 @@ export class Team {
   readonly wendy: Member;
   readonly rita: Member;
   readonly jon: Member;
-  /** The keys of the step-down and the lock, once the servers have confirmed them. */
+  /** The key of the step-down, once the servers have confirmed it. */
   readonly states: string[] = [];
 
   constructor(
