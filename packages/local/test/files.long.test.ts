@@ -388,9 +388,9 @@ describe("files", { timeout: 120_000 }, () => {
     const first = await deviceOf(world, options, false);
     // The removal waits behind a long change.
     await first.local.update("a/{app:ann/1}/long", randomBytes(3 * CHUNK));
-    void first.local.update("a/{app:ann/1}/members/bob", "none");
+    void first.local.update("a/{app:ann/1}/members/app:bob", "none");
     const passes = await first.files.save("a/{app:ann/1}+files/", blobOf(10));
-    void first.local.update("a/{app:ann/2}/members/bob", "none");
+    void first.local.update("a/{app:ann/2}/members/app:bob", "none");
     const barred = await first.files.save("a/{app:ann/2}+files/", blobOf(10));
     first.link.limit(3 * CHUNK);
     await first.sync();
@@ -400,7 +400,7 @@ describe("files", { timeout: 120_000 }, () => {
     const counterOf = async (key: string) =>
       (await client.read(key)).versions[0]?.dot.counter ?? NaN;
     expect(await counterOf(`${passes.key}/0`)).toBeGreaterThan(
-      await counterOf("a/{app:ann/1}/members/bob"),
+      await counterOf("a/{app:ann/1}/members/app:bob"),
     );
     await first.local.close();
 
