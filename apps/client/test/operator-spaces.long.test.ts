@@ -1,5 +1,6 @@
 /** What an operator does when the owner of spaces leaves, or the issuer's name changes. */
 import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 
@@ -14,9 +15,9 @@ const WITH_ADMIN = spaceOf("ann", "admin");
 const WITH_WRITER = spaceOf("ann", "writer");
 const OF_BOB = spaceOf("bob", "b");
 
-async function start() {
+async function start(...flags: string[]) {
   const team = new Team();
-  const cluster = await OwnCluster.start("--access-file", team.accessFile);
+  const cluster = await OwnCluster.start("--access-file", team.accessFile, ...flags);
   onTestFinished(() => cluster.stop());
   cluster.env["VC_TOKEN"] = OPERATOR;
   team.servers = cluster.ports.map((port) => `localhost:${port}`);
@@ -46,8 +47,13 @@ it("lists an owner's spaces, and lets them go on without the owner", async () =>
   expect(removed.stderr).toContain(`No admin is left in 1 space: '${WITH_WRITER}'`);
   const typo = await vc("access spaces", "app:ann", "--remove", "--heir", "bob");
   expect(typo).toMatchObject({ code: 2, stderr: expect.stringContaining("not an end user") });
+  const stranger = await vc("access spaces", "app:ann", "--remove", "--heir", "app:bbo");
+  expect(stranger.stderr).toContain(`app:bbo was not a member of '${WITH_WRITER}'`);
+  const unused = await vc("access spaces", "app:ann", "--remove", "--heir", "app:bob");
+  expect(unused.stderr).toContain("app:bob got no role");
+  await team.set("operator", { [`${WITH_WRITER}members/app:bbo`]: "none" });
   const inherited = await vc("access spaces", "app:ann", "--remove", "--heir", "app:bob");
-  expect(inherited).toMatchObject({ code: 0, stderr: "" });
+  expect(inherited).toMatchObject({ code: 0, stderr: expect.stringContaining("addMembers") });
   expect(inherited.stdout).toMatchInlineSnapshot(`
     "space                     role   links  other members
     spaces/{app:ann/admin}/   none   0      app:bob (admin)
@@ -72,10 +78,12 @@ it("erases an owner, and names a team's work before it deletes it", async () => 
   const erase = (...flags: string[]) => vc("access erase", "app:ann", ...flags);
   const keys = async () => (await cluster.vc("keys", "spaces/")).stdout;
   const before = await keys();
-  expect((await erase("--dry-run", "--shared", "keep")).stdout).toMatchInlineSnapshot(`
+  const plan = await erase("--dry-run", "--shared", "keep");
+  expect(plan.stderr).toMatch(/needs format 6.*\nNo admin would be left/);
+  expect(plan.stdout).toMatchInlineSnapshot(`
     "would erase 2 keys in 'spaces/{app:ann/'
     would erase 0 receipts
-    would keep 'spaces/{app:ann/admin}/', shared with app:bob (admin)
+    would keep 'spaces/{app:ann/admin}/', shared with app:bob (admin): app:ann has stepped down
     would keep 'spaces/{app:ann/writer}/', shared with app:cy (writer)
     "
   `);
@@ -97,6 +105,39 @@ it("erases an owner, and names a team's work before it deletes it", async () => 
   expect(await team.read("bob", `${WITH_ADMIN}doc`)).toEqual(["text"]);
   expect(await team.read("ann", `${WITH_ADMIN}doc`)).toBe("removed");
 }, 120_000);
+
+it("says that a kept space is locked, and an operator can empty it", async () => {
+  const { team, cluster, vc } = await start();
+  await cluster.vc("update", `${WITH_WRITER}members/.deleted`, "operator");
+  const kept = await vc("access erase", "app:ann", "--yes", "--shared", "keep");
+  expect(kept.stdout).toContain(`kept '${WITH_WRITER}' (locked)`);
+  expect(kept.stderr).toContain("#delete-a-space");
+  expect(kept.stderr).not.toContain("No admin");
+  await cluster.vc("delete", `${WITH_WRITER}members/.contents`);
+  expect(await team.read("operator", `${WITH_WRITER}doc`)).toEqual([]);
+}, 120_000);
+
+it("warns if the format is too old to take a deleted space off devices", async () => {
+  const { vc } = await start("--hold-format", "5");
+  const { stderr } = await vc("access erase", "app:ann", "--yes", "--shared", "delete");
+  expect(stderr).toContain("could not lock 2 spaces");
+}, 120_000);
+
+it("says that a user is banned, and that the access file has a key twice", async () => {
+  const team = new Team();
+  team.write("app", ["app:cy"]);
+  const vc = (...words: string[]) => runCommand([...words, "--access-file", team.accessFile]);
+  const test = ["access test", "app:cy", "read", "users/cy/x"];
+  expect(await vc(...test)).toMatchObject({ code: 6, stderr: "app:cy is banned.\n" });
+  expect(JSON.parse((await vc(...test, "--json")).stdout)).toMatchObject({ banned: true });
+
+  const rules = '{"a/": {"role": "admin"}, "a/": {"write": "author"}}';
+  expect((await vc("access issuer", "app", "--rules", rules)).stderr).toContain('"a/" twice');
+  const text = readFileSync(team.accessFile, "utf8");
+  writeFileSync(team.accessFile, text.replace("{", '{"banned": ["app:eve"],'));
+  const listed = await vc("access list");
+  expect(listed).toMatchObject({ code: 0, stderr: expect.stringContaining('"banned" twice') });
+});
 
 it("never has an old server erase for a dry run, or against --shared keep", async () => {
   const erased: string[] = [];

@@ -45,6 +45,7 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
     const letters = Array.from({ length: 450 }, (_, at) => root.postUpdate(`inbox/ann/${at}`, "v"));
     for (const id of letters) await root.reply(id);
 
+    const space = { prefix: "spaces/{app:ann/s}/", outcome: "deleted", members: [] };
     const erased = (inbox: number, users: number, spaces: number, receipts: number) => ({
       user: "app:ann",
       prefixes: [
@@ -55,8 +56,7 @@ describe.each(isNatsFrom(10) ? HOSTS : (["server"] as const))("at a %s", (kind) 
       receipts,
       isComplete: true,
       unreachable: [],
-      spaces:
-        spaces === 0 ? [] : [{ prefix: "spaces/{app:ann/s}/", outcome: "deleted", members: [] }],
+      spaces: spaces === 0 ? [] : [{ ...space, isLocked: false, hadSteppedDown: false }],
       dryRun: false,
     });
     expect(await erase(server, "app:ann")).toEqual(erased(450, 1, 2, 4));
@@ -121,7 +121,8 @@ it("at an older format, it deletes nothing unless it may delete shared spaces", 
     detail: expect.stringContaining("format 6"),
   });
   expect((await root.keys()).keys).toHaveLength(2);
-  expect(await erase(server, "app:ann")).toMatchObject({ isComplete: true });
+  const spaces = [{ outcome: "deleted", isLocked: false }];
+  expect(await erase(server, "app:ann")).toMatchObject({ isComplete: true, spaces });
   expect((await root.keys()).keys).toEqual([]);
 });
 

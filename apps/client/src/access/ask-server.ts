@@ -56,10 +56,7 @@ export async function askServers<T>(
   const message = `${failure}\n  ${failures.join("\n  ")}`;
   if (areOld.length > 0 && !areOld.includes(false))
     throw new TooOldError("VC_NO_SERVER", ExitCode.unavailable, message, "Upgrade the servers.");
-  throw new RequestFailedError(
-    "VC_NO_SERVER",
-    ExitCode.unavailable,
-    message,
-    "It is safe to try again. If the HTTP ports are not the default (each port minus 1000), add --http-ports.",
-  );
+  const ports = " If the HTTP ports are not the default (each port minus 1000), add --http-ports.";
+  const hint = `It is safe to try again.${areOld.length === 0 ? ports : ""}`;
+  throw new RequestFailedError("VC_NO_SERVER", ExitCode.unavailable, message, hint);
 }

@@ -6,7 +6,7 @@ import { ExitCode } from "../cli/errors.js";
 import type { Report } from "../cli/report.js";
 import type { Call } from "../cli/suggestions.js";
 import { type Asking, askServers } from "./ask-server.js";
-import { type Member, membersText, noAdminNotes } from "./spaces.js";
+import { GUIDE, type Member, membersText, noAdminNotes } from "./spaces.js";
 
 /** The response of `POST /v1/erase`. */
 export interface Erased {
@@ -20,6 +20,8 @@ export interface Erased {
     readonly prefix: string;
     readonly outcome: "deleted" | "kept";
     readonly members: readonly Member[];
+    readonly isLocked: boolean;
+    readonly hadSteppedDown: boolean;
   }[];
   readonly dryRun?: boolean;
 }
@@ -47,16 +49,39 @@ export function deletesShared({ spaces = [] }: Erased): boolean {
 }
 
 /** A line for each space that is kept, or that other members lose. */
-export function sharedLines({ spaces = [], dryRun }: Erased): string[] {
+export function sharedLines({ user, spaces = [], dryRun }: Erased): string[] {
   const verbs = dryRun
     ? { kept: "would keep", deleted: "would DELETE" }
     : { kept: "kept", deleted: "deleted" };
   return spaces
     .filter(({ outcome, members }) => outcome === "kept" || members.length > 0)
-    .map(
-      ({ prefix, outcome, members }) =>
-        `${verbs[outcome]} ${shellWord(prefix)}, shared with ${membersText(members)}`,
+    .map(({ prefix, outcome, members, isLocked, hadSteppedDown }) => {
+      const lock = outcome === "kept" && isLocked ? " (locked)" : "";
+      const reason = hadSteppedDown ? `: ${user} has stepped down` : "";
+      return `${verbs[outcome]} ${shellWord(prefix)}${lock}, shared with ${membersText(members)}${reason}`;
+    });
+}
+
+function spaceNotes(erased: Erased): string[] {
+  const { user, spaces = [], dryRun } = erased;
+  const kept = spaces.filter(({ outcome }) => outcome === "kept");
+  const unlocked = spaces.filter(
+    ({ outcome, members, isLocked }) => outcome === "deleted" && members.length > 0 && !isLocked,
+  );
+  const notes: string[] = [];
+  if (kept.some(({ isLocked, hadSteppedDown }) => isLocked || hadSteppedDown))
+    notes.push(`To delete a space that is kept, see ${GUIDE}#delete-a-space`);
+  if (dryRun && deletesShared(erased)) notes.push("To keep shared spaces, add --shared keep.");
+  if (dryRun && kept.some(({ hadSteppedDown }) => !hadSteppedDown))
+    notes.push(
+      `${user} would step down. That needs format 6, and no later erasure deletes such a space.`,
     );
+  if (!dryRun && unlocked.length > 0) {
+    notes.push(
+      `Warning: the servers could not lock ${count(unlocked.length, "space")}, because that needs format 6. The devices of the other members keep their copies.`,
+    );
+  }
+  return notes;
 }
 
 export function erasedReport(erased: Erased, call: Call): Report {
@@ -69,12 +94,15 @@ export function erasedReport(erased: Erased, call: Call): Report {
   if (unreachable.length > 0 && !dryRun)
     problems.push(`No answer from ${list(unreachable)}. Erase again when all servers are up.`);
   const kept = spaces.filter(({ outcome }) => outcome === "kept");
-  const hints =
-    dryRun && deletesShared(erased) ? ["To keep shared spaces, add --shared keep."] : [];
+  const hints = spaceNotes(erased);
+  if (unreachable.length > 0 && dryRun)
+    hints.unshift(
+      `No answer from ${list(unreachable)}. An erasure needs all servers to be complete.`,
+    );
   return {
     document: erased,
     text: [...erasures, ...sharedLines(erased)].join("\n"),
-    notes: [...problems, ...hints, ...noAdminNotes(user, kept, call)],
+    notes: [...problems, ...hints, ...noAdminNotes(user, kept, call, dryRun)],
     exitCode: problems.length === 0 ? ExitCode.done : ExitCode.unavailable,
   };
 }

@@ -5,13 +5,15 @@ import { readFileSync } from "node:fs";
 
 import { AccessFileError, parseAccess, type AccessDocument } from "@vclock/server/access";
 import { banWarnings } from "@vclock/server/internal/issuers";
-import { shellWord } from "@vclock/toolkit/text";
+import { escapeInLine, shellWord } from "@vclock/toolkit/text";
+import { decodeFile } from "@vclock/trace";
 
 import { advice, vc } from "../cli/hint.js";
 import { pickFrom } from "../settings/layers.js";
 import type { ClusterFlags, Env } from "../settings/table.js";
 import { ConfigError, UsageError } from "../cli/errors.js";
 import { NextFile } from "../files/next-file.js";
+import { duplicateKeyIn } from "./duplicate-key.js";
 
 /** The path of the access file, as given. @throws UsageError if no setting names one */
 export function accessPath(flags: ClusterFlags, env: Env): string {
@@ -67,7 +69,13 @@ export function readIfPresent(path: string): AccessDocument | undefined {
   try {
     const content = readFileSync(path);
     if (content.toString("latin1").trim() === "") throw isEmpty(path);
-    return parseAccess(content);
+    const document = parseAccess(content);
+    const twice = duplicateKeyIn(decodeFile(content));
+    if (twice !== undefined)
+      process.stderr.write(
+        `Warning: ${path} has ${escapeInLine(twice)} twice. Only the last counts.\n`,
+      );
+    return document;
   } catch (error) {
     if (error instanceof ConfigError) throw error;
     const { code, message } = error as NodeJS.ErrnoException;

@@ -11,6 +11,7 @@ import { escapeInLine, shellWord } from "@vclock/toolkit/text";
 
 import { ConfigError, ignoringErrors, UsageError } from "../cli/errors.js";
 import { advice, vc } from "../cli/hint.js";
+import { duplicateKeyIn } from "./duplicate-key.js";
 
 const KEYS_HINT = "Check --issuer, or give the address of its keys with --jwks.";
 const SAFE_ISSUER = /^(?:https:\/\/|http:\/\/(?:localhost|127\.0\.0\.1)(?::\d+)?(?:\/|$))/;
@@ -44,6 +45,8 @@ export function withIssuer(
 /** @throws UsageError */
 export function rulesIn(json: string): Readonly<Record<string, unknown>> {
   const rules = objectIn(json);
+  const twice = rules && duplicateKeyIn(json);
+  if (twice !== undefined) throw new UsageError(`--rules has ${escapeInLine(twice)} twice.`);
   if (rules !== undefined) return rules;
   throw new UsageError(
     `--rules must be a JSON object, such as '{"comments/": {"write": "author"}}'.`,

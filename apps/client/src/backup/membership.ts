@@ -40,7 +40,7 @@ export function membershipText(carried: Carried | undefined): string {
   return `kept the members of spaces from ${list(from)}: ${count(changes, "change")} since the backup`;
 }
 
-/** @param servers how many the cluster has. Only a majority is sure to have each confirmed change */
+/** @param servers how many the cluster has. Only a majority has every confirmed change */
 export function membershipNotes(
   carried: Carried | undefined,
   flags: MembersFlags,

@@ -26,6 +26,12 @@ export async function removeMember(
   for (const link of found.links) await operations.delete(link, { ...TERMS, context: undefined });
 }
 
+/** Whether the members of a space would be left without an admin. */
+export function needsHeir(found: UserSpace): boolean {
+  const members = membersOf(found);
+  return members.length > 0 && members.every(([, role]) => role !== "admin");
+}
+
 function changesToRemove(found: UserSpace, user: string, heir: string | undefined): KeyChange[] {
   const { space, owner, standing } = found;
   const members = membersOf(found);
@@ -37,8 +43,7 @@ function changesToRemove(found: UserSpace, user: string, heir: string | undefine
     const value = text === undefined ? undefined : textValue(text);
     changes.push({ key, value, context: undefined, ttlMs: undefined });
   };
-  if (admin === undefined && heir !== undefined && members.length > 0)
-    set(space + MEMBERS + heir, "admin");
+  if (heir !== undefined && needsHeir(found)) set(space + MEMBERS + heir, "admin");
   if (isStepDown) set(space + STEPPED_DOWN, admin ?? heir ?? user);
   // Even after leaving, because a link would bring the user back.
   set(space + MEMBERS + user, "none");

@@ -31,10 +31,10 @@ export function refusalOf(
   replaced: readonly Replaced[],
   { skipped }: Pick<Sources, "skipped">,
 ): string | undefined {
-  const required = replaced.flatMap((each) =>
-    "isRequired" in each && each.isRequired ? each.path : [],
+  const required = new Set(
+    replaced.flatMap((each) => ("isRequired" in each && each.isRequired ? each.path : [])),
   );
-  const unused = skipped.find(({ path }) => required.includes(path));
+  const unused = skipped.find(({ path }) => required.has(path));
   return unused && `cannot take members from ${unused.path}: ${unused.problem}`;
 }
 

@@ -31,7 +31,7 @@ const OLD_SERVERS =
 export default class AccessErase extends VcCommand {
   static override summary = "Erase the data of an end user.";
   static override description =
-    "It deletes all keys under the prefixes with {sub} of the user's issuer, their profiles, and their spaces. It names those with other members first, and --shared keep lets them go on without the user. Receipts lose the user's name. Ban the user first, or their devices can go on writing. It needs the permission administer, and is safe to repeat.";
+    "It deletes all keys under the prefixes with {sub} of the user's issuer, their profiles, and their spaces. It names those with other members first, and --shared keep lets them go on without the user, for good. Receipts lose the user's name. Ban the user first, or their devices can go on writing. It needs the permission administer, and is safe to repeat.";
   static override examples = examples({
     "Erase ann, who signs in with the issuer app": "vc access erase app:ann",
     "Keep the spaces that have other members": "vc access erase app:ann --shared keep",
@@ -40,7 +40,7 @@ export default class AccessErase extends VcCommand {
   static override exits = REQUEST_EXITS;
   static override documents = {
     "--json":
-      '{"user", "prefixes": [{"prefix", "keys": N}], "receipts": N, "isComplete", "unreachable": [servers], "spaces": [{"prefix", "outcome", "members"}], "dryRun"}',
+      '{"user", "prefixes": [{"prefix", "keys": N}], "receipts": N, "isComplete", "unreachable": [servers], "spaces": [{"prefix", "outcome", "members", "isLocked", "hadSteppedDown"}], "dryRun"}',
   };
   static override related = ["access ban", "access spaces", "delete"];
   static override args = {

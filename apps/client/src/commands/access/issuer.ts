@@ -48,7 +48,7 @@ export default class AccessIssuer extends VcCommand {
     list: listOption("PREFIX", "list these keys, without their values"),
     watch: listOption("PREFIX", "watch these keys, with their values"),
     spaces: option("PREFIX", "let users create and join spaces under this prefix, such as spaces/"),
-    rules: option("JSON", "the write rules, by path; {} removes all"),
+    rules: option("JSON", "all write rules, by path; they replace the present ones"),
     "requests-per-second": limitFlag("throttle a user above this rate"),
     connections: limitFlag("reject a user's connections above this number, at each server"),
     "storage-bytes": limitFlag("reject writes above this many stored bytes for a user"),

@@ -29,7 +29,7 @@ export default class AccessSpaces extends VcCommand {
   static override exits = REQUEST_EXITS;
   static override documents = {
     "--json":
-      '{"user", "spaces": [{"prefix", "role", "isLocked", "members": [{"user", "role"}], "links": N}]}',
+      '{"user", "spaces": [{"prefix", "role", "isLocked", "members": [{"user", "role"}], "links": N}], "inherited"?: [{"prefix", "wasMember"}]}; inherited is where --heir became an admin',
   };
   static override related = ["access ban", "access erase"];
   static override args = {
@@ -66,6 +66,6 @@ export default class AccessSpaces extends VcCommand {
         failure: `No server ${remove ? "finished removing" : "listed the spaces of"} ${user}.`,
       },
     );
-    this.print(spacesReport(spaces, this.ui.view));
+    this.print(spacesReport(spaces, this.ui.view, heir));
   }
 }

@@ -44,7 +44,7 @@ export default class AccessTest extends VcCommand {
   static override exits = [{ code: 6, when: "vc access test: the user lacks the permission" }];
   static override documents = {
     "--json":
-      '{"user", "permission", "key", "allowed", "role", "rule": {"path", "write"?, "role"?}}; role is null if none was read, and rule if none applies',
+      '{"user", "permission", "key", "allowed", "banned", "role", "rule": {"path", "write"?, "role"?}}; role is null if none was read, and rule if none applies',
   };
   static override related = ["access list", "access add"];
   static override args = {
@@ -79,20 +79,28 @@ export default class AccessTest extends VcCommand {
     const isBanned = document.banned?.includes(name) === true;
     const verdict: Verdict =
       isBanned || user === undefined
-        ? { isAllowed: false }
+        ? { isAllowed: false, notes: isBanned ? [`${name} is banned.`] : [] }
         : isForKeys
           ? await this.judge({ user, action: permission, key: key ?? "" }, flags)
           : { isAllowed: user[permission] };
     const { isAllowed, role = null, rule = null, notes = [] } = verdict;
     const what = key === undefined ? permission : `${permission} ${escapeInLine(shellWord(key))}`;
+    const permissions =
+      user === undefined
+        ? "The access file has no user anonymous: clients without a token are rejected."
+        : `${name} may ${permissionsOf(user)}.`;
     this.print({
-      document: { user: name, permission, key: key ?? null, allowed: isAllowed, role, rule },
+      document: {
+        user: name,
+        permission,
+        key: key ?? null,
+        allowed: isAllowed,
+        banned: isBanned,
+        role,
+        rule,
+      },
       text: isAllowed ? `yes, ${name} may ${what}` : `no, ${name} may not ${what}`,
-      remarks: [
-        user === undefined
-          ? "The access file has no user anonymous: clients without a token are rejected."
-          : `${name} ${isBanned ? "is banned" : `may ${permissionsOf(user)}`}.`,
-      ],
+      remarks: isBanned ? [] : [permissions],
       notes: notes.map(escapeInLine),
       exitCode: isAllowed ? ExitCode.done : ExitCode.notAllowed,
     });

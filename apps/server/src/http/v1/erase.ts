@@ -29,7 +29,15 @@ const ERASED = object({
   isComplete: about({ type: "boolean" }, "False if clients kept writing these keys."),
   unreachable: about(listOf(string), "Servers that may have further keys of the user."),
   spaces: about(
-    listOf(object({ prefix: string, outcome: { enum: ["deleted", "kept"] }, members: MEMBERS })),
+    listOf(
+      object({
+        prefix: string,
+        outcome: { enum: ["deleted", "kept"] },
+        members: MEMBERS,
+        isLocked: about({ type: "boolean" }, "Without a lock, devices keep a deleted space."),
+        hadSteppedDown: about({ type: "boolean" }, "If so, the space is always kept."),
+      }),
+    ),
     "The spaces that the user has created.",
   ),
   dryRun: { type: "boolean" },
@@ -54,13 +62,17 @@ export const eraseUser: PublicRoute = publicRoute("POST /v1/erase", {
     const ask = askingAsServer(call);
     const stem = stemOf(access, user);
     const all = stem === undefined ? [] : await spacesOf(ask, stem, user);
+    const locked = dryRun ? undefined : await prepareSpaces(ask, all, user, shared);
     const spaces = all.flatMap((found) => {
       const outcome = fateOf(found, user, shared);
       const members = membersDocument(found);
-      return outcome === "joined" ? [] : { prefix: found.space, outcome, members };
+      const isLocked = found.isLocked || locked?.has(found.space) === true;
+      const hadSteppedDown = found.standing.hasSteppedDown;
+      return outcome === "joined"
+        ? []
+        : { prefix: found.space, outcome, members, isLocked, hadSteppedDown };
     });
     const kept = new Set(spaces.flatMap((each) => (each.outcome === "kept" ? each.prefix : [])));
-    if (!dryRun) await prepareSpaces(ask, all, user, shared);
     const erased = await erase(ask, user, prefixes, { kept, isDryRun: dryRun });
     if (!dryRun) log.info({ event: "user-erased", user, ...erased }, `erased the data of ${user}`);
     const unreachable = status().peers.flatMap(({ name, up }) => (up ? [] : name));

@@ -5,7 +5,7 @@ import type { Access } from "../../access/access.js";
 import { SERVER_ITSELF } from "../../access/session.js";
 import { logMembership } from "../../clients/membership-log.js";
 import type { Ask } from "../../clients/operations.js";
-import { removeMember } from "../../clients/remove-member.js";
+import { needsHeir, removeMember } from "../../clients/remove-member.js";
 import { membersOf, spacesOf, type UserSpace } from "../../clients/user-spaces.js";
 import { described, type Field, OPTIONAL_STRING, type Schema } from "../fields.js";
 import { HttpClient } from "../http-client.js";
@@ -24,7 +24,7 @@ export const MEMBERS: Schema = about(
   "The other members.",
 );
 
-const SPACES = object({
+const SPACES: Schema = {
   user: string,
   spaces: listOf(
     object({
@@ -35,7 +35,12 @@ const SPACES = object({
       links: about(count, "Open invitations that the user has made."),
     }),
   ),
-});
+};
+
+const INHERITED = about(
+  listOf(object({ prefix: string, wasMember: { type: "boolean" } })),
+  "The spaces in which this request has made the heir an admin.",
+);
 
 export const listSpaces: PublicRoute = publicRoute("GET /v1/spaces", {
   id: "listSpaces",
@@ -43,7 +48,7 @@ export const listSpaces: PublicRoute = publicRoute("GET /v1/spaces", {
   description: "It looks at every space, so it is too slow for an app's own list.",
   need: "administer",
   input: { user: USER },
-  reply: asJson(SPACES),
+  reply: asJson(object(SPACES)),
   async run(call, { user }) {
     const stem = requiredStem(call.services.access, user);
     return jsonReply(spacesDocument(user, await spacesOf(askingAsServer(call), stem, user)));
@@ -60,7 +65,7 @@ export const removeFromSpaces: PublicRoute = publicRoute("POST /v1/spaces/remove
     user: USER,
     heir: described(OPTIONAL_STRING, "Becomes an admin of the spaces that would have none."),
   },
-  reply: asJson(SPACES),
+  reply: asJson(object({ ...SPACES, inherited: INHERITED })),
   async run(call, { user, heir }) {
     const { access } = call.services;
     const stem = requiredStem(access, user);
@@ -69,8 +74,13 @@ export const removeFromSpaces: PublicRoute = publicRoute("POST /v1/spaces/remove
     if (heir !== undefined && access.isBanned(heir))
       throw HttpError.badRequest(`${heir} is banned, and cannot be the heir`);
     const ask = askingAsServer(call);
-    for (const found of await spacesOf(ask, stem, user)) await removeMember(ask, found, user, heir);
-    return jsonReply(spacesDocument(user, await spacesOf(ask, stem, user)));
+    const before = await spacesOf(ask, stem, user);
+    for (const found of before) await removeMember(ask, found, user, heir);
+    const inherited = (heir === undefined ? [] : before.filter(needsHeir)).map((found) => ({
+      prefix: found.space,
+      wasMember: membersOf(found).some(([name]) => name === heir),
+    }));
+    return jsonReply({ ...spacesDocument(user, await spacesOf(ask, stem, user)), inherited });
   },
 });
 

@@ -5,7 +5,7 @@ import { lostRolesOf, type LostRole } from "../../../../src/device/membership/re
 import { discard } from "../../../../src/device/outbox/discard.js";
 import { Draft } from "../../../../src/device/state.js";
 import { fail } from "../../history.js";
-import { ANN, BOB, BOBS_KEY, SPACE } from "../edge.js";
+import { BOB, BOBS_KEY, SPACE } from "../edge.js";
 import { OTHER_SPACE } from "../people.js";
 import { type Event, EVENTS, type Member, NEEDS, shows, type Team } from "./team.js";
 
