@@ -11,6 +11,7 @@ testSeeds("devices keep the membership and their edits", SEEDS, simulateRestores
 it.each([
   [101, "a link stays withdrawn after a rollback, although the servers' clocks differ"],
   [117, "a pull that began before a rollback does not trust its receipts"],
+  [312, "nor does it if the servers have passed the device's clock"],
   [150, "a confirmed change is kept if its space is denied before the cut has it"],
 ])("seed %i: %s", async (seed) => {
   expect((await runSeeds(seed, 1, simulateRestores)).failures).toEqual([]);

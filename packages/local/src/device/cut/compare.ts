@@ -114,12 +114,12 @@ export function safeOf(draft: Draft, pull: Pull, isReused: boolean): VersionVect
  */
 function survivors(
   draft: Draft,
-  { overlay, receipts, prefixes, lacksWitness }: Pull,
+  { overlay, receipts, earlierReceipts, prefixes, lacksWitness }: Pull,
 ): VersionVector {
   const { push, confirmed, witness } = draft.meta;
   // A push whose receipt the device did not have may have arrived after the loss.
   const own = [...receipts.values()].filter(
-    ({ number, dot }) => number <= push && confirmed.covers(dot),
+    (each) => each.number <= push && confirmed.covers(each.dot) && !earlierReceipts.has(each),
   );
   const dots = own.map(({ dot }) => dot);
   for (const { key, versions } of overlay.within(prefixes)) {

@@ -28,6 +28,8 @@ export type PullRequest =
 export class Pull {
   readonly overlay: Overlay;
   readonly receipts: Map<string, Receipt> = new Map();
+  /** The receipts that came before an unknown boot id. A rollback may have lost them since. */
+  readonly earlierReceipts: Set<Receipt> = new Set();
   /** The keys that servers have reported as changed. */
   readonly reported: Set<string> = new Set();
   /** The boot ids of servers that the cut was not compared with before. */
@@ -136,8 +138,6 @@ export class Pull {
     this.confirmed = confirmed;
     this.#listing?.move(clock);
     this.overlay.remove(this.prefixes, (each) => !dotsOf(each).every((dot) => clock.covers(dot)));
-    // After a rollback, a receipt from before it would pass for one that has survived.
-    if (this.reusing.size > 0) this.receipts.clear();
     for (const [name, { dot }] of this.receipts) if (!clock.covers(dot)) this.receipts.delete(name);
   }
 
@@ -174,6 +174,7 @@ export class Pull {
     if (run !== undefined && !this.#from.runs.includes(run) && !this.runs.has(run)) {
       // An unknown boot id: all servers may have restarted from rolled-back disks, so compare.
       this.runs.add(run);
+      for (const receipt of this.receipts.values()) this.earlierReceipts.add(receipt);
       this.#mustCompare ||= this.#followed.length > 0 || listing?.begun !== undefined;
     }
     this.isExact &&= reply.timeMs !== undefined;
