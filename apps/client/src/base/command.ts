@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 
 import type { Config } from "@oclif/core/config";
 import type { Input, ParserOutput } from "@oclif/core/interfaces";
+import { spaceKeyOf } from "@vclock/protocol/internal";
 import type { Client } from "@vclock/sdk";
 import { CheckedCommand } from "@vclock/toolkit/command-line";
 
@@ -237,7 +238,8 @@ export abstract class VcCommand extends CheckedCommand {
   override async catch(error: unknown): Promise<void> {
     const { isWrite, ifUnknown, asked } = this;
     const { security, consistency } = asked ?? {};
-    const failure = toCliError(error, { isWrite, ifUnknown, security, consistency });
+    const isInSpace = this.argv.some((word) => spaceKeyOf(word) !== undefined);
+    const failure = toCliError(error, { isWrite, ifUnknown, security, consistency, isInSpace });
     const { code, message } = failure;
     const applied = isWrite ? failure.applied : undefined;
     if (this.ui.json) this.ifOutputFails = withoutTokens(message);

@@ -213,6 +213,8 @@ export interface Failed {
   /** The user's security settings, which hints may name. */
   readonly security?: Security | undefined;
   readonly consistency?: Consistency | undefined;
+  /** Whether a key is in a space, where a removed member could read a write at level `one`. */
+  readonly isInSpace?: boolean | undefined;
 }
 
 export function toCliError(error: unknown, failed: Failed = {}): CliError {
@@ -244,14 +246,13 @@ function fromSdk(error: VclockError, { isWrite = false, ...failed }: Failed): Cl
 
 function hintOf(
   error: VclockError,
-  { ifUnknown = READ_FIRST, security, consistency }: Failed,
+  { ifUnknown = READ_FIRST, security, consistency, isWrite, isInSpace }: Failed,
 ): Hint | undefined {
   const { applied, code, hint } = error;
   if (applied === "unknown") return ifUnknown;
   const meaning = meaningOf(error);
   if ("hint" in meaning) return meaning.hint;
-  // The SDK does not suggest level `one` for a write to a space, nor does this.
-  const mayUseOne = consistency !== "one" && hint?.includes('"one"') !== false;
+  const mayUseOne = consistency !== "one" && !(isWrite && isInSpace);
   if (code === "VC_UNAVAILABLE") return mayUseOne ? [WHICH_ARE_UP, USE_ONE] : WHICH_ARE_UP;
   return (security && securityHint(error, security)) ?? CODES[code]?.hint ?? hint;
 }

@@ -116,11 +116,13 @@ it("a change of a role with an unknown outcome holds up no write at the majority
   }
 }, 120_000);
 
-it("a removal that only a minority has holds up no write at the majority", async () => {
-  const { client } = await divided("backend");
-  await client.at(2).update(BOB, "none", { consistency: "one" });
-  await client.at(0).update(SECRET, 1, { timeoutMs: 5_000 });
-  await client.at(0).update(SECRET, 2, { consistency: "one" });
+it("at level one, a removal holds later writes back too, but another role does not", async () => {
+  const { client, bob } = await divided("backend");
+  await client.at(0).update(BOB, "reader", { consistency: "one" });
+  await client.at(2).update(`${SPACE}open`, 1, { consistency: "one" });
+  await client.at(0).update(BOB, "none", { consistency: "one" });
+  await expect(client.at(2).update(SECRET, 1, ONE)).rejects.toMatchObject(BEHIND);
+  expect(await bob.get(SECRET, ONE)).toBeUndefined();
 });
 
 it("after a restore has lost the removal, one write fails and says so", async () => {

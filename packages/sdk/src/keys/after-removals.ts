@@ -1,5 +1,5 @@
 /**
- * Orders a client's writes to a space after its own confirmed removals from that space, at any
+ * Orders a client's writes to a space after its own removals from that space, at any
  * server and even at level `one`. It adds their clock to the session of each such write.
  *
  * @see SPEC.md A-6
@@ -52,9 +52,10 @@ export class AfterRemovals implements Route {
     for (const space of spaces) clock = clock.merge(removals.clockOf(space));
     try {
       const reply = await this.#route.call(withSession(plan, clock), budget);
-      const confirmed = plan.consistency === "one" ? NO_CHANGES : changes.filter(mayLower);
-      const written = confirmed.length > 0 ? writtenBy(reply) : VersionVector.empty;
-      for (const { space } of confirmed) removals.confirmed(space, written);
+      // What only one server has can hold up later writes, so there it must be a real removal.
+      const made = changes.filter(plan.consistency === "one" ? removes : mayLower);
+      const written = made.length > 0 ? writtenBy(reply) : VersionVector.empty;
+      for (const { space } of made) removals.add(space, written);
       return reply;
     } catch (error) {
       if (error instanceof LostError) await this.#reportLoss(spaces, budget);
@@ -101,6 +102,10 @@ function changesInSpaces({ key = "", value, others }: Plan): readonly Change[] {
 function mayLower({ key, value }: Change): boolean {
   if (isSpaceState(key)) return value !== undefined;
   return memberOf(key) !== undefined && (value === undefined || roleIn(value) !== "admin");
+}
+
+function removes(change: Change): boolean {
+  return mayLower(change) && ((change.value && roleIn(change.value)) ?? "none") === "none";
 }
 
 /** A removal or a lock reveals nothing. But the creator can go only after the step-down. */

@@ -1,5 +1,5 @@
 /**
- * What a client remembers of its own confirmed removals from spaces. Demotions, step-downs and
+ * What a client remembers of its own removals from spaces. Demotions, step-downs and
  * locks count as removals here.
  *
  * @see SPEC.md A-6
@@ -19,8 +19,8 @@ export class Removals {
     return this.#bySpace.get(space)?.merge(this.#ofOlder) ?? this.#ofOlder;
   }
 
-  /** @param clock a majority must have all of it, or the loss of one server could block writes */
-  confirmed(space: string, clock: VersionVector): void {
+  /** @param clock no more than the removal needs, because writes wait for all of it */
+  add(space: string, clock: VersionVector): void {
     const merged = this.#bySpace.get(space)?.merge(clock) ?? clock;
     this.#bySpace.delete(space);
     this.#bySpace.set(space, merged);
