@@ -16,10 +16,16 @@ import {
   type SpaceRequest,
   type SpaceSteps,
 } from "@vclock/protocol/internal";
-import type { AccessList } from "./access-list.js";
+import type { IssuerEntry } from "./access-list.js";
 import { REQUEST_NEEDS } from "./rules.js";
 import { type KeyPermission, may, type User } from "./user.js";
 import { keysOf } from "./visible.js";
+
+/** The parts of the access file that are about end users. */
+interface Issued {
+  readonly issuers: ReadonlyMap<string, IssuerEntry>;
+  readonly banned: ReadonlySet<string>;
+}
 
 /** The prefix of all spaces that a user owns. */
 export function ownSpaces(spaces: string, user: string): string {
@@ -86,7 +92,7 @@ export function spansOwnSpaces(user: User, request: ClientRequest): boolean {
 
 /** The steps of a request that needs a role, or writes to a space; `undefined` for any other. */
 export function spaceSteps(
-  { issuers, banned }: Pick<AccessList, "issuers" | "banned">,
+  { issuers, banned }: Issued,
   user: User,
   server: string,
   request: ClientRequest,

@@ -12,7 +12,7 @@ export interface WriteRule {
   readonly role?: "reader" | "writer" | "admin" | "backend";
 }
 
-/** @internal */
+/** The write rules of an issuer, prepared for one of its end users. */
 export interface UserRules {
   readonly byPath: ReadonlyMap<string, WriteRule>;
   /** Matches a key that contains one of the paths. */
