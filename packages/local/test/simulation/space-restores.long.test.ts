@@ -13,6 +13,7 @@ it.each([
   [117, "a pull that began before a rollback does not trust its receipts"],
   [312, "nor does it if the servers have passed the device's clock"],
   [150, "a confirmed change is kept if its space is denied before the cut has it"],
+  [364, "a demotion that is sent again and gets its old dot hides no other loss"],
 ])("seed %i: %s", async (seed) => {
   expect((await runSeeds(seed, 1, simulateRestores)).failures).toEqual([]);
 });

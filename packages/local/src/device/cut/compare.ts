@@ -4,6 +4,7 @@ import { fingerprintOfValue } from "@vclock/protocol/internal";
 import { hasKey } from "../meta.js";
 import type { StoredVersion, Draft } from "../state.js";
 import { dotsOf, hasExpired, isSameValue } from "../view.js";
+import { firstLostCounters } from "./lost-dots.js";
 import type { Pull } from "./pull.js";
 
 /** The clocks of servers differ, so one may hide a version this much earlier than another. */
@@ -122,19 +123,21 @@ function survivors(
     (each) => each.number <= push && confirmed.covers(each.dot) && !earlierReceipts.has(each),
   );
   const dots = own.map(({ dot }) => dot);
-  for (const { key, versions } of overlay.within(prefixes)) {
+  const keys = [...overlay.within(prefixes)].map(({ key, versions }) => ({
+    old: draft.row(key).versions,
+    fresh: versions,
+  }));
+  // Another device may have sent a lost version again, with its time, and it got the same dot. So
+  // nothing after a lost version or a lost receipt has survived.
+  const firstLost = firstLostCounters(keys);
+  for (const { old, fresh } of keys) {
     // A version that has expired is not compared, so one with a TTL proves nothing.
-    const isKept = (old: StoredVersion): boolean =>
-      old.expiresAtMs === undefined && versions.some((each) => isSameVersion(each, old));
-    dots.push(
-      ...draft
-        .row(key)
-        .versions.filter(isKept)
-        .map(({ dot }) => dot),
-    );
+    const isKept = (version: StoredVersion): boolean =>
+      version.expiresAtMs === undefined &&
+      version.dot.counter < (firstLost.get(version.dot.node) ?? Infinity) &&
+      fresh.some((each) => isSameVersion(each, version));
+    dots.push(...old.filter(isKept).map(({ dot }) => dot));
   }
-  // Nothing after a lost receipt has survived. Another device may have sent such a version again,
-  // with its time, and it got the same dot.
   const lost = lacksWitness ? witness?.dot : undefined;
   const intact = dots.filter(({ node, counter }) => node !== lost?.node || counter < lost.counter);
   return CausalContext.of(VersionVector.empty, intact).ceiling();
