@@ -1,6 +1,6 @@
 import type { Benchmark } from "../benchmark.js";
 import type { Connect } from "../load/client.js";
-import { disturbances, measureInRounds, over, p50, perSecond, ratioOf } from "../load/rounds.js";
+import { disturbances, measureInRounds, over, p50, ratioOf } from "../load/rounds.js";
 import { STANDARD_LOAD } from "../load/workload.js";
 import { endUsers } from "../systems/end-users.js";
 import { Cluster } from "../systems/vclock.js";
@@ -13,7 +13,7 @@ export const removals: Benchmark = {
   name: "removals",
   title: "Waiting for confirmed removals",
   method:
-    "A backend, which needs no role, updates keys at `quorum`. In a space, each update first waits for a round of clocks. The ratio is that of the updates per second, in a space to elsewhere.",
+    "A backend, which needs no role, updates keys at `quorum`. In a space, each update first waits for a round of clocks. The ratio is that of the two latencies.",
   run: async (run) => {
     const { accessFile } = endUsers(
       run.workspace.directory,
@@ -35,7 +35,7 @@ export const removals: Benchmark = {
         const measured = await measureInRounds(run, cases, 5);
         const [elsewhere, inSpace] = measured;
         const latencies = measured.map((each) => over(each, p50));
-        const ratio = inSpace && ratioOf(inSpace, elsewhere, perSecond);
+        const ratio = inSpace && ratioOf(inSpace, elsewhere, p50);
         rows.push([`${servers}`, `${connections}`, ...latencies, ratio]);
         all.push(...measured);
       }

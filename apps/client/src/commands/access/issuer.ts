@@ -24,7 +24,6 @@ export default class AccessIssuer extends VcCommand {
   static override examples = examples({
     "Give each user private keys":
       "vc access issuer app --issuer https://id.example/ --audience todo --write 'users/{sub}/' --watch 'users/{sub}/'",
-    "Accept the tokens of two apps": "vc access issuer app --audience web,ios",
     "Let users read the keys of their teams": "vc access issuer app --read 'teams/{claim:org_id}/'",
     "Let only its author change a comment": `vc access issuer app --rules '{"comments/": {"write": "author"}}'`,
   });
@@ -36,8 +35,8 @@ export default class AccessIssuer extends VcCommand {
     name: requiredArg("your name for the issuer; its users are NAME:SUBJECT"),
   };
   static override flags = {
-    issuer: option("URL", "the claim iss of its tokens; {tenantid} stands for a tenant"),
-    audience: listOption("APP", "the claim aud must have one of these"),
+    issuer: option("URL", "the claim iss of its tokens; it can have {tenantid}"),
+    audience: listOption("APP", "the claim aud must have one of these, as in web,ios"),
     "audience-claim": option("CLAIM", "for tokens without aud: the claim that names the app"),
     "subject-claim": option("CLAIM", "the claim with the user's subject, if that is not sub"),
     tenants: listOption("ID", "with {tenantid}: accept only these tenants"),
@@ -47,10 +46,10 @@ export default class AccessIssuer extends VcCommand {
     write: listOption("PREFIX", "read, update and delete these keys"),
     list: listOption("PREFIX", "list these keys, without their values"),
     watch: listOption("PREFIX", "watch these keys, with their values"),
-    spaces: option("PREFIX", "let users create and join spaces under this prefix, such as spaces/"),
+    spaces: option("PREFIX", "let users have spaces under this prefix, such as spaces/"),
     rules: option("JSON", "all write rules, by path; they replace the present ones"),
     "requests-per-second": limitFlag("throttle a user above this rate"),
-    connections: limitFlag("reject a user's connections above this number, at each server"),
+    connections: limitFlag("allow a user this many connections to each server"),
     "storage-bytes": limitFlag("reject writes above this many stored bytes for a user"),
     ...accessFlags,
   };
