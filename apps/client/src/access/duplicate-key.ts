@@ -1,7 +1,7 @@
 /** Finds a key that an object of a JSON text has twice. `JSON.parse` silently keeps the last. */
 
-/** A string with the colon after it, if there is one, or a brace. */
-const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:)?|[{}]/g;
+/** A string with the colon after it, if there is one, or a brace. A match never backtracks. */
+const TOKEN = /("(?:[^"\\]|\\.)*"?)(\s*:)?|[{}]/g;
 
 /**
  * @param json must be valid

@@ -180,10 +180,12 @@ export class Session {
     return this.#userFor(request) !== this.#user || spansOwnSpaces(this.#user, request);
   }
 
-  spaceSteps(request: ClientRequest): SpaceSteps | undefined {
+  /** @param isAlone whether this server is a whole cluster */
+  spaceSteps(request: ClientRequest, isAlone: boolean): SpaceSteps | undefined {
     const list = this.#isUnfiltered ? undefined : this.#access.list;
-    const user = this.#user;
-    return list && spaceSteps(list, user, this.#server, request, ruleDemandsOf(user, request));
+    if (list === undefined) return undefined;
+    const ruled = ruleDemandsOf(this.#user, request);
+    return spaceSteps(list, this.#user, request, { server: this.#server, isAlone, ruled });
   }
 
   /** A reply, as the client gets it. @param request as the client sent it */

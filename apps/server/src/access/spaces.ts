@@ -94,9 +94,8 @@ export function spansOwnSpaces(user: User, request: ClientRequest): boolean {
 export function spaceSteps(
   { issuers, banned }: Issued,
   user: User,
-  server: string,
   request: ClientRequest,
-  ruled?: Applicant["ruled"],
+  given: Pick<Applicant, "server" | "isAlone" | "ruled">,
 ): SpaceSteps | undefined {
   const keys = spaceKeysOf(user, request);
   const grantedSpace = (key: string): SpaceKey | undefined => {
@@ -110,12 +109,11 @@ export function spaceSteps(
     : undefined;
   if ((keys ?? granted ?? spanned) === undefined) return undefined;
   return checkSpaces(request as SpaceRequest, {
+    ...given,
     user: user.name,
-    server,
     keys: keys ?? new Map(),
     granted,
     spanned,
-    ruled,
     hash,
     mayWrite: (prefix) => may(user, "write", prefix),
     isBanned: (name) => banned.has(name),

@@ -49,7 +49,7 @@ import { SpaceChecks } from "./space-checks.js";
 const CHECK_MS_MIN = 500;
 
 export interface AdmissionParts {
-  readonly settings: Pick<Settings, "name" | "limits" | "tuning">;
+  readonly settings: Pick<Settings, "name" | "members" | "site" | "limits" | "tuning">;
   readonly access: Access;
   readonly log: Log;
   readonly metrics: Pick<Metrics, "request">;
@@ -75,6 +75,7 @@ export class Admission {
   readonly stallMs: number;
   readonly #parts: AdmissionParts;
   readonly #server: string;
+  readonly #isAlone: boolean;
   readonly #clients = new BriefMap<ClientHandle, Client>();
   readonly #checks = new SpaceChecks();
   readonly #forwardedPools: Pools;
@@ -84,9 +85,10 @@ export class Admission {
   #stopped: string | undefined;
 
   constructor(parts: AdmissionParts) {
-    const { name, limits, tuning } = parts.settings;
+    const { name, members, site, limits, tuning } = parts.settings;
     this.#parts = parts;
     this.#server = name;
+    this.#isAlone = members.length === 1 && site === undefined;
     this.memory = new MemoryBudget(limits.clientBytesMax);
     this.stallMs = limits.stallMs;
     this.pools = newPools(tuning.waitingRequestsMax, watchesMaxOf(tuning));
@@ -333,7 +335,7 @@ export class Admission {
     const { handle, session } = client;
     this.#expect(client, waiting, replyBytes);
     const request = session.narrow(asked);
-    const steps = session.spaceSteps(request);
+    const steps = session.spaceSteps(request, this.#isAlone);
     const done = (reply: ClientReply): void => this.reply({ client: handle, reply });
     if (request.type === "trace") {
       waiting.giveUp = this.#parts.traces.ask(request, done);

@@ -68,10 +68,6 @@ export class Requests extends RequestFlow {
     });
   }
 
-  protected override get isAlone(): boolean {
-    return this.#deps.members.count === 1;
-  }
-
   override retry(): void {
     super.retry();
     for (const waiting of this.pacing.release()) this.advance(waiting);

@@ -41,11 +41,6 @@ export abstract class RequestFlow {
     this.#status = status;
   }
 
-  /** Whether no level makes a read wait for another server, or for a log. */
-  protected get isAlone(): boolean {
-    return false;
-  }
-
   /** Whether clients follow the changes here. */
   readonly hasFollowers = (): boolean => this.#changes.hasFollowers;
 
@@ -73,7 +68,8 @@ export abstract class RequestFlow {
   }
 
   /**
-   * Answers a read between two steps, if it depends on nothing but what is on disk here.
+   * Answers a read at level `one` between two steps, if it depends on nothing but what is on disk
+   * here.
    *
    * @returns `undefined` for a read that has to go through a step
    */
@@ -82,8 +78,7 @@ export abstract class RequestFlow {
     if (outbox.end !== undefined) return undefined;
     this.core.nowMs = nowMs;
     const { consistency, page, session } = request;
-    const needsOthers = consistency !== "one" && !this.isAlone;
-    if (needsOthers || page !== undefined || phase !== "serving") return undefined;
+    if (consistency !== "one" || page !== undefined || phase !== "serving") return undefined;
     if (this.table.isFullFor(request, this.#changes.count)) return undefined;
     if (session !== undefined && !state.durable.clock.dominates(session)) return undefined;
     try {

@@ -17,6 +17,7 @@ const REQUESTS = [
   updateOf("expiring", "a", { ttlMs: 3_600_000 }),
   additionOf("counter", 1),
   withId("w"),
+  updateOf("spaces/{app:ann/a}/members/.deleted", "app:ann"),
 ];
 
 function formatOfDisk(disk: TestDisk): number {

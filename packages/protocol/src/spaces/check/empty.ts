@@ -6,7 +6,7 @@
 import type { VersionVector } from "@vclock/clock";
 import type { DeleteRequest, ErrorReply, ReadReply } from "../../messages/client-messages.js";
 import { DELETED, filesPrefix, isSpaceState, presencePrefix, type SpaceKey } from "../keys.js";
-import { type Guard, levelBefore, type View } from "./guard.js";
+import type { Guard, View } from "./guard.js";
 import type { SpaceSteps } from "./steps.js";
 
 const KEYS_AT_ONCE = 100;
@@ -23,7 +23,7 @@ export function* empty(guard: Guard, asked: DeleteRequest, key: SpaceKey): Space
     versionsOf(space + DELETED).length === 0
       ? `only a deleted space can be emptied: write ${DELETED} first`
       : undefined;
-  const admitting = { level: levelBefore(asked, demands), more: [space + DELETED], faultIn };
+  const admitting = { level: guard.levelBefore(asked, demands), more: [space + DELETED], faultIn };
   const view = yield* guard.admit(demands, asked.session, admitting);
   if ("type" in view) return view;
   let session = view.clock;

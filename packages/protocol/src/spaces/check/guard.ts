@@ -56,6 +56,18 @@ export class Guard {
     return [...this.applicant.keys.values()].map((key) => ({ key, role: "reader" }));
   }
 
+  /**
+   * The level at which a write reads the roles. At `quorum`, the server then has every confirmed
+   * removal, so the write depends on it (P-16).
+   *
+   * The writer chooses the level. So what no admin can undo is always checked at `quorum`.
+   */
+  levelBefore({ consistency }: WriteRequest, demands: readonly Demand[]): Consistency {
+    if (this.applicant.isAlone === true) return "one";
+    const isFinal = demands.some(({ key, role }) => role === "owner" || key.path === STEPPED_DOWN);
+    return consistency === "one" && !isFinal ? "one" : "quorum";
+  }
+
   /** Reads the user's roles, and denies the request unless they suffice. */
   *admit(
     demands: readonly Demand[],
@@ -152,17 +164,6 @@ export function removal(user: string, space: string): Denial {
 
 export function deletion(space: string): Denial {
   return { message: `${space} was deleted`, detail: "removed" };
-}
-
-/**
- * The level at which a write reads the roles. At `quorum`, the server then has every confirmed
- * removal, so the write depends on it (P-16).
- *
- * The writer chooses the level. So what no admin can undo is always checked at `quorum`.
- */
-export function levelBefore(request: WriteRequest, demands: readonly Demand[]): Consistency {
-  const isFinal = demands.some(({ key, role }) => role === "owner" || key.path === STEPPED_DOWN);
-  return request.consistency === "one" && !isFinal ? "one" : "quorum";
 }
 
 export function joined(

@@ -24,6 +24,8 @@ export interface Applicant {
   readonly user: string;
   /** The name of the server that answers. */
   readonly server: string;
+  /** Whether that server is a whole cluster, and so knows every removal without asking. */
+  readonly isAlone?: boolean | undefined;
   /** The keys and prefixes of the request that only a role in their space can allow. */
   readonly keys: ReadonlyMap<string, SpaceKey>;
   /** The keys in spaces that the request writes, and that the access file allows. */

@@ -16,7 +16,7 @@ import { type Role, roleIn, weakestRole } from "../roles.js";
 import { ceilingOf, choiceValue } from "../standing.js";
 import { textIn, textValue } from "../text.js";
 import { changesOf, faultOf, faultOfBackend, isLeaving, roleNeeded } from "./changes.js";
-import { type Demand, type Guard, joined, levelBefore, type View } from "./guard.js";
+import { type Demand, type Guard, joined, type View } from "./guard.js";
 import type { SpaceSteps } from "./steps.js";
 
 /** A change of a key that needs a role. */
@@ -41,7 +41,7 @@ export function* write(guard: Guard, asked: WriteRequest): SpaceSteps {
     const need = ruled?.get(change.key) ?? { role: roleNeeded(change, key, user, isRepeat) };
     demands.push({ key, ...need, isWrite: true });
   }
-  const level = levelBefore(asked, demands);
+  const level = guard.levelBefore(asked, demands);
   // A backend needs no role, but waits for the round too. Any short key of the space will do.
   const anchors = level === "one" ? [] : [...granted.values()].map(({ space }) => space + DELETED);
   const stepDowns = stepDownsFor(changes, granted);
