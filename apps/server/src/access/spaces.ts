@@ -9,6 +9,7 @@ import type { ClientRequest } from "@vclock/protocol";
 import {
   type Applicant,
   checkSpaces,
+  isMembership,
   isWrite,
   prefixesOf,
   type SpaceKey,
@@ -95,11 +96,13 @@ export function spaceSteps(
   { issuers, banned }: Issued,
   user: User,
   request: ClientRequest,
-  given: Pick<Applicant, "server" | "isAlone" | "ruled">,
+  { server, isAlone, ruled }: Pick<Applicant, "server" | "isAlone" | "ruled">,
 ): SpaceSteps | undefined {
   const keys = spaceKeysOf(user, request);
+  const needsRound = !isAlone && "consistency" in request && request.consistency !== "one";
   const grantedSpace = (key: string): SpaceKey | undefined => {
-    const found = keys?.has(key) || !key.includes("{") ? undefined : spaceKeyOf(key);
+    const isChecked = !keys?.has(key) && (needsRound ? key.includes("{") : isMembership(key));
+    const found = isChecked ? spaceKeyOf(key) : undefined;
     const isSpace = found && [...issuers.values()].some(({ spaces }) => spaces === found.stem);
     return isSpace ? found : undefined;
   };
@@ -109,8 +112,10 @@ export function spaceSteps(
     : undefined;
   if ((keys ?? granted ?? spanned) === undefined) return undefined;
   return checkSpaces(request as SpaceRequest, {
-    ...given,
     user: user.name,
+    server,
+    isAlone,
+    ruled,
     keys: keys ?? new Map(),
     granted,
     spanned,

@@ -23,7 +23,12 @@ export function roleIn({ tag, bytes }: Value): Role | undefined {
  * `undefined` for an absent key.
  */
 export function weakestRole(versions: readonly { readonly value: Value }[]): Role | undefined {
-  return ROLES.find((role) => versions.some(({ value }) => (roleIn(value) ?? "none") === role));
+  let weakest: Role | undefined;
+  for (const { value } of versions) {
+    const role = roleIn(value) ?? "none";
+    if (weakest === undefined || isWeaker(role, weakest)) weakest = role;
+  }
+  return weakest;
 }
 
 export function isWeaker(role: Role, other: Role): boolean {

@@ -74,13 +74,13 @@ export class Guard {
     session: VersionVector | undefined,
     { level = "one", more = [], faultIn }: Admitting = {},
   ): SpaceSteps<View | ErrorReply> {
-    if (new Set(demands.map(({ key }) => key.space)).size > CHECKED_MAX)
+    if (demands.length > CHECKED_MAX && spacesIn(demands) > CHECKED_MAX)
       return this.error({ message: `a request can name at most ${CHECKED_MAX} spaces` });
     const keys = [...demands.flatMap((demand) => this.#keysFor(demand)), ...more];
     const asked = "consistency" in this.#request ? this.#request.consistency : "one";
     let refusal: ErrorReply | undefined;
     // Before it denies a request, a server that lags catches up as far as the request's level asks.
-    for (const consistency of new Set([level, asked])) {
+    for (const consistency of level === asked ? [level] : [level, asked]) {
       const view = yield* this.look(keys, session, consistency);
       if ("type" in view) return view;
       refusal = this.#refusal(demands, view, faultIn);
@@ -136,6 +136,10 @@ export class Guard {
     const message = faultIn?.(view);
     return message === undefined ? undefined : this.error({ message });
   }
+}
+
+function spacesIn(demands: readonly Demand[]): number {
+  return new Set(demands.map(({ key }) => key.space)).size;
 }
 
 /** A non-member gets the same answer, whether or not the space exists. */
