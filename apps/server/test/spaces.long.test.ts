@@ -223,6 +223,28 @@ describe.each(HOSTS)("at a %s", (kind) => {
     expect(found).toEqual(expected);
   });
 
+  it.each(TRANSPORTS)("a space changes hands, and is deleted, over %s", async (transport) => {
+    const { host, issuer } = await start(kind);
+    const ann = await host.withToken(issuer.token("owner"), transport);
+    const bob = await host.withToken(issuer.token("bob"), transport);
+    const steps = [
+      await put(ann, invitation("s"), "admin"),
+      await put(bob, `${SPACE}join`, "s"),
+      await put(bob, `${SPACE}members/app:bob/profile`, "Bob"),
+      await put(ann, `${SPACE}members/.stepped-down`, "app:bob"),
+      await put(ann, `${SPACE}members/app:owner`, "none"),
+    ];
+    expect(await ann.read(`${SPACE}k`)).toBe("not-allowed");
+    steps.push(
+      await put(ann, `${SPACE}join`, "s"),
+      await ann.read(`${SPACE}k`),
+      await put(bob, `${SPACE}members/.deleted`, "app:bob"),
+      await remove(bob, `${SPACE}members/.contents`),
+    );
+    expect(steps).toEqual(steps.map(() => "ok"));
+    expect(await texts(host.root, `${SPACE}k`)).toEqual([]);
+  });
+
   it("shows a member the keys of a space, and of wider prefixes only the own", async () => {
     const { host, get } = await start(kind);
     await set(host.root, "users/reader/k", "v");
