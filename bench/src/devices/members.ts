@@ -50,7 +50,7 @@ export class Members {
     this.#move();
   }
 
-  /** Each state is that of a text editor. */
+  /** Sends a cursor, as a text editor would. */
   #move(): void {
     const item = { client: 3_141_592_653, clock: ++this.#moves };
     const position = { type: null, tname: "text", item, assoc: 0 };

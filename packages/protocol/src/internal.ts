@@ -42,7 +42,6 @@ export * from "./records/deletes.js";
 export * from "./records/layout.js";
 export { faultOf, type Need, roleNeeded } from "./spaces/check/changes.js";
 export * from "./spaces/check/check.js";
-export { pastArea } from "./spaces/check/read.js";
 export type * from "./spaces/check/steps.js";
 export * from "./spaces/keys.js";
 export * from "./spaces/roles.js";

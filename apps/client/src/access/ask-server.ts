@@ -1,11 +1,14 @@
 /** Sends an operator's request to the HTTP port of one server after the other. */
 import { ExitCode, RequestFailedError, UsageError } from "../cli/errors.js";
 import { sentence } from "../base/failure.js";
+import { httpAddressesOf } from "../serve/plan.js";
 import { formatAddress, type ServerAddress } from "../settings/address.js";
+import { readCredentials } from "../settings/credentials.js";
 import { httpJson, type HttpOptions } from "../settings/http.js";
+import type { Settings } from "../settings/settings.js";
 
 /** A server responds only when it has finished. */
-export const SILENCE_MS = 600_000;
+const SILENCE_MS = 600_000;
 
 export interface Asking extends HttpOptions {
   /** With their HTTP ports. */
@@ -19,6 +22,16 @@ export interface Question {
   readonly purpose: string;
   /** The message if no server finishes. */
   readonly failure: string;
+}
+
+/**
+ * @param httpPorts the flag `--http-ports`
+ * @throws CliError
+ */
+export function askingOf(settings: Settings, httpPorts: readonly string[] | undefined): Asking {
+  const servers = httpAddressesOf(settings, httpPorts);
+  if (servers.length === 0) throw new UsageError("--http-ports has no port to ask");
+  return { servers, credentials: readCredentials(settings.security), silenceMs: SILENCE_MS };
 }
 
 /** Each server that has answered is too old for the request, and has done nothing. */

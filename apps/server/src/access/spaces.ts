@@ -83,8 +83,7 @@ export function spaceKeysOf(user: User, request: ClientRequest): Map<string, Spa
 
 /** Whether a listing or a watch can show several of the spaces that the user created. */
 export function spansOwnSpaces(user: User, request: ClientRequest): boolean {
-  const isOfKeys = "key" in request && !("page" in request && request.page !== undefined);
-  if (user.spaces === undefined || isOfKeys) return false;
+  if (user.spaces === undefined || ("key" in request && !isPage(request))) return false;
   const own = ownSpaces(user.spaces, user.name);
   return namesIn(request).some(
     (prefix) => own.startsWith(prefix) || (prefix.startsWith(own) && !spaceFor(user, prefix)),
@@ -137,9 +136,12 @@ function spacesIn(
   return keys;
 }
 
+function isPage(request: ClientRequest): boolean {
+  return request.type === "read" && request.page !== undefined;
+}
+
 function needsOf(request: ClientRequest): readonly KeyPermission[] {
-  const isPage = request.type === "read" && request.page !== undefined;
-  return isPage ? ["read", "list"] : [REQUEST_NEEDS[request.type] as KeyPermission];
+  return isPage(request) ? ["read", "list"] : [REQUEST_NEEDS[request.type] as KeyPermission];
 }
 
 function namesIn(request: ClientRequest): readonly string[] {

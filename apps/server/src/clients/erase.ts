@@ -10,10 +10,11 @@ import {
   receiptsOf,
   receiptValue,
   spaceKeyOf,
+  pastPrefix,
 } from "@vclock/protocol/internal";
 import { contextOf } from "@vclock/replica/internal";
 import { type Ask, Operations } from "./operations.js";
-import { PAGE_KEYS, pastSpace, TERMS } from "./user-spaces.js";
+import { PAGE_KEYS, TERMS } from "./user-spaces.js";
 
 /** Each pass finds what was written during the one before. */
 const PASSES_MAX = 4;
@@ -89,7 +90,7 @@ async function deleteKeys(
     if (!isDryRun) await Promise.all(keys.map((key) => operations.delete(key, terms)));
     deleted += keys.length;
     const skipped = keptSpaceOf(reply.after);
-    after = skipped === undefined ? reply.after : pastSpace(skipped);
+    after = skipped === undefined ? reply.after : pastPrefix(skipped);
   } while (after !== undefined);
   return deleted;
 }

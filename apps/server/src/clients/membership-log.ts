@@ -7,6 +7,7 @@ import type { ClientReply, ClientRequest, KeyChange } from "@vclock/protocol";
 import {
   CONTENTS,
   DELETED,
+  hasPath,
   INVITATIONS,
   isWrite,
   memberOf,
@@ -35,7 +36,7 @@ export function loggingMembership(
   log: Log,
 ): SpaceSteps {
   if (!isWrite(request)) return steps;
-  const isEmptying = spaceKeyOf(request.key)?.path === CONTENTS;
+  const isEmptying = hasPath(request.key, CONTENTS);
   return logging(steps, (write, reply) => {
     if (!isEmptying || write.key === request.key) logMembership(log, user, write, reply);
   });

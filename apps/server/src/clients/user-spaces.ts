@@ -8,6 +8,7 @@ import {
   INVITATIONS,
   memberOf,
   MEMBERS,
+  pastPrefix,
   type Role,
   type SpaceKey,
   spaceKeyOf,
@@ -56,11 +57,6 @@ export function membersOf({ others }: UserSpace): [user: string, role: Role][] {
   return [...others].filter(([, role]) => role !== "none");
 }
 
-/** Where a listing continues after a space, its files and its presence. */
-export function pastSpace(space: string): string {
-  return `${space.slice(0, -1)}0`;
-}
-
 /** Reads with pages, because a listing has no consistency level. */
 export async function entriesOf(ask: Ask, prefix: string): Promise<Entry[]> {
   const entries: Entry[] = [];
@@ -88,7 +84,7 @@ async function* allSpaces(ask: Ask, stem: string): AsyncGenerator<SpaceKey[]> {
     if (keys.length > 0) yield [...new Map(keys.map((key) => [key.space, key])).values()];
     const last = spaceKeyOf(reply.after ?? "");
     const isYielded = last !== undefined && last.space === keys.at(-1)?.space;
-    after = isYielded ? pastSpace(last.space) : reply.after;
+    after = isYielded ? pastPrefix(last.space) : reply.after;
   } while (after !== undefined);
 }
 

@@ -58,6 +58,14 @@ export function presencePrefix(space: string): string {
   return `${space.slice(0, -1)}+presence/`;
 }
 
+/**
+ * Where a listing continues after all keys with this prefix, without naming one. The files and the
+ * presence of a space sort before its keys, so past the space is past them too.
+ */
+export function pastPrefix(prefix: string): string {
+  return `${prefix.slice(0, -1)}0`;
+}
+
 export function profileKey(space: string, user: string): string {
   return `${space}${MEMBERS}${user}/profile`;
 }
@@ -85,6 +93,11 @@ export function profileOf(key: string): string | undefined {
 
 export function isChoice(key: string): boolean {
   return CHOICE.test(pathAmongMembers(key) ?? "");
+}
+
+/** Whether a key is this path in a space. Most keys cost no match. */
+export function hasPath(key: string, path: string): boolean {
+  return key.endsWith(path) && spaceKeyOf(key)?.path === path;
 }
 
 /** Whether a key decides who may do what in its space. */

@@ -1,6 +1,6 @@
 import * as Flags from "@oclif/core/flags";
 
-import { SILENCE_MS, TooOldError } from "../../access/ask-server.js";
+import { askingOf, TooOldError } from "../../access/ask-server.js";
 import {
   askToErase,
   deletesShared,
@@ -21,8 +21,6 @@ import {
   toggle,
 } from "../../base/flags.js";
 import { commandLine } from "../../cli/suggestions.js";
-import { httpAddressesOf } from "../../serve/plan.js";
-import { readCredentials } from "../../settings/credentials.js";
 
 const OLD_SERVERS =
   "Warning: these servers delete all spaces that the user owns, even those with other members. To keep those, upgrade the servers first.";
@@ -65,10 +63,7 @@ export default class AccessErase extends VcCommand {
     const { args, flags } = await this.parse(AccessErase);
     const settings = this.settings(flags);
     this.asked = settings;
-    const servers = httpAddressesOf(settings, flags["http-ports"]);
-    if (servers.length === 0) throw new UsageError("--http-ports has no port to ask");
-    const credentials = readCredentials(settings.security);
-    const asking = { servers, credentials, silenceMs: SILENCE_MS };
+    const asking = askingOf(settings, flags["http-ports"]);
     const query = { user: args.name, shared: flags.shared ?? "delete" };
     const { call } = this.ui.view;
     let plan: Erased;

@@ -1,8 +1,7 @@
-import { askServers, SILENCE_MS } from "../../access/ask-server.js";
+import { askingOf, askServers } from "../../access/ask-server.js";
 import { spacesReport, type UserSpaces } from "../../access/spaces.js";
 import { examples, REQUEST_EXITS } from "../../cli/about.js";
 import { VcCommand } from "../../base/command.js";
-import { UsageError } from "../../cli/errors.js";
 import {
   clusterFlags,
   httpPortsFlag,
@@ -13,8 +12,6 @@ import {
   signInFlags,
   toggle,
 } from "../../base/flags.js";
-import { httpAddressesOf } from "../../serve/plan.js";
-import { readCredentials } from "../../settings/credentials.js";
 
 /** `vc access spaces NAME` */
 export default class AccessSpaces extends VcCommand {
@@ -53,19 +50,14 @@ export default class AccessSpaces extends VcCommand {
     const { remove, heir } = flags;
     const settings = this.settings(flags);
     this.asked = settings;
-    const servers = httpAddressesOf(settings, flags["http-ports"]);
-    if (servers.length === 0) throw new UsageError("--http-ports has no port to ask");
-    const credentials = readCredentials(settings.security);
+    const asking = askingOf(settings, flags["http-ports"]);
     const query = new URLSearchParams(heir === undefined ? { user } : { user, heir }).toString();
-    const spaces = await askServers<UserSpaces>(
-      { servers, credentials, silenceMs: SILENCE_MS },
-      {
-        method: remove ? "POST" : "GET",
-        path: remove ? `/v1/spaces/remove?${query}` : `/v1/spaces?${query}`,
-        purpose: "manage the spaces of a user",
-        failure: `No server ${remove ? "finished removing" : "listed the spaces of"} ${user}.`,
-      },
-    );
+    const spaces = await askServers<UserSpaces>(asking, {
+      method: remove ? "POST" : "GET",
+      path: remove ? `/v1/spaces/remove?${query}` : `/v1/spaces?${query}`,
+      purpose: "manage the spaces of a user",
+      failure: `No server ${remove ? "finished removing" : "listed the spaces of"} ${user}.`,
+    });
     this.print(spacesReport(spaces, this.ui.view, heir));
   }
 }

@@ -1,5 +1,5 @@
 /** `GET /v1/keys`: one page of keys, with their values or as one level of a tree if requested. */
-import { pastArea } from "@vclock/protocol/internal";
+import { pastPrefix } from "@vclock/protocol/internal";
 import { may, type User, visibleParts } from "../../access/user.js";
 import { denial } from "../../access/visible.js";
 import { keysOfAll } from "../../telemetry/site-status.js";
@@ -112,7 +112,7 @@ async function list(
       const leftSpaceOf = await unfiltered.findLeft(names, contexts);
       const shown = keys.filter(({ key }) => leftSpaceOf(key) === undefined);
       const skipped = leftSpaceOf(after ?? "");
-      const next = skipped === undefined ? after : pastArea(skipped);
+      const next = skipped === undefined ? after : pastPrefix(skipped.area);
       const result = { keys: shown.map((each) => entryDocument(user, each)), after: next };
       return { result, contexts };
     },

@@ -9,6 +9,7 @@ import {
   choiceKey,
   DELETED,
   hasLeft,
+  hasPath,
   INVITATIONS,
   isWeaker,
   memberOf,
@@ -46,7 +47,7 @@ export function lostRole({ version }: Lost): Role {
  * lifted.
  */
 export function isStepDown(key: string): boolean {
-  return key.endsWith(STEPPED_DOWN) && spaceKeyOf(key)?.path === STEPPED_DOWN;
+  return hasPath(key, STEPPED_DOWN);
 }
 
 /** Remembers a confirmed step-down. Its user usually drops the space next, so no cut has it. */

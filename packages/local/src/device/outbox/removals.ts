@@ -2,6 +2,7 @@
 import {
   CONTENTS,
   DELETED,
+  hasPath,
   isSpaceState,
   JOIN,
   memberOf,
@@ -27,7 +28,7 @@ export function isRestriction({ writeBack }: Edit): boolean {
 
 /** Whether it is the request that empties a deleted space. */
 export function isEmptying({ key }: Pick<Edit, "key">): boolean {
-  return key.endsWith(CONTENTS) && spaceKeyOf(key)?.path === CONTENTS;
+  return hasPath(key, CONTENTS);
 }
 
 /** Whether it is the lock or the emptying of the user's own deletion. */
@@ -37,7 +38,7 @@ export function isDeletion({ key, series }: Edit): boolean {
 }
 
 export function isJoin({ key }: Pick<Edit, "key">): boolean {
-  return key.endsWith(JOIN) && spaceKeyOf(key)?.path === JOIN;
+  return hasPath(key, JOIN);
 }
 
 /** Whether its group needs a request of its own, because the servers check what came before. */

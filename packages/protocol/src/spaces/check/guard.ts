@@ -14,7 +14,7 @@ import { textIn } from "../text.js";
 import type { Need } from "./changes.js";
 import type { Applicant, SpaceRequest, SpaceSteps } from "./steps.js";
 
-/** The most spaces and members that one request may depend on. */
+/** The most spaces that one request may depend on. */
 const CHECKED_MAX = 1_000;
 
 /** Some keys, as they were at one clock. */

@@ -12,7 +12,7 @@ import type {
   ReadReply,
   ReadRequest,
 } from "../../messages/client-messages.js";
-import type { SpaceKey } from "../keys.js";
+import { pastPrefix, type SpaceKey } from "../keys.js";
 import { standingKeys, standingOf } from "../standing.js";
 import { type Guard, joined } from "./guard.js";
 import type { GatheredReply, SpaceSteps } from "./steps.js";
@@ -45,11 +45,6 @@ export function* list(guard: Guard, request: KeysRequest): SpaceSteps {
   return { type: "keysReply", id, keys, after: reply.after, server: reply.server };
 }
 
-/** Where a listing continues so that it skips the rest of a space, and names none of its keys. */
-export function pastArea({ area }: SpaceKey): string {
-  return `${area.slice(0, -1)}0`;
-}
-
 /** A user sees all spaces that they created, except those in which they no longer have a role. */
 function* withoutLeftSpaces(
   guard: Guard,
@@ -79,5 +74,5 @@ function* withoutLeftSpaces(
   }
   const kept = shown.filter(({ key }) => !isLeft(spanned(key)));
   if (reply.type === "changesReply") return { ...reply, changes: kept };
-  return { ...reply, others: kept, after: isLeft(cursor) ? pastArea(cursor) : reply.after };
+  return { ...reply, others: kept, after: isLeft(cursor) ? pastPrefix(cursor.area) : reply.after };
 }

@@ -65,7 +65,7 @@ export class Member extends Person {
       if (shows(event, state.row(SPACE + EVENTS[event][0]).versions)) this.seen.add(event);
   }
 
-  /** Without a text, it is a delete. */
+  /** Deletes the key if no text is given. */
   set(key: string, text: string | undefined): Promise<void> {
     const value = text === undefined ? undefined : textOf(text);
     return this.engine.run((draft) => {
